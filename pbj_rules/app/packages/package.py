@@ -14,7 +14,7 @@ from attrs import asdict, evolve, field, frozen
 
 from pbj_rules.app.packages.closed_findings import load_findings
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
-from pbj_rules.app.packages.pending import Pending, describe_pending
+from pbj_rules.app.packages.pending import Correction, Pending, describe_pending, group_corrections
 from pbj_rules.app.packages.recovery import recover_values
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.packages.repair import describe_fault
@@ -156,6 +156,11 @@ class Package:
             title = self.called(name) if key in names else self.names.paper(key[0])
             described.append(describe_pending(self, pending, name, title, is_secret=bool(self.withheld)))
         return tuple(described)
+
+    @cached_property
+    def corrections(self) -> tuple[Correction, ...]:
+        """The same by changed value."""
+        return group_corrections(self, self.pending)
 
     def recover_left(self) -> tuple[IssuedPaper, ...]:
         """Return `left`, with the values of earlier releases' papers recovered from the history."""

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from itertools import islice
+import re
+from collections.abc import Iterable, Iterator
 from typing import Any, Final
 
 from attrs import asdict, frozen
@@ -11,10 +11,11 @@ from attrs import asdict, frozen
 from pbj_rules.app.packages.places import Vocabulary, called, quoted
 from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.engine.case.model import written_value
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.office.binding import PendingCorrection
 
 _MOST_SHOWN: Final = 5  # values of one paper
+_PAPER_NUMBER: Final = re.compile(r"isian\.[^.]+\.nomor")
 
 
 @frozen
@@ -29,13 +30,17 @@ class ChangedValue:
 
 @frozen
 class Pending:
-    """An issued paper that waits for a correction. ``dimulai``: the correction exists as a draft."""
+    """An issued paper that waits for a correction. ``dimulai``: the correction exists as a draft.
+
+    ``causes``: the changes that somebody entered. A value that was only added counts if none was replaced.
+    """
 
     naskah: str
     sebutan: str
     nomor: str
     dimulai: bool
     perubahan: tuple[ChangedValue, ...]
+    causes: tuple[ChangedValue, ...] = ()
 
     @property
     def pesan(self) -> str:
@@ -51,7 +56,37 @@ class Pending:
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as JSON values."""
-        return {**asdict(self), "perubahan": list(map(asdict, self.perubahan))}
+        values = asdict(self, filter=lambda item, _: item.name != "causes")
+        return values | {"perubahan": list(map(asdict, self.perubahan))}
+
+
+@frozen
+class Correction:
+    """One changed value, and the issued papers that it touches. ``value``: None if nothing was changed yet."""
+
+    value: ChangedValue | None
+    title: str
+    papers: tuple[Pending, ...]
+
+
+def group_corrections(package: Vocabulary, pending: Iterable[Pending]) -> tuple[Correction, ...]:
+    """Return a correction for each changed value. Papers that only follow another's correction go with the first."""
+    groups: dict[str, tuple[ChangedValue | None, list[Pending]]] = {}
+    following = []
+    for paper in pending:
+        for cause in paper.causes:
+            groups.setdefault(cause.tempat, (cause, []))[1].append(paper)
+        if not paper.causes:
+            following.append(paper)
+    if following:
+        groups.setdefault(next(iter(groups), ""), (None, []))[1].extend(following)
+    found = []
+    for value, papers in groups.values():
+        title = f"Koreksi {papers[0].sebutan}" if len(papers) == 1 else f"Koreksi {len(papers)} naskah"
+        if value is not None:  # without a bidder's name, as the list shows the title to everybody
+            title += f": {called(package, strip_indexes(value.tempat)).rpartition(': ')[2]}"
+        found.append(Correction(value, title, tuple(papers)))
+    return tuple(found)
 
 
 def describe_pending(
@@ -71,11 +106,19 @@ def describe_pending(
         place: one for place, one in pending.differences.items() if not pending.is_begun or place != own_number
     }
     cells = (cell for place, one in differences.items() for cell in _list_cells(_spell(package, place), *one))
-    changed = tuple(
-        ChangedValue(place, called(package, place), *(("", "") if is_secret else (say(place, old), say(place, new))))
-        for place, old, new in islice(cells, _MOST_SHOWN)
-    )
-    return Pending(name, title, pending.paper.number, pending.is_begun, changed)
+    changed: list[ChangedValue] = []
+    replaced: list[ChangedValue] = []
+    added: list[ChangedValue] = []
+    for place, old, new in cells:
+        value = ChangedValue(
+            place, called(package, place), *(("", "") if is_secret else (say(place, old), say(place, new)))
+        )
+        changed.append(value)
+        is_entered = value_at(package.stored.file, place) is not None and not _PAPER_NUMBER.fullmatch(place)
+        if is_entered and new is not None:
+            (added if old is None else replaced).append(value)
+    causes = tuple((replaced or added)[:_MOST_SHOWN])
+    return Pending(name, title, pending.paper.number, pending.is_begun, tuple(changed[:_MOST_SHOWN]), causes)
 
 
 def _spell(package: Vocabulary, place: str) -> str:

@@ -6,10 +6,11 @@ Nothing here reads a clock: a task has the day from which it can be done, and re
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import date
 from functools import cached_property
+from itertools import groupby
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -28,11 +29,12 @@ from pbj_rules.engine.analysis.methods import find_referral
 from pbj_rules.engine.regulation.deadlines import Limit
 from pbj_rules.errors import PbjError, reraise_outage
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.store.package_list.tasks import Task
+from pbj_rules.office.store.package_list.tasks import Task, pick_next
 
-__all__ = ["CORRECTING", "Work", "awaits_method", "find_work"]
+__all__ = ["CORRECTING", "EXAMPLE", "Work", "arrange_tasks", "awaits_method", "find_work"]
 
 CORRECTING: Final = "perlu-koreksi"
+EXAMPLE: Final = "pengadaan-lengkap-barang"  # the name of the sample that `pbj serve --contoh` stores
 _RUNNING: Final = "menunggu"
 _Key = tuple[str, int]
 
@@ -62,6 +64,18 @@ def find_work(package: Package) -> Work:
     return _Finder(package, load_policy(package.home)).find()
 
 
+def arrange_tasks(tasks: Sequence[Task], actors: Collection[str], today: date) -> list[list[Task]]:
+    """Return the reader's next task alone, and then the others in runs of those that wait and those that do not."""
+    first = pick_next([one for one in tasks if one.is_turn_of(actors, today)] or tasks, today)
+    others = groupby((one for one in tasks if one is not first), lambda one: one.menunggu)
+    return [[first], *(list(run) for _, run in others)] if first else []
+
+
+def is_old_example(package: Package) -> bool:
+    """Return whether it is the example office's filled package of 2020, which nobody is late with."""
+    return package.stored.file.get("kasus") == EXAMPLE and package.home.profile.examples.is_demo
+
+
 def awaits_method(package: Package) -> bool:
     """Return whether choosing the method is the package's next step, so that no procedure's question is due."""
     referral, case = find_referral(package.office.engine), package.typed
@@ -85,12 +99,16 @@ class _Finder:
         follow_ups = self._list_follow_ups(is_terminated=termination is not None)
         replaced = {paper_named(one.naskah or "") for one in follow_ups}
         papers = self._list_papers(termination.gugur if termination else ())
+        owed = [one for one in follow_ups if not one.menunggu and one.mulai is None]
         tasks = (
             *self._list_corrections(),
             *(task for key, task in papers if key not in replaced),
+            *owed,
             *(() if termination else questions),
-            *follow_ups,
+            *(one for one in follow_ups if one not in owed),
         )
+        if is_old_example(package):
+            tasks = tuple(evolve(one, tenggat=None) for one in tasks)
         ending = termination or find_ending(result)
         state = (ending and ending.keadaan) or result.status
         if package.pending and ending:
@@ -162,12 +180,17 @@ class _Finder:
             return
         with package.home.store.reading() as kept:
             changes = [one for one in kept.cases.history(package.id) if one.values]
+        due = {}
         for pending, found in zip(package.pending, package.binding.pending.values(), strict=True):
             places = (*found.differences, f"{locate_paper(found.key)}.koreksi")
             causes = (one for one in changes if any(index_place(place).startswith(places) for place in one.values))
-            cause = next(causes, changes[0] if changes else None)
-            due = cause.when.date() if cause else None
-            yield self._describe_paper("koreksi", f"Koreksi {pending.sebutan}", pending.naskah, tenggat=due)
+            if cause := next(causes, changes[0] if changes else None):
+                due[pending.naskah] = cause.when.date()
+        for correction in package.corrections:
+            papers = [one.naskah for one in correction.papers]
+            actors = dict.fromkeys(actor for paper in papers for actor in find_issuers(self.policy, package, paper))
+            day = min((due[paper] for paper in papers if paper in due), default=None)
+            yield self._describe("koreksi", correction.title, tuple(actors), naskah=papers[0], tenggat=day)
 
     def _list_papers(self, void: tuple[str, ...]) -> Iterator[tuple[_Key, Task]]:
         """Papers wait for the next step's papers. One that was skipped is still work, but holds up nothing."""

@@ -20,7 +20,7 @@ from pbj_rules.app.web.uploads import MAX_BACKUP_GB
 from pbj_rules.documents.papers.pdf import has_soffice
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
-from pbj_rules.values.formatting import FILTERS, rupiah_ringkas, tanggal_panjang
+from pbj_rules.values.formatting import FILTERS, tanggal_panjang
 
 __all__ = ["describe_problem", "moment", "page", "rendered"]
 
@@ -68,7 +68,6 @@ _PAGES.filters |= FILTERS | {
     "kalimat": _sentence,
     "lugas": _say_plainly,
     "temuan": _say_finding,
-    "rupiah_ringkas": rupiah_ringkas,
     "saat": moment,
 }
 _PAGES.globals["ada_libreoffice"] = has_soffice

@@ -12,10 +12,11 @@ from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import save_summary
+from pbj_rules.app.packages.work import EXAMPLE
 from pbj_rules.app.permissions.access import Access, add_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.copying import like_earlier
-from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
+from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget, recall_officials
 from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
@@ -28,7 +29,7 @@ from pbj_rules.values.parse import parse_value
 
 __all__ = ["begin_named", "begin_package", "example", "new_package", "store_package"]
 
-_SAMPLE: Final = "proses-utama/pengadaan-lengkap-barang.yaml"
+_SAMPLE: Final = f"proses-utama/{EXAMPLE}.yaml"
 _ANSWERED: Final = 7  # of its questions: so that the winner is announced, and the next question waits
 
 
@@ -115,6 +116,8 @@ def new_package(
         with session.open_access(who, "mengisi") as access:
             unit = file["paket"].get("perangkat_daerah") or find_only_unit(access)
             proposed = propose_budget(access, unit, file["paket"].get("jenis", ""), start)
+            if "pejabat" not in file:
+                file = with_values(file, recall_officials(access, unit))
         file["paket"] |= {PROPOSED: proposed} | ({"perangkat_daerah": unit} if unit else {})
     return begin_named(session, who, file, name)
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
+import re
+from typing import Any, Final
 
 from attrs import frozen
 
@@ -18,6 +19,9 @@ from pbj_rules.office.store.package_list.summaries import get_kind
 __all__ = ["Addable", "Drafts", "explain_kept", "find_addable", "find_name", "list_addable", "plan_addition"]
 
 
+_ROW: Final = re.compile(r",? ?(?:pada|setelah|sesudah|selama|sebelum) [a-z-]+/\w+(?: huruf \w,? atau)?")
+
+
 @frozen
 class Addable:
     """A paper that can be added. ``id``: its name for `Drafts.add`; ``kapan``: when an office makes it."""
@@ -25,6 +29,11 @@ class Addable:
     id: str
     judul: str
     kapan: str
+
+    @property
+    def occasion(self) -> str:
+        """`kapan` without the rows of the regulation, which tell a clerk nothing."""
+        return _ROW.sub("", self.kapan).strip(", ")
 
 
 @frozen

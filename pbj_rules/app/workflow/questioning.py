@@ -89,9 +89,8 @@ def _by_choice(package: Package, before: Case, question: Question) -> Iterator[O
     for chosen in ([], *([value] for value in question.pilihan)):
         decided = _decided(package, before, question, chosen)
         if decided is not None:
-            said.setdefault(
-                _quote(package, question, decided.rumusan) or _onward(package, question, decided.lanjut), []
-            ).append(package.names.value(chosen))
+            outcome = _quote(package, question, decided.rumusan) or _name_outcome(package, decided.nilai)
+            said.setdefault(outcome, []).append(package.names.value(chosen))
     for quoted, choices in said.items():
         yield Option(None, " atau ".join(choices), quoted)
 
@@ -105,7 +104,7 @@ def _ranges(package: Package, question: Question, row: Row) -> Iterable[Option]:
             None,
             package.names.answer(branch.jika, question.fakta, numbers),
             _quote(package, question, branch.citation.kutipan)
-            or f"{package.names.value(branch.nilai).capitalize()}. {_onward(package, question, branch.lanjut)}",
+            or f"{_name_outcome(package, branch.nilai)}. {_onward(package, question, branch.lanjut)}".strip(),
         )
         for branch in (decision.cabang if decision is not None else ())
     ]
@@ -121,6 +120,11 @@ def _with_what_follows(package: Package, before: Case, question: Question, value
         own = (words for words, all_ in zip(ways, (quoted, onward), strict=True) if Counter(all_)[words] == 1)
         made.append(Option(value, package.names.value(value), next(own, "")))
     return made
+
+
+def _name_outcome(package: Package, outcome: str) -> str:
+    words = package.names.value(outcome)
+    return words[:1].upper() + words[1:]
 
 
 def _explain(package: Package, decision: Keputusan) -> str:
@@ -148,11 +152,12 @@ def _quote(package: Package, question: Question, words: str) -> str:
 
 
 def _onward(package: Package, question: Question, target: str) -> str:
-    """Where a decision leads: to whom, and what is done there."""
+    """Return where a decision leads, if that is not simply on: to the end, or back to somebody."""
     row = package.regulation.row(target) if "/" in target else None
     if row is None or row.jenis == "selesai":
         return "Alur berakhir di sini"
     rows = list(package.regulation.sop[row.sop].baris)
-    back = rows.index(row.label) < rows.index(question.baris.partition("/")[2])
+    if rows.index(row.label) >= rows.index(question.baris.partition("/")[2]):
+        return ""
     who = package.names.doer(row)
-    return f"{'Kembali' if back else 'Lanjut'} ke {f'{who}: ' if who else ''}{package.names.row(row)}"
+    return f"Kembali ke {f'{who}: ' if who else ''}{package.names.row(row)}"

@@ -95,6 +95,7 @@ def download_archive(request: Request, _: Asking, kasus: int) -> Response:
     return send_download(f"paket-{kasus}.zip", desk_of(request).attachments.stream(kasus), MEDIA_TYPES["zip"])
 
 
+@ROUTES.get("/paket/{number}/terbit", include_in_schema=False)
 @ROUTES.get("/paket/{number}/lampiran", include_in_schema=False)
 def show_attachments(request: Request, _: Asking, number: int, untuk: str = "", rahasia: bool = False) -> Response:
     return _render(request, number, untuk, secret=rahasia)
@@ -132,6 +133,8 @@ def _render(
     files = load_files(desk_of(request), number)
     values: dict[str, Any] = {
         "paket": files.package,
+        "nomor": number,
+        "terbit": desk_of(request).list_issued(number),
         "lampiran": files.attachments,
         "pilihan": files.slots,
         "kurang": files.missing,

@@ -43,12 +43,6 @@ def download_issued(request: Request, _: Asking, kasus: int, kode: str) -> Respo
     return Response(paper.content, media_type=WORD, headers={"Content-Disposition": f'inline; filename="{paper.name}"'})
 
 
-@ROUTES.get("/paket/{number}/terbit", include_in_schema=False)
-def show_list(request: Request, _: Asking, number: int) -> Response:
-    """The list, with numbers and codes."""
-    return page(request, "daftar_terbit.html", nomor=number, terbit=desk_of(request).list_issued(number))
-
-
 @ROUTES.get("/paket/{number}/terbit/{kode}", include_in_schema=False)
 def show_issued(request: Request, _: Asking, number: int, kode: str) -> Response:
     """One paper as it was issued."""

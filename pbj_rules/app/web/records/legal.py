@@ -12,7 +12,7 @@ from pbj_rules.app.records.legal import margin_notes, review_of, sign
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
-from pbj_rules.app.web.records.remarks import show_review
+from pbj_rules.app.web.records.law_page import render_law_page
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Refusal
 
@@ -24,7 +24,7 @@ ROUTES: Final = APIRouter(prefix="/paket/{number}", include_in_schema=False)
 @ROUTES.get("/tinjauan")
 def review(request: Request, _: Asking, number: int) -> Response:
     """What a lawyer agrees with, or returns."""
-    return show_review(request, number)
+    return render_law_page(request, number, "tinjauan")
 
 
 @ROUTES.post("/tinjauan")
@@ -41,7 +41,7 @@ def signed(
     with Refusal() as refusal:
         sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
         return RedirectResponse(f"/paket/{number}/tinjauan", 303)
-    return show_review(request, number, 422, salah=refusal.problems)
+    return render_law_page(request, number, "tinjauan", 422, salah=refusal.problems)
 
 
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")

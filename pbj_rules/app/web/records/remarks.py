@@ -13,7 +13,7 @@ from pbj_rules.app.web.access import Asking, SignedIn, desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
-from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.records.law_page import render_law_page
 from pbj_rules.app.web.schema_parts import (
     describe_array,
     describe_object,
@@ -22,7 +22,7 @@ from pbj_rules.app.web.schema_parts import (
 from pbj_rules.errors import Problem, Refusal
 from pbj_rules.inputs.shapes import Choice, Field, Record, Text
 
-__all__ = ["ROUTES", "show_review"]
+__all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
 _NEW: Final = Record(
@@ -129,12 +129,5 @@ def _close(request: Request, number: int, who: str, point: int, state: str, reas
     return (remarks.resolve if state == "selesai" else remarks.decline)(number, who, point, reason)
 
 
-def show_review(request: Request, number: int, status: int = 200, **values: Any) -> Response:
-    """Return the review page, with the warnings of its open points."""
-    desk = desk_of(request)
-    values = {"salah": (), "tinjauan": desk.review(number), "akibat": desk.remarks.preview(number), **values}
-    return page(request, "tinjauan.html", status, **values)
-
-
 def _render(request: Request, number: int, problems: Sequence[Problem], **values: Any) -> Response:
-    return show_review(request, number, 422 if problems else 200, kendala=problems, **values)
+    return render_law_page(request, number, "tinjauan", 422 if problems else 200, kendala=problems, **values)

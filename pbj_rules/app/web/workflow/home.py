@@ -10,10 +10,13 @@ from urllib.parse import urlencode
 from attrs import asdict, evolve, frozen
 from fastapi import APIRouter, Depends, Query, Request, Response
 
+from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.listing import LONGEST_SEARCH, build_filter, list_packages, select_tasks, validate_filter
+from pbj_rules.app.packages.work import EXAMPLE
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.rendering import page
+from pbj_rules.app.web.workflow.gallery import show_gallery
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.app.workflow.overview import export_list, name_method, name_status
 from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, NEWEST, Filter
@@ -94,9 +97,14 @@ Selected = Annotated[Selection, Depends(_parse_selection)]
 
 
 @ROUTES.get("/")
-def show_packages(request: Request, _: Asking, asked: Selected, sesudah: str = "") -> Response:
-    """List the packages; without a search or filter, those that wait for someone come first."""
+def show_packages(request: Request, who: Asking, asked: Selected, sesudah: str = "") -> Response:
+    """List the packages; without a search or filter, those that wait for someone come first.
+
+    The example office shows its gallery instead, until somebody begins a package there.
+    """
     desk = desk_of(request)
+    if desk.office().profile.examples.is_demo and not request.query_params and not _has_own_packages(desk):
+        return show_gallery(request, who)
     today, has_totals = desk.now().date(), not (asked.cari or asked.giliran or asked.tenggat)
     with desk.open_access() as access:
         wanted = asked.build_filter(access, access.turn_actors, today)
@@ -143,6 +151,12 @@ def send_workbook(content: bytes) -> Response:
     """Return the exported list as a download."""
     headers = {"Content-Disposition": 'attachment; filename="daftar-paket.xlsx"'}
     return Response(content, media_type=MEDIA_TYPES["xlsx"], headers=headers)
+
+
+def _has_own_packages(desk: Desk) -> bool:
+    with desk.open_access() as access:
+        latest = [access.kept.cases.case(one.summary.id) for one in access.kept.listing.find(Filter(), 2)]
+    return any(one is not None and one.file.get("kasus") != EXAMPLE for one in latest)
 
 
 def _list_choices(access: Access, kind: str | None) -> dict[str, Any]:

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.desk import StaleError
-from pbj_rules.app.packages import places
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
-from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.records.law_page import render_law_page
+from pbj_rules.app.web.rendering import describe_problem
 from pbj_rules.app.web.workflow.pinning import IMPACT
-from pbj_rules.app.workflow.laws import name_law
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.shapes import Field, Record, Text
@@ -46,7 +44,7 @@ def change_law(
 
 @ROUTES.get("/paket/{number}/hukum", include_in_schema=False)
 def show_law(request: Request, _: Asking, number: int) -> Response:
-    return _render(request, number)
+    return render_law_page(request, number, "hukum")
 
 
 @ROUTES.post("/paket/{number}/hukum", include_in_schema=False)
@@ -58,21 +56,6 @@ def submit_law(
             desk_of(request).laws.change(number, who.name, regulasi, alasan, revisi)
             return RedirectResponse(f"/paket/{number}", 303)
     except StaleError:
-        return _render(request, number, 412, "Paket baru saja berubah. Periksa lagi akibatnya.", alasan)
-    return _render(request, number, 422, describe_problem(refusal.problems[0]), alasan)
-
-
-def _render(request: Request, number: int, status: int = 200, message: str = "", reason: str = "") -> Response:
-    desk = desk_of(request)
-    package = desk.package(number)
-    current = package.stored.file.get("regulasi") or package.office.engine.regulation.id
-    other = next((law for law in desk.laws.list_choices() if law != current), None)
-    shown = {
-        "paket": package,
-        "kini": current,
-        "lain": other,
-        "dampak": desk.laws.preview(number, other) if other else None,
-        "nama": partial(name_law, package.office),
-        "sebut": str if package.faults else partial(places.called, package),
-    }
-    return page(request, "hukum_paket.html", status, salah=message, alasan=reason, **shown)
+        message = "Paket baru saja berubah. Periksa lagi akibatnya."
+        return render_law_page(request, number, "hukum", 412, tolakan=message, alasan=alasan)
+    return render_law_page(request, number, "hukum", 422, tolakan=describe_problem(refusal.problems[0]), alasan=alasan)

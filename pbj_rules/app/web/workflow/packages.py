@@ -19,6 +19,7 @@ from pbj_rules.app.packages import places
 from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import remedy
+from pbj_rules.app.packages.work import arrange_tasks
 from pbj_rules.app.permissions.redaction import HIDDEN
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import signatures
@@ -151,8 +152,9 @@ def lead(package: Requested, p: str) -> Response:
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
         return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")
     if (paper := paper_with(package, p)) is not None:
-        view = f"/semua?p={quote(p)}" if package.drafts[paper].compiled.needs_docxtpl else ""
-        return _to(package, "" if package.withholds(paper) else f"/naskah/{paper}{view}#{quote(p)}")
+        is_typed_in_place = not package.drafts[paper].compiled.needs_docxtpl
+        editor = f"/naskah/{paper}" if is_typed_in_place else f"/tahap?hanya={paper}&p={quote(p)}"
+        return _to(package, "" if package.withholds(paper) else f"{editor}#{quote(p)}")
     if p == "paket.pagu":
         return _to(package, "/pagu")
     entry = places.entry_of(package, p)  # a table that none of its papers prints yet can be pasted all the same
@@ -216,6 +218,8 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     line = told["rencana"] = Purchases(desk_of(request)).find_line(package.id)
     if line is not None and line.is_spent_by_purchases(package):
         told |= {"tanya": None, "metode": None, "kerja": evolve(told["kerja"], tasks=())}
+    with desk_of(request).open_access() as access:
+        told["urutan"] = arrange_tasks(told["kerja"].tasks, access.turn_actors, told["hari_ini"])
     told["hitam"] = screen_package(package)
     told["lalu"] = next((one for one in decisions if one.answered), None)
     known = [law for one in decisions for law in one.otherwise]

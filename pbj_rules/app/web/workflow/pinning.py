@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.desk import StaleError
-from pbj_rules.app.packages import places
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.api import SeenRevision, respond_with, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
-from pbj_rules.app.web.rendering import describe_problem, page
+from pbj_rules.app.web.records.law_page import render_law_page
+from pbj_rules.app.web.rendering import describe_problem
 from pbj_rules.app.web.schema_parts import (
     refer_to,
 )
@@ -50,7 +49,7 @@ def move_rules(
 @ROUTES.get("/paket/{number}/aturan", include_in_schema=False)
 def show_preview(request: Request, _: Asking, number: int) -> Response:
     """Show the consequences, with the form that confirms the move."""
-    return _render(request, number)
+    return render_law_page(request, number, "aturan")
 
 
 @ROUTES.post("/paket/{number}/aturan", include_in_schema=False)
@@ -68,11 +67,6 @@ def confirm_move(
             desk_of(request).move_rules(number, who.name, alasan, revisi, to=ke)
             return RedirectResponse(f"/paket/{number}", 303)
     except StaleError:
-        return _render(request, number, 412, "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya.", alasan)
-    return _render(request, number, 422, describe_problem(refusal.problems[0]), alasan)
-
-
-def _render(request: Request, number: int, status: int = 200, message: str = "", reason: str = "") -> Response:
-    impact = desk_of(request).preview_rules(number)
-    name = str if impact.before.faults else partial(places.called, impact.before)
-    return page(request, "aturan.html", status, dampak=impact, sebut=name, salah=message, alasan=reason)
+        message = "Paket atau aturannya baru saja berubah. Periksa lagi akibatnya."
+        return render_law_page(request, number, "aturan", 412, tolakan=message, alasan=alasan)
+    return render_law_page(request, number, "aturan", 422, tolakan=describe_problem(refusal.problems[0]), alasan=alasan)
