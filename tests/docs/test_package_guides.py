@@ -38,10 +38,31 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
     assert "027/1/HPS/DINAS-KESEHATAN/VII/2020" in "".join(paragraphs_in(open_paper(Path("hps.docx").read_bytes())))
 
 
-def test_route_table_matches_the_api(app):
-    def normalize(path):
-        return re.sub(r"{\w+}", "{}", path.removeprefix("/api"))
+def normalize(path):
+    return re.sub(r"{\w+}", "{}", path.removeprefix("/api").replace("…", "/kasus/{id}"))
 
+
+def begins_with(path, prefix):
+    return path == prefix or path.startswith((f"{prefix}/", f"{prefix}."))
+
+
+def test_route_tables_match_the_api(app):
+    """The page names each route, or the path that it begins with, and nothing that is not served."""
+    page = PAGES["docs/integration/http.md"]
     served = {(method.upper(), normalize(path)) for path, calls in app.openapi()["paths"].items() for method in calls}
-    listed = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/[^`?]*)", PAGES["docs/integration/http.md"])
-    assert {(method, normalize(path)) for method, path in listed} == served | {("GET", "/openapi.json")}
+    named = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/[^`?]*)", page)
+    listed = {(method, normalize(path)) for method, path in named}
+    assert listed - served == {("GET", "/openapi.json")}
+
+    table = page.split("| Subject | Paths |")[1].split("\n\n")[0]
+    prefixes = [normalize(path) for path in re.findall(r"`([/…][^`]*)`", table)]
+    for prefix in prefixes:
+        assert any(begins_with(path, prefix) for _, path in served), prefix
+    for method, path in served - listed:
+        assert any(begins_with(path, prefix) for prefix in prefixes), (method, path)
+
+
+def test_description_explains_every_route(app):
+    for path, calls in app.openapi()["paths"].items():
+        for method, call in calls.items():
+            assert call.get("description"), (method, path)

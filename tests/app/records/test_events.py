@@ -4,7 +4,6 @@ import json
 import logging
 import re
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import pytest
 from attrs import evolve
@@ -16,6 +15,7 @@ from pbj_rules.office.backup import restore
 from tests.app.admin.test_rule_changes import QUORUM
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.conftest import NOW, desk, own_folder, program  # noqa: F401
+from tests.docs.harness import find_blocks
 from tests.office.store.conftest import address, postgresql  # noqa: F401
 from tests.releases.fixtures import unpack
 from tests.staff import UNIT, load_tender, staff_office
@@ -159,8 +159,8 @@ def test_simultaneous_retries_change_a_package_once(address):
 
 
 def test_the_guides_callback_prints_what_it_says(own_folder, monkeypatch, capsys):
-    guide = (Path(__file__).parents[3] / "docs/integration/http.md").read_text("utf-8")
-    (code,) = re.findall(r"```python\n(.*?)```", guide, re.DOTALL)
+    blocks = find_blocks("docs/integration/http.md")
+    (code,) = [block.code for block in blocks if block.tested_by == "tests/app/records/test_events.py"]
     monkeypatch.chdir(own_folder.parent)
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall("# -> (.*)", code)
