@@ -18,7 +18,7 @@ if TYPE_CHECKING:  # the tests import this file without MkDocs
 
 ROOT = Path(__file__).parents[1]
 ROOT_PAGES = ("README.md", "CONTRIBUTING.md", "CHANGELOG.md")
-INDONESIAN = ("staf/", "kantor/", "hukum/", "reference/cli.md")
+INDONESIAN = ("staf/", "kantor/", "hukum/")
 
 
 def on_files(files: Files, config: MkDocsConfig) -> None:
