@@ -97,7 +97,7 @@ def test_its_paper_says_what_its_own_rules_profile_and_case_hold(folder: Path, w
 
 def test_the_page_about_a_regulation_of_ones_own_shows_the_whole_example() -> None:
     page = (DOCS / "hukum/mengubah-aturan.md").read_text(encoding="utf-8")
-    shown = dict(re.findall(r"```yaml\n# kantor/aturan/(\S+)\n(.*?)```", page, re.DOTALL))
+    shown = dict(re.findall(r"```yaml\n# kecamatan/aturan/(\S+)\n(.*?)```", page, re.DOTALL))
     assert shown == {file.name: file.read_text(encoding="utf-8") for file in (SUBDISTRICT / "aturan").iterdir()}
 
 
