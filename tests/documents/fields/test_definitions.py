@@ -51,7 +51,8 @@ def test_papers_and_checks_share_winner_and_price(tmp_path, override, bid, other
 
 def test_the_documented_overrides_take_effect(tmp_path):
     page = (Path(__file__).parents[3] / "docs/hukum/templat.md").read_text(encoding="utf-8")
-    office = open_office(tmp_path, "".join(re.findall(r"```yaml\n(.*?)```", page, re.DOTALL)))
+    overrides = re.findall(r"```yaml\n# kantor/definisi.yaml\n(.*?)```", page, re.DOTALL)
+    office = open_office(tmp_path, "".join(overrides))
     assert find_ids(build_case("Setor amplop"), office) == [EARLY]
 
     signed = office.engine.read(CASE | {"pejabat": {"kpa": {"nama": "Ani"}, "ppk": {"nama": "Budi"}}})
