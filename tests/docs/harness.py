@@ -32,7 +32,6 @@ CASES = {
     "typed-dates": ("pengadaan-lengkap-barang.yaml", {}),
     "failing-check": ("tender-yang-diketik.yaml", {"paket": {"pagu": 2_000_000_000}}),
 }
-SHORT_CASE = {"short": ("../tender-seleksi/adendum-hps-disetujui-ppk.yaml", {})}
 
 
 class Block(NamedTuple):
@@ -83,7 +82,7 @@ class PageRunner:
     def __init__(self, page, case="scheduled"):
         self.page, self.blocks = page, find_runnable(page)
         self.variables, self.written = {}, []
-        sample, changes = (CASES | SHORT_CASE)[case]
+        sample, changes = CASES[case]
         shutil.copy(SAMPLES / sample, "kasus.yaml")
         if changes:
             merge_into(Path("kasus.yaml"), changes)

@@ -11,8 +11,6 @@ GUIDE = "docs/integration/guide.md"
 
 
 def list_cases(page):
-    if page == "docs/hukum/tinjauan.md":  # each of its commands drafts and compares every paper
-        return ["short"]
     takes_case = any(block.language == "python" and "kasus.yaml" in block.code for block in find_runnable(page))
     return CASES if takes_case else ["scheduled"]
 
