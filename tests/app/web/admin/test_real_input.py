@@ -1,21 +1,19 @@
 """The shipped exports go unedited to cited decisions and final papers, by the steps of the manual."""
 
-import re
 import shlex
 from datetime import UTC, datetime
 from io import BytesIO
-from pathlib import Path
 
 from docx import Document
 from lxml.html import fromstring
 
 from pbj_rules.cli.main import main
 from tests.app.web.admin.test_importing import take
+from tests.docs.harness import find_blocks
 from tests.releases.office import open_office
 from tests.yaml_files import load_yaml
 
-GUIDE = (Path(__file__).parents[4] / "docs" / "staf/impor.md").read_text(encoding="utf-8")
-BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", GUIDE, re.DOTALL))
+COMMANDS, VALUES = (block.code for block in find_blocks("docs/staf/impor.md")[:2])
 ANSWERS = {
     "perlu_asistensi": False,
     "spek_rab_disetujui": True,
@@ -36,7 +34,7 @@ def issue_paper(client, name):
 
 def test_exports_reach_cited_decisions_and_final_papers(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    for command in BLOCKS["sh"].splitlines():
+    for command in COMMANDS.splitlines():
         assert main(shlex.split(command)[1:]) == 0
     _, client = open_office(tmp_path / "kantor", datetime(2026, 12, 1, tzinfo=UTC))
     follow_guide(client, tmp_path)
@@ -59,7 +57,7 @@ def follow_guide(client, home):
     assert "CV. ANDAI JAYA" in doubt
 
     client.post("/paket/1/daftar-hitam", data={"kode": code, "nilai": "ya"}).raise_for_status()
-    client.patch("/api/kasus/1", json=load_yaml(BLOCKS["yaml"])).raise_for_status()
+    client.patch("/api/kasus/1", json=load_yaml(VALUES)).raise_for_status()
     hps, award = issue_paper(client, "hps"), issue_paper(client, "ba-penetapan-pemenang")
     assert [text for text in ("612.500,50", "77.758.513,14", "784.654.087,14", "belas sen") if text not in hps] == []
     assert "CV. CONTOH MEBEL" in award
