@@ -14,6 +14,7 @@ from attrs import frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
+from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.documents import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.question import Question
@@ -23,6 +24,7 @@ from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
+from pbj_rules.inputs.places import with_values
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import samples_directory
 
@@ -158,7 +160,10 @@ def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int |
         raise InputError.of("skenario ini tidak mempunyai jawaban itu", kode="pemakaian-salah")
     if answer is not None and answers[answer] is not None:
         case = office.engine.answer(case, question.fakta, answers[answer])
-    return begin_named(session, who, case.to_dict(), case.kasus)
+    file = case.to_dict()
+    if case.sop == next(iter(office.engine.sops)):  # as any new procurement, so that its dates are proposed
+        file = with_values(file, list_presets(office, file))
+    return begin_named(session, who, file, case.kasus)
 
 
 def _start_case(office: Office, scenario: Scenario, today: date) -> tuple[Case, Question]:
