@@ -15,6 +15,7 @@ from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.workflow.impact import preview_impact, summarize_outcome
 from pbj_rules.documents.papers.effects import describe_effect
 from pbj_rules.engine.analysis.comparing import compared, subtract_findings
+from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
@@ -72,6 +73,7 @@ def _read_cases(office: Office, ids: list[int]) -> Iterator[StoredCase]:
 
 @frozen
 class _Outcome:
+    case: Case
     regulation: Regulation
     result: Result
     findings: tuple[Pemeriksaan, ...]
@@ -95,7 +97,8 @@ class _Screening:
         before = self._evaluate(package, package.office, is_checked)
         if self._change.jenis == CHECK and is_current and not before.findings:
             return "", ""
-        after = self._evaluate(package, self._proposed, is_checked)
+        # A change adds no field, so a case that today's rules read needs no second reading, which costs the most.
+        after = self._evaluate(package, self._proposed, is_checked, before.case if is_current else None)
         self.papers[package.id] = len(after.result.dokumen)
         group, effect = _compare(before, after)
         if group and not is_current:
@@ -107,16 +110,16 @@ class _Screening:
             return (group, effect) if own[0] == "diputus_lain" else own
         return group, effect
 
-    def _evaluate(self, package: Package, office: Office, is_checked: bool) -> _Outcome:
+    def _evaluate(self, package: Package, office: Office, is_checked: bool, case: Case | None = None) -> _Outcome:
         engine, change = self._get_engine(office.engine), self._change
         try:
-            case = engine.read(package.file)
+            case = case or engine.read(package.file)
         except InputError:  # a move would drop the values that these rules do not know
             case = (package if office is package.office else preview_impact(package, office).after).typed
         result = engine.evaluate(case)
         failed = office.prepare(case, result).findings if is_checked else ()
         findings = tuple(one for one in failed if change.jenis != CHECK or one.id == change.id)
-        return _Outcome(engine.ruling(case).regulation, result, findings)
+        return _Outcome(case, engine.ruling(case).regulation, result, findings)
 
     def _is_read_by_checks(self) -> bool:
         """Checks cost far more than decisions, so they run only if their text names the parameter."""
