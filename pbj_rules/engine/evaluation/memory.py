@@ -76,7 +76,9 @@ def memory_of(case: Case, regulation: Regulation) -> Memory:
     constants = {**_settings(regulation), **case.parameter, "tanggal": case.tanggal}
     applicant = [("pemohon", case.penyedia[0])] if case.penyedia else []
     for part, fields in (("paket", case.paket), *case.bagian.items(), *applicant):
-        constants |= {f"{part}.{key}": value for key, value in fields.items() if value is not None}
+        for key, value in fields.items():
+            if value is not None:
+                constants[f"{part}.{key}"] = value
     fill_fallbacks(constants, case, regulation)
     if "pemohon.npwp" in constants:
         constants["pemohon.npwp"] = canonical_npwp(constants["pemohon.npwp"])

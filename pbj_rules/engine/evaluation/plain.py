@@ -23,9 +23,13 @@ class PlainEvaluator(Walker):
         conditions = [*enumerate(map(compile_condition, agenda.conditions))]
 
         def match(given: Values, collections: Collections) -> tuple[Mapping[str, bool], Collection[int]]:
-            values, derived = {**given}, {}
+            values, derived, holding = given, {}, []
             for name, holds in derivations:
-                values[name] = derived[name] = holds(values, collections)
-            return derived, [position for position, holds in conditions if holds(values, collections)]
+                derived[name] = holds(values, collections)
+                values = {**given, **derived}
+            for position, holds in conditions:
+                if holds(values, collections):
+                    holding.append(position)
+            return derived, holding
 
         return match

@@ -7,7 +7,7 @@ on and where the token goes are the same for both, and are decided here.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple, TypeAlias
 
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.engine.evaluation.stretches import Stretch
@@ -21,6 +21,8 @@ from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
 
 __all__ = ["Agenda", "Compiler", "Matcher", "Outcome", "Step"]
+
+_NOTHING: Final[dict[str, Any]] = {}  # never changed
 
 
 @frozen(cache_hash=True)
@@ -62,13 +64,19 @@ class Outcome(NamedTuple):
 class _Candidate:
     """A rule that has all that it needs.
 
-    ``position``: of its condition in the agenda, None without one. ``returns``: whether it ends a call.
+    ``position``: of its condition in the agenda, None without one. ``returns``: whether it ends a call; ``moves``,
+    ``arrives`` and ``calls`` likewise tell its kind. ``premises``: the names that it rests on, unless they depend on
+    the values, for which there is ``list_premises``.
     """
 
     rule: Rule
     position: int | None
     returns: bool
-    list_premises: Callable[[Values], Iterable[str]]
+    moves: bool
+    arrives: bool
+    calls: bool
+    premises: Sequence[str]
+    list_premises: Callable[[Values], Iterable[str]] | None
     results: tuple[tuple[str, TermFunction], ...]
     target: str
     following: str
@@ -96,7 +104,7 @@ class Step:
     ) -> None:
         self._program, self._stretches, self._compile_agenda = program, stretches, compile_agenda
         self._rules = program.rules_at.get(stage, ())
-        self._plans: dict[tuple[str, ...], _Plan] = {}
+        self._plans: dict[tuple[str, ...] | None, _Plan] = {}  # by the names that have values; None: all
         self.decision = program.decision_at.get(stage)
         symbols = dict.fromkeys(symbol for rule in self._rules for symbol in rule.names)
         self._derived = list_derived(symbols, program.regulation.fakta)
@@ -119,49 +127,46 @@ class Step:
         collections: Collections | None = None,
     ) -> Outcome:
         """Return what comes of the stage. ``given``: the values of ``asked``, ``constants`` and ``decisions``."""
-        names = zip(self._names, given, strict=True)
-        values = {name: value for name, value in names if value is not None}
-        collections = collections or {}
-        known = (*values, *collections)
+        collections = collections or _NOTHING
+        values = {}
+        for at, name in enumerate(self._names):  # comprehensions are calls, and this runs at every step
+            if given[at] is not None:
+                values[name] = given[at]
+        known = (*values, *collections) if collections or len(values) < len(given) else None
         plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
-        derived, holding = plan.match(values, collections) if plan.match is not None else ({}, ())
-        leg: list[Firing] = []
+        derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
+        leg: Leg = ()
         if derived:
             values.update(derived)
-            leg += (_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived)
+            leg = tuple([_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived])
         moving: _Candidate | None = None
         for one in plan.candidates:
-            rule = one.rule
             if one.position is not None and one.position not in holding:
                 continue
+            rule = one.rule
             if one.returns and (caller[0] != rule.caller or (status == FINISHED) is (rule.kind is RuleKind.ABORT)):
                 continue
-            if rule.kind is not RuleKind.DOCUMENT:
+            if one.moves:
                 if moving is not None:
                     raise overlap(moving.rule, rule)
                 moving = one
-            results = {name: compute(values, {}) for name, compute in one.results} if one.results else {}
-            if rule.kind is RuleKind.MOVE and not one.target:
-                results |= arrival(following)
-            premises = {name: values[name] for name in one.list_premises(values) if name in values}
-            leg.append(Firing(rule, visit, premises, results))
+            results = arrival(following) if one.arrives else _NOTHING
+            if one.results:
+                results = {name: compute(values, {}) for name, compute in one.results} | results
+            premises = {}
+            for name in one.premises if one.list_premises is None else one.list_premises(values):
+                if name in values:
+                    premises[name] = values[name]
+            leg += (Firing(rule, visit, premises, results),)
         if moving is None:
-            return Outcome(tuple(leg), self._list_missing(values, collections))
+            return Outcome(leg, self._list_missing(values, collections))
         rule, target = moving.rule, moving.target or following
         if moving.returns:
             visit, caller = caller[1], ("", 0)
-        return Outcome(
-            tuple(leg),
-            (),
-            target,
-            visit,
-            rule.status or status,
-            (rule.caller, visit) if rule.kind is RuleKind.CALL else caller,
-            moving.following,
-            self._stretches.get((target, moving.following)),
-            rule.branch,
-            moving.decided,
-        )
+        elif moving.calls:
+            caller = (rule.caller, visit)
+        stretch, status = self._stretches.get((target, moving.following)), rule.status or status
+        return Outcome(leg, (), target, visit, status, caller, moving.following, stretch, rule.branch, moving.decided)
 
     def prepare(self) -> None:
         """Compile the stage for a case that lacks nothing."""
@@ -244,7 +249,8 @@ def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[s
     terms = rule.branch.hasil if rule.branch is not None else {}
     fixed = {one.name for one in rule.needs if one.source is not Source.PARAMETER}
     fixed |= {one.name for term in terms.values() for one in symbols_of(term)}
-    list_reasons = _compile_reasons(rule.condition or And(()), True, fixed)
+    condition = rule.condition or And(())
+    list_reasons, is_constant = _compile_reasons(condition, True, fixed), _has_one_way(condition, True, fixed)
     by_reasons: dict[tuple[str, ...], Sequence[str]] = {}
 
     def list_premises(values: Values) -> Sequence[str]:
@@ -256,7 +262,11 @@ def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[s
         rule,
         position,
         rule.kind in (RuleKind.RETURN, RuleKind.ABORT),
-        list_premises,
+        rule.kind is not RuleKind.DOCUMENT,
+        rule.kind is RuleKind.MOVE and rule.target is None,
+        rule.kind is RuleKind.CALL,
+        list_premises({}) if is_constant else (),
+        None if is_constant else list_premises,
         tuple((name, compile_term(term)) for name, term in terms.items()),
         str(rule.target) if rule.target is not None else "",
         stage_after(rule.row, rule.branch) if rule.branch is not None else "",
@@ -264,12 +274,21 @@ def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[s
     )
 
 
+def _has_one_way(tree: Condition, truth: bool, fixed: set[str]) -> bool:
+    """Return whether a tree is ``truth`` for the same reasons, whatever the values are."""
+    if isinstance(tree, Not):
+        return _has_one_way(tree.part, not truth, fixed)
+    if not isinstance(tree, And | Or) or all(one.name in fixed for one in symbols_of(tree)):
+        return True
+    return count_alternatives(tree, truth) == 1
+
+
 def _compile_reasons(tree: Condition, truth: bool, fixed: set[str]) -> Callable[[Values], tuple[str, ...]]:
     """Return a function that lists the names, beyond ``fixed``, of the first way in which a tree is ``truth``."""
     if isinstance(tree, Not):
         return _compile_reasons(tree.part, not truth, fixed)
-    names = tuple(one.name for one in symbols_of(tree) if one.name not in fixed)
-    if not names or not isinstance(tree, And | Or) or count_alternatives(tree, truth) == 1:
+    if _has_one_way(tree, truth, fixed) or not isinstance(tree, And | Or):
+        names = tuple(one.name for one in symbols_of(tree) if one.name not in fixed)
         return lambda _: names
     parts = [(compile_condition(part), _compile_reasons(part, truth, fixed)) for part in tree.parts]
     if isinstance(tree, And) is truth:

@@ -95,8 +95,9 @@ class Walker:
             if not outcome.stage:
                 return Trace(tuple(legs), stage, visit, status, outcome.missing, numbers)
             _, _, stage, visit, status, caller, following, stretch, _, made = outcome
-            decided |= made
-            if stage.startswith("di:"):
+            if made:
+                decided |= made
+            if stage[:3] == "di:":
                 visit = visits[stage] = visits.get(stage, 0) + 1
         raise looping(stage)
 
