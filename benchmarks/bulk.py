@@ -10,10 +10,11 @@ from functools import cache, partial
 from itertools import cycle, islice
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from time import perf_counter
 from typing import Any, Final, NamedTuple
 
 from benchmarks.cases import cases
-from benchmarks.measuring import INSTALLED, ROOT, Measurement, costs, faster
+from benchmarks.measuring import INSTALLED, ROOT, WALL, Measurement, Turn, costs, faster
 from pbj_rules import Office
 
 FEW: Final = 10_000
@@ -41,6 +42,7 @@ class Used(NamedTuple):
     busy: float
     memory: float
     result: float
+    wall: float
 
 
 def batch(many: int) -> Iterator[Measurement]:
@@ -51,11 +53,13 @@ def batch(many: int) -> Iterator[Measurement]:
         enough = written(folder, decided, ENOUGH)
         yield Measurement(
             "`pbj batch`: time per case",
-            {"1 process": lambda: run(enough, 1).busy, "2 processes": lambda: run(enough, 2).busy},
-            [faster("2 processes", "1 process", least=1.6)],
+            {**time_run("1 process", enough, 1), **time_run("2 processes", enough, 2)},
+            [faster(f"2 processes{clock}", f"1 process{clock}", least=1.6) for clock in (WALL, "")],
             rounds=5,
-            note=f"{ENOUGH:,} cases, JSON Lines in and out. Two processes count as half of the workers' CPU time "
-            "plus all of the parent's, which starts, reads and writes alone.",
+            note=f"{ENOUGH:,} cases, JSON Lines in and out. The wall-clock rows are what was measured on the clock. "
+            "The other row for two processes is computed: half of the workers' CPU time plus all of the parent's. "
+            "The parent starts, reads and writes alone, each worker loads the rules again, and on two cores the "
+            "three processes compete.",
         )
         finished = written(folder, [Office.open().engine.read(file).to_dict() for file in FINISHED], FILES)
         yield Measurement(
@@ -82,6 +86,17 @@ def batch(many: int) -> Iterator[Measurement]:
         yield Measurement("`pbj batch`: size of a result", results, unit="kB", rounds=1)
 
 
+def time_run(name: str, given: Path, processes: int) -> dict[str, Turn]:
+    """Return two turns for one run: its time on the clock, and then its CPU time."""
+    runs: list[Used] = []
+
+    def start() -> float:
+        runs.append(run(given, processes))
+        return runs[-1].wall
+
+    return {name + WALL: start, name: lambda: runs[-1].busy}
+
+
 def written(folder: Path, different: Sequence[Mapping[str, Any]], size: int) -> Path:
     """As many cases as asked for, by turns of these, each with its own name."""
     file = folder / f"{size}.jsonl"
@@ -96,10 +111,12 @@ def run(given: Path, processes: int, *options: str, out: str = "hasil.jsonl") ->
     results = given.with_name(out)
     command: list[str | Path] = ["batch", given, "--out", results, "--proses", f"{processes}", *options]
     program = [sys.executable, "-c", BATCH, *command]
+    started = perf_counter()
     told = subprocess.run(program, env=INSTALLED, stdout=subprocess.PIPE, text=True, check=True).stdout
+    wall = perf_counter() - started
     status, own, workers, memory = json.loads(told.splitlines()[-1])
     assert status == 0, told
     busy = own + workers / processes
     result = results.stat().st_size / size
     results.unlink()  # a million take more than ten gigabytes
-    return Used(busy / size, memory, result)
+    return Used(busy / size, memory, result, wall / size)

@@ -25,23 +25,32 @@ EVALUATORS: Final = (
 
 
 def evaluation() -> Iterator[Measurement]:
-    ways, targets = [*OTHERS, "plain", "plain without reuse"], [faster("plain", "clipspy", least=3)]
-    peers = list(OTHERS[1:])
+    ours = [f"{name} without reuse" for name in EVALUATORS]
+    ways, peers = [*OTHERS, *ours], list(OTHERS[1:])
+    targets, with_reuse = [costs(ours[0], "rule-engine", most=1)], [faster("plain", "clipspy", least=3)]
     if "durable" in EVALUATORS:
-        ways += [HOST, "durable", "durable without reuse"]
-        targets += [faster("durable", "clipspy", least=1), costs("durable without reuse", HOST, most=1.3)]
+        ways.insert(-1, HOST)
+        targets.append(costs("durable without reuse", HOST, most=1.3))
+        with_reuse.append(faster("durable", "clipspy", least=1))
         peers.append("durable-rules")
     yield Measurement(
-        "Evaluating a case",
+        "Deciding a case, every step matched anew",
         {way: asked(way) for way in ways},
         targets,
-        ours=EVALUATORS,
-        note="Each round has 1,000 new random cases of two SOPs. The peers only decide. Our evaluators, durable (the "
-        "default) and plain, also select the papers and record why each rule fired. Both reuse the outcome of a "
-        "step whose inputs they have seen before, which no peer does. These cases draw counts from eight values, so "
-        "nearly every step is reused except the one that reads the budget. The rows without reuse match every step "
-        "anew, durable on the C core of durable-rules: they are the like-for-like comparison of engines. "
-        f"Versions: {list_versions(*peers)}.",
+        ours=ours,
+        note="This is the like-for-like comparison of engines. Each round has 1,000 new random cases of two SOPs. "
+        "durable, the default, matches on the C core of durable-rules; plain matches in Python. The peers only decide. "
+        "Ours also count visits to rows, select the papers and record why each rule fired. In plain's profile, testing "
+        "the conditions takes about a tenth; recording firings takes a sixth, and the rest is the walk from row to "
+        f"row. Versions: {list_versions(*peers)}.",
+    )
+    yield Measurement(
+        "Deciding a case, with reuse of steps",
+        {way: asked(way) for way in ("clipspy", *EVALUATORS)},
+        with_reuse,
+        note="As shipped, both evaluators reuse the outcome of a step whose inputs they have seen before. No peer "
+        "does, so this shows the gain of that cache, not a faster engine. The cases draw their counts from eight "
+        "values, which favours reuse: nearly every step is reused, except the one that reads the budget.",
     )
 
 

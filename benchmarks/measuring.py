@@ -19,6 +19,7 @@ from attrs import frozen
 ROOT: Final = Path(__file__).resolve().parents[1]
 PBJ: Final = "from pbj_rules.cli.main import main; main()"
 ROUNDS: Final = 9
+WALL: Final = ", wall-clock"  # ends the name of a time that is no CPU time
 INSTALLED: Final = {**os.environ, "PYTHONDONTWRITEBYTECODE": ""}  # users have bytecode caches
 
 Turn = Callable[[], float]  # works once, and gives what that took

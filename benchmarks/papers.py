@@ -59,11 +59,11 @@ def papers() -> Iterator[Measurement]:
             "Rendering a paper",
             dict(ways(Path(folder))),
             [costs("pbj-rules", "ZIP floor", most=3)],
-            note="30 values, a picture and a table of 15 rows. The floor only compresses and packs the finished XML. "
-            "pbj-rules reuses its compiled template and also seals the paper; the peers open theirs for each paper. "
-            "Its profile is about a third packing, a fifth Jinja, a quarter digesting the words, and the rest sealing. "
+            note="A synthetic paper: 30 values, a picture and a table of 15 rows. The floor only packs the "
+            "finished XML. The peers open their template for each paper, while pbj-rules reuses its compiled one, so "
+            "the real package below is the fairer comparison. Only pbj-rules seals the paper, and the seal is half of "
+            "its time: a quarter reads the words back to digest them, and a quarter digests and packs the parts. "
             f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater needs npm.",
-            ours=["pbj-rules"],
             unit="ms",
         )
     office = Office.open()
@@ -80,8 +80,12 @@ def papers() -> Iterator[Measurement]:
         slow = Office.open(folder)
         assert render(slow) == render(office)
         turns = {"all papers": here(partial(render, office)), "with docxtpl alone": here(partial(render, slow))}
-        note = "docxtpl alone is the same package with `perender: docxtpl` in the profile."
-        yield Measurement(f"The {render(office)} papers of a complete package", turns, unit="ms", note=note)
+        note = (
+            "A shipped sample, from its case file to sealed Word files, with the computing of every value. "
+            "docxtpl alone is the same package with `perender: docxtpl` in the profile."
+        )
+        title = f"The {render(office)} papers of a complete package"
+        yield Measurement(title, turns, ours=["all papers"], unit="ms", note=note)
 
 
 def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
@@ -99,6 +103,7 @@ def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
     expected = words(ours.pack(changed))
     assert ROWS[-1]["harga"] == expected[-1]
     yield "ZIP floor", here(lambda: [ours.pack(changed) for _ in range(MANY)], MANY)
+    yield "pbj-rules without its seal", here(lambda: [ours.pack(ours.render(values)) for _ in range(MANY)], MANY)
     yield "pbj-rules", here(lambda: [ours.sealed(ours.render(values), "") for _ in range(MANY)], MANY)
     try:
         curly = template(folder / "curly.docx", "{{{}}}", ["{#tabel}{uraian}", "{volume}", "{harga}{/tabel}"])

@@ -53,7 +53,8 @@ def plan() -> Iterator[Measurement]:
             [costs(name, "ordinary case", most=2) for name in turns],
             rounds=3,
             note=f"Whole commands in one process. {ROWS:,} generated rows of {len(HEADINGS)} columns; wider exports "
-            "take longer to read. The ordinary cases are those of part `batch`, JSON Lines in and out.",
+            "take longer to read. The ordinary cases are those of part `batch`, JSON Lines in and out. A "
+            "row is evaluated and also checked; the Excel row is unzipped and parsed, and written to two outputs.",
         )
         yield Measurement(
             "A year's plan: peak memory",

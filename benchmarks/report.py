@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from benchmarks.measuring import ROOT
+from benchmarks.measuring import ROOT, WALL
 from benchmarks.results import Result, Results, format_figure
 from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
 
@@ -16,35 +16,84 @@ WIDTH: Final = 700  # of a column of the chart
 LINE: Final = 24
 HEAD: Final = """# Benchmarks
 
-pbj-rules is compared with peers, and with floors: the least that a job can cost.
-`python3 dev.py benchmark` generates this page; `python3 dev.py benchmark PART` updates one part.
+What pbj-rules costs, on {machines}. Times are CPU times unless they say wall-clock.
 
-Times are CPU times unless stated. The candidates take turns in each round, and their answers must be equal.
-A time is the median of the rounds; a ratio is the median of the ratios within each round.
-A busy machine can double the times but changes the ratios little. Measured on {machines}.
-
+| Job | Figure |
+|---|--:|"""
+METHOD: Final = """
 ![Times of pbj-rules and its peers](../images/benchmarks.svg)
 
-## Targets
+## Method
 
-| Benchmark | Measured | Target | Result |
-|---|---|---|---|"""
+`python3 dev.py benchmark` generates this page; `python3 dev.py benchmark PART` updates one part.
+pbj-rules is compared with peers, and with floors: the least that a job can cost.
+The candidates take turns in each round, and their answers must be equal.
+A time is the median of the rounds. A target's ratio is the median of the ratios within each round.
+The ratios at the top divide two medians.
+A busy machine can double the times but changes the ratios little."""
+# The job, its part and its candidate; with a second candidate, the figure is the first one's time over the second's.
+HEADLINES: Final = (
+    ("A case, from its input to cited JSON", "mapping", "durable", ""),
+    (
+        "Deciding without reuse: our default evaluator's time over CLIPS's",
+        "evaluation",
+        "durable without reuse",
+        "clipspy",
+    ),
+    ("Deciding without reuse: our plain evaluator's time over CLIPS's", "evaluation", "plain without reuse", "clipspy"),
+    (
+        "The default evaluator's gain from reusing steps, on similar cases",
+        "evaluation",
+        "durable without reuse",
+        "durable",
+    ),
+    ("All Word files of a complete package", "papers", "all papers", ""),
+    ("The same package: docxtpl's time over ours", "papers", "with docxtpl alone", "all papers"),
+    ("One `pbj run`, with its start-up", "start", "pbj run FILE --json", ""),
+    ("Saving one field on the page", "saving", "save on the page", ""),
+    ("Previewing a rule change on 2,000 packages", "rule_change", "preview", ""),
+    ("`pbj batch`: the gain from a second process, wall-clock", "batch", f"1 process{WALL}", f"2 processes{WALL}"),
+    ("`pbj serve`: the gain from a second worker, wall-clock", "load", f"1 worker{WALL}", f"2 workers{WALL}"),
+    ("Clerks whom two cores serve, 95% of answers within 300 ms", "load", "clerks", ""),
+)
 
 
 def write_report(results: Results) -> None:
     every = [one for part in results.values() for one in part]
     CHART.write_bytes(chart([one for one in every if one.ours]))
     lines = [HEAD.format(machines="; ".join(dict.fromkeys(one.machine for one in every)))]
-    lines += [f"| {' | '.join((one.title, *target))} |" for one in every for target in one.targets]
-    for name, part in results.items():
+    for job, part, name, other in HEADLINES:
+        if figure := format_headline(results.get(part, ()), name, other):
+            lines.append(f"| {job} | {figure} |")
+    lines.append(METHOD)
+    missed = [(name, one.title) for name, part in results.items() for one in part if has_missed(one)]
+    if missed:
+        lines += ["", "## Missed targets", "", "The note under each table says where the time goes.", ""]
+        lines += [f"- [{title}](#part-{name})" for name, title in missed]
+    for name, measured in results.items():
         lines += ["", f"## Part `{name}`"]
-        for one in part:
-            lines += ["", format_table(one), "", f"{one.note} Rounds: {one.rounds}; system load: {one.load}.".strip()]
+        for one in measured:
+            note = f"{one.note} Rounds: {one.rounds}; system load: {one.load}.".strip()
+            lines += ["", format_result(one).rstrip(), "", note]
     PAGE.write_text("\n".join(lines) + "\n", encoding="utf-8")
 
 
+def has_missed(one: Result) -> bool:
+    return any(verdict != "met" for _, _, verdict in one.targets)
+
+
+def format_headline(part: Sequence[Result], name: str, other: str) -> str:
+    """Return a candidate's figure, or its ratio to another's; an empty text if one was not measured."""
+    found = {candidate: one for one in reversed(part) for candidate in one.medians}
+    if name not in found or (other and other not in found):
+        return ""
+    if other:
+        return f"{found[name].medians[name] / found[other].medians[other]:.1f} times"
+    return f"{format_median(found[name], name)} {found[name].unit}".removesuffix(" count")
+
+
 def format_result(one: Result) -> str:
-    targets = [f"- {figure}; {limit}: {verdict}" for figure, limit, verdict in one.targets]
+    targets = [f"- {figure}; target {limit}: {verdict}" for figure, limit, verdict in one.targets]
     return "\n".join([format_table(one), "", *targets, ""])
 
 

@@ -18,9 +18,12 @@ from starlette.testclient import TestClient
 
 from benchmarks.measuring import Measurement, costs, here
 from pbj_rules import Case, Desk
+from pbj_rules.app.admin.rule_preview import load_proposed
+from pbj_rules.app.admin.rule_screening import screen_packages
 from pbj_rules.app.web.app import application
 from pbj_rules.app.workflow.beginning import example
 from pbj_rules.cli.init import write_office
+from pbj_rules.office.rule_edits import RuleChange, add_change
 
 SIZE: Final = 2_000
 START: Final = date(2027, 1, 1)
@@ -34,6 +37,7 @@ def rule_change() -> Iterator[Measurement]:
             f"Preview of a new quorum, {SIZE:,} packages",
             {
                 "preview": here(site.preview),
+                "its packages alone": here(site.screen),
                 "one evaluation": here(site.evaluate),
             },
             [costs("preview", "one evaluation", 3)],
@@ -41,7 +45,9 @@ def rule_change() -> Iterator[Measurement]:
             rounds=3,
             note="Tenders with one to five bids and no papers filled in, all dated after the change. The preview loads "
             "and proves uncached rules, writes the sheet and renders the screen, with the papers of three packages. "
-            "The evaluation loads each package and calls `Engine.evaluate`, without checks.",
+            "The evaluation loads each package and calls `Engine.evaluate`, without checks. The packages "
+            "alone are read once, and evaluated under both rules. The rest does not grow with their number: about a "
+            "third of the preview loads and proves the rules, and as much renders the papers that it compares.",
         )
         yield Measurement(
             "Another user's edit during a preview",
@@ -85,8 +91,14 @@ class Site:
 
     def preview(self) -> None:
         proposal = self.desk.rule_changes.propose("Staf Contoh", build_change())
+        self.change = proposal["perubahan"]
         assert len(proposal["akibat"]["paket"]["diputus_lain"]) == self.expected
         self.client.get(f"/usulan/{proposal['id']}").raise_for_status()
+
+    def screen(self) -> None:
+        office, change = self.desk.office(), RuleChange.from_dict(self.change)
+        proposed = load_proposed(office, add_change(office.own_rule_files, change), change)  # as the preview left it
+        screen_packages(office, proposed, change, lambda *_: None)
 
     def edit(self) -> float:
         start = perf_counter()

@@ -195,7 +195,10 @@ def _edit_one() -> Iterator[Measurement]:
             unit="ms",
             note=f"Whole requests in one process. A tender has {len(drafts.desk.package(1).papers)} papers, of which "
             f"{papers} are issued where it says so. A new name runs every check again; against issued papers it also "
-            "renders each of them twice, to see whether its words change.",
+            "renders each of them twice, to see whether its words change. In the profile of a new name, a quarter "
+            "runs the checks and a seventh finds those that cannot run; a fifth finds which drafts changed, and as "
+            "much computes those anew. A save on the page is about a third rendering the paper, and a third the "
+            "store's transactions.",
         )
 
 

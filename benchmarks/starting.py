@@ -29,5 +29,6 @@ def start() -> Iterator[Measurement]:
             [costs(run, "imports", most=2), costs("pbj version", "imports", most=1)],
             ours=["pbj version", run, cold],
             unit="ms",
-            note=f"Whole processes, with bytecode caches as after `pip install`. The floor, imports, is `{IMPORTS}`.",
+            note=f"Whole processes, with bytecode caches as after `pip install`. The floor, imports, is `{IMPORTS}`. "
+            "A run also imports some 120 of our own modules, which take as long as all other imports together.",
         )

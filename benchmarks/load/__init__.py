@@ -17,7 +17,7 @@ from attrs import Factory, define
 
 from benchmarks.load.servers import PG_CTL, Cluster, Server, run_cluster, run_server
 from benchmarks.load.trial import ISSUING, MIX, PAUSE, WITHOUT_PDF, Answer, Trial
-from benchmarks.measuring import Measurement, Must, Turn, faster
+from benchmarks.measuring import WALL, Measurement, Must, Turn, faster
 from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents import find_soffice
@@ -42,14 +42,15 @@ def load(seconds: int) -> Iterator[Measurement]:
     finally:
         os.sched_setaffinity(0, cores)
     yield Measurement(
-        "Under load: CPU time per request",
+        "Under load: time per request",
         _report(found.times),
-        [faster("2 workers", "1 worker", least=1.6)],
+        [faster(f"2 workers{clock}", f"1 worker{clock}", least=1.6) for clock in (WALL, "")],
         unit="ms",
         rounds=1,
-        note="Measured by `python -m benchmarks.load`. "
-        f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. Two workers count as half of their CPU "
-        "time plus all of the supervisor's. The wall-clock times share two cores with PostgreSQL and wrk.",
+        note="Measured by `python -m benchmarks.load`, which needs wrk, PostgreSQL and LibreOffice. "
+        f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. The wall-clock rows are what was "
+        "measured on the clock, with the server, PostgreSQL and wrk sharing two cores. The other row for two workers "
+        "is computed: half of their CPU time plus all of the supervisor's.",
     )
     yield Measurement(
         "Under load: 95th percentile",
@@ -58,7 +59,9 @@ def load(seconds: int) -> Iterator[Measurement]:
         rounds=1,
         note=f"Two workers, {seconds} seconds each, the first quarter to warm up. Each clerk saves every {PAUSE} "
         "seconds and opens a paper every minute; in ten minutes they ask for one PDF, whose wait is not counted, and "
-        "create and issue two purchases. One package in five is a tender.",
+        "create and issue two purchases. One package in five is a tender, duties are separated, and one clerk in ten "
+        "types in a colleague's package. Not measured: the network, nginx, logging in, the list and package pages, "
+        "imports, years of stored packages, and more than two cores.",
     )
     yield Measurement(
         "Under load: clerks and faults",
@@ -67,7 +70,7 @@ def load(seconds: int) -> Iterator[Measurement]:
         unit="count",
         rounds=1,
         note=f"Clerks: the most that two cores held within {LIMIT * 1e3:.0f} ms. In a last run a worker is killed, and "
-        "then PostgreSQL; only there are 503 and broken connections no fault.",
+        "then PostgreSQL; only there are 503 and broken connections no fault. A power cut was not tried.",
     )
     yield Measurement("Under load: peak memory", _report({"largest worker": found.memory}), unit="MB", rounds=1)
 
@@ -122,7 +125,7 @@ def _saturate(trial: Trial, server: Server, cluster: Cluster, seconds: int, foun
     answers = trial.run(server, _BUSY_CLERKS, length, WITHOUT_PDF)
     found.times[name] = (server.read_busy() - busy) / len(answers)
     found.times["PostgreSQL"] = (cluster.read_cpu() - database) / len(answers)
-    found.times[f"{name}, wall-clock"] = length / len(answers)
+    found.times[name + WALL] = length / len(answers)
     found.add_failures(answers, trial.broken)
     return len(answers) / length
 

@@ -22,6 +22,11 @@ def test_a_missed_figure_never_reads_as_its_limit(must, figure, printed, verdict
     assert (said.split()[1], found) == (printed, verdict)
 
 
+def test_page_opens_with_at_most_twelve_figures():
+    opening = report.PAGE.read_text(encoding="utf-8").partition("\n## ")[0]
+    assert opening.count("\n| ") - 1 == len(report.HEADLINES) <= 12
+
+
 def test_page_matches_the_stored_results(tmp_path, monkeypatch):
     published = report.PAGE.read_text(encoding="utf-8")
     monkeypatch.setattr(report, "PAGE", tmp_path / "page.md")
