@@ -6,13 +6,12 @@ from collections.abc import Mapping
 
 from attrs import frozen
 
-from pbj_rules.app.packages.issuers import name_turn
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.work import Work
 from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.route_papers import list_route_papers
 
-__all__ = ["Before", "Stage", "before", "from_elsewhere", "papers_by_sop", "stages"]
+__all__ = ["Stage", "from_elsewhere", "list_missing", "papers_by_sop", "stages"]
 
 
 @frozen
@@ -21,18 +20,6 @@ class Stage:
 
     title: str
     state: str
-
-
-@frozen
-class Before:
-    """The papers to complete before a question is answered: of whoever is asked, and of others with who they are.
-
-    ``missing``: papers of passed steps that the package has no draft of, such as one stored by an earlier release.
-    """
-
-    own: tuple[PaperState, ...]
-    others: tuple[tuple[PaperState, str], ...]
-    missing: tuple[Addable, ...] = ()
 
 
 def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
@@ -56,18 +43,11 @@ def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
     )
 
 
-def before(package: Package) -> Before:
-    """What rows that the package has passed left incomplete."""
-    turn = name_turn(package, package.waiting, package.questions[0].fakta) if package.waiting is not None else ""
-    drafts = [one for one in package.papers if one.keadaan == "konsep" and one.own_blanks and one.baris]
-    told = [(one, package.names.doer(package.regulation.row(one.baris))) for one in drafts]
+def list_missing(package: Package) -> list[Addable]:
+    """Return the papers of passed steps that have no draft, as in a package that an earlier release stored."""
     route = list_route_papers(package.office, package.typed)
     missing = (find_addable(package, paper) for paper in route if package.typed.isian.get(paper) is None)
-    return Before(
-        tuple(one for one, who in told if who == turn),
-        tuple((one, who) for one, who in told if who != turn),
-        tuple(filter(None, missing)),
-    )
+    return [one for one in missing if one]
 
 
 def papers_by_sop(package: Package) -> Mapping[str, list[PaperState]]:

@@ -208,32 +208,33 @@ def _new(request: Request, given: dict[str, str], wrong: dict[str, str], subject
 
 def _package(request: Request, package: Package, message: str = "", status: int = 200) -> Response:
     """The page of a package. ``message``: what to say at its question."""
-    decisions = decided.decisions(package)
-    told: dict[str, Any] = {"tanya": asked_now(package), "pesan": message, "keputusan": decisions}
-    told["tinjauan"] = next(iter(signatures(package)), None)
-    history = desk_of(request).history(package.id)
-    told["catatan_terbuka"] = count_open(history)
-    told |= describe_ending(desk_of(request), package)
-    told["metode"] = describe_method(package)
-    line = told["rencana"] = Purchases(desk_of(request)).find_line(package.id)
+    desk = desk_of(request)
+    history, decisions = desk.history(package.id), decided.decisions(package)
+    shown = describe_ending(desk, package) | {"tanya": asked_now(package), "metode": describe_method(package)}
+    line = Purchases(desk).find_line(package.id)
     if line is not None and line.is_spent_by_purchases(package):
-        told |= {"tanya": None, "metode": None, "kerja": evolve(told["kerja"], tasks=())}
-    with desk_of(request).open_access() as access:
-        told["urutan"] = arrange_tasks(told["kerja"].tasks, access.turn_actors, told["hari_ini"])
-    told["hitam"] = screen_package(package)
-    told["lalu"] = next((one for one in decisions if one.answered), None)
-    known = [law for one in decisions for law in one.otherwise]
-    told["hukum_lain"] = [law for law in package.result.perbedaan or () if law not in known]
-    far: dict[str, Any] = {
-        "tahap": progress.stages(package, told["kerja"]),
+        shown |= {"tanya": None, "metode": None, "kerja": evolve(shown["kerja"], tasks=())}
+    with desk.open_access() as access:
+        shown["urutan"] = arrange_tasks(shown["kerja"].tasks, access.turn_actors, shown["hari_ini"])
+    shown |= {
+        "rencana": line,
+        "tinjauan": next(iter(signatures(package)), None),
+        "catatan_terbuka": count_open(history),
+        "hitam": screen_package(package),
+        "lalu": next((one for one in decisions if one.answered), None),
+        "tahap": progress.stages(package, shown["kerja"]),
         "kelompok": progress.papers_by_sop(package),
+        "terlewat": progress.list_missing(package),
+        "luar": progress.from_elsewhere(package),
+        "pelengkap": list_addable(package),
+        "perbaikan": partial(remedy, package),
+        "naskah_dengan": partial(paper_with, package),
+        "sebut": partial(places.called, package),
+        "tidak_dimuat": describe_omitted(history),
     }
-    far["dahulu"] = progress.before(package)
-    more: dict[str, Any] = {"luar": progress.from_elsewhere(package), "pelengkap": list_addable(package)}
-    more |= {"perbaikan": partial(remedy, package), "naskah_dengan": partial(paper_with, package)}
-    more["sebut"] = partial(places.called, package)
-    more["tidak_dimuat"] = describe_omitted(history)
-    return page(request, "paket.html", status, paket=package, terakhir=history[0], **told, **far, **more)
+    return page(
+        request, "paket.html", status, paket=package, terakhir=history[0], pesan=message, keputusan=decisions, **shown
+    )
 
 
 def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:
