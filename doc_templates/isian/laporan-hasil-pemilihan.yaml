@@ -36,8 +36,13 @@ turunan:
       dengan: {dijawab: sebelumnya.jawaban_sanggah}
       turunan:
         penyanggah: {pakai: {yang_ada: [dijawab.penyanggah]}}
-        pokok: {gabung: {dari: dijawab.pokok_sanggah, kolom: uraian, pemisah: ";"}}
-        jawaban: {gabung: {dari: dijawab.pokok_sanggah, kolom: jawaban, pemisah: ";"}}
+        semua_pokok: {gabung: {dari: dijawab.pokok_sanggah, kolom: uraian, pemisah: ";"}}
+        semua_jawaban: {gabung: {dari: dijawab.pokok_sanggah, kolom: jawaban, pemisah: ";"}}
+        # Selama jawabannya kosong, laporan menunggu isian itu dan tidak menanyakannya lagi.
+        pokok_terakhir: {ambil: {dari: dijawab.pokok_sanggah, kolom: uraian}}
+        jawaban_terakhir: {ambil: {dari: dijawab.pokok_sanggah, kolom: jawaban}}
+        pokok: {pakai: {yang_ada: [semua_pokok, pokok_terakhir]}}
+        jawaban: {pakai: {yang_ada: [semua_jawaban, jawaban_terakhir]}}
   nama_berkas: {sertakan: berkas}
   naskah_pemilihan:
     judul: naskah pemilihan

@@ -25,6 +25,7 @@ from pbj_rules.app.workflow.corrections import Corrections
 from pbj_rules.app.workflow.tables import describe_table, insert_row, list_rows
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
+from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
@@ -152,12 +153,14 @@ class Filling:
             return values
         of, number = _row(row)
         table = FieldList(package, self.paper, of).by_place.get(of)
-        if table is None or table.entry.kind != "daftar":
+        is_table = table is not None and table.entry.kind == "daftar"
+        if not is_table and of != f"pejabat.{TEAM}":  # another paper of the same form may print the team
             raise _unknown(row)
-        if number > len(table.parts) + bool(add):
+        count = len(value_at(with_values(package.stored.file, values), of) or (table.parts if table else ()))
+        if add:  # a form may have shown rows that are still empty
+            return values | ({f"{of}[{count + 1}]": {}} if number > count else {})
+        if number > count:
             raise StaleError
-        if add:
-            return values | ({row: {}} if number > len(table.parts) else {})
         # What was typed in the row goes with it.
         return {place: value for place, value in values.items() if not place.startswith(row)} | {row: None}
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Final
 
@@ -27,6 +27,8 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.places import value_at
 
 _MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
+_MOST_NEW_BIDDERS: Final = 20
+_PERSON: Final = re.compile(r"(penyedia|pejabat\.\w+)\[([0-9]+)\]\..+")
 _CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
 _BIDDERS: Final = "penyedia"
 _BIDDER_NAME: Final = re.compile(r"(penyedia\[[0-9]+\])\.nama")
@@ -118,10 +120,30 @@ class StageScreen:
         totals = self.package.office.templates.definitions.known.totals  # saving their paper carries them over
         carried = {at for at, source in totals.items() if source.partition(".")[0] in self.preview.papers}
         needed = [at for at in roots if at not in carried] or places
-        bidders = range(1, max(1, len(self.package.typed.penyedia)) + 1)
-        # A value that any one bidder must have, such as the winner's rank, is offered for each.
-        each = (re.sub(rf"^{_BIDDERS}(?=\.)", f"{_BIDDERS}[{number}]", at) for at in needed for number in bidders)
-        return tuple(dict.fromkeys((*self._asked_first, *each)))[:_MAX_BLANKS]
+        return tuple(dict.fromkeys((*self._asked_first, *self._spread_over_bidders(needed))))[:_MAX_BLANKS]
+
+    def _spread_over_bidders(self, places: Sequence[str]) -> Iterator[str]:
+        """Yield the blanks, with a row for each bidder who was counted in an answer and has no name yet.
+
+        A value that any one bidder must have, such as the winner's rank, is offered for each who has not failed.
+        """
+        case, counts = self.package.typed, self.package.office.templates.definitions.known.counts
+        answered = {counts[fact]: answers[-1] for fact, answers in case.fakta.items() if fact in counts and answers}
+        bidders = list(case.penyedia) or [{}]
+        for place in places:
+            if not case.penyedia and "penawaran" in answered and place.endswith((".peringkat", ".tahap_gugur")):
+                continue  # the table of results asks for these, once there are bidders
+            if not place.startswith(f"{_BIDDERS}."):
+                yield place
+                continue
+            for number, bidder in enumerate(bidders, 1):
+                if value_at(bidder, "penawaran.memenuhi") is not False:
+                    yield place.replace(_BIDDERS, f"{_BIDDERS}[{number}]", 1)
+        if self.bids or any(place.startswith(_BIDDERS) for place in places):
+            bidders += [{}] * (min(max(answered.values(), default=0), _MOST_NEW_BIDDERS) - len(bidders))
+            columns = ("nama", "npwp", "penawaran.harga") if "penawaran" in answered else ("nama", "npwp")
+            for number, bidder in enumerate(bidders, 1):
+                yield from (f"{_BIDDERS}[{number}].{name}" for name in columns if "nama" not in bidder)
 
     @cached_property
     def _asked_first(self) -> tuple[str, ...]:
@@ -129,8 +151,18 @@ class StageScreen:
 
     @cached_property
     def inputs(self) -> tuple[Input, ...]:
-        """The blanks outside tables."""
-        return self._list_inputs(at for at in self.blanks if not _find_table(at))
+        """The blanks outside tables. Those of one bidder or member stand together, after the others."""
+        places = (at for at in self.blanks if not _find_table(at))
+        return self._list_inputs(sorted(places, key=_locate_person))
+
+    @property
+    def next_people(self) -> dict[str, str]:
+        """By list of bidders or members that has inputs, the place of one more."""
+        last: dict[str, int] = {}
+        for found in filter(None, (_PERSON.fullmatch(one.place) for one in self.inputs)):
+            typed = value_at(self.package.stored.file, found[1]) or ()
+            last[found[1]] = max(last.get(found[1], 0), int(found[2]), len(typed))
+        return {people: f"{people}[{count + 1}]" for people, count in last.items()}
 
     @cached_property
     def unstated(self) -> tuple[str, ...]:
@@ -274,6 +306,11 @@ def can_be_none(package: Package, place: str) -> bool:
     """Return whether a table may be empty and has no typed or proposed row."""
     entry = entry_of(package, place)
     return entry is not None and entry.may_be_empty and not any(list_rows(package, place))
+
+
+def _locate_person(place: str) -> tuple[str, int]:
+    found = _PERSON.fullmatch(place)
+    return (found[1], int(found[2])) if found else ("", 0)
 
 
 def _find_table(place: str) -> str:

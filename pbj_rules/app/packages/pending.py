@@ -115,7 +115,7 @@ def describe_pending(
         )
         changed.append(value)
         is_entered = value_at(package.stored.file, place) is not None and not _PAPER_NUMBER.fullmatch(place)
-        if is_entered and new is not None:
+        if is_entered and new is not None and say(place, old) != say(place, new):
             (added if old is None else replaced).append(value)
     causes = tuple((replaced or added)[:_MOST_SHOWN])
     return Pending(name, title, pending.paper.number, pending.is_begun, tuple(changed[:_MOST_SHOWN]), causes)

@@ -55,7 +55,9 @@ def called(package: Vocabulary, place: str) -> str:
         return f"{part.replace('_', ' ')}, {said}"
     if part == "pejabat" and entry is not None:
         role = rest.partition(".")[0]
-        return f"{said} {package.office.templates.fields.roles.get(role, role.replace('_', ' '))}"
+        member = re.search(r"\[([2-9]|[0-9]{2,})\]", place)
+        post = package.office.templates.fields.roles.get(role, role.replace("_", " "))
+        return f"{said} {post}" + (f" ke-{member[1]}" if member else "")
     number = re.match(r"penyedia\[([0-9]+)\]", place)
     if number is None or (number[1] == "1" and len(package.stored.file.get("penyedia") or ()) < 2):
         return said

@@ -29,7 +29,7 @@ from pbj_rules.engine.analysis.methods import find_referral
 from pbj_rules.engine.regulation.deadlines import Limit
 from pbj_rules.errors import PbjError, reraise_outage
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.store.package_list.tasks import Task, pick_next
+from pbj_rules.office.store.package_list.tasks import Task
 
 __all__ = ["CORRECTING", "EXAMPLE", "Work", "arrange_tasks", "awaits_method", "find_work"]
 
@@ -66,7 +66,7 @@ def find_work(package: Package) -> Work:
 
 def arrange_tasks(tasks: Sequence[Task], actors: Collection[str], today: date) -> list[list[Task]]:
     """Return the reader's next task alone, and then the others in runs of those that wait and those that do not."""
-    first = pick_next([one for one in tasks if one.is_turn_of(actors, today)] or tasks, today)
+    first = min(tasks, key=lambda one: (not one.is_turn_of(actors, today), not one.is_ready(today)), default=None)
     others = groupby((one for one in tasks if one is not first), lambda one: one.menunggu)
     return [[first], *(list(run) for _, run in others)] if first else []
 

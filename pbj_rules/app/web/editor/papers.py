@@ -138,8 +138,13 @@ def undo(request: Request, by: By) -> Response:
 
 
 @ROUTES.post("/koreksi")
-def correct(request: Request, by: By, sebab: Text, juga: SomeTexts = ()) -> Response:
-    """Begin the correction of an issued paper, and of those in ``juga``."""
+def correct(request: Request, by: By, sebab: Text, juga: SomeTexts = (), semua: Text = "") -> Response:
+    """Begin the correction of an issued paper, and of those in ``juga``. ``semua``: of all, and go on to their form."""
+    if semua:
+        package = by.session.package(by.package)
+        others = [one.id for one in Sheet(package, by.paper).repeating if not package.withholds(one.id)]
+        by.correct(sebab, others)
+        return RedirectResponse(f"/paket/{by.package}/tahap?hanya={','.join((by.paper, *others))}", 303)
     return _changed(request, lambda: (by.correct(sebab, juga), ""))
 
 

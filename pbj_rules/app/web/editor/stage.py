@@ -22,6 +22,7 @@ from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.places import called, remedy
 from pbj_rules.app.packages.refusals import ReasonRequiredError
+from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.rendering import describe_problem, page
@@ -146,7 +147,9 @@ def render_stage(
     actors: Mapping[str, str] = {actor: name for one in screen.chosen for actor, name in one.owners.items()}
     method = describe_method(package)
     is_asking = not screen.chosen and not package.stored.closed and not (method and method.is_due)
+    tasks = find_work(package).tasks if is_asking else ()
     values = {
+        "susulan": [one for one in tasks if one.jenis == "susulan" and one.is_ready(desk_of(request).now().date())],
         "layar": screen,
         "paket": package,
         "dulu": urlencode(screen.texts),

@@ -143,7 +143,7 @@ def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
-    if own_page := {"paket.metode": "/metode", "lampiran": "/lampiran"}.get(p):
+    if own_page := {"paket.metode": "/metode", "lampiran": "/lampiran", "tanggal": "/jadwal"}.get(p):
         return _to(package, own_page)
     post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)
     if post and post[1] in package.prepared.profile.defaults.find_dated_posts(package.case):
@@ -157,6 +157,9 @@ def lead(package: Requested, p: str) -> Response:
         return _to(package, "" if package.withholds(paper) else f"{editor}#{quote(p)}")
     if p == "paket.pagu":
         return _to(package, "/pagu")
+    draft = next((one.id for one in package.papers if one.keadaan != "terbit" and not package.withholds(one.id)), "")
+    if draft and p.startswith(("penyedia[", "paket.")):  # no paper prints it, but every form has it
+        return _to(package, f"/tahap?hanya={draft}&p={quote(p)}#{quote(p)}")
     entry = places.entry_of(package, p)  # a table that none of its papers prints yet can be pasted all the same
     return _to(package, f"/impor?ke={quote(p)}" if entry is not None and entry.kind == "daftar" else "")
 
@@ -210,7 +213,8 @@ def _package(request: Request, package: Package, message: str = "", status: int 
     """The page of a package. ``message``: what to say at its question."""
     desk = desk_of(request)
     history, decisions = desk.history(package.id), decided.decisions(package)
-    shown = describe_ending(desk, package) | {"tanya": asked_now(package), "metode": describe_method(package)}
+    shown: dict[str, Any] = describe_ending(desk, package)
+    shown |= {"tanya": asked_now(package), "metode": describe_method(package)}
     line = Purchases(desk).find_line(package.id)
     if line is not None and line.is_spent_by_purchases(package):
         shown |= {"tanya": None, "metode": None, "kerja": evolve(shown["kerja"], tasks=())}
