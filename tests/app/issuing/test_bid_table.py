@@ -172,7 +172,7 @@ def test_five_bidders_reach_the_right_winner_without_the_list_of_all_fields(brow
                 break
             clerk.take_step()
         expect(page.locator("#terbit")).to_contain_text("Pengumuman pemenang")
-    assert not [url for url in visited if "/semua" in url]
+    assert not [url for url in visited if "hanya=" in url]
     assert "ba-pembuktian" in clerk.issued
     award = whole_text(desk.download(1, "ba-penetapan-pemenang"))
     assert [name for name in NAMES if name in award] == [NAMES[0], NAMES[3], NAMES[4]]

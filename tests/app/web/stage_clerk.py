@@ -3,6 +3,7 @@
 from fnmatch import fnmatchcase
 
 from tests.app.web.clerk import Clerk
+from tests.app.web.pages import list_places
 
 _BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'], [name='tanpa_butir'])"
 
@@ -15,12 +16,13 @@ class StageClerk(Clerk):
     """Issues whatever the package has reached before answering its next question.
 
     ``values`` may hold a whole table as ``tempel:PLACE``. ``corrections``: what replaces a proposal, by place.
-    ``clicks`` counts links and buttons. ``shown``: the proposals on the screens from which papers were issued.
+    ``clicks`` counts links and buttons. ``shown``: the guesses on the screens from which papers were issued.
+    ``computed``: their other proposals, which are folded away.
     """
 
     def __init__(self, page, values, answers, corrections=()):
         super().__init__(page, values, answers)
-        self.corrections, self.shown = dict(corrections), set()
+        self.corrections, self.shown, self.computed = dict(corrections), set(), set()
         self.clicks = self.loads = 0
         self._sent = ""
         page.on("load", self._count_load)
@@ -79,7 +81,8 @@ class StageClerk(Clerk):
 
     def issue_stage(self):
         page = self.page
-        shown = page.locator("[data-usulan]").evaluate_all("all => all.flatMap(one => one.dataset.usulan.split(' '))")
+        shown = list_places(page.content(), "usulan")
+        computed = list_places(page.content(), "hitungan")
         papers = page.locator('[name="naskah"]:checked').evaluate_all("boxes => boxes.map(box => box.value)")
         sent = page.locator("#tahap").evaluate("form => new URLSearchParams(new FormData(form)).toString()")
         assert sent != self._sent, page.locator("main").inner_text()
@@ -87,4 +90,5 @@ class StageClerk(Clerk):
         self.follow(page.get_by_role("button", name="Terbitkan bersama"))
         if page.locator("#terbit").count():
             self.shown.update(shown)
+            self.computed.update(computed)
             self.issued += papers

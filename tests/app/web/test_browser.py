@@ -25,6 +25,7 @@ pytestmark = pytest.mark.needs("Chromium")
 DESK, TABLET, PHONE = 1440, 820, 390
 SCREENS = (
     "/",
+    "/?perihal=paket",
     "/baru",
     "/contoh",
     "/contoh/kuorum",
@@ -206,8 +207,8 @@ def issue(screen: Page) -> None:
 
 
 def issue_papers(screen: Page, number: int) -> None:
-    """Opens the first paper that has blanks; each that is issued leads to the next."""
-    press(screen, screen.locator(".naskah-paket li:has(.konsep) a").first)
+    """Opens the first paper of the task list; each that is issued leads to the next."""
+    press(screen, screen.locator("#pekerjaan .tugas-naskah a").first)
     for _ in range(number):
         if screen.locator("[data-berikut]").count():
             fill_in(screen)
@@ -251,7 +252,7 @@ def test_mistakes_are_told_where_they_are_made_and_mended_there(screen: Page) ->
     press(screen, screen.get_by_role("button", name="Ubah"))
     expect(screen.locator(".tersimpan")).to_contain_text("tidak diperlukan")
 
-    press(screen, screen.locator(".naskah-paket li:has(.konsep) a").first)
+    press(screen, screen.locator("#pekerjaan .tugas-naskah a").first)
     go_to(screen, screen.locator("#lembar").get_by_role("button", name=re.compile("^Tahun anggaran")).first)
     screen.keyboard.press("Enter")
     screen.keyboard.press("Control+A")  # the year is proposed

@@ -127,7 +127,7 @@ def test_the_mounted_page_loads_its_files_and_saves_a_value(url, browser, tmp_pa
         page.goto(f"{url}?kunci={KEY}")
         page.get_by_role("link", name="peramban").first.click()
         photograph(page, tmp_path / "paket.png")
-        page.locator(".naskah-paket .kelompok li a").first.click()
+        page.locator("#pekerjaan .tugas-naskah a").first.click()
         page.locator("[data-berikut]").click()
         field = page.locator(".sunting > :is(input, textarea)")
         expect(field).to_be_focused()

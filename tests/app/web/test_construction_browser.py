@@ -123,6 +123,13 @@ SPK_VALUES = {
 }
 
 
+def unfold(control):
+    """Open the folded part of the page that holds a control, and return the control."""
+    for summary in control.locator("xpath=ancestor::details[not(@open)][1]/summary").all():
+        summary.click()
+    return control
+
+
 class SiteClerk(Clerk):
     def answer_until(self, stop="", **answers):
         page = self.page
@@ -156,19 +163,19 @@ class SiteClerk(Clerk):
         self.follow(self.page.get_by_role(role, name=name, exact=True))
 
     def list_fields(self, place, fields):
-        """Enter values on the open paper's list of all fields. A list is the rows of a table."""
+        """Enter values on the open paper's form. A list is the rows of a table."""
         page, paper = self.page, self.page.url
-        self.follow(page.locator('a[href$="/semua"]').first)
+        self.click("link", "Formulir")
         for name, given in fields.items():
             cells = {f"{place}.{name}": given}
             for at, row in enumerate(given if isinstance(given, list) else [None], 1):
                 if row:
                     cells = {f"{place}.{name}[{at}].{column}": text for column, text in row.items()}
                     if (add := page.locator(f'[name="tambah"][value="{place}.{name}[{at}]"]')).count():
-                        self.follow(add)
+                        self.follow(unfold(add))
                 for cell, text in cells.items():
-                    self.enter(page.locator(f'[name="{cell}"]'), cell, text)
-        self.click("button", "Simpan")
+                    self.enter(unfold(page.locator(f'[name="{cell}"]')), cell, text)
+        self.click("button", "Simpan dan periksa")
         expect(page.locator("main")).to_contain_text("Tersimpan.")
         page.goto(paper)
 
@@ -176,7 +183,7 @@ class SiteClerk(Clerk):
         """Add a supplementary paper and issue it."""
         kind, _, number = name.partition(".")
         self.page.goto(self.package_url)
-        menu = self.page.locator("details", has_text="Tambah naskah pelengkap")
+        menu = self.page.locator("details", has_text="Tambah naskah")
         menu.locator("summary").click()
         self.follow(menu.locator(f'button[name="naskah"][value="{name}"]'))
         self.list_fields(f"isian.{kind}[{number}]" if number else f"isian.{kind}", fields)
@@ -287,7 +294,8 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
     papers = desk.package(1).papers
     assert {one.id for one in papers if one.keadaan == "terbit"} == set(clerk.issued) == {one.id for one in papers}
     confirmed = {place for one in papers for place in one.usulan}
-    assert {place.rpartition("[")[0] for place in confirmed - clerk.shown} <= clerk.shown  # cells of a shown table
+    listed = clerk.shown | clerk.computed
+    assert {place.rpartition("[")[0] for place in confirmed - listed} <= listed  # cells of a shown table
     assert "Rp179.442." in tender.read_text(desk.download(1, "hps"))
     payment = tender.read_text(desk.download(1, "ba-pembayaran"))
     assert "Rp178.000.000,00" in payment

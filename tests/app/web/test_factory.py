@@ -78,7 +78,7 @@ def test_mounted_pages_logins_jobs_and_the_description_keep_the_path(desk):
     (form,) = html.fromstring(asked.text).forms
     entered = client.post(form.action, data=dict(form.form_values()) | {"nama": "ani", "sandi": PASSWORD})
     assert entered.headers["location"] == "/kantor/paket/1"
-    assert {"/kantor", "/paket/1/riwayat"} <= crawl(client, "/kantor", 34)
+    assert {"/kantor", "/paket/1/riwayat"} <= crawl(client, "/kantor", 36)
     assert client.get("/kantor/api/openapi.json").json()["servers"] == [{"url": "/kantor"}]
     assert client.get(client.post("/kantor/api/impor", content=b"").headers["location"]).json()["keadaan"]
 

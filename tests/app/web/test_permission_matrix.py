@@ -185,6 +185,7 @@ MATRIX = [
     ("POST /contoh", EDITORS),
     ("GET /contoh", KNOWN),
     ("GET /contoh/{skenario}", KNOWN),
+    ("GET /contoh/{skenario}/{kasus}", KNOWN),
     ("POST /contoh/{skenario}", {"pemilik", "ukpbj"}),  # it answers for the verifier
     ("POST /impor", STAFF),
     ("POST /baru", CREATORS, {"nama": "Baru", "perangkat_daerah": UNIT}),
@@ -338,7 +339,7 @@ def call(site, who, route, body):
         lampiran=3,
         butir=1,
         number=1,
-        kasus=1,
+        kasus="daftar-hitam-bersih" if path.startswith("/contoh") else 1,
         visit=1,
         fact=ANSWER["fakta"],
         paper="hps",

@@ -37,6 +37,7 @@ def crawl(client, prefix, limit=None):
         kind = re.sub(
             r"/(naskah|templat|peraturan|ubah|contoh)/[^/]+", r"/\1/*", urlsplit(page).path.removeprefix(prefix)
         )
+        kind = re.sub(r"^/contoh/\*/.+", "/contoh/*/*", kind)
         if kind in seen or DOWNLOADS.search(kind):
             continue
         seen.add(kind)

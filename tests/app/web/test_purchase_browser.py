@@ -113,7 +113,7 @@ def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_pat
     page.goto("/")
     page.on("request", lambda one: one.is_navigation_request() and not one.redirected_from and loads.append(one.url))
     fill_screen(page, EVERY_TIME)
-    shown = page.locator("#usulan").inner_text().lower()
+    shown = page.locator("#usulan").text_content().lower()  # what is computed is folded
     check_widths(page, tmp_path / "belanja")
     page.get_by_role("button", name="Terbitkan").click()
     with page.expect_download() as download:

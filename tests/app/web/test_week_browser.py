@@ -1,4 +1,4 @@
-"""In Chromium: three small purchases, one corrected and one copied. No proposal is issued unseen."""
+"""In Chromium: three small purchases, one corrected and one copied. No guess is issued unseen."""
 
 from datetime import timedelta
 
@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.clock import NOW
+from tests.app.web.pages import list_places
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.app.web.test_tender_browser import PASTE
 from tests.app.web.workflow.test_purchases import STATIONERY
@@ -59,8 +60,11 @@ class WatchfulClerk(Clerk):
     def issue_paper(self):
         items = self.page.locator("[data-usulan]:visible").all()
         shown = [place for item in items for place in item.get_attribute("data-usulan").split()]
+        form = self.page.request.get(self.page.url.partition("#")[0].replace("/naskah/", "/tahap?hanya="))
+        computed = list_places(form.text(), "hitungan")
         super().issue_paper()
-        assert next(one["usulan"] for one in self.read_state()["naskah"] if one["id"] == self.issued[-1]) == shown
+        confirmed = next(one["usulan"] for one in self.read_state()["naskah"] if one["id"] == self.issued[-1])
+        assert sorted(confirmed) == sorted(shown + computed)
         self.shown += shown
 
     def read_state(self):
@@ -104,7 +108,8 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     expect(page.locator("#lembar")).to_contain_text("7.721.500")
     clerk.issue_paper()
     page.goto(clerk.package_url)
-    expect(page.locator("main")).to_contain_text("Belum selesai: ada koreksi tertunda")
+    expect(page.locator("#judul-akhir")).to_contain_text("Belum selesai")
+    expect(page.locator("#pekerjaan .berikut.koreksi-tertunda")).to_be_visible()
     photograph(page, tmp_path / "tertunda.png")
     clerk.issue_papers()
     state, receipt = clerk.read_state(), clerk.read("kuitansi")

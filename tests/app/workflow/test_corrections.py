@@ -4,6 +4,7 @@ import re
 from itertools import takewhile
 
 import pytest
+from lxml.html import fromstring
 
 from pbj_rules import Desk, InputError, Office
 from tests.app.packages_in_work import (
@@ -18,7 +19,7 @@ from tests.app.packages_in_work import (
     try_issue,
 )
 from tests.app.web.conftest import desk, own_folder, program  # noqa: F401
-from tests.app.web.pages import words_of
+from tests.app.web.pages import list_places, words_of
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import open_desk
@@ -66,6 +67,23 @@ def test_a_later_paper_cites_the_issued_number_and_date(desk):
 
 
 @pytest.mark.slow
+def test_two_edits_make_two_tasks_that_name_every_pending_paper(desk, program):
+    number = begin(desk, TENDER)
+    names = list(desk.package(number).produced)
+    desk.paper_sets.issue(number, WHO, names[: names.index("ba-evaluasi") + 1])
+    desk.fill(number, WHO, {"paket.nama": "Pengadaan Mobil Jenazah", "penyedia[2].nama": "PT Ganti Nama"})
+    page = fromstring(program.get(f"/paket/{number}").text)
+    tasks = page.xpath("//*[@id='pekerjaan']//li[contains(@class, 'tugas-koreksi')]")
+    assert len(tasks) == 2, [one.text_content() for one in tasks]
+    assert "berikut" in tasks[0].classes
+    named = set()
+    for task in tasks:
+        named.update(task.xpath(".//*[@class='perbaiki']/a/@href"))
+    assert named == {f"/paket/{number}/naskah/{paper}" for paper in list_pending(desk, number)}
+    assert len(named) > 2
+
+
+@pytest.mark.slow
 def test_a_moved_schedule_keeps_what_was_issued(desk):
     number = begin(desk, TENDER, "hps")
     desk.fill(
@@ -88,7 +106,7 @@ def test_a_second_tab_is_told_of_its_pending_correction(desk, program):
     number = begin_order(desk)
     form = {"tempat": PRICE, "nilai": "2.300.000", "dulu": "2.220.000"}
     saved = program.post(f"/paket/{number}/naskah/nota-pesanan/isi", data=form, headers={"Accept": "application/json"})
-    assert "Koreksi tertunda" in saved.json()["samping"]
+    assert "Koreksi Nota pesanan: harga satuan" in saved.json()["samping"]
     assert "22.200.000" in saved.json()["lembar"]
 
 
@@ -191,7 +209,7 @@ def test_a_partly_corrected_package_is_not_finished(desk, program):
     assert (entry["status"], entry["koreksi"]) == ("perlu-koreksi", 2)
     assert "2 naskah terbit menunggu koreksi" in program.get("/").text
     ending = words_of(program.get(f"/paket/{number}").text, "judul-akhir")
-    assert ending == "Belum selesai: ada koreksi tertunda"
+    assert ending == "Belum selesai: 1 pekerjaan lagi"
     with pytest.raises(InputError, match="koreksi tertunda"):
         desk.closing.archive(number, WHO, "sudah dibayar")
 
@@ -249,8 +267,10 @@ def test_issuing_confirms_the_proposals_that_the_page_showed(desk, program):
     number = begin(desk, PURCHASE, "penilaian-katalog", "hps")
     page, place = f"/paket/{number}/naskah/nota-pesanan", "isian.nota-pesanan.tempat"
     html, proposed = program.get(page).text, desk.package(number).papers[2].usulan
-    assert place in proposed
-    assert " ".join(re.findall(r'data-usulan="([^"]+)"', html)).split() == list(proposed)
+    guesses = list_places(html, "usulan")
+    form = program.get(f"/paket/{number}/tahap?hanya=nota-pesanan").text
+    assert place in guesses
+    assert sorted(guesses + list_places(form, "hitungan")) == sorted(proposed)
     (digest,) = re.findall(r'name="usulan" value="(\w+)"', html)
     desk.fill(number, WHO, {"paket.lokasi": "Gudang Baru"})
     refused = program.post(f"{page}/terbit", data={"usulan": digest, "tanggal": "2026-10-06"})

@@ -146,11 +146,12 @@ def test_a_closed_package_is_read_only_until_reopened(desk, program, state):
     assert desk.answer(number, WHO, "jumlah_peserta", 3).questions[0].fakta == "jumlah_lulus"
 
 
-def test_hints_say_where_an_answer_leads(desk):
+def test_hints_name_the_outcome_and_say_where_the_flow_ends(desk):
     desk.begin({"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01"}, WHO)
     for fact, answer in [("perubahan_dokumen", []), ("jumlah_penawaran", 1), ("jumlah_penawaran_perpanjangan", 1)]:
         hints = " ".join(one.follows for one in asked_now(desk.package(1)).ranges)
-        assert "Lanjut ke" in hints
+        assert hints.strip()
+        assert "Lanjut ke" not in hints
         assert "memyampaikan" not in hints
         desk.answer(1, WHO, fact, answer)
     assert "Gagal. Alur berakhir di sini" in hints

@@ -207,7 +207,7 @@ def test_a_photograph_comes_from_an_open_attachment_and_the_page_offers_the_fiel
         desk.issue(number, "Staf", "uji")
     browser, address = TestClient(create_app(desk), ADDRESS), f"/paket/{number}/naskah/uji"
     browser.get(f"/?kunci={KEY}")
-    assert "Isi melalui daftar isian" in browser.get(address).text
+    assert "Isi formulirnya" in browser.get(address).text
     assert "paket.nama" in browser.get(f"{address}/semua").text
     assert browser.get(f"/paket/{number}/ke?p=lampiran").url.path.endswith("/lampiran")
 

@@ -26,6 +26,7 @@ FOREIGN = re.compile(
     r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"
 )
 STREET = "Jalan Contoh Nomor 1, Paringin, Kode Pos 00000"
+OTHER_FORMS = ("/cadangan/pulihkan", "/paket/1/tinjauan", "/paket/1/catatan")
 FAILED = {
     "kasus": "dua", "sop": "tender-seleksi", "tanggal": "2026-03-02", "paket": {"jenis": "barang", "pagu": 850_000_000},
     "fakta": {"perubahan_dokumen": [], "jumlah_penawaran": 2, "jumlah_penawaran_perpanjangan": 2},
@@ -38,7 +39,8 @@ def connect(desk):
 
 def submit(client, address, values):
     """Send the form of a page with some values changed."""
-    (form,) = (one for one in fromstring(client.get(address).text).forms if one.action != "/cadangan/pulihkan")
+    forms = fromstring(client.get(address).text).forms
+    (form,) = (one for one in forms if not (one.action or "").startswith(OTHER_FORMS))
     return client.post(address, data=dict(form.form_values()) | values)
 
 

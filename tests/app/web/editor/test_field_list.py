@@ -17,7 +17,7 @@ from tests.app.web.workflow.test_drafts import begin
 from tests.app.web.workflow.test_whole_packages import TYPED, WHO
 from tests.trials import sizes
 
-CONTRACT = "/paket/1/naskah/kontrak/semua"
+CONTRACT = "/paket/1/tahap?hanya=kontrak"
 
 
 def parse(response):
@@ -26,7 +26,7 @@ def parse(response):
 
 
 def submit(client, page, values):
-    """Send the list as a browser would; it must offer each of the values and buttons."""
+    """Send the form as a browser would; it must offer each of the values and buttons."""
     form = page.forms[-1]
     for name, value in values.items():
         assert name in form.fields or form.xpath(".//button[@name=$n][@value=$v]", n=name, v=value), name
@@ -59,8 +59,8 @@ def fill_everything(desk, client, number, address, wanted):
     package = desk.package(number)
     offered = {place: entry_of(package, place) for place in editor.xpath("//@data-p")}
     assert [place for place, entry in offered.items() if entry is None or entry.columns] == [], address
-    page = parse(client.get(editor.xpath("//a[.='Semua isian']/@href")[0]))
-    for link in set(editor.xpath("//a[contains(@href, '/semua?')]/@href")):
+    page = parse(client.get(editor.xpath("//a[.='Formulir']/@href")[0]))
+    for link in set(editor.xpath("//a[contains(@href, '&p=')]/@href")):
         awaited = re.sub(r"\[1\]\.[\w.]+$", "", unquote(link.partition("#")[2]))
         assert awaited in page.xpath("//@id") or awaited in parse(client.get(link)).xpath("//@id"), link
     while rows := [
@@ -71,7 +71,7 @@ def fill_everything(desk, client, number, address, wanted):
         page = parse(submit(client, page, {"tambah": rows[0]}))
         assert page.xpath("//fieldset[@id=$row]", row=rows[0])
     # A number typed for a cited paper would add that paper, so each is filled in on its own page.
-    own = page.xpath("//form/details/@id")[0]
+    own = page.xpath("//*[@id='isian-lain']/details/@id")[0]
     mine = (f"{own}.", "penyedia", *(f"isian.{name}." for name in package.office.templates.fields.shared))
     names = [name for name in page.forms[-1].fields if strip_indexes(name) in wanted and name.startswith(mine)]
     entries = {name: entry_of(package, name) for name in names}
@@ -118,16 +118,29 @@ def test_a_firm_is_filled_in_in_any_order(desk, program):
     assert set(list_leaves("penyedia[1]", BIDDERS)) <= set(parse(program.get(CONTRACT)).forms[-1].fields)
 
 
-def test_a_refused_list_keeps_what_was_typed(desk, program):
+def test_a_refused_form_keeps_what_was_typed(desk, program):
     begin(desk, anggaran_tersedia=True)
     page = parse(program.get(CONTRACT))
     refused = submit(program, page, {"isian.kontrak.nilai": "banyak", "paket.lokasi": "<Hulu>"})
     assert refused.status_code == 422
     assert lxml.html.fromstring(refused.text).forms[-1].fields["paket.lokasi"] == "<Hulu>"
     desk.fill(1, "Rekan", {"paket.lokasi": "Hilir"})
-    assert "Rekan baru mengubahnya" in submit(program, page, {"paket.lokasi": "Hulu"}).text
-    parse(submit(program, page, {"isian.kontrak.nilai": "2 juta"}))
-    assert desk.package(1).case.paket["lokasi"] == "Hilir"
+    stale = submit(program, page, {"isian.kontrak.nilai": "2 juta"})
+    assert stale.status_code == 409
+    parse(submit(program, lxml.html.fromstring(stale.text), {}))
+    case = desk.package(1).typed
+    assert (case.paket["lokasi"], case.isian["kontrak"]["nilai"]) == ("Hilir", 2_000_000)
+
+
+def test_the_former_list_leads_to_the_form_and_still_saves(desk, program):
+    begin(desk, anggaran_tersedia=True)
+    address = "/paket/1/naskah/kontrak/semua"
+    moved = program.get(address, params={"p": "paket.lokasi"}, follow_redirects=False)
+    assert moved.headers["location"] == f"{CONTRACT}&p=paket.lokasi"
+    sent = {"dulu": "paket.lokasi=", "paket.lokasi": "Hulu"}
+    assert program.post(address, data=sent, follow_redirects=False).status_code == 303
+    assert "baru mengubahnya" in program.post(address, data=sent | {"paket.lokasi": "Hilir"}).text
+    assert desk.package(1).case.paket["lokasi"] == "Hulu"
 
 
 @pytest.mark.slow
@@ -136,8 +149,8 @@ def test_a_long_table_is_paged_and_a_double_click_changes_one_row(desk, program)
     table = "isian.kontrak.barang"
     desk.fill(1, WHO, {table: [{"uraian": str(at)} for at in range(1, 251)]})
     first = parse(program.get(CONTRACT))
-    for _ in range(2):
-        last = parse(submit(program, first, {"tambah": f"{table}[251]"}))
+    last = parse(submit(program, first, {"tambah": f"{table}[251]"}))
+    assert submit(program, first, {"tambah": f"{table}[251]"}).status_code == 409
     for _ in range(2):
         submit(program, last, {"hapus": f"{table}[249]"})
     assert desk.package(1).stored.file["isian"]["kontrak"]["barang"][247:] == [{"uraian": "248"}, {"uraian": "250"}, {}]

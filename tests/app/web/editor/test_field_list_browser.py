@@ -25,15 +25,15 @@ def test_instalments_are_no_dead_end(browser, tmp_path):  # noqa: F811
         page.get_by_role("textbox", name="Tahapan pekerjaan, baris 1").wait_for()
 
         page.goto("/paket/1")
-        page.get_by_text("Tambah naskah pelengkap").click()
+        page.get_by_text("Tambah naskah", exact=True).click()
         page.get_by_role("button", name="pemeriksaan kemajuan").click()
         page.locator("#samping").get_by_role("link", name="daftar barang").click()
         page.get_by_role("group", name="Daftar barang").get_by_role("button", name="Tambah baris").click()
         page.get_by_label("Jenis barang").fill("Galian")
         with page.expect_navigation():
             page.keyboard.press("Enter")
-        inspect(page, tmp_path / "semua")
-        page.get_by_role("link", name="Lihat naskah").click()
+        inspect(page, tmp_path / "formulir")
+        page.goto(page.get_by_role("link", name="Lihat naskahnya").get_attribute("href"))
         expect(page.locator("#lembar")).to_contain_text("Galian")
 
         page.get_by_role("button", name="Tambah satu lagi").click()

@@ -150,8 +150,8 @@ def test_a_paper_that_waits_for_the_goods_of_the_contract_leads_to_them(program:
     begun = program.post("/api/kasus", json={**case, "isian": {"ba-pemeriksaan-termin": {}}}).json()
     clerk = Clerk(program, f"/paket/{begun['id']}/naskah/ba-pemeriksaan-termin")
     (way,) = findall(r'<li><a href="([^"]*)">Kontrak / surat perjanjian: daftar barang', clerk.sees())
-    fields = program.get(way).text
-    assert 'value="isian.kontrak.barang[1]">Tambah baris' in fields
+    fields = program.get(unescape(way)).text
+    assert 'name="tambah" value="isian.kontrak.barang[1]"' in fields
     (upload,) = findall(r'href="([^"]*barang)">Ambil dari tabel', fields)
     assert "Daftar barang dari tabel" in program.get(upload).text
     answer = clerk.types("isian.ba-pemeriksaan-termin.pekerjaan[1].kini", "40")
@@ -169,7 +169,7 @@ def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) ->
     assert "Terbit" in page
     assert "Kode verifikasi" in page
     assert at.values() == {}
-    assert "Koreksi tertunda" not in page
+    assert "koreksi-tertunda" not in page
     clerk.types("paket.nama", "Pengadaan Mobil Ambulans", before="Pengadaan Mobil Ambulans Puskesmas")
     assert "Pengadaan Mobil Ambulans Puskesmas → Pengadaan Mobil Ambulans" in at.sees()
     for _ in range(2):  # clicked twice

@@ -38,7 +38,7 @@ def test_the_full_sample_opens_once(program: TestClient) -> None:
     opened = words(program.post("/contoh").text)
     assert "Giliran Pokja Pemilihan" in opened
     assert "apakah ada peserta yang menyampaikan sanggah" in opened
-    assert "Ya Lanjut ke" in opened
+    assert "Lanjut ke" not in opened
     assert words(program.post("/contoh").text) == opened  # clicked twice
 
 
@@ -50,7 +50,7 @@ def test_a_new_package_asks_its_first_question(program: TestClient) -> None:
     assert "“banyak” tidak terbaca. Tulis jumlah uang" in words(refused.text)
     assert 'value="banyak"' in refused.text
     begun = program.post("/baru", data={"nama": "Pengadaan Kursi Contoh", "jenis": "barang", "pagu": "850 juta"})
-    assert "Barang · pagu Rp850 juta" in words(begun.text)
+    assert "Barang · pagu Rp850.000.000,00" in words(begun.text)
     assert "Apakah PPK memerlukan asistensi" not in words(begun.text)
     assert "Apakah PPK memerlukan asistensi" in words(program.post("/paket/1/metode", data={"metode": "tender"}).text)
 
@@ -125,9 +125,9 @@ def test_a_question_says_what_follows_from_each_answer_and_then_shows_the_last(
 def test_several_choices_say_once_what_follows(program: TestClient, desk: Desk) -> None:
     waiting = {"kasus": "tender", "sop": "tender-seleksi", "tanggal": "2020-04-01"}
     asked = words(program.get(f"/paket/{desk.begin(waiting, 'Staf Contoh').stored.id}").text)
-    assert "Tidak ada Lanjut ke" in asked
+    assert "Tidak ada Tanpa perubahan" in asked
     assert "Jika tidak mengunduh dok pemilihan" not in asked
-    assert asked.count("Lanjut ke PPK: Menerima usulan perubahan") == 1
+    assert asked.count("Persetujuan PPK") == 1
 
 
 def test_a_question_that_a_colleague_answered_is_not_answered_twice(program: TestClient, qualifying: str) -> None:

@@ -223,7 +223,7 @@ def test_a_plan_line_counts_the_purchases_in_force(client, desk):
     listed = {one.id: one for one in desk.search().kasus}
     assert (listed[line].keadaan, listed[line].pekerjaan, listed[first].keadaan) == ("dibelanjakan", (), "selesai")
     assert sum(one.pagu for one in listed.values()) == 8_500_000
-    assert "pagu <b>Rp8,5 juta" in client.get("/").text
+    assert "pagu <b>Rp8.500.000,00" in client.get("/").text
 
     desk.corrections.begin(first, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
     desk.fill(first, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 2_500_000})
@@ -424,3 +424,35 @@ def test_a_long_list_that_needs_an_hps_can_be_issued(client, desk):
     }
     screen.fill(prices | {name: value for name, value in others.items() if name in screen.fields})
     assert list_issued(desk, screen.issue()) == ["hps", *PAPERS]
+
+
+def test_a_shops_last_answers_return_and_can_be_changed(client, desk):
+    Screen(client).fill(FIRST).issue()
+    remembered = ("paket.jenis", "fakta.katalog_elektronik")
+    again = {name: text for name, text in FIRST.items() if name not in remembered}
+    screen = Screen(client).fill(again)
+    for name in remembered:
+        assert "belanja terakhir di toko ini" in screen.tree.get_element_by_id(name)[0].text
+    case = desk.package(screen.issue()).typed
+    assert (case.paket["jenis"], case.fakta["katalog_elektronik"]) == ("barang", ("tidak-tersedia",))
+
+    screen = Screen(client).fill(again)
+    assert "Ini bukan belanja kecil" in screen.fill({"fakta.katalog_elektronik": "tersedia"}).text
+    screen.fill({"paket.jenis": "jasa-lainnya", "fakta.katalog_elektronik": ""})
+    assert "belanja terakhir di toko ini" not in screen.tree.get_element_by_id("fakta.katalog_elektronik")[0].text
+    screen.send("konsep")
+    assert desk.package(3).typed.paket["jenis"] == "jasa-lainnya"
+
+
+def test_the_first_form_has_all_that_a_home_caterer_needs(client, desk):
+    caterer = {
+        "penyedia[1].nama": "Dapur Ibu Contoh",
+        "penyedia[1].pkp": "tidak",
+        "penyedia[1].perorangan": "ya",
+        "isian.kuitansi.pph_persen": "2,5",
+        "paket.jenis": "jasa-lainnya",
+        KIND: "jasa boga",
+        "tempelan": "",
+    }
+    screen = Screen(client).fill(FIRST | caterer | row("Nasi kotak", "100 kotak", "30.000"))
+    assert "Rp75.000,00" in read_words(desk, screen.issue(), "kuitansi")
