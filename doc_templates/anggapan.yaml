@@ -28,7 +28,6 @@ dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, sepe
   - isian.*.pemungut_pajak
   - isian.kontrak.nilai
   - isian.ba-uang-muka.nilai
-  - isian.ba-pembayaran.kemajuan
   - isian.ba-pembayaran.persen
   - isian.ba-pemeriksaan-termin.pekerjaan.uraian
   - isian.ba-pemeriksaan-termin.pekerjaan.lalu
@@ -47,6 +46,7 @@ didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - isian.*_persen
   - isian.*.pemeliharaan_*
   - isian.*.benar
+  - isian.*.kemajuan
   - isian.kontrak.jenis
   - isian.kontrak.denda
   - isian.kontrak.cara_bayar

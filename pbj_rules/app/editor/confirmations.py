@@ -23,7 +23,12 @@ from pbj_rules.values.numbers import format_number
 __all__ = ["Proposal", "list_shown_proposals"]
 
 _CELL: Final = re.compile(r"(?P<row>(?P<table>isian\.[^.]+\.[^\[]+|penyedia)\[(?P<number>[0-9]+)\])\..+")
-_REUSED_KINDS: Final = ("pilihan", "teks", "jumlah")  # an equal date or amount in another paper is a coincidence
+_REUSED_KINDS: Final = (
+    "pilihan",
+    "teks",
+    "jumlah",
+    "bilangan",
+)  # an equal date or amount in another paper is a coincidence
 
 
 @frozen
@@ -70,8 +75,9 @@ def _describe(package: Package, form: Form, group: str, places: list[str], is_gu
     for place, entry in zip(places, entries, strict=True):
         text = " · ".join(_say(package, place, form.proposals[place]))
         column = f"{entry.title} " if entry is not None and group.startswith("isian.") else ""
-        rows.setdefault(_name_row(package, form, place), []).append(column + text)
-    lines = tuple(f"{name}: {', '.join(cells)}" for name, cells in rows.items())
+        name = _name_row(package, form, place)
+        rows.setdefault(name, []).append("" if name.endswith(f". {text}") else column + text)
+    lines = tuple(f"{name}: {', '.join(filter(None, cells))}".rstrip(": ") for name, cells in rows.items())
     if group.startswith("penyedia") and len(set(texts)) == 1:
         lines = (f"{texts[0]} ({len(places)} peserta)",)
     return Proposal(tuple(places), called(package, group), texts, lines, is_guess, is_weighty)

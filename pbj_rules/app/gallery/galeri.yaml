@@ -67,7 +67,7 @@ kelompok:
   Metode:
     pembelian-langsung:
       judul: Pembelian kecil
-      uraian: Kursi tunggu Rp22 juta hendak dibeli di toko. Adakah di katalog elektronik?
+      uraian: Kursi tunggu hendak dibeli di toko. Adakah di katalog elektronik?
       tanya: katalog_elektronik
       kasus:
         sop: proses-utama

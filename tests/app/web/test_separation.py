@@ -93,7 +93,7 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
 def test_imports_ask_for_a_reason_too(staffed):
     staffed.accounts.separate_duties("administrator")
     client, files = connect(staffed, "ukpbj"), {"berkas": ("a.json", json.dumps(DISPUTE))}
-    submit(client, client.post("/impor", files=files), files, alasan_wakil="Arsip")
+    submit(client, client.post("/impor", files=files), files, alasan_wakil="Berkas")
     assert staffed.history(1)[0].acting_for == "PPK, Penandatangan kontrak, Pokja Pemilihan"
     preview = client.post("/impor", data={"tabel": f"Nama Paket\tPagu\tSatuan Kerja\nObat\t5000000\t{UNIT}"})
     assert submit(connect(staffed, "ppk-lain"), preview, ambil="baru").status_code == 403

@@ -104,7 +104,7 @@ def search_packages(
     openapi_extra=takes(_COPY.schema()),
 )
 def copy_package(request: Request, who: Asking, kasus: int, body: Annotated[dict[str, Any], sent(_COPY)]) -> Response:
-    """Create a package with the preparation papers of this one, their dates shifted to its start."""
+    """Create a package with the preparation papers of this one, their dates proposed anew."""
     return respond_with(desk_of(request).copy(kasus, who.name, body["nama"], body.get("tanggal")), 201)
 
 

@@ -18,7 +18,7 @@ def test_the_whole_file_is_kept_and_handed_over(browser, tmp_path):  # noqa: F81
         page.goto(address)
         assert page.request.post("/api/kasus/1/naskah/hps/terbit").ok
         page.goto("/paket/1")
-        page.get_by_role("link", name="Arsip", exact=True).click()
+        page.get_by_role("link", name="Berkas", exact=True).click()
         page.get_by_role("link", name="bertanda tangan").click()
         page.set_input_files("#berkas", {"name": "HPS – asli.pdf", "mimeType": "text/plain", "buffer": b"%PDF-1.4"})
         page.get_by_role("button", name="Unggah").click()

@@ -74,7 +74,7 @@ def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, p
     desk.issue(1, "Ani", "hps")
     health, *others = desk.settings.read()["profil"]["perangkat_daerah"]
     others = [{**one, "nama": f"{one['nama']} Baru"} for one in others]
-    unused = {"tembusan": {"kuitansi": ["Arsip"]}, "halaman": {"tepi_mm": {"kiri": 30}}}
+    unused = {"tembusan": {"kuitansi": ["Berkas"]}, "halaman": {"tepi_mm": {"kiri": 30}}}
     desk.settings.change({"perangkat_daerah": [health, *others], **unused})
     desk.fill(1, "Ani", {"isian.kuitansi.tanggal": "2020-08-03", "kasus": "nama-lain"})
     assert not desk.review(1).has_changed

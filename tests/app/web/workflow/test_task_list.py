@@ -27,8 +27,8 @@ def test_four_menus_and_five_links_lead_to_what_the_old_addresses_show(desk, pro
     desk.begin(CASE, WHO)
     page = fromstring(program.get("/paket/1").text)
     assert page.xpath("//nav[@aria-label='Utama']/a/text()") == ["Paket", "Rekap", "Kantor", "Bantuan"]
-    assert page.xpath("//*[@class='kepala-paket']//a/text()") == ["Jadwal", "Pejabat", "Arsip", "Hukum", "Riwayat"]
-    parts = {"Hukum": {"hukum", "aturan", "tinjauan"}, "Arsip": {"terbit", "lampiran"}}
+    assert page.xpath("//*[@class='kepala-paket']//a/text()") == ["Jadwal", "Pejabat", "Berkas", "Hukum", "Riwayat"]
+    parts = {"Hukum": {"hukum", "aturan", "tinjauan"}, "Berkas": {"terbit", "lampiran"}}
     for title, names in parts.items():
         for name in names:
             text = program.get(f"/paket/1/{name}").text
