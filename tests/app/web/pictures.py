@@ -23,8 +23,12 @@ def draw(screen: Page, address: str) -> None:
     screen.set_default_timeout(90_000)
     expect.set_options(timeout=90_000)
     screen.goto(address)
-    screen.goto("/paket/1")
-    screen.screenshot(path=IMAGES / "panduan-jawab.png")
+    screen.goto("/contoh/tender")
+    screen.get_by_role("button", name="Buka sebagai paket dan jawab sendiri").click()
+    screen.wait_for_url("**/paket/2")
+    screen.screenshot(
+        path=IMAGES / "panduan-jawab.png", full_page=True, clip={"x": 0, "y": 0, "width": 1280, "height": 790}
+    )
     screen.goto("/paket/1/naskah/ba-penetapan-pemenang")
     for place in BLANK:
         value = screen.locator(f'#lembar [data-p="{place}"]').first
