@@ -34,6 +34,7 @@ dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, sepe
   - isian.ba-pemeriksaan-hasil.hasil_periksa.uraian
   - isian.ba-pemeriksaan-hasil.hasil_periksa.volume_kontrak
   - isian.bast-akhir.pengembalian
+  - isian.laporan-hasil-pemilihan.sanggah*
 
 didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - penyedia.*

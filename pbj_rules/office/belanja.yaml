@@ -23,6 +23,7 @@ bagian:
     - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya, wajib: true}
     - {tempat: paket.kode_rekening, judul: Kode rekening, petunjuk: Wajib}
     - {tempat: paket.sumber_dana, judul: Sumber dana}
+    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong, petunjuk: "Untuk makanan, hotel, dan hiburan; tulis 0 bila tidak ada"}
     - {tempat: paket.pagu, judul: Pagu untuk belanja ini}
   tanggal:
     - {tempat: tanggal, judul: Tanggal pesanan}
@@ -33,7 +34,6 @@ bagian:
     - {tempat: "penyedia[1].alamat", judul: Alamat toko}
     - {tempat: isian.kuitansi.rekening, judul: Bank dan nomor rekening toko}
     - {tempat: isian.kuitansi.cara_pembayaran, judul: Cara pembayaran, petunjuk: "LS: langsung; UP: uang persediaan"}
-    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong}
     - {tempat: isian.nota-pesanan.tempat, judul: Tempat penyerahan}
     - {tempat: paket.kegiatan, judul: Kegiatan dalam DPA}
 diingat: [paket.jenis, fakta.katalog_elektronik] # dari belanja terakhir di toko itu; apa yang dibeli dipilih setiap kali

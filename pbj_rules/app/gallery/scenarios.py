@@ -15,6 +15,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
 from pbj_rules.app.workflow.known_values import list_presets
+from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.documents import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.question import Question
@@ -160,7 +161,7 @@ def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int |
         raise InputError.of("skenario ini tidak mempunyai jawaban itu", kode="pemakaian-salah")
     if answer is not None and answers[answer] is not None:
         case = office.engine.answer(case, question.fakta, answers[answer])
-    file = case.to_dict()
+    file = add_route_papers(office, case).to_dict()
     if case.sop == next(iter(office.engine.sops)):  # as any new procurement, so that its dates are proposed
         file = with_values(file, list_presets(office, file))
     return begin_named(session, who, file, case.kasus)

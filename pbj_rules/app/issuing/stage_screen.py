@@ -28,6 +28,7 @@ from pbj_rules.inputs.places import value_at
 
 _MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
 _MOST_NEW_BIDDERS: Final = 20
+_BID_COLUMNS: Final = ("penawaran.harga", "penawaran.nomor", "penawaran.tanggal")
 _PERSON: Final = re.compile(r"(penyedia|pejabat\.\w+)\[([0-9]+)\]\..+")
 _CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
 _BIDDERS: Final = "penyedia"
@@ -129,20 +130,21 @@ class StageScreen:
         """
         case, counts = self.package.typed, self.package.office.templates.definitions.known.counts
         answered = {counts[fact]: answers[-1] for fact, answers in case.fakta.items() if fact in counts and answers}
+        count = min(max(answered.values(), default=0), _MOST_NEW_BIDDERS)
         bidders = list(case.penyedia) or [{}]
         for place in places:
-            if not case.penyedia and "penawaran" in answered and place.endswith((".peringkat", ".tahap_gugur")):
-                continue  # the table of results asks for these, once there are bidders
-            if not place.startswith(f"{_BIDDERS}."):
+            if not place.startswith(_BIDDERS):
                 yield place
-                continue
-            for number, bidder in enumerate(bidders, 1):
-                if value_at(bidder, "penawaran.memenuhi") is not False:
-                    yield place.replace(_BIDDERS, f"{_BIDDERS}[{number}]", 1)
+            elif (count > 1 and not case.penyedia) or (self.unstated and ".pembuktian" in place):
+                continue  # these are the winner's, and nobody has won yet
+            elif place.startswith(f"{_BIDDERS}."):
+                passed = (at for at, one in enumerate(bidders, 1) if value_at(one, "penawaran.memenuhi") is not False)
+                yield from (place.replace(_BIDDERS, f"{_BIDDERS}[{at}]", 1) for at in passed)
+            else:
+                yield place
         if self.bids or any(place.startswith(_BIDDERS) for place in places):
-            bidders += [{}] * (min(max(answered.values(), default=0), _MOST_NEW_BIDDERS) - len(bidders))
-            columns = ("nama", "npwp", "penawaran.harga") if "penawaran" in answered else ("nama", "npwp")
-            for number, bidder in enumerate(bidders, 1):
+            columns = ("nama", "npwp", *(_BID_COLUMNS if "penawaran" in answered else ()))
+            for number, bidder in enumerate(bidders + [{}] * (count - len(bidders)), 1):
                 yield from (f"{_BIDDERS}[{number}].{name}" for name in columns if "nama" not in bidder)
 
     @cached_property

@@ -159,5 +159,4 @@ def _onward(package: Package, question: Question, target: str) -> str:
     rows = list(package.regulation.sop[row.sop].baris)
     if rows.index(row.label) >= rows.index(question.baris.partition("/")[2]):
         return ""
-    who = package.names.doer(row)
-    return f"Kembali ke {f'{who}: ' if who else ''}{package.names.row(row)}"
+    return f"Kembali ke {package.names.doer(row) or 'langkah sebelumnya'}"

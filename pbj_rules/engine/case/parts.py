@@ -146,7 +146,7 @@ _PROOF: Final = Given(
     {
         "wakil": _line("wakil"),
         "dokumen": _line("dokumen"),
-        "sesuai": Field(Flag(), False, "hasil"),
+        "sesuai": Field(Flag(), False, "lulus pembuktian kualifikasi"),
         "alasan": _line("alasan"),
     }
 )
