@@ -21,7 +21,7 @@ from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
 from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.engine.case.model import Case
-from pbj_rules.errors import InputError, Problem, Refusal
+from pbj_rules.errors import InputError, Problem, Refusal, reraise_outage
 from pbj_rules.inputs.places import describe_shifted, list_dropped, value_at, values_at_places, with_values
 from pbj_rules.office.issuing.renamed_suppliers import list_supplier_names
 from pbj_rules.office.store import Change
@@ -99,7 +99,8 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     try:
         after.bound.validate()
         after.corrected.validate()
-    except Exception:
+    except Exception as error:
+        reraise_outage(error)
         if undoes is None and not before.faults:  # a broken package is repaired step by step
             raise
     # What follows from an answer is nobody's act.

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from typing import Final
 
 from sqlalchemy import URL
-from sqlalchemy.exc import DataError, DBAPIError, IntegrityError
+from sqlalchemy.exc import DataError, DBAPIError, IntegrityError, PendingRollbackError
 from sqlalchemy.exc import TimeoutError as NoConnectionError
 
 from pbj_rules.errors import InputError, StoreUnavailableError
@@ -43,6 +43,8 @@ def saying(store: URL) -> Iterator[None]:
         yield
     except NoConnectionError as error:  # other threads of this process use them all
         raise busy(store) from error
+    except PendingRollbackError as error:  # the connection broke earlier in this transaction
+        raise refused(store, "sambungan ke buku register nomor terputus", remedy="jalankan lagi") from error
     except DBAPIError as error:
         cause = error.orig
         code = getattr(cause, "sqlstate", None) or getattr(cause, "sqlite_errorcode", 0) & 0xFF  # without its extension

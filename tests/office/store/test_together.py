@@ -6,6 +6,7 @@ import os
 import random
 import signal
 import time
+import traceback
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -72,6 +73,8 @@ def writer(desk: Desk, name: str, acknowledged: Path) -> Iterator[None]:
                         notes.write(f"{revision} {who}\n")
                     except InputError:  # the server is away
                         time.sleep(0.05)
+        except BaseException:
+            traceback.print_exc()  # or the test could only say that the writer died
         finally:
             os._exit(1)
     try:
