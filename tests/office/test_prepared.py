@@ -138,6 +138,9 @@ def test_writing_proposed_values_into_the_case_changes_no_finding(name, seed):
     prepared = OFFICE.prepare(file)
     forms = [prepared.form(f"{one.id}.{one.number}") for one in prepared.productions]
     values = [one for form in forms for one in form.values.values() if not UNTYPED.fullmatch(one.place)]
+    # The day of a handover counts for a fine only once somebody states it.
+    events = {f"isian.{name}" for name in OFFICE.templates.definitions.events.proposed}
+    values = [one for one in values if one.place not in events]
     assert prepared.findings
     assert not any(OPEN in one.pesan for one in prepared.findings)
     # Whole tables and people at a time: typing one row or one name replaces the proposed list or person.
