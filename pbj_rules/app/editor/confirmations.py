@@ -23,12 +23,8 @@ from pbj_rules.values.numbers import format_number
 __all__ = ["Proposal", "list_shown_proposals"]
 
 _CELL: Final = re.compile(r"(?P<row>(?P<table>isian\.[^.]+\.[^\[]+|penyedia)\[(?P<number>[0-9]+)\])\..+")
-_REUSED_KINDS: Final = (
-    "pilihan",
-    "teks",
-    "jumlah",
-    "bilangan",
-)  # an equal date or amount in another paper is a coincidence
+# An equal date or amount in another paper is a coincidence.
+_REUSED_KINDS: Final = ("pilihan", "teks", "jumlah", "bilangan")
 
 
 @frozen
@@ -122,8 +118,8 @@ def _say(package: Package, place: str, value: Any) -> list[str]:
             for at, row in enumerate(value, 1)
         ]
     entry = entry_of(package, place)
-    if isinstance(value, Decimal):
-        value = round_money(value) if entry is not None and entry.kind == "rupiah" else format_number(value)
     if entry is not None and entry.kind == "rupiah" and isinstance(value, int | Decimal):
         return [rupiah(round_money(Decimal(value)))]
+    if isinstance(value, Decimal):
+        value = format_number(value)
     return [value if isinstance(value, str) else quoted(package, place, written_value(value))]

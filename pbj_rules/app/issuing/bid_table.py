@@ -1,18 +1,23 @@
-"""The table that asks for each bidder's result before a paper records the evaluation."""
+"""The bidders on a stage's form: a row for each, and the table that asks for their results."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Final
 
 from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.fields.scoring import scored
 from pbj_rules.engine.case.bids import ORIGIN, choose_price
+from pbj_rules.inputs.places import value_at
 from pbj_rules.values.formatting import rupiah
 
-__all__ = ["BidRow", "list_bid_rows"]
+__all__ = ["BidRow", "list_bid_rows", "spread_over_bidders"]
+
+_BIDDERS: Final = "penyedia"
+_MOST_NEW_BIDDERS: Final = 20
+_BID_COLUMNS: Final = ("penawaran.harga", "penawaran.nomor", "penawaran.tanggal")
 
 
 @frozen
@@ -54,3 +59,31 @@ def _build_row(name: str, price: str, path: str, bid: Mapping[str, Any], typed: 
     reason = typed.get("gugur") if ORIGIN in bid else bid.get("gugur")
     texts = {"memenuhi": result, "tahap_gugur": bid.get("tahap_gugur") or "", "gugur": reason or ""}
     return BidRow(name, price, {f"{place}.{key}": text for key, text in texts.items()})
+
+
+def spread_over_bidders(
+    package: Package, places: Sequence[str], *, asks_results: bool, is_decided: bool
+) -> Iterator[str]:
+    """Yield the blanks, with a row for each bidder who was counted in an answer and has no name yet.
+
+    A value that any one bidder must have, such as the winner's rank, is offered for each who has not failed.
+    ``is_decided``: every bidder has a result.
+    """
+    case, counts = package.typed, package.office.templates.definitions.known.counts
+    answered = {counts[fact]: answers[-1] for fact, answers in case.fakta.items() if fact in counts and answers}
+    count = min(max(answered.values(), default=0), _MOST_NEW_BIDDERS)
+    bidders = list(case.penyedia) or [{}]
+    for place in places:
+        if not place.startswith(_BIDDERS):
+            yield place
+        elif (count > 1 and not case.penyedia) or (not is_decided and ".pembuktian" in place):
+            continue  # these are the winner's, and nobody has won yet
+        elif place.startswith(f"{_BIDDERS}."):
+            passed = (at for at, one in enumerate(bidders, 1) if value_at(one, "penawaran.memenuhi") is not False)
+            yield from (place.replace(_BIDDERS, f"{_BIDDERS}[{at}]", 1) for at in passed)
+        else:
+            yield place
+    if asks_results or any(place.startswith(_BIDDERS) for place in places):
+        columns = ("nama", "npwp", *(_BID_COLUMNS if "penawaran" in answered else ()))
+        for number, bidder in enumerate(bidders + [{}] * (count - len(bidders)), 1):
+            yield from (f"{_BIDDERS}[{number}].{name}" for name in columns if "nama" not in bidder)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 from functools import cached_property
 from typing import Final
 
@@ -13,7 +13,7 @@ from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.inputs import Input, build_input
 from pbj_rules.app.editor.parties import Parties, Party
-from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows
+from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows, spread_over_bidders
 from pbj_rules.app.issuing.preview import SetPreview, Shared
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package, PaperState
@@ -26,9 +26,7 @@ from pbj_rules.app.workflow.tables import describe_table, list_rows
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.places import value_at
 
-_MAX_BLANKS: Final = 400  # shown at once, as a form may have 1,000 fields
-_MOST_NEW_BIDDERS: Final = 20
-_BID_COLUMNS: Final = ("penawaran.harga", "penawaran.nomor", "penawaran.tanggal")
+_MAX_BLANKS: Final = 400  # shown at once, to keep a form small
 _PERSON: Final = re.compile(r"(penyedia|pejabat\.\w+)\[([0-9]+)\]\..+")
 _CELL: Final = re.compile(r"(isian\.[^.]+\.[^\[]+)\[([0-9]+)\]\..+")
 _BIDDERS: Final = "penyedia"
@@ -121,31 +119,8 @@ class StageScreen:
         totals = self.package.office.templates.definitions.known.totals  # saving their paper carries them over
         carried = {at for at, source in totals.items() if source.partition(".")[0] in self.preview.papers}
         needed = [at for at in roots if at not in carried] or places
-        return tuple(dict.fromkeys((*self._asked_first, *self._spread_over_bidders(needed))))[:_MAX_BLANKS]
-
-    def _spread_over_bidders(self, places: Sequence[str]) -> Iterator[str]:
-        """Yield the blanks, with a row for each bidder who was counted in an answer and has no name yet.
-
-        A value that any one bidder must have, such as the winner's rank, is offered for each who has not failed.
-        """
-        case, counts = self.package.typed, self.package.office.templates.definitions.known.counts
-        answered = {counts[fact]: answers[-1] for fact, answers in case.fakta.items() if fact in counts and answers}
-        count = min(max(answered.values(), default=0), _MOST_NEW_BIDDERS)
-        bidders = list(case.penyedia) or [{}]
-        for place in places:
-            if not place.startswith(_BIDDERS):
-                yield place
-            elif (count > 1 and not case.penyedia) or (self.unstated and ".pembuktian" in place):
-                continue  # these are the winner's, and nobody has won yet
-            elif place.startswith(f"{_BIDDERS}."):
-                passed = (at for at, one in enumerate(bidders, 1) if value_at(one, "penawaran.memenuhi") is not False)
-                yield from (place.replace(_BIDDERS, f"{_BIDDERS}[{at}]", 1) for at in passed)
-            else:
-                yield place
-        if self.bids or any(place.startswith(_BIDDERS) for place in places):
-            columns = ("nama", "npwp", *(_BID_COLUMNS if "penawaran" in answered else ()))
-            for number, bidder in enumerate(bidders + [{}] * (count - len(bidders)), 1):
-                yield from (f"{_BIDDERS}[{number}].{name}" for name in columns if "nama" not in bidder)
+        spread = spread_over_bidders(self.package, needed, asks_results=bool(self.bids), is_decided=not self.unstated)
+        return tuple(dict.fromkeys((*self._asked_first, *spread)))[:_MAX_BLANKS]
 
     @cached_property
     def _asked_first(self) -> tuple[str, ...]:

@@ -110,9 +110,8 @@ def describe_pending(
     replaced: list[ChangedValue] = []
     added: list[ChangedValue] = []
     for place, old, new in cells:
-        value = ChangedValue(
-            place, called(package, place), *(("", "") if is_secret else (say(place, old), say(place, new)))
-        )
+        words = ("", "") if is_secret else (say(place, old), say(place, new))
+        value = ChangedValue(place, called(package, place), *words)
         changed.append(value)
         is_entered = value_at(package.stored.file, place) is not None and not _PAPER_NUMBER.fullmatch(place)
         if is_entered and new is not None and say(place, old) != say(place, new):
