@@ -17,7 +17,7 @@ import httpx2
 import pytest
 
 from pbj_rules.runtime.resources import cases_in
-from tests.app.web.admin.test_real_input import BLOCKS, follow_guide
+from tests.app.web.admin.test_real_input import COMMANDS, follow_guide
 from tests.programs import require
 from tests.test_first_samples import OUTCOMES, assert_outcome
 from tests.trials import sizes, subset
@@ -140,7 +140,7 @@ def test_the_installed_command_takes_the_first_samples_to_final_papers(pbj: Path
 
 
 def test_the_installed_page_takes_the_sample_exports_to_final_papers(pbj: Path, tmp_path: Path) -> None:
-    for command in BLOCKS["sh"].splitlines():
+    for command in COMMANDS.splitlines():
         _run(pbj, *shlex.split(command)[1:], at=tmp_path)
     serve = [pbj.with_name("python"), "-c", SERVE]
     with subprocess.Popen(serve, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as server:

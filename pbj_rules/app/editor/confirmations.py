@@ -17,7 +17,6 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import round_money
-from pbj_rules.values.names import fold_name
 from pbj_rules.values.numbers import format_number
 
 __all__ = ["Proposal", "list_shown_proposals"]
@@ -98,8 +97,6 @@ def _is_confirmed(package: Package, place: str, value: Any, confirmed: dict[str,
     """A choice or text also counts as confirmed where another paper confirmed it under the same name."""
     if index_place(place) in confirmed:
         return confirmed[index_place(place)] in (None, value)
-    if place.startswith("paket.") and fold_name(str(value)) == fold_name(package.typed.paket.get("metode", "")):
-        return True  # it only repeats the method that was chosen
     entry = entry_of(package, place)
     if entry is None or entry.kind not in _REUSED_KINDS or not place.startswith("isian.") or place.count(".") > 2:
         return False

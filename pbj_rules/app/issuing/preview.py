@@ -158,9 +158,8 @@ class SetPreview:
 
     @cached_property
     def marks(self) -> frozenset[str]:
-        """A short digest of each guess, amount, finding and doubt, for a page to say what it showed."""
-        shared: list[Shared[Any]] = [one for one in self.proposals if one.item.is_guess or one.item.is_weighty]
-        shared += [*self.amounts, *self.findings]
+        """A short digest of each proposal, amount, finding and doubt, for a page to say what it showed."""
+        shared: list[Shared[Any]] = [*self.proposals, *self.amounts, *self.findings]
         return list_marks(*(one.item for one in shared), *self.doubts)
 
     def _merge(

@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import parse_table
-from pbj_rules.app.issuing.preview import Shared
+from pbj_rules.app.issuing.preview import Shared, list_marks
 from pbj_rules.app.issuing.service import issue_papers
 from pbj_rules.app.issuing.stage_screen import StageScreen, can_be_none
 from pbj_rules.app.packages.package import Package
@@ -125,9 +125,10 @@ class StageForm:
             found.append(f"Perbaiki temuan pada {name(held)}{other_way}.")
         if len(screen.chosen) != len(self.papers):
             found.append("Sebagian naskah yang dicentang tidak dapat Anda terbitkan lagi. Periksa pilihannya.")
+        trivial = list_marks(*(one.item for one in preview.computed if not one.item.is_weighty))
         if self.pasted or self.picked:
             found.append("Periksa hasil tempelan atau salinan di bawah, lalu terbitkan.")
-        elif not preview.marks <= self.marks:
+        elif not preview.marks <= self.marks | trivial:
             found.append("Ada yang belum Anda lihat, bertanda “baru” di bawah. Periksa, lalu terbitkan.")
         return found
 

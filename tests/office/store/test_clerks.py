@@ -14,7 +14,7 @@ from pbj_rules.cli.init import write_office
 from tests.app.web.conftest import ADDRESS, KEY, NOW, create_app
 from tests.staff import load_tender
 
-CHANGED = "Koreksi tertunda"
+CHANGED = "sampai koreksinya terbit"
 
 
 @pytest.fixture
