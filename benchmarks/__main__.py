@@ -15,7 +15,7 @@ from benchmarks.bulk import batch
 from benchmarks.evaluation import asking, evaluation, mapping
 from benchmarks.growth import growth
 from benchmarks.listing import listing
-from benchmarks.measuring import ROUNDS, Measurement
+from benchmarks.measuring import Measurement
 from benchmarks.page import page
 from benchmarks.papers import papers
 from benchmarks.plan import plan
@@ -46,7 +46,7 @@ def main() -> None:
     parts: dict[str, Callable[[], Iterator[Measurement]]] = {part.__name__: part for part in every}
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"{', '.join(parts)} or batch (default: all)")
-    parser.add_argument("--rounds", type=int, default=ROUNDS, help="at most this many rounds (default: %(default)s)")
+    parser.add_argument("--rounds", type=int, default=99, help="at most this many rounds")
     parser.add_argument("--cepat", action="store_const", const=3, dest="rounds", help="same as --rounds 3")
     parser.add_argument("--kasus", type=int, default=100_000, help="cases in the memory test of `pbj batch`")
     parser.add_argument("--no-write", action="store_true", help="print the results and change no file")

@@ -18,6 +18,7 @@ Case = Mapping[str, Any]
 Thousand = tuple[list[Case], list[Mapping[str, str]]]
 
 OTHERS: Final = ("hand-written ifs", "rule-engine", "clipspy", "zen-engine")
+_ROUNDS: Final = 41  # a turn is so short that a neighbour's load decides it
 HOST: Final = "durable-rules' Host"
 EVALUATORS: Final = (
     ("plain",) if sys.version_info >= (3, 13) else ("plain", "durable")
@@ -38,6 +39,7 @@ def evaluation() -> Iterator[Measurement]:
         {way: asked(way) for way in ways},
         targets,
         ours=ours,
+        rounds=_ROUNDS,
         note="This is the like-for-like comparison of engines. Each round has 1,000 new random cases of two SOPs. "
         "durable, the default, matches on the C core of durable-rules; plain matches in Python. The peers only decide. "
         "Ours also count visits to rows, select the papers and record why each rule fired. In plain's profile, testing "
@@ -48,6 +50,7 @@ def evaluation() -> Iterator[Measurement]:
         "Deciding a case, with reuse of steps",
         {way: asked(way) for way in ("clipspy", *EVALUATORS)},
         with_reuse,
+        rounds=_ROUNDS,
         note="As shipped, both evaluators reuse the outcome of a step whose inputs they have seen before. No peer "
         "does, so this shows the gain of that cache, not a faster engine. The cases draw their counts from eight "
         "values, which favours reuse: nearly every step is reused, except the one that reads the budget.",

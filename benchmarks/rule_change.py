@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import tempfile
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -32,7 +33,8 @@ QUORUM: Final = {"jenis": "parameter", "id": "kuorum_penawaran", "nilai": 2}
 
 def rule_change() -> Iterator[Measurement]:
     with tempfile.TemporaryDirectory() as home:
-        site = Site(Path(home, "kantor"))
+        site, usual = Site(Path(home, "kantor")), gc.get_threshold()
+        gc.set_threshold(250_000)  # as `pbj serve` does
         yield Measurement(
             f"Preview of a new quorum, {SIZE:,} packages",
             {
@@ -42,12 +44,13 @@ def rule_change() -> Iterator[Measurement]:
             },
             [costs("preview", "one evaluation", 3)],
             unit="ms",
-            rounds=3,
+            rounds=5,
             note="Tenders with one to five bids and no papers filled in, all dated after the change. The preview loads "
             "and proves uncached rules, writes the sheet and renders the screen, with the papers of three packages. "
             "The evaluation loads each package and calls `Engine.evaluate`, without checks. The packages "
             "alone are read once, and evaluated under both rules. The rest does not grow with their number: about a "
-            "third of the preview loads and proves the rules, and as much renders the papers that it compares.",
+            "third of the preview loads and proves the rules, and a quarter checks and renders the papers that it "
+            "compares. Garbage is collected as rarely as in `pbj serve`.",
         )
         yield Measurement(
             "Another user's edit during a preview",
@@ -56,6 +59,7 @@ def rule_change() -> Iterator[Measurement]:
             rounds=1,
             note="Median wall time of a `PATCH` in the same process, while the job reports its progress.",
         )
+        gc.set_threshold(*usual)
 
 
 class Site:
