@@ -50,7 +50,8 @@ def load(seconds: int) -> Iterator[Measurement]:
         note="Measured by `python -m benchmarks.load`, which needs wrk, PostgreSQL and LibreOffice. "
         f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. The wall-clock rows are what was "
         "measured on the clock, with the server, PostgreSQL and wrk sharing two cores. The other row for two workers "
-        "is computed: half of their CPU time plus all of the supervisor's.",
+        "is computed: half of their CPU time plus all of the supervisor's. Each is measured once, one after the other, "
+        "so a gain above two is the machine's drift.",
     )
     yield Measurement(
         "Under load: 95th percentile",
