@@ -155,7 +155,9 @@ def put_unit(profile: dict[str, Any], old: str, name: str, letterhead: Mapping[s
 
 
 def get_abbreviation(unit: Mapping[str, Any]) -> str:
-    """Return the alias that a unit's numbers bear: its first of one word."""
+    """Return the alias that a unit's numbers bear: its first of one word, unless its name is one word."""
+    if str(unit.get("nama", "")).isalnum():
+        return ""
     return next((str(one) for one in unit.get("alias") or () if str(one).isalnum()), "")
 
 
@@ -165,6 +167,15 @@ def put_abbreviation(unit: dict[str, Any], abbreviation: str) -> None:
         expected = "satu kata tanpa spasi dan tanda baca, mis. DPUPR"
         raise InputError.of(
             "singkatan bukan satu kata", path="singkatan", expected=expected, kode="teks-tidak-sesuai-bentuk"
+        )
+    if fold_name(unit["nama"]) == fold_name(abbreviation):
+        return
+    if unit["nama"].isalnum():
+        raise InputError.of(
+            f"nama {unit['nama']} hanya satu kata, jadi nama itulah yang dipakai dalam nomor",
+            path="singkatan",
+            expected=f"{abbreviation} dalam pola nomornya sendiri, dan kosongkan singkatan",
+            kode="teks-tidak-sesuai-bentuk",
         )
     others = [one for one in unit.get("alias") or () if fold_name(str(one)) != fold_name(abbreviation)]
     unit["alias"] = [abbreviation, *others]

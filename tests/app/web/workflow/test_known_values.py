@@ -72,6 +72,13 @@ def test_an_abbreviation_reaches_the_numbers_whose_form_is_shown_first(desk):
     assert desk.issue(1, WHO, "nota-pesanan").nomor == "027/1/NP/DKK/2026"
 
 
+def test_a_name_of_one_word_takes_no_abbreviation_that_its_numbers_would_ignore(desk):
+    client = connect(desk)
+    refused = submit(client, "/kantor/unit", {"nama": "Inspektorat", "singkatan": "ITDA"})
+    assert (refused.status_code, "ITDA dalam pola nomornya sendiri" in refused.text) == (422, True)
+    assert submit(client, "/kantor/unit", {"nama": "Inspektorat", "singkatan": "INSPEKTORAT"}).status_code == 200
+
+
 def test_the_only_working_group_is_filled_in_on_the_form(tender_desk):
     (group,) = tender_desk.office().profile.kelompok_kerja
     tender_desk.begin(load_tender({"paket.kelompok_kerja": None}), WHO)
