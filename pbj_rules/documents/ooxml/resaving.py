@@ -11,7 +11,7 @@ from pbj_rules.documents.ooxml.page_text import MARK, PageText
 __all__ = ["drop_empty_lines", "is_restructured", "list_unpadded", "trim_pages"]
 
 _TRAILING_SPACE: Final = re.compile(r"[ \t](?<![ \t]{2})[ \t]*+(?![^\n\v\x1e\x1f])")
-_END_AFTER_SPACE: Final = re.compile(r"[\n\v\x1e\x1f](?<=[ \t].)", re.DOTALL)
+_PADDED_ENDS: Final = tuple(space + end for space in " \t" for end in "\n\v\x1e\x1f")
 # Word pads multi-level lists with hidden empty paragraphs.
 _EMPTY_LINE: Final = re.compile(rf"\n(?>(?:[ \t\v]|{MARK}(?:vanish|specVanish|webHidden) {MARK})*)(?![^\n\x1e\x1f])")
 _LAST_CELLS: Final = re.compile(r"\x1f(?<!\x1f\x1f)\x1f*+(?![^\x1e])")
@@ -28,8 +28,10 @@ def trim_pages(pages: Iterable[PageText]) -> list[PageText]:
 
 
 def _trim_lines(words: str) -> str:
-    # Line ends are far fewer than spaces, so look from there first.
-    return _TRAILING_SPACE.sub("", words) if _END_AFTER_SPACE.search(words) else words.rstrip(" \t")
+    # Most pages have none, and a plain search tells that much sooner than the pattern.
+    if any(end in words for end in _PADDED_ENDS):
+        return _TRAILING_SPACE.sub("", words)
+    return words.rstrip(" \t")
 
 
 def drop_empty_lines(pages: Iterable[PageText]) -> list[PageText]:
