@@ -80,12 +80,14 @@ def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engi
     produced = productions(engine.evaluate(case), fields, frozenset(files), case.isian)
     look, values = office.look, ValueGraph(case, office, None, produced)
     for made in produced:
-        if made.is_unasked:  # all blanks, which the next test compares
-            continue
         template = compile_template(files[made.id], look)
         context = values.build_context(made, template.variables).value
         context["kode_verifikasi"] = "0000-0000-0000-0000"
-        assert comparable(by_code(template, context)) == comparable(by_docxtpl(files[made.id], look, context))
+        ours, theirs = by_code(template, context), by_docxtpl(files[made.id], look, context)
+        if made.is_unasked:  # it has blanks, and only compiled templates make those yellow
+            assert words(ours["word/document.xml"]) == words(theirs["word/document.xml"])
+        else:
+            assert comparable(ours) == comparable(theirs)
 
 
 @pytest.mark.slow
