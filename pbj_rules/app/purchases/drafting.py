@@ -48,7 +48,6 @@ _EXTRA: Final = "lain"
 _KIND: Final = "paket.jenis"
 _BUDGET: Final = "paket.pagu"
 _METHOD: Final = "paket.metode"
-_FLAGS: Final = {"ya": "ya", "tidak": "tidak"}
 _PLACE: Final = re.compile(
     r"(?:isian\.([a-z0-9-]+)|paket|pejabat|penyedia\[1\])(?:\.\w+(?:\[([1-9][0-9]{0,3})\])?){1,3}"
 )
@@ -138,9 +137,8 @@ class Draft:
         suggestions, namesakes = self._recall_shop(parties)
         self.values = {place: value for place, (value, _) in form.known.items()}
         received = definition[_RECEIVED]
-        question = Input(
-            _RECEIVED, received["pertanyaan"], "ya-tidak", "tanggal", "", _FLAGS, hint=received["petunjuk"]
-        )
+        flags = name_choices("ya-tidak", (), self._names)
+        question = Input(_RECEIVED, received["pertanyaan"], "ya-tidak", "tanggal", "", flags, hint=received["petunjuk"])
         self.is_received = form.ask(question, required=True)
         for section, listed in definition["bagian"].items():
             for one in listed:
@@ -307,7 +305,7 @@ class Draft:
             place = asked.fakta if asked.fakta.startswith("paket.") else f"fakta.{asked.fakta}"
             if place in self.form.fields:
                 break
-            choices = _FLAGS if asked.tipe == "ya-tidak" else {one: package.names.value(one) for one in asked.pilihan}
+            choices = name_choices(asked.tipe, asked.pilihan, package.names)
             owner = self._find_asker(package, place)
             hint = f"Ini pertanyaan untuk {owner}. Kosongkan untuk meneruskannya; menjawabnya sendiri perlu alasan."
             field = Input(place, asked.pertanyaan, asked.tipe, "pertanyaan", choices=choices, hint=owner and hint)

@@ -20,6 +20,7 @@ from pbj_rules.app.web.uploads import MAX_BACKUP_GB
 from pbj_rules.documents.papers.pdf import has_soffice
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
+from pbj_rules.values.capitals import kapital_awal
 from pbj_rules.values.formatting import FILTERS, tanggal_panjang
 
 __all__ = ["describe_problem", "moment", "page", "rendered"]
@@ -36,15 +37,10 @@ _PAGES: Final = Environment(
 )
 
 
-def _sentence(text: str) -> str:
-    """Words that begin a line."""
-    return text[:1].upper() + text[1:]
-
-
 def describe_problem(problem: Problem) -> str:
     """What is wrong with a value, and what to write instead."""
     instead = f" Tulis {problem.expected}." if problem.expected else ""
-    return _say_plainly(f"{_sentence(problem.message)}.{instead}")
+    return _say_plainly(f"{kapital_awal(problem.message)}.{instead}")
 
 
 def _say_plainly(message: object, package: Package | None = None) -> str:
@@ -65,7 +61,7 @@ def moment(when: datetime) -> str:
 _PAGES.globals["giliran"] = name_turn
 _PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
 _PAGES.filters |= FILTERS | {
-    "kalimat": _sentence,
+    "kalimat": kapital_awal,
     "lugas": _say_plainly,
     "temuan": _say_finding,
     "saat": moment,

@@ -17,6 +17,7 @@ from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError
+from pbj_rules.values.capitals import kapital_awal
 
 __all__ = ["Asked", "Option", "asked_again", "asked_now"]
 
@@ -123,8 +124,7 @@ def _with_what_follows(package: Package, before: Case, question: Question, value
 
 
 def _name_outcome(package: Package, outcome: str) -> str:
-    words = package.names.value(outcome)
-    return words[:1].upper() + words[1:]
+    return kapital_awal(package.names.value(outcome))
 
 
 def _explain(package: Package, decision: Keputusan) -> str:

@@ -12,7 +12,6 @@ from fastapi import APIRouter, Depends, Form, HTTPException, Request, Response
 from fastapi.responses import JSONResponse, RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling, OvertakenError
-from pbj_rules.app.editor.inputs import Input
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.issuing.preview import SetPreview, join_marks
@@ -190,12 +189,11 @@ def _told(
     """What the templates of a paper are given. ``isian``: what can be filled in, which issued papers have no more."""
     form, package = sheet.form, f"/paket/{sheet.package.stored.id}"
     open_values = () if sheet.issued else (*form.values.values(), *sheet.unseen, *form.optional)
-    inputs = (_build_input(sheet, one) for one in open_values if one.place not in sheet.numbers)
     return {
         "lembar": sheet,
         "alamat_paket": package,
         "alamat_naskah": f"{package}/naskah/{sheet.name}",
-        "isian": {one.place: _describe_input(one) for one in inputs},
+        "isian": {one.place: _describe_input(sheet, one) for one in open_values if one.place not in sheet.numbers},
         "salah": refused.problems if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
@@ -210,29 +208,23 @@ def _told(
     }
 
 
-def _build_input(sheet: Sheet, one: FormValue) -> Input:
-    """Return the input for a value of the sheet. ``fallback`` is what the sheet prints for it."""
+def _describe_input(sheet: Sheet, one: FormValue) -> dict[str, Any]:
+    """Return an input as the page's script reads it. ``dulu`` is sent back, to notice another person's change."""
     package = sheet.package
     elsewhere = one.place.startswith("isian.") and not one.place.startswith(f"{sheet.place}.")
     is_issued = index_place(one.place) in package.binding.places and sheet.prepared is package.bound
     origins = ["dari naskah yang sudah terbit" if is_issued else _SOURCES.get(one.source, "")]
     if one.place.startswith(("paket.", "penyedia[", "pejabat.")):
         origins.append("sama di semua naskah")
-    return Input(
-        one.place,
-        called(package, one.place) if elsewhere else one.title,
-        one.kind,
-        text=format_value(one.kind, value_at(package.stored.file, one.place)),
-        choices={choice: choice for choice in one.choices},
-        fallback=format_value(one.kind, one.value),
-        origin=" · ".join(filter(None, origins)),
-    )
-
-
-def _describe_input(one: Input) -> dict[str, Any]:
-    """Return an input as the page's script reads it. ``dulu`` is sent back, to notice another person's change."""
-    about = {"judul": one.title, "jenis": one.kind, "pilihan": list(one.choices), "asal": one.origin}
-    return about | {"isi": one.text or one.fallback, "dulu": one.text}
+    typed = format_value(one.kind, value_at(package.stored.file, one.place))
+    return {
+        "judul": called(package, one.place) if elsewhere else one.title,
+        "jenis": one.kind,
+        "pilihan": list(one.choices),
+        "asal": " · ".join(filter(None, origins)),
+        "isi": typed or format_value(one.kind, one.value),
+        "dulu": typed,
+    }
 
 
 def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Response:
