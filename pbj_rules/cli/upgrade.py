@@ -6,7 +6,7 @@ import argparse
 from functools import partial
 from pathlib import Path
 
-from pbj_rules.app.admin.upgrading import validate_office
+from pbj_rules.app.admin.upgrading import migrate_store, validate_office
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.loading import load_regulation
@@ -45,11 +45,13 @@ def run(options: argparse.Namespace, _office: Office) -> int:
 
 
 def _upgrade_store(office: Office) -> None:
-    """Migrate the store, pin its packages and print its duplicates. The folder is done even if that fails."""
+    """Back up and migrate the store, pin its packages and print duplicates. The folder is done even if that fails."""
     from pbj_rules.cli.series import read_report
 
     try:
-        is_old = office.store.needs_migration()
+        for note in migrate_store(office, always_back_up=False):
+            print(note)
+        is_old = office.store.needs_migration()  # still so in PostgreSQL, which gets no automatic backup
         office.pins.pin_release_packages()
         if is_old:
             print(f"Simpanan {office.store.name} dimutakhirkan; pbj-rules versi lama tidak dapat membukanya lagi.")
