@@ -162,6 +162,12 @@ class Package:
         """The same by changed value."""
         return group_corrections(self, self.pending)
 
+    @property
+    def proposed_reason(self) -> str:
+        """A reason for the pending corrections. They are begun together, so it names every changed value."""
+        titles = dict.fromkeys(one.value.judul.rpartition(": ")[2] for one in self.corrections if one.value)
+        return f"perbaikan {'; '.join(titles)}" if titles else ""
+
     def recover_left(self) -> tuple[IssuedPaper, ...]:
         """Return `left`, with the values of earlier releases' papers recovered from the history."""
         if all(one.values is not None for one in self.left):

@@ -110,6 +110,14 @@ def test_a_second_tab_is_told_of_its_pending_correction(desk, program):
     assert "22.200.000" in saved.json()["lembar"]
 
 
+def test_the_proposed_reason_names_every_changed_value(desk, program):
+    number = begin_order(desk)
+    desk.fill(number, WHO, {PRICE: 2_300_000, "penyedia[1].nama": "CV Lain"})
+    (reason,) = fromstring(program.get(f"/paket/{number}").text).xpath("//input[@name='sebab']/@value")
+    assert "harga satuan" in reason
+    assert "nama" in reason
+
+
 @pytest.mark.parametrize(
     ("place", "value", "old"), [(PRICE, 2_200_000, "22.200.000"), ("penyedia[1].nama", "CV Lain", "Contoh Mebel")]
 )
