@@ -233,14 +233,20 @@ class Binding:
 
     def _find_other_terms(self, holders: Mapping[str, PaperKey]) -> dict[str, Any]:
         """A contract that was issued without naming an edition has older terms, or the office's own."""
+        terms = self.prepared.profile.templates.definitions.papers.terms
+        if terms is None or self.find_unnamed_contract() not in holders.values():
+            return {}
+        return {terms.place: terms.other} if self._read(terms.place) is None else {}
+
+    def find_unnamed_contract(self) -> PaperKey | None:
+        """Return the contract in force, if it names no edition of its terms."""
         templates = self.prepared.profile.templates
         terms = templates.definitions.papers.terms
         if terms is None:
-            return {}
+            return None
         contract = (templates.fields.standing_for(terms.paper, self.prepared.typed.isian), 1)
-        place = f"{locate_paper((terms.paper, 1))}.{terms.entry}"
-        is_unnamed = contract in holders.values() and place not in self._values[contract].stated
-        return {place: terms.other} if is_unnamed and self._read(place) is None else {}
+        is_unnamed = contract in self.in_force and terms.place not in self._values[contract].stated
+        return contract if is_unnamed else None
 
     def _is_left_open(self, place: str, key: PaperKey, issued: Any) -> bool:
         """Terms of office are a lawful change, and what the profile still says stays the profile's."""

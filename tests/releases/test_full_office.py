@@ -7,8 +7,9 @@ from io import BytesIO
 import docx
 import pytest
 
-from pbj_rules import InputError, restore
+from pbj_rules import InputError, Office, restore
 from pbj_rules.cli.main import main
+from pbj_rules.office.issuing.consent import Caller, Consent, Demand
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import (
     LATER,
@@ -26,7 +27,7 @@ pytestmark = pytest.mark.slow
 
 EVERY_RELEASE = pytest.mark.parametrize("release", ["e8163de", "194497f"])
 # The ids of the packages that `build_office` adds since 0.3.0.
-WAITING, FAILED, OWN_RULES, PLAN_LINE = 4, 5, 7, 8
+WAITING, FAILED, PAID_ORDER, OWN_RULES, PLAN_LINE = 4, 5, 6, 7, 8
 
 
 @pytest.fixture
@@ -151,3 +152,21 @@ def test_the_office_upgrades_and_passes_its_check(home):
     assert main(["upgrade", folder]) == 0
     assert main(["check", "--kantor", folder]) == 0
     assert describe_office(open_desk(folder)) == json.loads((home / "expected.json").read_text())
+
+
+def test_an_upgrade_first_backs_up_the_store_in_its_old_format(home):
+    assert main(["upgrade", str(home / "kantor")]) == 0
+    (backup,) = (home / "kantor" / "cadangan-otomatis").glob("sebelum-*.sqlite")
+    assert Office.open(register=backup).store.needs_migration()
+    assert not Office.open(home / "kantor").store.needs_migration()
+
+
+def test_correcting_a_contract_asks_before_its_terms_are_replaced(home):
+    desk = open_desk(home / "kantor", LATER)
+    desk.corrections.begin(PAID_ORDER, WHO, "spk", "salah ketik", others=())
+    shown = desk.paper_sets.preview(PAID_ORDER, ["spk"])
+    (doubt,) = (one for one in shown.doubts if one.kind == "syarat-kontrak")
+    assert Consent(Caller.PERSON).get_demand(doubt) is Demand.REASON
+    assert "mengganti syarat umum" in desk.issue(PAID_ORDER, WHO, "spk").catatan
+    desk.corrections.begin(PAID_ORDER, WHO, "spk", "salah ketik lagi", others=())
+    assert "syarat umum" not in desk.issue(PAID_ORDER, WHO, "spk").catatan

@@ -114,6 +114,10 @@ class ContractTerms:
     notice: str = key(Text(), name="keterangan")
     noticed: tuple[str, ...] = key(TupleOf(PAPER), name="keterangan_pada")
 
+    @property
+    def place(self) -> str:
+        return f"isian.{self.paper}[1].{self.entry}"
+
 
 @frozen(kw_only=True)
 class Papers:

@@ -29,6 +29,7 @@ OVERDRAFT: Final = "rencana.melebihi"
 UNSTATED: Final = "hasil-peserta"
 UNCHOSEN: Final = "belum-dipilih"
 BACKDATED: Final = "tanggal-mundur"
+NEW_TERMS: Final = "syarat-kontrak"
 
 
 class Level(Enum):
@@ -204,6 +205,16 @@ def _find_backdated_papers(subject: Subject) -> Iterator[Doubt]:
             yield Doubt(BACKDATED, Level.JUSTIFY, f"{text}. {advice}", (paper.name,))
 
 
+def _find_replaced_terms(subject: Subject) -> Iterator[Doubt]:
+    templates = subject.binding.prepared.office.templates
+    terms, contract = templates.definitions.papers.terms, subject.binding.find_unnamed_contract()
+    for paper in subject.new:
+        if terms is not None and paper.key == contract and templates.is_shipped(paper.key[0], terms.blocks):
+            text = "Koreksi ini mengganti syarat umum kontrak yang sudah terbit dengan syarat bawaan yang baru"
+            advice = "Bila para pihak tidak menyepakatinya, batalkan koreksi ini dan buat adendum"
+            yield Doubt(NEW_TERMS, Level.EXPLAIN, f"{text}. {advice}", (paper.name,))
+
+
 def _find_overdraft(subject: Subject) -> Iterator[Doubt]:
     if subject.kept is None or subject.stored is None or subject.line is None:
         return
@@ -233,6 +244,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_unstated_results,
     _find_unchosen_values,
     _find_backdated_papers,
+    _find_replaced_terms,
     _find_overdraft,
     _find_renamed_suppliers,
 ]
