@@ -46,6 +46,7 @@ didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - isian.*.tahun_beban
   - isian.*_persen
   - isian.*.pemeliharaan_*
+  - isian.*.cacat_mutu_bulan
   - isian.*.benar
   - isian.*.kemajuan
   - isian.kontrak.jenis

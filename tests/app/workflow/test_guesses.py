@@ -113,6 +113,15 @@ def test_guesses_that_change_money_or_a_legal_effect_come_first(pages):
     assert weights == [sorted(paper, reverse=True) for paper in weights]
 
 
+def test_a_defects_period_that_nobody_typed_is_a_weighty_guess(desk):
+    story = WatchedStory(desk, contract("Meja Kelas", 111_000_000))
+    story.fill({"isian.spk": CLERICAL["spk"]})
+    story.issue("spk")
+    page = story.pages["spk"]
+    assert page.values["isian.spk.cacat_mutu_bulan"] == 6
+    assert "isian.spk.cacat_mutu_bulan" in list_places(one for one in page.guesses if one.is_weighty)
+
+
 def test_a_proposed_schedule_names_its_stages(desk):
     package = new_package(desk, WHO, nama="Laptop", jenis="barang", pagu="850 juta", metode="tender")
     facts = {"perlu_asistensi": False, "spek_rab_disetujui": True, "perlu_pendampingan": False}
