@@ -8,7 +8,7 @@ import signal
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from statistics import quantiles
+from statistics import median, quantiles
 from tempfile import TemporaryDirectory
 from time import sleep
 from typing import Final
@@ -22,11 +22,12 @@ from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents import find_soffice
 
-SECONDS: Final = 28  # of one run; the whole part takes about nine times as long
+SECONDS: Final = 28  # of one run; the whole part takes about twelve times as long
 LIMIT: Final = 0.3  # seconds, at the 95th percentile
 _BUSY_CLERKS: Final = 20
 _MOST_CLERKS: Final = 400
 _WARM_UPS: Final = 4
+ROUNDS: Final = 5
 _STEPS: Final = 4
 _FAULTS: Final = ("lost", "repeated or skipped numbers", "failed requests")
 
@@ -43,15 +44,15 @@ def load(seconds: int) -> Iterator[Measurement]:
         os.sched_setaffinity(0, cores)
     yield Measurement(
         "Under load: time per request",
-        _report(found.times),
+        {name: iter(times).__next__ for name, times in found.times.items()},
         [faster(f"2 workers{clock}", f"1 worker{clock}", least=1.6) for clock in (WALL, "")],
         unit="ms",
-        rounds=1,
+        rounds=ROUNDS,
         note="Measured by `python -m benchmarks.load`, which needs wrk, PostgreSQL and LibreOffice. "
         f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. The wall-clock rows are what was "
         "measured on the clock, with the server, PostgreSQL and wrk sharing two cores. The other row for two workers "
-        "is computed: half of their CPU time plus all of the supervisor's. Each is measured once, one after the other, "
-        "so a gain above two is the machine's drift.",
+        "is computed: half of their CPU time plus all of the supervisor's. Both servers use one database, and take "
+        "turns in each round. PostgreSQL's row is its CPU time beside two workers.",
     )
     yield Measurement(
         "Under load: 95th percentile",
@@ -78,7 +79,7 @@ def load(seconds: int) -> Iterator[Measurement]:
 
 @define
 class _Figures:
-    times: dict[str, float] = Factory(dict)
+    times: dict[str, list[float]] = Factory(dict)
     percentiles: dict[str, float] = Factory(dict)
     counts: dict[str, float] = Factory(dict)
     memory: int = 0
@@ -97,11 +98,11 @@ def _measure(seconds: int) -> _Figures:
         office = Path(home, "kantor")
         write_office(office)
         trial = Trial(Desk.open(office, database=cluster.address), Path(home))
-        with run_server(office, cluster, 1) as server:
-            trial.set_up(server)
-            _saturate(trial, server, cluster, seconds, found, "1 worker")
         with run_server(office, cluster, 2) as server:
-            rate = _saturate(trial, server, cluster, seconds, found, "2 workers")
+            trial.set_up(server)
+            with run_server(office, cluster, 1) as single:
+                _compare_servers(trial, {"1 worker": single, "2 workers": server}, cluster, seconds, found)
+            rate = 1 / median(found.times[f"2 workers{WALL}"])
             most = min(rate * PAUSE * MIX.count("save") / len(MIX), _MOST_CLERKS)
             found.counts["clerks"] = _find_clerks(trial, server, seconds, found, most)
             found.memory = server.read_memory()
@@ -112,23 +113,35 @@ def _measure(seconds: int) -> _Figures:
     return found
 
 
-def _saturate(trial: Trial, server: Server, cluster: Cluster, seconds: int, found: _Figures, name: str) -> float:
-    """Return the requests per second."""
-    for _ in range(_WARM_UPS):  # a worker loads its rules and templates at its first requests
-        answers = trial.run(server, _BUSY_CLERKS, max(seconds / 3, 6), WITHOUT_PDF)
+def _compare_servers(
+    trial: Trial, servers: Mapping[str, Server], cluster: Cluster, seconds: int, found: _Figures
+) -> None:
+    """Saturate the servers in turn, so that neither meets a warmer database or a quieter machine."""
+    length = max(round(seconds / 3), 6)
+    for server in servers.values():
+        _warm_up(trial, server, length, found)
+    for _ in range(ROUNDS):
+        times = {}
+        for name, server in servers.items():
+            sleep(1)  # for the requests that wrk left behind
+            busy, database = server.read_busy(), cluster.read_cpu()
+            answers = trial.run(server, _BUSY_CLERKS, length, WITHOUT_PDF)
+            found.add_failures(answers, trial.broken)
+            times[name] = (server.read_busy() - busy) / len(answers)
+            times[name + WALL] = length / len(answers)
+        times["PostgreSQL"] = (cluster.read_cpu() - database) / len(answers)
+        for name, time in times.items():
+            found.times.setdefault(name, []).append(time)
+
+
+def _warm_up(trial: Trial, server: Server, seconds: int, found: _Figures) -> None:
+    """A worker loads its rules and templates at its first requests."""
+    for _ in range(_WARM_UPS):
+        answers = trial.run(server, _BUSY_CLERKS, seconds, WITHOUT_PDF)
         found.add_failures(answers, trial.broken)
         if len(answers) >= 3 * _BUSY_CLERKS:
-            break
-    else:
-        raise SystemExit("the server hardly answers; is this machine busy?")
-    sleep(1)  # for the requests that wrk left behind
-    busy, database, length = server.read_busy(), cluster.read_cpu(), round(seconds * 2 / 3)
-    answers = trial.run(server, _BUSY_CLERKS, length, WITHOUT_PDF)
-    found.times[name] = (server.read_busy() - busy) / len(answers)
-    found.times["PostgreSQL"] = (cluster.read_cpu() - database) / len(answers)
-    found.times[name + WALL] = length / len(answers)
-    found.add_failures(answers, trial.broken)
-    return len(answers) / length
+            return
+    raise SystemExit("the server hardly answers; is this machine busy?")
 
 
 def _find_clerks(trial: Trial, server: Server, seconds: int, found: _Figures, most: float) -> int:

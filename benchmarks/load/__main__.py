@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 
-from benchmarks.load import SECONDS, load
+from benchmarks.load import ROUNDS, SECONDS, load
 from benchmarks.report import format_result, write_report
 from benchmarks.results import load_results, measure, save_results
 
@@ -15,7 +15,7 @@ def main() -> int:
     parser.add_argument("--detik", type=int, default=SECONDS, help="seconds of each run (default: %(default)s)")
     parser.add_argument("--no-write", action="store_true", help="print the results and change no file")
     options = parser.parse_args()
-    measured = [measure(one, 1) for one in load(options.detik)]
+    measured = [measure(one, ROUNDS) for one in load(options.detik)]
     print(*map(format_result, measured), sep="\n")
     if not options.no_write:
         results = load_results() | {"load": measured}
