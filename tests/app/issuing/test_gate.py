@@ -4,6 +4,7 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
+from itertools import product
 from threading import Barrier, BrokenBarrierError
 
 import pytest
@@ -18,6 +19,7 @@ from pbj_rules.office.issuing.consent import DEMANDS, Caller
 from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.issuing.test_stage_screens import Screen as Stage
+from tests.app.offices import borrow_office
 from tests.app.packages_in_work import WHO
 from tests.app.records.test_recap import buy
 from tests.app.web.clerk import KIND
@@ -26,6 +28,7 @@ from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, plan, r
 from tests.documents.bidders.tender import INPUTS, load_award
 from tests.documents.fields.payments import prepare
 from tests.office.store.conftest import address, postgresql  # noqa: F401
+from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
@@ -45,6 +48,8 @@ KINDS = {
     "added tick": ("Keraguan percobaan", "tick", None),
     "added reason": ("Keraguan percobaan", "reason", "reason"),
 }
+# Every route with each demand, and every kind for a person and a program. The trials run all pairs.
+COVERING = {*product(("added tick", "added reason"), ROUTES), *product(KINDS, ("stage_page", "api"))}
 
 
 class Work:
@@ -52,8 +57,8 @@ class Work:
 
     paper = PAPERS[0]
 
-    def __init__(self, folder, register=None):
-        self.folder, self.office = folder, Office.open(folder, register=register)
+    def __init__(self, office):
+        self.folder, self.office = office.folder, office
         now = datetime(TODAY.year, TODAY.month, TODAY.day, 9, tzinfo=UTC)
         self.desk = Desk(lambda: self.office, lambda: now)
         self.client = TestClient(create_app(self.desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
@@ -122,9 +127,9 @@ class Work:
 
 
 @pytest.fixture
-def work(tmp_path):
-    write_office(tmp_path / "kantor")
-    return Work(tmp_path / "kantor")
+def work(tmp_path_factory):
+    with borrow_office(tmp_path_factory) as office:
+        yield Work(office)
 
 
 def raise_everywhere(kind, work, monkeypatch):
@@ -141,8 +146,7 @@ def raise_everywhere(kind, work, monkeypatch):
         monkeypatch.setattr(doubts, "FINDERS", [*doubts.FINDERS, find])
 
 
-@pytest.mark.parametrize("route", ROUTES)
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize(("kind", "route"), subset(product(KINDS, ROUTES), COVERING))
 def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monkeypatch, capsys):
     words, of_person, of_program = KINDS[kind]
     line = work.plan(5_000_000)
@@ -188,7 +192,7 @@ def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatc
 @pytest.mark.parametrize("route", ["page", "api", "desk", "library"])
 def test_only_a_person_must_state_each_bidders_result(route, tmp_path):
     (tmp_path / "profil.yaml").write_bytes((INPUTS / "profil.yaml").read_bytes())
-    work = Work(tmp_path)
+    work = Work(Office.open(tmp_path))
     work.paper = "ba-evaluasi"
     case = work.desk.begin(load_award(), WHO).stored.file
     issue = {
@@ -321,7 +325,7 @@ class TestRaces:
     @pytest.fixture
     def work(self, tmp_path, address):  # noqa: F811
         write_office(tmp_path / "kantor")
-        return Work(tmp_path / "kantor", address)
+        return Work(Office.open(tmp_path / "kantor", register=address))
 
     @staticmethod
     def race(monkeypatch, *acts):
