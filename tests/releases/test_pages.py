@@ -18,7 +18,6 @@ from tests.docs.test_data_engineers import CODE, run_beside
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 
 HTTP = "docs/integration/http.md"
-PACKAGES = "docs/integration/packages.md"
 BULK = "docs/integration/data-engineers.md"
 GUIDE = "docs/integration/guide.md"
 HERE = Path(__file__).parent
@@ -60,7 +59,7 @@ def open_page(tmp_path, monkeypatch):
         monkeypatch.setitem(PAGES, page, RELEASED[release, page])
         runner = PageRunner(page)
         shutil.copy(HERE / release / "tender-yang-diketik.yaml", "kasus.yaml")
-        if page in (HTTP, PACKAGES):  # the number that they print has the example's pattern, not that of `pbj init`
+        if "027/1/HPS/2020" in RELEASED[release, page]:  # the example's number pattern, not that of `pbj init`
             shutil.copy(default_profile(), "kantor/profil.yaml")
         return runner
 
