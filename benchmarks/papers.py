@@ -63,6 +63,7 @@ def papers() -> Iterator[Measurement]:
             "finished XML. The peers open their template for each paper, while pbj-rules reuses its compiled one, so "
             "the real package below is the fairer comparison. Only pbj-rules seals the paper, and the seal is half of "
             "its time: a quarter reads the words back to digest them, and a quarter digests and packs the parts. "
+            "Without the seal, a paper would take less than twice its ZIP. "
             f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater needs npm.",
             unit="ms",
         )

@@ -84,7 +84,9 @@ def _edit_many() -> Iterator[Measurement]:
                 unit="ms",
                 note="CPU time of `pbj serve` per request, on SQLite, with an account. The floor is a FastAPI route "
                 "that writes one row to the same store. A first request finds nothing of its package in the process, "
-                "as after a restart or in each further worker; those are measured once, the PATCH after the save.",
+                "as after a restart or in each further worker; those are measured once, the PATCH after the save. "
+                "In the profile of a save, a fifth stores the change, a fifth renders the paper, a sixth its side "
+                "panel, and a seventh updates the package's row in the list.",
             )
             memory[f"with {TENDERS} tenders in use"] = _read_memory(server)
             memory[BARE] = _read_memory(bare)
