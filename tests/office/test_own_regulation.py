@@ -74,7 +74,9 @@ def build_case(**facts):
     return {"kasus": "p", "sop": "pinjam", "tanggal": "2024-02-27", "alat": {"harga": 6000}, "fakta": facts}
 
 
-@pytest.mark.parametrize("paper", subset(["surat-jaminan", "kontrak", "surat-peringatan", "daftar-hadir", "hps"], slice(2)))
+@pytest.mark.parametrize(
+    "paper", subset(["surat-jaminan", "kontrak", "surat-peringatan", "daftar-hadir", "hps"], slice(2))
+)
 def test_a_paper_owes_nothing_to_a_shipped_namesake(paper, tmp_path, capsys):
     office = make_office(tmp_path, paper=paper)
     (made,) = office.render(build_case())
