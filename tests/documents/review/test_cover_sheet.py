@@ -163,8 +163,11 @@ def test_the_pages_hold_every_statement(name: str, make: Any, engine: Engine, of
         for one in paper["pernyataan"]:
             # A long sentence is shown by its beginning and its end.
             assert bare(one["isi"])[:100] in shown
-            by_rule = "aturan" if "tidak diputuskan" in one["sumber"] else "keputusan"
-            assert {"aturan": by_rule, PROGRAM: "hitungan"}.get(one["asal"], bare(one["asal"])) in shown
+            if one["asal"] == "aturan" and "tidak diputuskan" in one["sumber"]:
+                # As a whole cell, since every sheet has the word somewhere.
+                assert "aturan" in whole_text(sheet.content).splitlines()
+            else:
+                assert {"aturan": "keputusan", PROGRAM: "hitungan"}.get(one["asal"], bare(one["asal"])) in shown
     assert short_code(sheet.data["segel"]) in shown
     (tmp_path / "lembar-tinjauan.docx").write_bytes(sheet.content)
     assert faults(tmp_path / "lembar-tinjauan.docx") == []
