@@ -59,6 +59,8 @@ def _upgrade_store(office: Office) -> None:
             print(f"Catatan: {warning}.")
     except InputError as error:
         print(f"Catatan: basis data belum dimutakhirkan atau diperiksa; ulangi perintah ini: {error.problems[0]}")
+        for cause in error.problems[1:]:
+            print(f"Catatan: {cause}")
 
 
 def _detect_kind(name: str) -> Kind:

@@ -46,7 +46,10 @@ def migrate_store(office: Office, *, always_back_up: bool) -> Iterator[str]:
         yield f"Sebelum dibuka versi {VERSION}, kantor dicadangkan ke {file}."
     if is_old:
         store.create()
-        yield "Simpanan dimutakhirkan. Versi lama tidak dapat membukanya lagi, tetapi dapat memulihkan cadangan itu."
+        yield (
+            f"Simpanan {store.name} dimutakhirkan. "
+            "Versi lama tidak dapat membukanya lagi, tetapi dapat memulihkan cadangan itu."
+        )
 
 
 def upgrade_files(folder: Path, database: str | None, *, is_new_here: bool) -> Iterator[str]:

@@ -246,6 +246,16 @@ def test_nothing_migrates_without_its_backup(tmp_path, capsys):
     assert read_format(office / "berkas.sqlite") == 7
 
 
+def test_the_upgrade_command_says_why_its_backup_failed(tmp_path, capsys):
+    office = unpack("e8163de/office.tar.xz", tmp_path) / "kantor"
+    (office / "cadangan-otomatis").touch()
+    assert main(["upgrade", str(office)]) == 0
+    said = capsys.readouterr().out
+    assert "basis data belum dimutakhirkan" in said
+    assert "cadangan-otomatis: cadangan tidak dapat ditulis" in said
+    assert read_format(office / "berkas.sqlite") == 7
+
+
 def test_failing_migrations_keep_one_backup_of_the_same_data(tmp_path, monkeypatch):
     office = unpack("e8163de/office.tar.xz", tmp_path) / "kantor"
     monkeypatch.setitem(upgrading.STEPS, 9, lambda _: int("rusak"))
