@@ -72,9 +72,11 @@ def test_a_link_stays_and_what_it_leads_to_is_replaced(tmp_path: Path) -> None:
 
 @pytest.mark.posix
 def test_a_link_may_lead_to_another_disk(tmp_path: Path) -> None:
-    other = Path("/dev/shm") / f"pbj-uji-{os.getpid()}.txt"
-    if not other.parent.is_dir() or other.parent.stat().st_dev == tmp_path.stat().st_dev:
+    folders = [folder for folder in (Path("/dev/shm"), Path("/var/tmp")) if folder.is_dir()]
+    elsewhere = [folder for folder in folders if folder.stat().st_dev != tmp_path.stat().st_dev]
+    if not elsewhere:
         pytest.skip("one disk")
+    other = elsewhere[0] / f"pbj-uji-{os.getpid()}.txt"
     other.write_bytes(b"lama")
     try:
         (tmp_path / "tautan.txt").symlink_to(other)
