@@ -86,7 +86,7 @@ def show_papers(found: tuple[Difference, ...], options: argparse.Namespace) -> N
     if not written:
         console.print("\nTidak ada perbedaan yang dapat ditandai; tidak ada berkas yang ditulis.", style="bold")
         return
-    console.print(Text(f"\n{written} berkas Word dengan perubahan terlacak di {options.out}", style="bold"))
+    console.print(f"\n{written} berkas Word dengan perubahan terlacak di {options.out}", style="bold", soft_wrap=True)
     console.print("Tolak semua perubahan: naskah A. Terima semua: naskah B.", style="dim")
 
 

@@ -36,9 +36,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
     files = bpmn_files(regulation, regulation.sop if options.sop is None else [options.sop])
     write_papers(files, options.out)
     console = screen()
-    console.print(f"{len(files)} berkas BPMN di {options.out}:", style="bold")
+    console.print(f"{len(files)} berkas BPMN di {options.out}:", style="bold", soft_wrap=True)
     for file in files:
-        console.print(f"  {file.name}", markup=False)
+        console.print(f"  {file.name}")
     rows = (row for row in regulation.rows() if options.sop in (None, row.sop))
     called = {call.sop for row in rows for call in row.panggil if not call.mulai}
     if missing := sorted(called - {file.id for file in files}):

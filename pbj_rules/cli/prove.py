@@ -189,7 +189,7 @@ class _Report:
 
     def finding(self, what: str, row: Row, words: str) -> None:
         self.console.print(Text.assemble((f"{what}  ", "bold red"), (f"{row.id}  ", "bold cyan"), words))
-        self.console.print(Text(f"  di {row.file}:{row.line}", style="dim"))
+        self.console.print(Text(f"  di {row.file}:{row.line}", style="dim"), soft_wrap=True)
 
     def case(self, case: Mapping[str, Any], decision: Decision | None) -> None:
         regulation = self.laws[case["sop"]]

@@ -67,9 +67,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
         print_json(figures)
         return 0
     console = screen()
-    console.print(f"{len(papers)} berkas di {options.out}:", style="bold")
+    console.print(f"{len(papers)} berkas di {options.out}:", style="bold", soft_wrap=True)
     for paper in papers:
-        console.print(f"  {paper.name}", markup=False)
+        console.print(f"  {paper.name}")
     console.print(f"Lampiran {book.pages} halaman, {len(regulation.anomali)} anomali dalam register.")
     if national.points:
         console.print(f"{len(national.points)} pokok diatur lain oleh hukum nasional; daftarnya ada di akhir Lampiran.")

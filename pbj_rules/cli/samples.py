@@ -65,6 +65,6 @@ def _print_overview(home: Path, cases: Sequence[Path]) -> None:
     console.print(table)
     console.print(f"\n{counts.total()} contoh lain, menurut prosedurnya:", style="bold")
     console.print(others)
-    console.print(f"\nSemuanya ada di {home}", markup=False, soft_wrap=True)
+    console.print(f"\nSemuanya ada di {home}", soft_wrap=True)
     console.print("Salin: pbj samples --out contoh", style="dim")
     console.print(f"Jalankan: pbj run contoh/{_FIRST}/{first[0].name} --final --out keluaran", style="dim")

@@ -85,7 +85,7 @@ def _print_written(console: Console, result: Result, folder: str) -> None:
     written = len({paper.berkas for paper in papers if paper.berkas})
     blanks = sum({paper.berkas: len(paper.kosong) for paper in papers}.values())  # rows may share one sheet
     marked = f"; {blanks} isian masih kosong dan ditandai kuning" if blanks else ""
-    console.print(f"\n{written} naskah Word di {folder}{marked}", style="bold")
+    console.print(f"\n{written} naskah Word di {folder}{marked}", style="bold", soft_wrap=True)
 
 
 def _hints(result: Result, folder: str | None) -> Iterator[str]:
