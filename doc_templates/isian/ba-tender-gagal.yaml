@@ -104,6 +104,13 @@ turunan:
   tanpa_sebab:
     judul: naskah ini menyatakan pemilihan gagal tanpa menyebut sebabnya
     tabel: {baris: [{bila: {masih_ada_penawar: ya, banyak_sebab: {ada: tidak}}, maka: true}]}
+  kurang_penawaran:
+    judul: pemilihan gagal karena penawarannya tetap kurang setelah perpanjangan
+    tabel:
+      baris:
+        - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal}, maka: true}
+        - {bila: {keputusan.cepat_perpanjangan: gagal}, maka: true}
+        - {maka: false}
   kurang_dari_kuorum: # menurut Pasal 51 ayat (2) huruf b Perpres 16/2018 satu penawaran cukup, jadi dasarnya bukan Perpres itu
     tabel:
       baris:

@@ -806,6 +806,14 @@ pemeriksaan:
         pesan: "Jawaban menyebut {jumlah_peserta_perpanjangan} peserta memasukkan isian kualifikasi, tetapi data penyedia mencatat {tercatat}."
       - bila: tidak ada jumlah_peserta_perpanjangan dan jumlah_peserta != tercatat
         pesan: "Jawaban menyebut {jumlah_peserta} peserta memasukkan isian kualifikasi, tetapi data penyedia mencatat {tercatat}."
+  - id: jumlah-berkurang-setelah-perpanjangan # peserta dapat menarik diri, tetapi lebih sering yang diketik hanya tambahannya
+    tingkat: periksa
+    dasar: [naskah]
+    temuan:
+      - bila: jumlah_penawaran_perpanjangan < jumlah_penawaran
+        pesan: "Penawaran berkurang dari {jumlah_penawaran} menjadi {jumlah_penawaran_perpanjangan} setelah perpanjangan. Yang ditanyakan adalah jumlah seluruhnya, bukan tambahannya."
+      - bila: jumlah_peserta_perpanjangan < jumlah_peserta
+        pesan: "Peserta berkurang dari {jumlah_peserta} menjadi {jumlah_peserta_perpanjangan} setelah perpanjangan. Yang ditanyakan adalah jumlah seluruhnya, bukan tambahannya."
   - id: jumlah-lulus-tidak-cocok
     tingkat: salah
     dasar: [naskah]
@@ -955,6 +963,22 @@ pemeriksaan:
         pesan: "Penawaran dibuka {ba-evaluasi.tanggal_pembukaan} (berita acara evaluasi), sebelum batas akhir pemasukan {batas_penawaran}."
       - bila: ba-pembukaan-penawaran.tanggal < batas_penawaran
         pesan: "Penawaran dibuka {ba-pembukaan-penawaran.tanggal} (berita acara pembukaan), sebelum batas akhir pemasukan {batas_penawaran}."
+  - id: gagal-sebelum-batas-akhir # ditanyakan saja: batasnya dapat berubah tanpa adendum yang tercatat
+    tingkat: periksa
+    dasar: [urutan]
+    temuan:
+      - bila: >-
+          ada jumlah_penawaran dan ba-tender-gagal.tanggal < batas_penawaran
+          dan (ba-tender-gagal.kurang_penawaran = ya atau ba-tender-gagal.tanggal >= pengumuman-tender.tanggal)
+        pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sebelum batas akhir pemasukan penawaran {batas_penawaran}, padahal penawarannya sudah dihitung."
+      - setiap: t dalam jadwal_diumumkan
+        bila: >-
+          tidak ada batas_penawaran dan t.dikenali memuat pemasukan-penawaran
+          dan ada jumlah_penawaran dan ba-tender-gagal.tanggal < t.selesai
+          dan (ba-tender-gagal.kurang_penawaran = ya atau ba-tender-gagal.tanggal >= pengumuman-tender.tanggal)
+        pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sebelum batas akhir pemasukan penawaran yang diumumkan, {t.selesai}, padahal penawarannya sudah dihitung."
+      - bila: ada jumlah_peserta dan laporan-prakualifikasi-gagal.tanggal < pengumuman-prakualifikasi.unggah_selesai
+        pesan: "Prakualifikasi dilaporkan gagal {laporan-prakualifikasi-gagal.tanggal}, sebelum pemasukan dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}, padahal pesertanya sudah dihitung."
   - id: batas-penawaran-tidak-terbaca
     tingkat: salah
     dasar: [terbaca]

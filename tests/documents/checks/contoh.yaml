@@ -85,6 +85,28 @@
 - pemeriksaan: jumlah-peserta-tidak-cocok
   salah: {kasus: konsultansi, ubah: {fakta.jumlah_peserta: 6}}
   boleh: {kasus: konsultansi, ubah: {fakta.jumlah_peserta: 2, fakta.jumlah_peserta_perpanjangan: 4}, karena: yang dihitung jumlah setelah perpanjangan}
+- pemeriksaan: jumlah-berkurang-setelah-perpanjangan
+  salah: {kasus: kuorum-gagal, ubah: {fakta.jumlah_penawaran_perpanjangan: 1}}
+  boleh: {kasus: kuorum-gagal, karena: tidak ada penawaran baru}
+- pemeriksaan: jumlah-berkurang-setelah-perpanjangan
+  pokok: peserta-berkurang
+  salah: {kasus: gagal-dua-peserta-setelah-perpanjangan, ubah: {fakta.jumlah_peserta_perpanjangan: 1}}
+  boleh: {kasus: gagal-dua-peserta-setelah-perpanjangan, karena: tidak ada peserta baru}
+- pemeriksaan: gagal-sebelum-batas-akhir
+  salah: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-15}}
+  boleh: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-16}, karena: pemasukan ditutup pagi hari itu}
+- pemeriksaan: gagal-sebelum-batas-akhir
+  pokok: gagal-sebelum-diumumkan
+  salah: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-05-29}}
+  boleh: {kasus: barang, ubah: {isian.ba-tender-gagal: {tanggal: 2020-01-06, sebab: [{uraian: tidak ada penawaran}]}}, karena: yang gagal adalah tender sebelumnya}
+- pemeriksaan: gagal-sebelum-batas-akhir
+  pokok: gagal-sebelum-batas-yang-diumumkan
+  salah: {kasus: kuorum-gagal, hapus: [isian.jadwal-pemilihan], ubah: {isian.ba-tender-gagal.tanggal: 2020-06-05}}
+  boleh: {kasus: kuorum-gagal, hapus: [isian.jadwal-pemilihan], karena: sesudah batas yang diumumkan}
+- pemeriksaan: gagal-sebelum-batas-akhir
+  pokok: prakualifikasi-gagal-sebelum-ditutup
+  salah: {kasus: gagal-dua-peserta-setelah-perpanjangan, ubah: {isian.pengumuman-prakualifikasi.unggah_selesai: 2020-04-14, isian.laporan-prakualifikasi-gagal.tanggal: 2020-04-13}}
+  boleh: {kasus: gagal-dua-peserta-setelah-perpanjangan, ubah: {isian.pengumuman-prakualifikasi.unggah_selesai: 2020-04-14, isian.laporan-prakualifikasi-gagal.tanggal: 2020-04-17}, karena: sesudah ditutup}
 - pemeriksaan: jumlah-lulus-tidak-cocok
   salah: {kasus: konsultansi, ubah: {fakta.jumlah_lulus: 4}}
   boleh: {kasus: konsultansi, hapus: ['penyedia[3].pembuktian'], karena: penyedia yang sudah terkualifikasi dalam SIKaP tidak perlu pembuktian}
