@@ -23,4 +23,6 @@ isian:
       jawaban: {judul: jawaban, tipe: paragraf}
 turunan:
   penjelasan: {saring: {dari: sebelumnya.jadwal_pemilihan.tahapan, kolom: tahap, sama: [Pemberian penjelasan]}}
-  waktu: {kalimat: {bunyi: "{penjelasan.jam_mulai} s.d. {penjelasan.jam_selesai} {sebelumnya.jadwal_pemilihan.zona_waktu}"}}
+  waktu_dijadwalkan: {kalimat: {bunyi: "{penjelasan.jam_mulai} s.d. {penjelasan.jam_selesai} {sebelumnya.jadwal_pemilihan.zona_waktu}"}}
+  diumumkan: {saring: {dari: sebelumnya.pengumuman_tender.jadwal, kolom: tahapan, sama: [Pemberian penjelasan]}}
+  waktu: {pakai: {yang_ada: [waktu_dijadwalkan, diumumkan.waktu]}}

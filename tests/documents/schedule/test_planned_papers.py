@@ -13,6 +13,7 @@ from pbj_rules import Office
 from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.runtime.resources import samples_directory
+from tests.documents.reading_word import whole_text
 
 SAMPLES = samples_directory() / "proses-utama"
 
@@ -116,3 +117,13 @@ def test_every_value_that_a_schedule_gives_is_one_of_a_paper(office: Office) -> 
     for name in office.engine.regulation.hari_naskah:
         paper, _, key = name.partition(".")
         assert entry_at(fields.entries_of(paper) if paper not in fields.cited else fields.common, key), name
+
+
+def test_the_briefing_takes_its_hours_from_the_announcement(office: Office) -> None:
+    case = office.engine.read(samples_directory() / "mulai" / "kuorum-gagal.yaml").to_dict()
+    del case["isian"]["jadwal-pemilihan"]
+    del case["isian"]["bapp"]["waktu"]
+    announcement, minutes = office.render(case, only=["pengumuman-tender", "bapp"])
+    assert "09.00-11.00" in whole_text(announcement.content)
+    assert "pukul 09.00-11.00" in whole_text(minutes.content)
+    assert "isian.bapp.waktu" in minutes.usulan
