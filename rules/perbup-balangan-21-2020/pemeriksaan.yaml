@@ -810,9 +810,9 @@ pemeriksaan:
     tingkat: periksa
     dasar: [naskah]
     temuan:
-      - bila: jumlah_penawaran_perpanjangan < jumlah_penawaran
+      - bila: jumlah_penawaran_perpanjangan < jumlah_penawaran dan jumlah_penawaran < kuorum_penawaran
         pesan: "Penawaran berkurang dari {jumlah_penawaran} menjadi {jumlah_penawaran_perpanjangan} setelah perpanjangan. Yang ditanyakan adalah jumlah seluruhnya, bukan tambahannya."
-      - bila: jumlah_peserta_perpanjangan < jumlah_peserta
+      - bila: jumlah_peserta_perpanjangan < jumlah_peserta dan jumlah_peserta < kuorum_peserta
         pesan: "Peserta berkurang dari {jumlah_peserta} menjadi {jumlah_peserta_perpanjangan} setelah perpanjangan. Yang ditanyakan adalah jumlah seluruhnya, bukan tambahannya."
   - id: jumlah-lulus-tidak-cocok
     tingkat: salah

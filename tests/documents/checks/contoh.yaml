@@ -91,7 +91,7 @@
 - pemeriksaan: jumlah-berkurang-setelah-perpanjangan
   pokok: peserta-berkurang
   salah: {kasus: gagal-dua-peserta-setelah-perpanjangan, ubah: {fakta.jumlah_peserta_perpanjangan: 1}}
-  boleh: {kasus: gagal-dua-peserta-setelah-perpanjangan, karena: tidak ada peserta baru}
+  boleh: {kasus: jawaban-tersisa-diperingatkan, karena: "kuorum sudah terpenuhi, jadi tidak ada perpanjangan"}
 - pemeriksaan: gagal-sebelum-batas-akhir
   salah: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-15}}
   boleh: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-16}, karena: pemasukan ditutup pagi hari itu}
