@@ -53,6 +53,8 @@ __all__ = [
 _TEXTS: Final = frozenset({Kind.TEXT, Kind.PERSON, Kind.IDENTITY, Kind.CHOICE})
 _TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
 _STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
+_LISTS: Final = (tuple, list)
+_ABSENT: Final[tuple[object, ...]] = (None, "", (), [], {})
 _KEPT: Final = 1024
 _WRITTEN_NOWHERE: Final = dict.fromkeys(("id", "judul", "jawaban", "ke", "peran", "dihitung"), "")
 
@@ -66,7 +68,7 @@ class Row(dict[str, Any]):
     __slots__ = ("path", "places")
 
     def __init__(self, values: Mapping[str, Any], path: str, places: Mapping[str, str] = _WRITTEN_NOWHERE) -> None:
-        super().__init__(values)
+        self.update(values)
         self.path = path
         self.places = places
 
@@ -84,10 +86,12 @@ Told: TypeAlias = "Callable[[Known], Any]"
 
 def found_at(names: Known, path: str) -> Any:
     """The value of a path; of papers of one kind that of the latest."""
+    if "." not in path:
+        return names[path]
     first, *rest = path.split(".")
     found = names[first]
     for part in rest:
-        if isinstance(found, tuple | list):
+        if isinstance(found, _LISTS):
             found = found[-1] if found else None
         if found is None:
             return None
@@ -101,10 +105,12 @@ def elements_of(names: Known, of: tuple[str, ...]) -> Iterator[Row]:
         found = found_at(names, path)
         if isinstance(found, Row):
             yield found
-            continue
-        where = _place(names, path) if found and not isinstance(found[0], Row) else ""
-        for number, row in enumerate(found or (), 1):
-            yield row if isinstance(row, Row) else Row({**row, "ke": number}, f"{where}[{number}]")
+        elif found and isinstance(found[0], Row):
+            yield from found
+        elif found:
+            where = _place(names, path)
+            for number, row in enumerate(found, 1):
+                yield Row({**row, "ke": number}, f"{where}[{number}]")
 
 
 def _place(names: Known, path: str) -> str:
@@ -143,7 +149,7 @@ class Compiler:
                 return self.compared(left, sign, right)
             case Present(name):
                 path = name.name
-                return lambda names: found_at(names, path) not in (None, "", (), [], {})
+                return lambda names: found_at(names, path) not in _ABSENT
             case OneOf(name, values):
                 return self.one_of(name, values)
             case HasWords(text, words):
@@ -243,7 +249,7 @@ def _spaced(written: str) -> str:
 def _value_at(path: str) -> Told:
     first, _, part = path.partition(".")
     if not part:
-        return lambda names: names[first]
+        return operator.itemgetter(first)
     if "." in part:
         return lambda names: found_at(names, path)
 
@@ -317,12 +323,13 @@ def each_of(names: Known, elements: Sequence[Elements], alike: Sequence[Alike | 
         yield None
         return
     first, wanted = elements[0], alike[0] if alike else None
+    rest = elements[1:]
     for row in elements_of(names, first.of) if wanted is None else wanted.among(names, first.of):
         names[first.name] = row
-        if len(elements) == 1:
-            yield None
+        if rest:
+            yield from each_of(names, rest, alike[1:])
         else:
-            yield from each_of(names, elements[1:], alike[1:])
+            yield None
 
 
 @frozen

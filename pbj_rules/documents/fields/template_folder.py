@@ -104,8 +104,10 @@ class TemplateFolder:
         shipped, template = templates_directory(), self.files.get(paper)
         if template is None or template.parent != shipped:
             return False
-        used = (file for name, file in self.blocks_of(template).items() if name.startswith(blocks))
-        return all(file.parent == shipped / BLOCKS for file in used)
+        if self.own is None:
+            return True
+        folders = {self.place, self.own} - {shipped}
+        return not any(name.startswith(blocks) for folder in folders for name in _blocks_in(folder / BLOCKS))
 
     @property
     def own_files(self) -> dict[str, Path]:

@@ -64,10 +64,11 @@ class CaseVariables:
 
     def get_usual(self, part: str) -> Mapping[str, Any]:
         """Return what the office usually writes in a paper, or in another part of such a case."""
-        return self.memo.get(("lazim", part), self._find_usual, part)
+        return self.memo.get(("lazim", part), self.profile.defaults.select_usual, self._wordings, part, self.case.paket)
 
-    def _find_usual(self, part: str) -> dict[str, Any]:
-        return dict(self.profile.usual(part, self.case.paket))
+    @cached_property
+    def _wordings(self) -> dict[str, Any]:
+        return self.profile.defaults.find_wordings(self.case.paket)
 
     def collect(self, production: Production, day: date | Blank) -> dict[str, Any]:
         """Return the variables of a paper of this date."""

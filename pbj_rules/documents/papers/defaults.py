@@ -6,7 +6,6 @@ Plain data with light imports, so that a command can check a case from the cache
 from __future__ import annotations
 
 import re
-from collections import ChainMap
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
@@ -122,12 +121,18 @@ class Defaults:
 
     def find_usual(self, part: str, package: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the `lazim` of a paper, of `paket` or of `penyedia` for this package."""
+        return self.select_usual(self.find_wordings(package), part, package)
+
+    def select_usual(self, sections: Mapping[str, Any], part: str, package: Mapping[str, Any]) -> dict[str, Any]:
+        """Like `find_usual`, for a caller that has the package's ``sections`` and needs many parts."""
         method = package.get("metode")
-        found = {place: section[part] for place, section in self.find_wordings(package).items() if part in section}
-        for place, entries in found.items():
-            if method in self.foreign_words and not place.endswith(f".{method}"):
-                found[place] = {name: one for name, one in entries.items() if self.fits_method(one, package)}
-        return ChainMap(*found.values(), package.get(PROPOSED) or {} if part == "paket" else {})
+        usual = dict(package.get(PROPOSED) or {}) if part == "paket" else {}
+        for place, section in reversed(list(sections.items())):
+            entries = section.get(part, {})
+            if entries and method in self.foreign_words and not place.endswith(f".{method}"):
+                entries = {name: one for name, one in entries.items() if self.fits_method(one, package)}
+            usual.update(entries)
+        return usual
 
     def complete_case(self, case: Case) -> Case:
         """Return the case with the proposed officials and package fields written in."""
@@ -139,8 +144,9 @@ class Defaults:
     def list_usual_entries(self, case: Case, wanted: Mapping[str, Iterable[str]]) -> dict[str, dict[str, Any]]:
         """Return the day and the `lazim` of the wanted entries, by paper; papers that have none are left out."""
         found = {}
+        sections = self.find_wordings(case.paket)
         for paper, names in wanted.items():
-            usual = self.find_usual(paper, case.paket)
+            usual = self.select_usual(sections, paper, case.paket)
             day = {"tanggal": case.tanggal} if paper in self.dated_by_case else {}
             if entries := day | {name: usual[name] for name in names if name in usual}:
                 found[paper] = entries

@@ -34,8 +34,11 @@ def link_checks(dates: Dates, timeline: Timeline, level: Severity) -> Iterator[L
 
 def link_spacing(dates: Dates, timeline: Timeline, spacing: Spacing, check: str = "") -> Iterator[Link]:
     """Yield the links of one declared spacing, if it applies to the case."""
-    for first, second in product(spacing.earlier, spacing.later):
-        for earlier, later in _pair(dates.select(first), dates.select(second), spacing.pairing):
+    firsts = list(filter(None, map(dates.select, spacing.earlier)))
+    if not firsts:  # most are about papers that the case does not have
+        return
+    for first, second in product(firsts, filter(None, map(dates.select, spacing.later))):
+        for earlier, later in _pair(first, second, spacing.pairing):
             if not _applies(dates, timeline, spacing, dates.get_row(earlier) or dates.get_row(later)):
                 continue
             if spacing.least is not None or spacing.most is None:

@@ -97,14 +97,21 @@ class Fitting:
         return day
 
     def _push_later(self, link: Link) -> None:
-        if (bound := self.earliest.get(link.earlier)) is not None:
-            self._raise_earliest(link.later, self._count(bound.day, link.days, link.working), bound.cause)
+        if (bound := self.earliest.get(link.earlier)) is None:
+            return
+        day = self._count(bound.day, link.days, link.working)
+        known = self.earliest.get(link.later)
+        if known is None or day > known.day:  # most links hold already
+            self._raise_earliest(link.later, day, bound.cause)
 
     def _pull_earlier(self, link: Link) -> None:
-        if (bound := self.latest.get(link.later)) is not None:
-            day = self._count(bound.day, -link.days, link.working)
-            if link.working:  # the days off after it add no working day
-                day = self._calendar.open_from(day + _DAY) - _DAY
+        if (bound := self.latest.get(link.later)) is None:
+            return
+        day = self._count(bound.day, -link.days, link.working)
+        if link.working:  # the days off after it add no working day
+            day = self._calendar.open_from(day + _DAY) - _DAY
+        known = self.latest.get(link.earlier)
+        if known is None or day < known.day:
             self._lower_latest(link.earlier, day, bound.cause)
 
     def _count(self, day: date, days: int, working: bool) -> date:

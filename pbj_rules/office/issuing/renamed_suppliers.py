@@ -30,7 +30,7 @@ def find_mixed_suppliers(
 
     The reader sees the packages in ``scope``, and no place that it ``hides``.
     """
-    if not stored.file.get("penyedia"):
+    if not stored.file.get("penyedia") or not _has_renames(kept, stored):
         return {}
     recent = list(takewhile(lambda one: not one.issued, kept.cases.history(stored.id)))
     renamed: dict[str, tuple[str, set[str]]] = {}  # the first name, and the places that were changed since
@@ -45,6 +45,12 @@ def find_mixed_suppliers(
         if not hides(f"{place}.nama") and (text := _describe(office, kept, index, stored, place, old, touched)):
             mixed[place] = text
     return mixed
+
+
+def _has_renames(kept: Kept, stored: StoredCase) -> bool:
+    """Spares each save the loading of the whole history."""
+    edits = kept.cases.search_edits(stored.id, "penyedia[].nama")
+    return any(old and _NAME.fullmatch(place) for values in edits for place, (old, _) in values.items())
 
 
 def list_supplier_names(file: Mapping[str, Any]) -> list[Any]:

@@ -315,9 +315,12 @@ class CaseFiles:
 
     def find_changed_with(self, case: int, place: str) -> Collection[str]:
         """Return the places of the latest change of a place since the case began; empty if there is none."""
+        return next((values.keys() for values in self.search_edits(case, place) if place in values), ())
+
+    def search_edits(self, case: int, place: str) -> Sequence[Mapping[str, Sequence[Any]]]:
+        """Return the old and new values of the edits that may concern a place, the latest first. `[]` is any row."""
         pattern = re.sub("[^a-z0-9._]", "%", f" {place} ")  # JSON may have escaped any other character
-        rows = self.connection.scalars(_MENTIONING, {"id": case, "text": pattern}).all()
-        return next((values.keys() for values in rows if place in values), ())
+        return self.connection.scalars(_MENTIONING, {"id": case, "text": pattern}).all()
 
     def _cases(self, query: Select[Any], **values: Any) -> Iterator[StoredCase]:
         rows = self.connection.execute(query, values)

@@ -37,11 +37,13 @@ class Scope(dict[str, Any]):
 
 def is_known(value: Any) -> bool:
     """Whether somebody gave it: an empty list is none, nor is a record without any value."""
+    if value is None:
+        return False
     if isinstance(value, dict):
         return any(map(is_known, value.values()))
     if isinstance(value, list):
         return bool(value) and not isinstance(value, MissingList)
-    return value is not None and not isinstance(value, Blank)
+    return not isinstance(value, Blank)
 
 
 def is_same(one: Any, other: Any) -> bool:
