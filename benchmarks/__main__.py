@@ -1,4 +1,4 @@
-"""Run the benchmarks and update their sections of docs/development/benchmarks.md. Needs Linux.
+"""Run the benchmarks and update benchmarks/README.md and the manual's summary. Needs Linux.
 
 Part `load` has its own command: python -m benchmarks.load
 """
@@ -12,6 +12,7 @@ from functools import partial
 
 from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
+from benchmarks.calls import calls
 from benchmarks.evaluation import asking, evaluation, mapping
 from benchmarks.forms import forms
 from benchmarks.growth import growth
@@ -30,6 +31,7 @@ from benchmarks.starting import start
 
 def main() -> None:
     every = (
+        calls,
         evaluation,
         mapping,
         asking,

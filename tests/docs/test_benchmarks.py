@@ -28,8 +28,9 @@ def test_page_opens_with_at_most_twelve_figures():
 
 
 def test_page_matches_the_stored_results(tmp_path, monkeypatch):
-    published = report.PAGE.read_text(encoding="utf-8")
+    published = report.PAGE.read_text("utf-8"), report.DETAILS.read_text("utf-8")
+    monkeypatch.setattr(report, "DETAILS", tmp_path / "details.md")
     monkeypatch.setattr(report, "PAGE", tmp_path / "page.md")
     monkeypatch.setattr(report, "CHART", tmp_path / "chart.svg")
     report.write_report(load_results())
-    assert report.PAGE.read_text(encoding="utf-8") == published
+    assert (report.PAGE.read_text("utf-8"), report.DETAILS.read_text("utf-8")) == published
