@@ -17,7 +17,7 @@ from pbj_rules.documents.tables.reader import Table, find_tables
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import is_blank, load_aliases
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.importing.exports import PACKAGE_HELPERS, complete_portal_columns
+from pbj_rules.office.importing.exports import PACKAGE_HELPERS, RECORDED, complete_portal_columns
 from pbj_rules.office.importing.headings import headings_of_packages
 from pbj_rules.office.model import Office
 
@@ -44,6 +44,8 @@ def find_case_tables(source: Source, office: Office, supplied: Collection[str], 
         for table in found
     ]
     required = [place for place in _REQUIRED if place not in supplied]
+    if "tanggal" in required:
+        found = [headings.use_recorded_date(table, account) for table in found]
     complete = [table for table in found if _describes_cases(table) and table.header.places.issuperset(required)]
     tables = [table for table in complete if table.header.places & _IDENTITIES] or complete
     checked = tables or [max(found, key=lambda table: len(table.header.places))]
@@ -122,6 +124,17 @@ class _Headings:
             fields = [None if field and field.place in doubtful else field for field in fields]
             doubts = tuple(doubt for doubt in table.header.doubts if doubt[0] not in doubtful)
             table = evolve(table, header=evolve(table.header, doubts=doubts))
+        return table.with_fields(fields)
+
+    def use_recorded_date(self, table: Table, account: Account) -> Table:
+        """Date the cases of an export without a `tanggal` column by the first date that SPSE recorded."""
+        places = [field.place if field else "" for field in table.fields]
+        recorded = [places.index(f"paket.{name}") for name in RECORDED if f"paket.{name}" in places]
+        if "tanggal" in places or not recorded:
+            return table
+        fields = list(table.fields)
+        fields[recorded[0]] = self.columns.make_field("tanggal")
+        account.note(f"Kolom {table.headings[recorded[0]]} menjadi tanggal kasus, yang menentukan hukumnya.")
         return table.with_fields(fields)
 
     def check(self, table: Table, required: Collection[str]) -> Iterator[Problem]:

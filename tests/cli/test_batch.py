@@ -156,6 +156,16 @@ def test_columns_that_are_no_place_are_refused_once(tmp_path: Path, capsys: pyte
     assert os.listdir(tmp_path) == [table.name]
 
 
+@pytest.mark.parametrize(
+    ("options", "law"), [((), "perpres-46-2025"), (("--tanggal", "2025-01-02"), "perpres-12-2021")]
+)
+def test_an_spse_export_dates_its_cases_unless_a_date_is_given(tmp_path, options, law):
+    table = tmp_path / "spse.csv"
+    table.write_text("nama_paket,pagu,tgl_buat_paket\nPagar Contoh,350000000,2025-09-02 10:15:00\n")
+    (line,) = batch(table, "--sop", "penentuan-metode", *options)
+    assert line["regulasi"] == law
+
+
 def test_results_never_take_the_place_of_their_cases(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     source = tmp_path / "kasus.jsonl"
     source.write_text(lines_of([QUALIFICATION]))
