@@ -46,6 +46,8 @@ naskah:
     keputusan-reviu-hasil: [pa-merangkap-ppk]
     keputusan-pa: [dasar-penawaran-ulang]
   wajib_dilayani: {daftar-hitam: [masuk]} # templat kantor yang tidak membaca atau `melayani` hasil ini tidak dapat terbit
+  # Isian naskah yang menggantikan data paket. Templat kantor yang tetap mencetak data paket itu mendapat temuan.
+  pengganti_data_paket: {sumber_dana_beban: sumber_dana, kode_rekening_beban: kode_rekening, kegiatan_beban: kegiatan}
   dipilih_petugas: [isian.belanja.jenis] # di halaman selalu dipilih orang; usulannya hanya berlaku bagi program
   # Naskah lain menyebut nomor ketentuan kontrak hanya bila kontraknya memakai syarat bawaan edisi ini. Isiannya bernilai `lain` bila
   # kontrak terbit tanpa isian itu. Variabel `syarat_bawaan` salah bila kantor mengganti templat kontrak atau blok yang berawalan demikian.

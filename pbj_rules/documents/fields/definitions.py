@@ -135,6 +135,7 @@ class Papers:
     chosen: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dipilih_petugas")
     terms: ContractTerms | None = key(Made(ContractTerms), default=None, name="syarat_kontrak")
     must_serve: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(ID), ID.pattern), default={}, name="wajib_dilayani")
+    overrides: Mapping[str, str] = key(MapOf(Text()), default={}, name="pengganti_data_paket")
     awaits: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(ID), ID.pattern), default={}, name="menunggu_jawaban")
     clauses: str = key(Text(), default="", name="kalimat_tambahan")
 

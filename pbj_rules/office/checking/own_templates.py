@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from pbj_rules.documents.fields.conclusions import Conclusions
+from pbj_rules.documents.fields.formulas.operands import is_known, is_same
 from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.papers.contradicting import match_printed
@@ -28,14 +29,20 @@ def list_unread_decisions(profile: Profile, paper: str) -> list[str]:
     if not decisions:
         return []
     made = Production(None, paper, "", 1, {}, (), (), Conclusions())
-    try:
-        reads = match_printed(made, make_loader(profile)(made), templates)
-    except InputError as error:  # rendering reports a broken template
-        reraise_outage(error)
+    if (reads := _match_template(profile, made)) is None:
         return []
     blocks = stamps_of(SHIPPED.blocks_of(SHIPPED.files[paper]).values())
     was_read = match_printed(made, compile_template(SHIPPED.files[paper], profile.look, blocks), SHIPPED)
     return [name for name in decisions if was_read(f"keputusan.{name}") and not reads(f"keputusan.{name}")]
+
+
+def _match_template(profile: Profile, paper: Production) -> Callable[[str], bool] | None:
+    """Return a test of whether a paper's template reads a place; None for a broken one, which rendering reports."""
+    try:
+        return match_printed(paper, make_loader(profile)(paper), profile.templates)
+    except InputError as error:
+        reraise_outage(error)
+        return None
 
 
 def is_new_extra(templates: TemplateFolder, paper: str) -> bool:
@@ -65,6 +72,8 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
             continue
         declared, place = templates.fields.papers[paper.id], graph.typed.locate(paper.id, paper.number)
         names = [*declared.serves, *list_unread_decisions(graph.profile, paper.id)]
+        for message in _list_ignored_entries(graph, paper):
+            yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
         if gap := _describe_gap(templates, paper):
             message = f"Templat kantor untuk {paper.title} {gap}"
             yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
@@ -82,6 +91,21 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
             check, level = (FALSE_PREMISE, "salah") if is_blocked else (UNCERTAIN_TEMPLATE, "periksa")
             grounds = (Bunyi(decision.baris, decision.rumusan),)
             yield Pemeriksaan(check, level, f"{message} {ending}", (place,), grounds, None)
+
+
+def _list_ignored_entries(graph: ValueGraph, paper: Production) -> Iterator[str]:
+    """Yield a sentence where a template prints the package's value although its paper has another."""
+    node = graph.get_paper(paper.id, paper.number)
+    for entry, usual in graph.profile.templates.definitions.papers.overrides.items():
+        value = node.read(entry) if entry in node.entries else None
+        if not is_known(value) or is_same(value, graph.case.paket.get(usual)):
+            continue
+        reads = _match_template(graph.profile, paper)
+        if reads and reads(f"paket.{usual}") and not reads(f"isian.{paper.id}.{entry}"):
+            yield (
+                f"Templat kantor untuk {paper.title} mencetak data paket, padahal {node.entries[entry].title} "
+                f"“{value}”. Dalam templat itu, ganti `{usual}` dengan `{entry} or {usual}`."
+            )
 
 
 def _describe_gap(templates: TemplateFolder, paper: Production) -> str:

@@ -2,9 +2,11 @@
 
 from datetime import UTC, date, datetime
 
+import docx
 import pytest
 
-from pbj_rules import Desk, InputError
+from pbj_rules import Desk, InputError, Office
+from pbj_rules.cli.init import write_office
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import WHO, Story, contract, purchase, read_amounts
 from tests.documents.checks.packages import OFFICE, changed
@@ -116,6 +118,26 @@ def test_every_payment_can_name_its_own_budget(paper):
     text = read_text(OFFICE.prepare(case), paper)
     for words in (*OWN_BUDGET.values(), "Tahun Anggaran\n:\n2027"):
         assert words in text
+
+
+@pytest.mark.parametrize(
+    ("printed", "source", "warns"),
+    [
+        ("sumber_dana", "DAU", True),
+        ("sumber_dana", "APBD", False),
+        ("sumber_dana_beban or sumber_dana", "DAU", False),
+        ("nama_paket", "DAU", False),
+    ],
+)
+def test_an_own_template_may_not_silently_print_the_replaced_source(tmp_path, printed, source, warns):
+    write_office(tmp_path / "kantor")
+    template = docx.Document()
+    template.add_paragraph("Dibebankan pada {{ " + printed + " }}")
+    template.save(tmp_path / "kantor/naskah/ba-pembayaran.docx")
+    payment = {"tanggal": "2027-01-06", "tahun_beban": 2027, "sumber_dana_beban": source}
+    prepared = Office.open(tmp_path / "kantor").prepare(contract("Meja", 33_300_000, {"isian.ba-pembayaran": payment}))
+    assert any("mencetak data paket" in one.pesan for one in prepared.findings) is warns
+    assert warns or printed == "nama_paket" or source in read_text(prepared, "ba-pembayaran")
 
 
 def test_a_receipt_does_not_speak_of_the_review_of_the_tax_tables():
