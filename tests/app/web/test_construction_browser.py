@@ -330,9 +330,9 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
     for number, amount in enumerate(("Rp239.760.000", "Rp258.940.800", "Rp332.467.200"), 1):
         assert amount in texts[f"ba-pembayaran.{number}", 0]
         assert "Eka Kenari" in texts[f"ba-pembayaran.{number}", 0]
-    # The handover follows the second addendum, and starts the maintenance period.
+    # The proposed handover lies within the second addendum's term, and starts the maintenance period.
     assert "13 Agustus 2027" in texts["kontrak", 0]
-    assert "(03/09/2027)" in texts["bast-pertama", 0]
+    assert "(31/08/2027)" in texts["bast-pertama", 0]
     assert all("Rp41.558.400" in texts[name, 0] for name in ("bast-pertama", "bast-akhir", "ba-pembayaran.4"))
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
     assert "nomor-urut-mundur" not in {one.id for one in desk.package(1).result.pemeriksaan}

@@ -41,7 +41,7 @@ CATALOGUE_VALUES = {
     "*.cara_pembelian": "negosiasi",
     "*.asal": "dalam negeri",
     "*.mulai": "hari ini",
-    "*.masa_hari": "1",
+    "*.masa_hari": "2",  # the day of the order counts
     "*.volume_diterima": "100 rim",
     "*.sesuai": "ya",
     "*.ba-pembayaran.cara_pembayaran": "LS",
