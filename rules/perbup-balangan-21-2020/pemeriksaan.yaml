@@ -1668,6 +1668,11 @@ pemeriksaan:
       n.tanggal antara h.mulai dan h.selesai dan h.kedudukan = "pemohon" dan (h.tercantum = ya atau ada h.kode)
       dan hasil-daftar-hitam.tanggal < h.mulai
     pesan: "{n.judul} bertanggal {n.tanggal}, ketika entri daftar hitam yang cocok dengan {h.nama} sudah berlaku ({h.entri}). Pengecekannya mendahului sanksi itu; periksa lagi."
+  - id: pengecekan-mendahului-daftar
+    tingkat: periksa
+    dasar: [urutan]
+    bila: hasil-daftar-hitam.tanggal < tanggal_daftar_hitam
+    pesan: "Pengecekan bertanggal {hasil-daftar-hitam.tanggal}, padahal daftar hitam yang dipakainya baru ada {tanggal_daftar_hitam}. Tulis tanggal pengecekan yang sebenarnya."
 
   # ======== pendaftaran auditor
   - id: pendaftaran-auditor-tidak-runtut

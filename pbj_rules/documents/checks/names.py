@@ -107,6 +107,7 @@ def _case(regulation: Regulation, fields: Fields) -> Names:
         "selesai": _value("hari terakhir sanksi", Kind.DAY),
     }
     yield "daftar_hitam", _declare_list("daftar hitam", listed, values.blacklist, "daftar_hitam")
+    yield "tanggal_daftar_hitam", Name(_value("tanggal data daftar hitam", Kind.DAY), values.get_blacklist_date)
     yield "cek_daftar_hitam", declare_screening(regulation)
 
 

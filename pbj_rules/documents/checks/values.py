@@ -162,6 +162,10 @@ def blacklist(known: CaseValues) -> tuple[Row, ...]:
     return _rows(known.case.daftar_hitam or (), "daftar_hitam")
 
 
+def get_blacklist_date(known: CaseValues) -> date | None:
+    return known.case.sumber_daftar_hitam.get("tanggal")
+
+
 def answer(name: str, known: CaseValues) -> Any:
     """The latest answer to a fact; of one that is a list of choices, all that were ever named."""
     given = known.case.fakta.get(name)

@@ -552,6 +552,12 @@
     kasus: daftar-hitam-bersih
     ubah: {daftar_hitam: [{nama: CV Contoh Sembilan, npwp: 00.999.111.2-735.000, mulai: 2020-09-29, selesai: 2021-09-27}], isian.tanda-terima-berkas.tanggal: 2020-09-28}
     karena: sanksinya mulai sesudah pendaftaran selesai
+- pemeriksaan: pengecekan-mendahului-daftar
+  salah: {kasus: daftar-hitam-bersih, ubah: {isian.hasil-daftar-hitam.tanggal: 2020-09-21, sumber_daftar_hitam: {tanggal: 2020-09-22}}}
+  boleh:
+    kasus: daftar-hitam-bersih
+    ubah: {isian.hasil-daftar-hitam.tanggal: 2020-09-21, sumber_daftar_hitam: {tanggal: 2020-09-21}}
+    karena: daftarnya diunduh pada hari pengecekan
 - pemeriksaan: pendaftaran-auditor-tidak-runtut
   salah: {kasus: audit-30-hari, ubah: {isian.checklist-berkas-auditor.tanggal: 2020-09-15}}
   boleh: {kasus: audit-30-hari, ubah: {isian.checklist-berkas-auditor.tanggal: 2020-09-14}, karena: akun boleh dibuat pada hari pemeriksaannya}
