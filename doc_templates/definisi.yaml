@@ -172,8 +172,14 @@ penawaran_disebut: # kalimat seperti "dua penawaran memenuhi syarat", yang diban
     penawaran memenuhi syarat: lulus
     penawaran gugur: gugur
 
+# Pemeriksaan membaca tahap yang dikenali di sini dari daftar `jadwal`, `jadwal_induk`, `jadwal_diumumkan`, dan `jadwal_diubah`,
+# misalnya dengan `t.dikenali memuat masa-sanggah`. Peraturan yang berdiri sendiri perlu menyalin tiga pemeriksaan bawaan:
+#   batas-penawaran-tidak-terbaca   batas baru yang tidak terbaca, seperti `menyusul`; bertingkat `salah`
+#   jadwal-baru-tidak-terbaca       tanggal tahap lain yang tidak terbaca; hanya peringatan
+#   tahap-tidak-dikenali            nama tahap yang tidak dikenali; hanya peringatan
 jadwal:
   induk: jadwal-pemilihan # jadwal dalam naskah lain adalah yang diumumkan
+  # Kolom adendum yang mengubah jadwal.
   perubahan: {tahap: adendum.perubahan_jadwal.tahapan, semula: adendum.perubahan_jadwal.semula, menjadi: adendum.perubahan_jadwal.menjadi}
   pelaksanaan: # serah terima diusulkan menurut adendum terakhir, dan sesudah pemeriksaan atau pembayaran di bawah 100%
     pengubah: adendum-kontrak
@@ -232,8 +238,8 @@ jadwal:
     pemasukan-penawaran: [tender-cepat/10]
     perpanjangan-penawaran: [tender-seleksi/9, tender-cepat/11]
   baris_kedua: {pembukaan-penawaran: pembukaan-harga} # dengan dua file, tahap ini diketik dua kali
-  pemasukan: pemasukan-penawaran
-  perpanjangan: perpanjangan-penawaran
+  pemasukan: pemasukan-penawaran # tahap yang akhirnya menjadi batas penawaran
+  perpanjangan: perpanjangan-penawaran # tahap yang memperpanjang batas itu
   kantor_tutup: "17.00" # tahap yang ditutup sampai jam ini masih dapat ditindaklanjuti pada hari itu
 
   # Isian yang sama dengan awal atau akhir suatu tahap. Dari beberapa tahap berlaku yang pertama diketik.
@@ -249,7 +255,7 @@ jadwal:
     pengumuman-kualifikasi.sanggah_akhir: [sanggah-kualifikasi.selesai]
     pengumuman-pemenang.sanggah_mulai: [masa-sanggah.mulai]
     pengumuman-pemenang.sanggah_akhir: [masa-sanggah.selesai]
-  jam_tutup:
+  jam_tutup: # isian yang sama dengan jam tutup suatu tahap
     pengumuman-tender.pukul: pemasukan-penawaran
     undangan-tender-cepat.pukul: pemasukan-penawaran
     jadwal.pukul_perpanjangan: perpanjangan-penawaran
@@ -275,7 +281,7 @@ jadwal:
     ba-evaluasi.tanggal_pembukaan: [pembukaan-penawaran]
     pengumuman-hasil-teknis.pembukaan_harga: [pembukaan-harga]
     ba-pembukaan-penawaran[2].tanggal: [pembukaan-harga]
-  selama:
+  selama: # di dalam tahap itu, bila mungkin
     ba-evaluasi-kualifikasi.tanggal: [evaluasi-kualifikasi]
     ba-pembuktian.tanggal: [pembuktian-pascakualifikasi, pembuktian-kualifikasi]
     ba-penetapan-kualifikasi.tanggal: [penetapan-kualifikasi]
@@ -287,7 +293,7 @@ jadwal:
   diperkirakan: # tindakan PPK, yang tidak terikat jadwal Pokja: mengalah pada hari libur dan pada setiap pemeriksaan
     sppbj.tanggal: [penunjukan-penyedia]
     kontrak.tanggal: [penandatanganan-kontrak]
-  masa_kontrak:
+  masa_kontrak: # selesai = mulai + lama - 1 hari
     mulai: kontrak.mulai
     selesai: kontrak.selesai
     lama: kontrak.masa_hari
@@ -295,10 +301,30 @@ jadwal:
       bast.tanggal: [adendum-kontrak.selesai_baru, kontrak.selesai]
       bast-swakelola.tanggal: [kontrak-swakelola.selesai]
 
-  # Yang dituntut setiap pemeriksaan dari tanggal usulan. Tanpa angka, `sampai` tidak mendahului `dari`.
-  # Bila tidak semuanya dapat dipenuhi, yang ditulis lebih dahulu menang. Nama tanggal dan kunci lainnya: docs/reference/dates.md.
   pemeriksaan_urutan: hps-sebelum-persetujuan-rab # menuntut `naskah_berurutan` dalam pemeriksaan.yaml
+  # Tenggat yang selalu diusulkan pada hari kerja.
   harus_hari_kerja: [pengumuman-pemenang.sanggah_akhir, pengumuman-kualifikasi.sanggah_akhir, undangan-tender-cepat.batas_akhir]
+
+  # Yang dituntut setiap pemeriksaan, menurut id-nya, dari tanggal usulan.
+  # Bila tidak semuanya dapat dipenuhi, yang ditulis lebih dahulu menang.
+  #   dari, sampai                    tanggal yang lebih dahulu, dan yang kemudian
+  #   paling_sedikit, paling_banyak   jaraknya dalam hari; tanpa keduanya, `sampai` tidak mendahului `dari`
+  #   hari_kerja                      yang dihitung hanya hari kerja
+  #   pasangan                        pada naskah yang berulang: `terakhir` (bawaan), `senomor`, atau `semua`
+  #   bila                            hanya untuk nilai ini pada `paket.x`, `fakta.x`, atau kolom tabel
+  #   bila_melalui                    hanya bila jadwal memuat baris ini
+  #   bila_sebelum, bila_sejak        hanya bila suatu tanggal mendahului, atau tidak mendahului, tanggal lain
+  #   kecuali_diketik                 kecuali naskah, tanggal, atau kolom ini diketik
+  #   kecuali_tutup_jam_kerja         kecuali tahap ini ditutup paling lambat pada `kantor_tutup`
+  #   bertanya                        bobotnya seperti peringatan
+  # Nama tanggal; nama yang tidak dikenal tidak menghubungkan apa pun:
+  #   sppbj.tanggal, adendum[1].tanggal   isian suatu naskah; isian naskah yang kesekian
+  #   kontrak.jaminan.mulai               kolom tabel
+  #   penyedia.penawaran.tanggal          setiap penawaran
+  #   tahap.ID.mulai, .selesai, .semula   awal tahap, akhirnya, dan akhirnya sebelum adendum
+  #   tahap.batas-penawaran.selesai       batas penawaran, termasuk perpanjangannya
+  #   tahun_anggaran.mulai                hari pertama tahun anggaran
+  #   pekerjaan.belum_selesai             pemeriksaan atau pembayaran terakhir sebelum pekerjaan selesai
   jarak:
     hps-sebelum-persetujuan-rab:
       - {dari: [dok-persiapan-pengadaan.isi_bundel.tanggal], sampai: [dok-persiapan-pengadaan.tanggal], pasangan: senomor}
@@ -469,7 +495,11 @@ jadwal:
     - {dari: [kontrak-swakelola.tanggal], sampai: [kak-swakelola.mulai], kecuali_diketik: [kontrak-swakelola.mulai]}
     - {dari: [laporan-swakelola.selesai], sampai: [laporan-swakelola.tanggal], pasangan: senomor}
 
-# Ditulis seperti `besaran` dalam pemeriksaan.yaml, tetapi menurut namanya.
+# Ditulis seperti `besaran` dalam pemeriksaan.yaml, tetapi menurut namanya. Yang senama dalam aturan/pemeriksaan.yaml didahulukan.
+#   bila     butir pertama yang syaratnya benar dipakai; tanpa `bila`, selalu benar
+#   nilai    angka, atau hitungan dalam bahasa pemeriksaan; boleh memakai besaran di atasnya
+#   setiap   menelusuri daftar; unsur terakhir yang memenuhi syarat dipakai
+#   tempat   isian yang ditunjuk temuan
 besaran:
   hps_sebelum_ppn:
     judul: jumlah rincian HPS sebelum PPN
