@@ -93,6 +93,7 @@ nav:
       - appendix/errors.md
       - appendix/output.md
       - appendix/papers.md
+      - appendix/keys.md
       - appendix/formulas.md
       - appendix/layouts.md
       - appendix/locks-and-caches.md

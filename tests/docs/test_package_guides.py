@@ -8,6 +8,7 @@ import httpx2
 import pytest
 from starlette.testclient import TestClient
 
+from docs.hooks import generate_routes
 from pbj_rules import Desk
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.opened import open_paper
@@ -49,27 +50,18 @@ def test_guide_corrects_a_changed_case(capsys):
 
 
 def normalize(path):
-    return re.sub(r"{\w+}", "{}", path.removeprefix("/api").replace("…", "/kasus/{id}"))
-
-
-def begins_with(path, prefix):
-    return path == prefix or path.startswith((f"{prefix}/", f"{prefix}."))
+    return re.sub(r"{\w+}", "{}", path.removeprefix("/api"))
 
 
 def test_route_tables_match_the_api(app):
-    """The page names each route, or the path that it begins with, and nothing that is not served."""
+    """The page names each route, and nothing that is not served."""
     page = PAGES["docs/integration/http.md"] + PAGES["docs/appendix/http.md"]
+    page = page.replace("<!-- generated: routes -->", *generate_routes())
     served = {(method.upper(), normalize(path)) for path, calls in app.openapi()["paths"].items() for method in calls}
     named = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/[^`?]*)", page)
     listed = {(method, normalize(path)) for method, path in named}
     assert listed - served == {("GET", "/openapi.json")}
-
-    table = page.split("| Subject | Paths |")[1].split("\n\n")[0]
-    prefixes = [normalize(path) for path in re.findall(r"`([/…][^`]*)`", table)]
-    for prefix in prefixes:
-        assert any(begins_with(path, prefix) for _, path in served), prefix
-    for method, path in served - listed:
-        assert any(begins_with(path, prefix) for prefix in prefixes), (method, path)
+    assert served <= listed
 
 
 def test_description_explains_every_route(app):

@@ -3,7 +3,7 @@
 import re
 import tomllib
 
-from docs.hooks import generate_cli, generate_outcomes, generate_papers, read_help
+from docs.hooks import generate_cli, generate_deprecated, generate_keys, generate_outcomes, generate_papers, read_help
 from pbj_rules import Office
 from pbj_rules.cli.commands import _COMMANDS
 from tests.docs.harness import PAGES, ROOT
@@ -30,6 +30,17 @@ def test_command_reference_is_complete():
 def test_every_paper_is_listed():
     (table,) = generate_papers()
     assert re.findall(r"^\| `(\S+)`", table, re.MULTILINE) == sorted(Office.open().templates.files)
+
+
+def test_nested_keys_are_listed_with_their_meaning_and_choices():
+    tables = "\n".join(generate_keys())
+    assert "| `baris.keputusan.cabang.jika` | kondisi cabang |" in tables
+    assert "| `peran.NAME.lingkup` | paket yang dapat dibukanya | `kantor`, `unit`, `kelompok` |" in tables
+
+
+def test_deprecated_names_are_listed_with_their_replacement():
+    (table,) = generate_deprecated()
+    assert "| `Case.from_file` | `Engine.read` |" in table
 
 
 def test_outcome_book_has_every_decision():

@@ -16,6 +16,7 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import attrs
+import yaml
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 MODULES = ("pbj_rules", "pbj_rules.documents", "pbj_rules.assurance", "pbj_rules.bulk")
@@ -58,8 +59,15 @@ def list_names():
     pages = (page for page in DOCS.rglob("*.md") if page.parent.name != "development")
     manual = "".join(page.read_text("utf-8") for page in pages)
     documented = set(re.findall(r"[.`](\w+)", manual))
-    api_page = (DOCS / "appendix/python-names.md").read_text("utf-8")
-    with_listed_members = re.findall(r"^\| `(\w+)` \|.*\| `.*` \|$", api_page, re.MULTILINE)
+    public = yaml.safe_load((DOCS / "public-names.yaml").read_bytes())
+    with_listed_members = set()
+    for group in public["names"].values():
+        for name, members in group.items():
+            documented.update([name.rpartition(".")[2], *members])
+            if members:
+                with_listed_members.add(name)
+    for service in public["services"].values():
+        documented.update(service["methods"])
     names = {}
     for module in map(import_module, filter(find_spec, MODULES)):
         for name in module.__all__:

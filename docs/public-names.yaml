@@ -1,0 +1,152 @@
+# The public API, which releases keep compatible. hooks.py documents it, and tests/docs/test_api.py checks it.
+
+# By subject: each name below `pbj_rules`, with its public members. [] shows all that it has.
+names:
+  Offices and cases:
+    Office: [open, name, engine, store, prepare, evaluate, check, render, verify, form, context, schedule, planned,
+      numbers, profile, templates]
+    Offices: []
+    PreparedCase: [case, result, render, form, review, reference, verify, find_skipped, find_examples,
+      unfilled_warnings]
+    Engine: [default, from_directory, with_regulations, under, sops, schema, read, evaluate, questions, answer]
+    Case: [to_dict]
+    Question: [fakta, pertanyaan, tipe, pilihan, satuan, baris, kunjungan, wajib, to_dict]
+    with_values: []
+    missing: []
+    why_not: []
+    list_methods: []
+    MethodOption: []
+    try_cases: []
+    bulk.evaluate_batches: []
+  Results and schedules:
+    Result: [skema, kasus, regulasi, sop, status, menunggu, jalur, keputusan, dokumen, jejak, peringatan, perbedaan,
+      naskah_tambahan, pemeriksaan, versi, get_decision, to_dict, to_json, from_dict]
+    Keputusan: [id, nilai, baris, aturan, lanjut, kutipan, rumusan, dasar, anomali, fakta, parameter, hasil, sumber]
+    Sumber: []
+    Menunggu: []
+    Dokumen: []
+    NaskahTambahan: []
+    Perbedaan: []
+    Pemeriksaan: [id, tingkat, pesan, tempat, dasar, alasan, seharusnya, takes_reason]
+    SkippedCheck: [id, kurang, pesan, to_dict]
+    Jejak: []
+    Versi: []
+    Schedule: [tahap, dianggap, to_dict, limit]
+    PlannedDay: []
+    Tahap: [mulai, selesai, tenggat, ujung_lain]
+    Tenggat: [mulai, selesai]
+    UjungLain: []
+    Dianggap: []
+  Papers:
+    Paper: [id, name, content, nomor, tanggal, kode, kosong, usulan, catatan, tak_terperiksa, nilai_contoh]
+    Form: [html, values, optional, lists, notes, in_place]
+    FormValue: [place, title, kind, choices, value, source]
+    FormNote: [number, decision, quotation, row, basis, facts, reading]
+    documents.write_papers: []
+    documents.bundle: []
+    documents.template_filters: []
+    documents.verify_paper: []
+    documents.read_sheet: []
+    documents.clean_copy: []
+    documents.redline: []
+    documents.pair_papers: []
+    documents.differences: []
+    documents.NumberSource: []
+    documents.NotingSource: []
+    documents.KeepingSource: []
+    documents.NumberFunction: []
+    documents.Letter: []
+  Stored packages:
+    Desk: [open, as_account, acting_for, despite_return, accounts, attachments, remarks, numbers, recap, methods,
+      drafts, paper_sets, stages, rounds, corrections, closing, laws, overview, parties, reports, settings,
+      rule_changes, letters, assign_group, search, package, begin, copy, answer, preview_answer, reconsider, fill, undo,
+      history, events, on_event, issue, download, register, schedule, export_schedule, review, sign, list_issued,
+      verify, verify_code, replace_official, preview_rules, move_rules, series, continue_series, rename_unit,
+      alias_unit, waive_originals, back_up]
+    create_app: []
+    Package: [id, revision, title, case, result, questions, papers, pending, warnings, withheld, to_dict]
+    PaperState: [id, judul, keadaan, kosong, usulan, nomor, kode]
+    IssuedCopy: [name, paper, day, superseded_by]
+    PackageList: [kasus, berikut, belum_dinilai, to_dict]
+    Summary: [id, revisi, kasus, nama, kode, perihal, tahun, perangkat_daerah, metode, pagu, hps, status, pertanyaan,
+      peran, giliran, tenggat, masalah, koreksi, keadaan, pekerjaan, to_dict]
+    Change: [revision, who, when, values, issued, undoes, act, reason, acting_for, key, to_dict]
+    Consequences: [to_dict]
+    Impact: [to_dict]
+    LegalReview: [seal, has_changed, sheet, to_dict]
+    back_up: []
+    restore: []
+    Inventory: [store, counts, files, notes, made, series, accounts]
+  Errors:
+    PbjError: []
+    InputError: [problems, to_dict]
+    Problem: [kode, message, path, to_dict]
+    OfficeError: []
+    RuleError: []
+    EvaluationError: []
+    StoreUnavailableError: []
+    DuplicatePackageError: []
+    UnknownPackageError: []
+    NotAllowedError: []
+    ReasonRequiredError: []
+    StaleError: []
+
+# The properties of `Desk` that group its operations. The paths of their classes are private.
+services:
+  methods:
+    class: pbj_rules.app.workflow.methods.Methods
+    methods: [list, list_for, preview, choose]
+  laws:
+    class: pbj_rules.app.workflow.laws.Laws
+    methods: [list_choices, preview, change]
+  stages:
+    class: pbj_rules.app.workflow.rescheduling.Stages
+    methods: [move]
+  drafts:
+    class: pbj_rules.app.workflow.drafts.Drafts
+    methods: [list_addable, add, remove]
+  paper_sets:
+    class: pbj_rules.app.issuing.paper_sets.PaperSets
+    methods: [preview, issue, download]
+  corrections:
+    class: pbj_rules.app.workflow.corrections.Corrections
+    methods: [list_affected, begin, withdraw]
+  rounds:
+    class: pbj_rules.app.workflow.rounds.Rounds
+    methods: [find_ending, list, load_package, preview, start, withdraw]
+  closing:
+    class: pbj_rules.app.workflow.closing.Closing
+    methods: [cancel, archive, reopen, dump_review]
+  attachments:
+    class: pbj_rules.app.records.attachments.Attachments
+    methods: [list, list_slots, list_missing, find, read, load, add, remove, export, stream]
+  remarks:
+    class: pbj_rules.app.records.remarks.Remarks
+    methods: [list, read, upload, add, preview, accept, resolve, decline, authorize]
+  parties:
+    class: pbj_rules.app.editor.parties.Parties
+    methods: [search, get, pick]
+  numbers:
+    class: pbj_rules.app.records.numbers.Numbers
+    methods: [search, export]
+  recap:
+    class: pbj_rules.app.records.recap.Recaps
+    methods: [read, export]
+  overview:
+    class: pbj_rules.app.workflow.overview.Overview
+    methods: [totals, export]
+  reports:
+    class: pbj_rules.app.workflow.reports.Reports
+    methods: [list_rows, create]
+  settings:
+    class: pbj_rules.app.admin.settings.Settings
+    methods: [read, set_up, change, edit, remove_examples]
+  accounts:
+    class: pbj_rules.app.admin.accounts.Accounts
+    methods: [all, add, change, create_key, list_keys, revoke_key, list_units, list_switches, separate_duties]
+  rule_changes:
+    class: pbj_rules.app.admin.rule_changes.RuleChanges
+    methods: [list_targets, all, read, propose, preview_package, download, approve, withdraw]
+  letters:
+    class: pbj_rules.app.admin.letters.Letters
+    methods: [read, preview, save]
