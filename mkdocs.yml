@@ -54,7 +54,6 @@ nav:
       - staf/mulai.md
       - staf/metode.md
       - staf/impor.md
-      - staf/contoh-impor.md
       - staf/daftar-hitam.md
       - staf/baris-perintah.md
   - Bendahara:
@@ -96,7 +95,6 @@ nav:
       - appendix/keys.md
       - appendix/formulas.md
       - appendix/layouts.md
-      - appendix/locks-and-caches.md
       - appendix/deprecated.md
   - Development:
       - development/design.md

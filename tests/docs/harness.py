@@ -23,7 +23,7 @@ from pbj_rules.version import VERSION
 ROOT = Path(__file__).parents[2]
 PAGES = {
     file.relative_to(ROOT).as_posix(): file.read_text(encoding="utf-8")
-    for file in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])
+    for file in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("samples/**/*.md")])
 }
 FENCE = re.compile(r"^(?:<!-- tested by (\S+) -->\n)?```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 SAMPLES = ROOT / "samples" / "proses-utama"

@@ -14,7 +14,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from tests.app.web.conftest import KEY, create_app
-from tests.docs.harness import PAGES, SAMPLES, find_blocks
+from tests.docs.harness import PAGES, ROOT, SAMPLES, find_blocks
 
 
 @pytest.fixture
@@ -25,14 +25,20 @@ def app(tmp_path, monkeypatch, capsys):
     return create_app(Desk.open("kantor"))
 
 
+def read_example(page):
+    if page.endswith(".py"):
+        return (ROOT / page).read_text(encoding="utf-8")
+    (code,) = [block.code for block in find_blocks(page) if block.tested_by == "tests/docs/test_package_guides.py"]
+    return code
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("page", ["packages.md", "http.md"])
+@pytest.mark.parametrize("page", ["docs/integration/packages.md", "docs/contoh/klien.py"])
 def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, capsys):
     shutil.copy(SAMPLES / "tender-yang-diketik.yaml", "kasus.yaml")
     monkeypatch.setenv("KUNCI", KEY)
     monkeypatch.setattr(httpx2, "Client", lambda base_url, headers, **_: TestClient(app, base_url, headers=headers))
-    blocks = find_blocks(f"docs/integration/{page}")
-    (code,) = [block.code for block in blocks if block.tested_by == "tests/docs/test_package_guides.py"]
+    code = read_example(page)
     assert len(code.splitlines()) <= 40
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
@@ -43,8 +49,7 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
 @pytest.mark.usefixtures("app")
 def test_guide_corrects_a_changed_case(capsys):
     shutil.copy(SAMPLES.parent / "mulai/audit-30-hari.yaml", "audit.yaml")
-    blocks = find_blocks("docs/integration/guide.md")
-    (code,) = [block.code for block in blocks if block.tested_by == "tests/docs/test_package_guides.py"]
+    code = read_example("docs/integration/guide.md")
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
 

@@ -18,7 +18,7 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from tests.app.web.conftest import KEY
 from tests.app.web.test_browser import browser, photograph  # noqa: F401
-from tests.docs.harness import find_blocks
+from tests.docs.harness import ROOT, find_blocks
 from tests.programs import CLIENTS, require
 from tests.staff import load_tender
 
@@ -101,7 +101,7 @@ def test_a_generated_typescript_client_compiles_and_gets_a_word_file(url, run, t
 
 @pytest.mark.needs("PHP")
 def test_the_guides_php_script_gets_decisions_and_a_word_file_in_25_lines(run, tmp_path):
-    (code,) = [block.code for block in BLOCKS if block.language == "php"]
+    code = (ROOT / "docs/contoh/klien.php").read_text(encoding="utf-8")
     assert len(code.splitlines()) <= 25
     (tmp_path / "contoh.php").write_text(code, encoding="utf-8")
     assert run(require("PHP"), "contoh.php").splitlines() == ["kuorum-peserta: terpenuhi", "kuorum-lulus: terpenuhi"]

@@ -13,7 +13,7 @@ from tests.docs.harness import find_blocks
 from tests.releases.office import open_office
 from tests.yaml_files import load_yaml
 
-COMMANDS, VALUES = (block.code for block in find_blocks("docs/staf/contoh-impor.md")[:2])
+COMMANDS, VALUES = (block.code for block in find_blocks("samples/proses-utama/ekspor/README.md")[:2])
 ANSWERS = {
     "perlu_asistensi": False,
     "spek_rab_disetujui": True,
