@@ -27,7 +27,7 @@ if TYPE_CHECKING:  # the tests import this file without MkDocs
 ROOT = Path(__file__).parents[1]
 ROOT_PAGES = ("README.md", "CONTRIBUTING.md", "CHANGELOG.md")
 PUBLIC_API = yaml.safe_load((ROOT / "docs/public-names.yaml").read_bytes())
-SCHEMAS = ("sop", "fakta", "parameter", "pemeriksaan", "waktu", "rujukan", "lapisan", "harapan", "wewenang")
+SCHEMAS = ("kasus", "sop", "fakta", "parameter", "pemeriksaan", "waktu", "rujukan", "lapisan", "harapan", "wewenang")
 OUTCOME_BOOK = ROOT / "tests/documents/outcomes/__snapshots__/test_book"
 INDONESIAN = ("staf/", "kantor/", "hukum/")
 
@@ -166,6 +166,8 @@ def list_keys(schema: object, prefix: str = "") -> Iterator[tuple[str, str, str]
 def generate_keys() -> Iterator[str]:
     for name in SCHEMAS:
         schema = json.loads((ROOT / f"rules/skema/{name}.schema.json").read_bytes())
+        if name == "kasus":  # `pbj facts` and `pbj fields` list its other parts
+            schema = {"properties": {key: schema["properties"][key] for key in ("paket", "penyedia")}}
         rows = list(dict.fromkeys(list_keys(schema)))
         if name == "harapan":  # its keys without a description are the ids of decisions and papers
             rows = [row for row in rows if row[1]]
