@@ -18,8 +18,11 @@ from pbj_rules import Engine
 from pbj_rules.bulk import evaluate_batches
 from tests.drawing import draw_case
 
-PAGE = (Path(__file__).parents[2] / "docs" / "integration/data-engineers.md").read_text(encoding="utf-8")
+DOCS = Path(__file__).parents[2] / "docs"
+PAGE = (DOCS / "integration/data-engineers.md").read_text(encoding="utf-8")
 CODE = dict(re.findall(r"^## (\w+)[^#]*?```python\n(.*?)```", PAGE, re.MULTILINE | re.DOTALL))
+for name, link in re.findall(r"\[(\w+)\]\(\.\./(contoh/\w+\.py)\)", PAGE):
+    CODE[name] = (DOCS / link).read_text(encoding="utf-8")
 FILES = 8
 
 
