@@ -154,7 +154,7 @@ def list_keys(schema: object, prefix: str = "") -> Iterator[tuple[str, str, str]
         return
     for key, value in schema.get("properties", {}).items():
         choices = value.get("items", value).get("enum", ())
-        words = [choice for choice in choices if isinstance(choice, str)]
+        words = [choice for choice in choices if choice and isinstance(choice, str)]
         yield f"`{prefix}{key}`", value.get("description", ""), format_names(words)
         if key != "ubah":  # a layer's changes repeat the keys of all other files
             yield from list_keys(value, f"{prefix}{key}.")
