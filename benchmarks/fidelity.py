@@ -1,6 +1,8 @@
 """Compares the pages of Word files before and after use as a template: ``python -m benchmarks.fidelity FOLDER OUT``.
 
 Needs LibreOffice and pdftoppm. OUT gets both PDFs and a grey picture of each page.
+
+Each file becomes a template with its longest text as a tag and two empty blocks. Pages are compared at 60 dpi.
 """
 
 from __future__ import annotations

@@ -1,4 +1,20 @@
-"""What one revision of a package leaves for the next, so that an edit recomputes only what depends on it."""
+"""What one revision of a package leaves for the next, so that an edit recomputes only what depends on it.
+
+It keeps each paper's parsed entries, each check's result, and each draft's blanks and proposals, with the entries of
+``isian`` that they read; a table counts as one entry. It also keeps the evaluation, the schedule, the list of papers
+and the comparison with issued papers. An edit computes again:
+
+- for an entry of ``isian``, the results that read it; for the number of papers, all results;
+- for anything outside ``isian``, all checks, and the drafts that read a changed variable, which `DraftInputs` finds;
+- for a free text such as the package's name, all checks, but a shipped template's draft only if a formula reads the
+  text. A test ensures that no such template branches on it.
+
+Issuing runs every check again, and `Office.prepare` does not use this cache. A view without secret values counts as a
+package of its own. Each revision works on its own copy of the results that still hold. Inputs are compared by content
+with the last revision's, so never change a parsed case in place. Wherever the value graph or a check reads
+``case.isian``, call ``note_read(paper)`` or ``note_read(paper, entry)``. tests/office/test_edit_cache.py and
+tests/documents/papers/test_reuse.py compare cached and fresh results over random edits.
+"""
 
 from __future__ import annotations
 

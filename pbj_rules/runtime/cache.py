@@ -4,6 +4,21 @@ A key is the digest of an entry's inputs, of this package and of the installed l
 listings that it was made from, and the entry is built from those, whatever is on the disk by then. An object that was
 loaded earlier enters a key by the key that it was loaded under, never by its files.
 Entries are written atomically; a damaged or foreign one is rebuilt. Without a writable folder nothing is cached.
+
+To cache something new, call ``get_or_build(make_key(inputs), build)``.
+
+- In ``build`` and inside `pin`, read only through `read_file`, `read_bytes`, `list_files` and `is_file`.
+  `Path.read_bytes` and `Path.glob` bypass the key.
+- Name every file that ``build`` reads. If it lists folders, pass a generator that lists them too. A result that needed
+  something else is used, but not stored.
+- Pass a loaded object's ``key``, or a regulation's ``versi``. Nothing warns if you forget.
+- If ``build`` uses a memory cache, key that by content, not by file time.
+- All offices share the objects read from here, so never change one.
+
+`Library.key` is taken when the library is made, and `TemplateFolder.key` when the folder first needs a declaration;
+open the office again to see a later edit. A key also covers the Python version, and each source file's path, size and
+modification second. Eviction takes the least recently used entries, and touches only ``.pbjcache`` files.
+tests/office/test_disk_cache.py edits files under an open office, and compares readers with and without the cache.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Chooses the sheet of a workbook that holds the bill. Beside it lie summaries, price lists and price analyses."""
+"""Chooses the sheet of a workbook that holds the bill. Beside it lie summaries, price lists and price analyses.
+
+It takes the largest sheet with volumes and prices. An analysis is recognised by its repeated headings, or by totals
+that are unit prices on another sheet.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,11 @@
 """The doubts about issuing some papers. A finder in `FINDERS` reaches every page, the API, the command and the library.
 
 A doubt may be right or wrong, so somebody can consent to it. A blank or a failed check is an error of rendering.
+
+To add one, write a finder that only reads its `Subject`, and list it in `FINDERS`. Name the papers that the doubt
+concerns: only those get the warning. Choose CONFIRM or EXPLAIN unless the error is certain, as JUSTIFY stops programs
+that passed before. For the trials to test it on every route, add it to ``KINDS`` in tests/app/issuing/test_gate.py, and
+make the cases raise it: in ``changes`` or ``raise_everywhere``, and in the purchase test's ``typed``.
 """
 
 from __future__ import annotations

@@ -1,8 +1,28 @@
 """PostgreSQL's advisory locks, which let writers of different packages run at once.
 
 A writer holds either the whole office, or a share of it and the locks of what it changes. All last until the commit.
-They are taken in the order of `Lock`; see docs/development/design.md. On SQLite, and for a writer that holds the
+They are taken in the order of `Lock`. On SQLite, and for a writer that holds the
 whole office, the functions here lock nothing.
+
+`Store.writing()` locks the whole office: for imports, settings, accounts, rule changes, series, migrations and
+restores. `Store.writing(ids)` and `Store.numbering(names)` take a share of it, then these, each kind sorted by key:
+
+- PACKAGE, for every change and list refresh: its revisions, papers, list row and idempotency keys.
+- SNAPSHOT, for the first package under new rules: one copy of each rule file.
+- NAME, for creating, renaming and issuing by name: unique case names.
+- PLAN_LINE, for issuing, storing or reopening a purchase on it: what remains of its budget.
+- WAITING, for an issue that has several cases or found a series taken. An issue cannot know its series beforehand,
+  so `run_issue` first tries without waiting, and otherwise rolls back and runs again under this lock.
+- UNITS, shared by issues and rounds: the unit that a name's numbers belong to.
+- SERIES: running and printed numbers without gaps or repeats.
+- PRINTED, for at most half a second: the warning that another series prints the same number.
+- The commit lock, for events or deferred writes: event positions, the list's totals, the supplier word index.
+
+Write a row that packages share with `defer`, or one slow save blocks the others. A writer that waits for the whole
+office holds up all later writers, so frequent acts such as logging in use ``writing(())``. Writers use READ COMMITTED
+whatever the database's default, and a thread renews their lease. Reads and backups use a snapshot and take no lock,
+but writers wait while `Store.inspecting` reads an older store in a migration that it rolls back. The health check
+takes a writer's locks, so it notices when nobody can save.
 """
 
 from __future__ import annotations
