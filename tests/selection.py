@@ -4,6 +4,7 @@ A changed file and a trial each get a set of topics, such as ``("paper", "hps")`
 """
 
 import re
+import shutil
 import subprocess
 from functools import cache
 from pathlib import Path, PurePosixPath
@@ -31,6 +32,8 @@ def list_changed_files(revision, root=ROOT):
 
 
 def run_git(root, *arguments):
+    if not shutil.which("git"):
+        raise pytest.UsageError("--since: Git is not installed (Debian, Ubuntu: apt install git)")
     done = subprocess.run(["git", *arguments], cwd=root, capture_output=True, encoding="utf-8", check=False)
     if done.returncode:
         raise pytest.UsageError(f"--since: {done.stderr.strip()}")

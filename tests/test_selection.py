@@ -1,5 +1,6 @@
 """`dev.py trials --since` selects the trials that a change touches, and all of them when it cannot tell."""
 
+import shutil
 import subprocess
 import sys
 
@@ -74,6 +75,7 @@ def select(file):
     return {name for name, trial in TRIALS.items() if selection.selects(*trial)}
 
 
+@pytest.mark.skipif(not shutil.which("git"), reason="needs Git")
 def test_changes_are_committed_uncommitted_or_untracked(tmp_path):
     def commit(*files):
         for file in files:
@@ -89,6 +91,12 @@ def test_changes_are_committed_uncommitted_or_untracked(tmp_path):
     assert list_changed_files("HEAD~1", tmp_path) == ["committed", "edited", "new(a, b).docx"]
     with pytest.raises(pytest.UsageError, match="no-such-revision"):
         list_changed_files("no-such-revision", tmp_path)
+
+
+def test_missing_git_is_named(monkeypatch, tmp_path):
+    monkeypatch.setenv("PATH", str(tmp_path))
+    with pytest.raises(pytest.UsageError, match="apt install git"):
+        list_changed_files("HEAD")
 
 
 RUN_PYTEST = """

@@ -21,7 +21,6 @@ from pbj_rules.engine.regulation.loading import survey_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.runtime.resources import rules_directory
-from tests.audit.z3_oracle import Checked
 from tests.spoiling import SHIPPED, decisions_of, excerpt, spoilt_table, with_branches
 from tests.totals import count_totals
 from tests.yaml_files import dump_yaml, load_yaml
@@ -46,19 +45,22 @@ def as_surveyed(rules: Path) -> Engine:
 @cache
 def proved(rules: Path) -> tuple[Regulation, Proof]:
     """The proof of rules that nobody altered, each question of which z3 answers the same way."""
+    from tests.audit.z3_oracle import Checked  # the quick tests run without z3
+
     regulation, problems = survey_regulation(rules)
     return regulation, Prover(regulation, Checked(regulation)).prove(problems)
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def shipped() -> dict[str, Any]:
-    regulation, proof = proved(SHIPPED)
+    regulation, problems = survey_regulation(SHIPPED)
+    proof = Prover(regulation, Enumeration(regulation)).prove(problems)
     return {"proof": proof, "regulation": regulation}
 
 
 @pytest.mark.slow
-def test_the_shipped_rules_leave_nothing_open(shipped: dict[str, Any]) -> None:
-    proof = shipped["proof"]
+def test_the_shipped_rules_leave_nothing_open() -> None:
+    _, proof = proved(SHIPPED)
     assert (proof.celah, proof.tumpang_tindih, proof.tak_terjangkau, proof.buntu, proof.muatan) == ((),) * 5
     assert proof.tuntas
     assert (proof.keputusan, proof.baris) == (count_totals()["decisions"], count_totals()["rows"])

@@ -22,8 +22,8 @@ from tests.app.issuing.test_stage_screens import Screen as Stage
 from tests.app.offices import borrow_office
 from tests.app.packages_in_work import WHO
 from tests.app.records.test_recap import buy
-from tests.app.web.clerk import KIND
 from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.places import KIND
 from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, plan, row
 from tests.documents.bidders.tender import INPUTS, load_award
 from tests.documents.fields.payments import prepare

@@ -10,9 +10,8 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.clerk import KIND
 from tests.app.web.conftest import ADDRESS, KEY, create_app, desk, program  # noqa: F401
-from tests.app.web.stage_clerk import find_value
+from tests.app.web.places import KIND, find_value
 from tests.staff import UNIT, staff_office
 
 ANSWERS = {

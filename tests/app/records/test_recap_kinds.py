@@ -11,9 +11,9 @@ from pbj_rules import Desk
 from pbj_rules.office.store.tables import CLOSED
 from tests.app.packages_in_work import WHO
 from tests.app.records.test_recap import buy, forget_payments
-from tests.app.web.clerk import KIND
 from tests.app.web.conftest import desk, own_folder, program  # noqa: F401
 from tests.app.web.pages import words_of
+from tests.app.web.places import KIND
 from tests.documents.fields.payments import prepare
 from tests.releases.fixtures import unpack
 

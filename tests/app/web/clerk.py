@@ -5,7 +5,7 @@ from fnmatch import fnmatchcase
 
 from playwright.sync_api import expect
 
-KIND = "isian.belanja.jenis"
+from tests.app.web.places import KIND
 
 
 class Clerk:

@@ -1,15 +1,10 @@
 """A clerk who works a package on the stage screens in the browser, and counts clicks, loads and values."""
 
-from fnmatch import fnmatchcase
-
 from tests.app.web.clerk import Clerk
 from tests.app.web.pages import list_places
+from tests.app.web.places import find_value
 
 _BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'], [name='tanpa_butir'])"
-
-
-def find_value(values, place):
-    return next((text for pattern, text in values.items() if fnmatchcase(place, pattern.replace("[", "[[]"))), None)
 
 
 class StageClerk(Clerk):

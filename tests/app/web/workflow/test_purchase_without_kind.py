@@ -3,7 +3,7 @@
 import pytest
 
 from tests.app.packages_in_work import read_words
-from tests.app.web.clerk import KIND
+from tests.app.web.places import KIND
 from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, client, desk, list_issued, row  # noqa: F401
 
 # ruff: noqa: F811

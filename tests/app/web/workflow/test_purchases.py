@@ -19,8 +19,8 @@ from pbj_rules.app.purchases import service
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.packages_in_work import WHO, read_words
-from tests.app.web.clerk import KIND
 from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.places import KIND
 from tests.staff import PASSWORD, UNIT, staff_office
 
 pytestmark = pytest.mark.slow
