@@ -59,7 +59,7 @@ class Drafts:
 def list_addable(package: Package) -> tuple[Addable, ...]:
     """Return the next paper of every supplementary kind that the package can have."""
     templates, case = package.office.templates, package.typed
-    offers, sop = templates.definitions.papers.offers, package.office.engine.ruling(case).sop
+    offers, sop = templates.definitions.papers.offers, package.office.engine.ruling(case).sop or case.sop
     offered = {kind for one in offers if get_kind(sop) == "paket" and one.fits(case.paket, sop) for kind in one.papers}
     foreign = {kind for one in offers for kind in one.papers if case.isian.get(kind) is None} - offered
     return tuple(filter(None, (find_addable(package, kind) for kind in templates.fields.papers if kind not in foreign)))

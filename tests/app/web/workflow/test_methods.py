@@ -123,3 +123,11 @@ def test_the_method_that_fits_comes_first_and_nothing_is_asked_before_it(program
     purchase, tender, selection = ({one.id for one in desk.drafts.list_addable(number)} for number in (1, 2, 3))
     assert purchase == {"daftar-hadir", "pakta-integritas", "sk-pejabat-pengadaan"}
     assert tender - selection == {"jawaban-sanggah-banding"}
+
+
+@pytest.mark.parametrize("sop", ["pengelolaan-risiko", "registrasi-penyedia"])
+def test_a_report_or_registration_is_offered_no_contract_paper(desk, sop):
+    package = desk.begin({"kasus": "contoh", "sop": sop, "tanggal": "2026-10-01"}, "Ani")
+    offered = {one.id for one in desk.drafts.list_addable(package.id)}
+    assert "daftar-hadir" in offered
+    assert offered.isdisjoint({"adendum-kontrak", "ba-pembayaran"})
