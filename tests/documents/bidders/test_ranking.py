@@ -4,7 +4,8 @@ import re
 
 import pytest
 
-from pbj_rules import InputError, Office, with_values
+from pbj_rules import Desk, InputError, Office, with_values
+from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.bidders.tender import INPUTS
 from tests.documents.bidders.test_results import list_rows
@@ -191,6 +192,27 @@ def test_when_the_rest_fail_the_refusal_names_the_bid_that_was_not_evaluated():
     with pytest.raises(InputError) as refusal:
         issue(case)
     assert "dievaluasi" in f"{refusal.value} {find(case)}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("later", "contradicts"),
+    [
+        ({"pembuktian.sesuai": True}, False),
+        ({"kualifikasi.lulus": True}, False),
+        ({"penawaran.memenuhi": True}, False),
+        ({"penawaran.gugur": "Alat kurang", "penawaran.tahap_gugur": "teknis"}, True),
+    ],
+)
+def test_recording_a_pass_later_corrects_no_issued_paper(tmp_path, later, contradicts):
+    write_office(tmp_path / "kantor")
+    desk = Desk.open(tmp_path / "kantor")
+    package = desk.begin(tender([{}, {}, {}], {"penyedia[2].penawaran.memenuhi": True}), "Ani")
+    for paper in package.produced:
+        desk.issue(package.id, "Ani", paper)
+    values = {f"penyedia[{number}].{place}": value for number in (1, 3) for place, value in later.items()}
+    pending = [one.naskah for one in desk.fill(package.id, "Ani", values).pending]
+    assert "ba-evaluasi" in pending if contradicts else pending == []
 
 
 def test_no_stage_is_passed_unless_a_stated_result_implies_it():

@@ -31,6 +31,7 @@ def issue(desk: Desk, package: int, paper: str) -> None:
     while place := next(iter((*sheet.blanks, *(one.place for one in sheet.waits_for))), ""):
         values = {**sheet.form.values, **{one.place: one for one in sheet.unseen}}
         sheet = clerk.type({place: typed(values[place])}, {})
+        assert place not in sheet.blanks
     clerk.explain({one.id: "Isinya hanya contoh" for one in sheet.held_back_by})
     desk.issue(package, WHO, paper)
 
