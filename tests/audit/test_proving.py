@@ -144,7 +144,8 @@ def test_a_gap_behind_other_decisions_and_other_sops_is_shown_by_a_case_that_get
     rules = spoilt_table(tmp_path / "aturan", TENDER, change, beside=[PREPARATION])
     (gap,) = proof_of(rules, capsys)["celah"]
     assert gap["baris"] == "tender-seleksi/11"
-    assert gap["contoh"]["paket"] == {"jenis": "konsultansi", "pagu": 10_000_000_000}
+    limit = as_surveyed(rules).regulation.parameter["ambang_pa_konsultansi"].nilai
+    assert gap["contoh"]["paket"] == {"jenis": "konsultansi", "pagu": limit}
     with pytest.raises(EvaluationError, match="tender-seleksi/11"):
         as_surveyed(rules).evaluate(gap["contoh"])
 

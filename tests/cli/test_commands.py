@@ -19,6 +19,7 @@ from tests.documents.cases import full_case
 from tests.documents.reading_word import whole_text
 from tests.totals import count_totals
 from tests.trials import subset
+from tests.yaml_files import load_yaml
 
 KUORUM_KURANG = """\
 kasus: kuorum-kurang
@@ -412,10 +413,9 @@ def test_explain_gives_a_reason_that_is_true_of_the_case(capsys: pytest.CaptureF
     shown = " ".join(capsys.readouterr().out.split())
     assert "jenis pengadaan (konsultansi) salah satu dari konstruksi, konsultansi atau jasa-lainnya" in shown
     assert "(kak-spesifikasi, rancangan-kontrak) memuat hps, kak-spesifikasi atau rancangan-kontrak" in shown
-    assert (
-        "jenis pengadaan (konsultansi) adalah konsultansi dan pagu anggaran paket (Rp12.000.000.000) lebih dari"
-        in shown
-    )
+    ceiling = load_yaml(sample.read_text(encoding="utf-8"))["paket"]["pagu"]
+    amount = f"Rp{ceiling:,}".replace(",", ".")
+    assert f"jenis pengadaan (konsultansi) adalah konsultansi dan pagu anggaran paket ({amount}) lebih dari" in shown
 
 
 def test_a_case_is_written_as_one_zip_whose_page_leads_to_its_papers(

@@ -123,11 +123,12 @@ def test_the_smallest_sum_above_a_hundred_billion(engine: Engine) -> None:
 
 
 def test_the_largest_sum_that_the_pokja_decides_on(engine: Engine) -> None:
-    package = {"jenis": "konsultansi", "pagu": 12 * 10**9}
+    limit = engine.regulation.parameter["ambang_pa_konsultansi"].nilai
+    package = {"jenis": "konsultansi", "pagu": limit + 2 * 10**9}
     case = case_of("tender-seleksi", paket=package, fakta={"perubahan_dokumen": [], "jumlah_penawaran": 3})
     assert told(ask(engine, case, "penetap-pemenang=pokja")) == [
         {"paket.jenis": "barang"},
-        {"paket.pagu": 10_000_000_000},
+        {"paket.pagu": limit},
     ]
 
 

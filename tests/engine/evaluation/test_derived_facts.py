@@ -268,8 +268,9 @@ def test_missing_names_the_input_and_what_follows_from_it(plain):
 
 
 def test_why_not_changes_the_input(plain):
-    (way,) = why_not(plain, make_contract(hasil_sesuai=[False, True]), "risiko=bebas").ways
-    assert [(change.place, change.menjadi) for change in way.perubahan] == [("paket.pagu", 10**10)]
+    limit = plain.regulation.parameter["ambang_pa_konsultansi"].nilai
+    (way,) = why_not(plain, make_contract(2 * limit, hasil_sesuai=[False, True]), "risiko=bebas").ways
+    assert [(change.place, change.menjadi) for change in way.perubahan] == [("paket.pagu", limit)]
 
 
 def test_bulk_evaluation_sees_an_amount_through_a_derived_fact(plain):
