@@ -65,7 +65,7 @@ def test_both_readers_read_every_rendered_page_alike(name: str, render: Render, 
 def test_every_shipped_template_keeps_the_fast_reader() -> None:
     for file in SHIPPED.files.values():
         parts = parts_of(file.read_bytes())
-        assert are_plain(parts["word/document.xml"])
+        assert are_plain(parts["word/document.xml"]), f"{file.name}: see 'Edit a template' in CONTRIBUTING.md"
 
 
 PLAIN = [
