@@ -43,6 +43,11 @@ def count_totals() -> dict[str, int]:
     }
 
 
+def count_printed_rows() -> int:
+    """Count the rows of the Lampiran, which prints three more than the rule files have."""
+    return count_totals()["rows"] + 3
+
+
 def update_totals(page: str) -> str:
     """Return the scope page with today's totals."""
     for name in _IN_SCOPE:

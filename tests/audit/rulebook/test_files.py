@@ -24,6 +24,7 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.quotes import normal_text
 from tests.documents.reading_word import body_of, text_of, whole_text
+from tests.totals import count_printed_rows
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 WP = "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}"
@@ -172,7 +173,7 @@ def test_a_group_is_as_large_as_what_is_in_it(book: RuleBook) -> None:
 def test_every_printed_row_stands_in_the_lampiran(book: RuleBook, sheets: Lampiran) -> None:
     tables = list(body_of(named(book, "lampiran.docx").content).iter(f"{W}tbl"))
     rows = [row for table in tables[:-1] for row in table.iter(f"{W}tr") if row.find(f"{W}trPr/{W}tblHeader") is None]
-    assert len(rows) == sum(len(sheet.table.rows) for sheet in sheets.sheets) == 163
+    assert len(rows) == sum(len(sheet.table.rows) for sheet in sheets.sheets) == count_printed_rows()
 
 
 def test_a_drawing_is_a_picture_of_the_whole_table(book: RuleBook, regulation: Regulation) -> None:

@@ -8,6 +8,7 @@ from pbj_rules.documents.charts.metrics import text_width, wrapped
 from pbj_rules.documents.charts.printed import Line, PrintedTable, naskah_lines, printed_table
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.quotes import normal_text
+from tests.totals import count_printed_rows
 
 
 def table_of(regulation: Regulation, shipped: Path, sop: str) -> PrintedTable:
@@ -28,8 +29,8 @@ def test_a_row_without_a_number_is_printed_without_one(regulation: Regulation, s
     assert numbers(table_of(regulation, shipped, "persiapan-pemilihan"))[-2:] == ["8", "10"]
 
 
-def test_all_163_printed_rows_are_there(regulation: Regulation, shipped: Path) -> None:
-    assert sum(len(table_of(regulation, shipped, sop).rows) for sop in regulation.sop) == 163
+def test_all_printed_rows_are_there(regulation: Regulation, shipped: Path) -> None:
+    assert sum(len(table_of(regulation, shipped, sop).rows) for sop in regulation.sop) == count_printed_rows()
 
 
 def test_every_word_of_a_row_is_printed(regulation: Regulation, shipped: Path) -> None:
