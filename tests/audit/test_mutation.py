@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from pathlib import Path
 
 import pytest
 from attrs import evolve
 
-from pbj_rules import Engine
+from pbj_rules import Engine, Office
 from pbj_rules.audit.mutation.altering import alterations
 from pbj_rules.audit.mutation.effects import effects, unshown
 from pbj_rules.audit.mutation.mutants import DOCUMENT, Mutant, mutants
@@ -30,6 +31,11 @@ def survivors(scenarios: Scenarios, altered: Iterable[Mutant]) -> list[Mutant]:
 def unexplained(regulation: Regulation, surviving: Iterable[Mutant]) -> list[tuple[str, str]]:
     enumeration = Enumeration(regulation)
     return [(mutant.tempat, mutant.ubahan) for mutant in surviving if not explain_survivor(mutant, enumeration)]
+
+
+def test_a_branch_that_ends_its_sop_can_be_altered() -> None:
+    office = Office.open(Path(__file__).parents[2] / "docs/contoh/kecamatan-misal")
+    assert [one for one in mutants(office.engine.regulation) if one.ubahan.startswith("lanjut selesai")]
 
 
 @pytest.mark.slow

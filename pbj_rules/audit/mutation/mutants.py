@@ -135,7 +135,7 @@ class _RowMutants:
     def targets(self, right: str) -> Iterator[str]:
         """The rows beside the right one: where a slip of the hand leads."""
         ids = [row.id for row in self.sop.baris.values()]
-        at = ids.index(right)
+        at = ids.index(right) if right in ids else len(ids)  # the end lies after the last row
         yield from (ids[near] for near in (at - 1, at + 1) if 0 <= near < len(ids) and ids[near] != self.row.id)
 
     def statuses(
@@ -222,13 +222,13 @@ def _fact_mutants(regulation: Regulation, fact: Fact) -> Iterator[Mutant]:
 def _altered_citations(citation: Citation, regulation: Regulation) -> Iterator[tuple[Citation, str]]:
     """Other words; another basis or anomaly."""
     yield evolve(citation, kutipan=_ALTERED), "kutipan lain"
-    some, other = list(regulation.anomali)[:2]
+    other = next((one for one in regulation.anomali if one not in citation.anomali), None)
     if citation.dasar is Basis.INTERPRETATION:
         yield evolve(citation, dasar=Basis.TEXT, anomali=()), "tafsir → tersurat"
-        another = some if some not in citation.anomali else other
-        yield evolve(citation, anomali=(another, *citation.anomali[1:])), f"{citation.anomali[0]} → {another}"
-    else:
-        yield evolve(citation, dasar=Basis.INTERPRETATION, anomali=(some,)), f"tersurat → tafsir {some}"
+        if other is not None:
+            yield evolve(citation, anomali=(other, *citation.anomali[1:])), f"{citation.anomali[0]} → {other}"
+    elif other is not None:
+        yield evolve(citation, dasar=Basis.INTERPRETATION, anomali=(other,)), f"tersurat → tafsir {other}"
 
 
 def _altered_terms(term: Term) -> Iterator[Term]:
