@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
-from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.errors import InputError, PbjError
 from pbj_rules.runtime.tracking import Memo
 from pbj_rules.values.arithmetic import use_own_arithmetic
@@ -158,6 +157,7 @@ class CaseChecks:
 
     def _list_coming(self) -> tuple[Dianggap, ...]:
         from pbj_rules.documents.schedule.usual_way import carried_on
+        from pbj_rules.engine.evaluation.fallbacks import trim_case
 
         case = evolve(trim_case(self.drafting.typed, self.regulation), regulasi=self.regulation.id)
         with suppress(PbjError):  # an office's own rules may have no usual way
