@@ -221,7 +221,8 @@ def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]], definitions:
         winner = rows[index]
     else:
         winner = _conclude(definitions.prices, filler.missing_rows(BIDDERS, NO_WINNER, "peringkat").row)
-        if offering and all(row["penawaran"]["gugur"] is not None for row in offering):
+        # Not from the rows: reading a failure there would make every paper rest on its assumed stage.
+        if offering and all(one["penawaran"].get("gugur") is not None for one, _ in given if one.get("penawaran")):
             _explain_blanks(winner, "semua penawaran gugur, sehingga pemilihan ini gagal")
     reserves = [rows[number] for rank, number in rank_bidders(case.penyedia) if rank > 1]
     return {"peserta_pembuktian": proven, "penawar": offering or rows, "pemenang": winner, "cadangan": reserves}
