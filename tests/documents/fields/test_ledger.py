@@ -265,6 +265,7 @@ def draw_contract(rng):
         terms |= {"isian.kontrak.cara_bayar": "bulanan", "isian.kontrak.masa_hari": days_of_work}
         terms["isian.kontrak.selesai"] = deadline
     events, counts, paid = [], {}, []
+    signed_value = value
 
     def add(paper, day=None, more=None, **entries):
         counts[paper] = counts.get(paper, 0) + 1
@@ -315,7 +316,10 @@ def draw_contract(rng):
             bond |= {"mulai": day + timedelta(after), "selesai": day + timedelta(rng.choice([90, 220]))}
             events.append({"isian.kontrak.jaminan": [bond]})
         add("ba-pembayaran", day + timedelta(after))
-    return Drawn(terms, events, take_percent(value, received), daily_fine, late_days, received, paid)
+    # An addendum that lowers the value by just the shortfall has deducted it already.
+    is_deducted = abs(value - take_percent(signed_value, received)) <= 1
+    earned = value if is_deducted else take_percent(value, received)
+    return Drawn(terms, events, earned, daily_fine, late_days, received, paid)
 
 
 def read_rows(prepared):
