@@ -14,7 +14,7 @@ from attrs import evolve, field, frozen
 
 from pbj_rules.documents.fields.blanks import PartlyBlank
 from pbj_rules.documents.papers.sources import Assumption, ValueSource, merge_typed
-from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.inputs.places import steps_to, value_at
 
@@ -162,6 +162,8 @@ def _simplify(value: Any) -> Any:
         return {name: plain for name, part in value.items() if (plain := _simplify(part)) is not None} or None
     if isinstance(value, (list, tuple)):
         return [_simplify(row) or {} if isinstance(row, dict) else row for row in value]
+    if isinstance(value, PlannedHour):
+        return str(value)
     return date(value.year, value.month, value.day) if isinstance(value, date) else value
 
 

@@ -13,7 +13,7 @@ from pbj_rules.documents.fields.conclusions import Conclusions, Walk
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
-from pbj_rules.engine.case.model import PlannedDay
+from pbj_rules.engine.case.model import PlannedValue
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import values_at_places
@@ -218,7 +218,7 @@ def _conclude(paper: PaperFields, walk: Walk, here: int) -> Conclusions:
 def is_stated(entries: Any) -> bool:
     """Return whether somebody typed a value of a paper. The schedule dates every paper, so its days do not count."""
     values = (value for _, value in values_at_places(entries))
-    return any(value not in (None, {}, []) and not isinstance(value, PlannedDay) for value in values)
+    return any(value not in (None, {}, []) and not isinstance(value, PlannedValue) for value in values)
 
 
 def _source_is_in(result: Result, row: str) -> bool:

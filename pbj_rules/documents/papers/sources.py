@@ -17,7 +17,7 @@ from pbj_rules.documents.fields.derived import Derived, Each
 from pbj_rules.documents.fields.formulas.arithmetic import Calculated, Days, Later
 from pbj_rules.documents.fields.formulas.tables import Counted, Summed
 from pbj_rules.documents.fields.formulas.wording import First
-from pbj_rules.engine.case.model import PlannedDay
+from pbj_rules.engine.case.model import PlannedHour, PlannedValue
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.runtime.resources import templates_directory
@@ -61,7 +61,9 @@ class ValueSource:
     def proposals(self) -> Mapping[str, Any]:
         """Its proposed values by place. A table that nobody typed is one proposal."""
         entry, formula = self.entry, self.formula
-        if entry is None or (not entry.columns and self.stated is not None and not isinstance(self.stated, PlannedDay)):
+        if entry is None or (
+            not entry.columns and self.stated is not None and not isinstance(self.stated, PlannedValue)
+        ):
             return {}
         if formula is not None and _is_exact(formula, self.formulas):
             inputs = (one for one in self.inputs if type(one) is ValueSource)  # assumptions are listed by themselves
@@ -197,8 +199,8 @@ def _find_proposals(entry: Entry, place: str, stated: Any, value: Any, exact: se
     if not value and (value is None or entry.columns):
         return
     if not entry.columns or (entry.kind == "daftar" and not stated):
-        if stated is None or isinstance(stated, PlannedDay):
-            yield place, value
+        if stated is None or isinstance(stated, PlannedValue):
+            yield place, str(value) if isinstance(value, PlannedHour) else value
         return
     rows = enumerate(zip(stated, value, strict=False), 1) if entry.kind == "daftar" else [(0, (stated or {}, value))]
     for number, (typed, row) in rows:

@@ -17,7 +17,7 @@ from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.papers.parties import holder_of
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile, values_at
-from pbj_rules.engine.case.model import Case, PlannedDay
+from pbj_rules.engine.case.model import Case, PlannedValue
 from pbj_rules.engine.case.terms import TEAM, Post, Term
 
 __all__ = ["Origin", "Origins"]
@@ -183,5 +183,5 @@ class Origins:
 def _is_planned(value: Any) -> bool:
     """Whether the schedule gave a day, or the days of a table."""
     if isinstance(value, list | tuple) and value:
-        return any(isinstance(one, PlannedDay) for one in value[0].values())
-    return isinstance(value, PlannedDay)
+        return any(isinstance(one, PlannedValue) for one in value[0].values())
+    return isinstance(value, PlannedValue)

@@ -17,7 +17,7 @@ from pbj_rules.documents.schedule.stage_tables import StageTables, propose_day
 from pbj_rules.documents.timeline.closings import read_timeline
 from pbj_rules.documents.timeline.fitting import Key
 from pbj_rules.documents.timeline.statements import END, SCHEDULE, Origin, Statements, list_copies, list_tables
-from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.timeline import Closing, Conflict, Timeline
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
@@ -75,7 +75,9 @@ def with_planned_days(
 def _get_entries(isian: dict[str, Any], paper: str, number: int) -> dict[str, Any]:
     """Return the entries of one copy of a paper, adding it if it is missing. One mapping is a list of one."""
     written = isian.get(paper) or {}
-    if number > 1 and not isinstance(written, list):
+    if isinstance(written, tuple):
+        written = list(written)
+    elif number > 1 and not isinstance(written, list):
         written = [written]
     if isinstance(written, list):
         written += [{} for _ in range(number - len(written))]
@@ -128,7 +130,7 @@ def _with_meeting_hours(case: Case, statements: Statements) -> Case:
             hours = _list_hours(statements, edges, entries.get(DATE))
             if entries.get(entry) is None and (hour := max(hours, key=normalize_hour, default="")):
                 isian = {**case.isian, paper: copy_values(case.isian[paper])}
-                _get_entries(isian, paper, number)[entry] = hour
+                _get_entries(isian, paper, number)[entry] = PlannedHour(hour)
                 case = evolve(case, isian=isian)
     return case
 

@@ -19,13 +19,23 @@ from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 
-__all__ = ["Case", "PlannedDay", "written_value"]
+__all__ = ["Case", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
 
 TOLD: Final = Anything()  # by the regulation, or by its papers: `case_file`
 
 
-class PlannedDay(date):
-    """A day of a case that nobody typed: its schedule gives it."""
+class PlannedValue:
+    """Marks a value of a case that nobody typed: its schedule gives it."""
+
+
+class PlannedDay(date, PlannedValue):
+    """A day that the schedule gives."""
+
+
+class PlannedHour(str, PlannedValue):
+    """A meeting's hour that is taken from the schedule."""
+
+    __slots__ = ()
 
 
 @accept_old_calls("model.init_case")

@@ -29,6 +29,7 @@ def render(office, file):
 
 def count_words(draft):
     text = " ".join(part.decode() for part in draft.parts.values()).replace("</w:p>", " ")
+    text = re.sub(r"(\d:\d\d)-(?=\d\d:)", r"\1 sampai ", text)  # the dash between two hours is this word
     return Counter(re.findall(r"\w+", re.sub("<[^>]+>", "", text)))
 
 
@@ -141,6 +142,7 @@ def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
         ("pengadaan-lengkap-konsultansi", "penyedia[3].pembuktian.wakil"),
         ("pengadaan-lengkap-konsultansi", "penyedia[4].kualifikasi.lulus"),
         ("swakelola-tipe-iv-lengkap", "isian.laporan-swakelola[1].tanggal"),
+        ("pengadaan-lengkap-barang", "isian.ba-pembukaan-penawaran.waktu"),
         ("katalog-oleh-pokja", "isian.surat-pesanan.pelaksana"),
     ],
 )
