@@ -67,7 +67,8 @@ def forms(value: Any) -> list[str]:
         return [tanggal_panjang(value)]
     if isinstance(value, int):
         return [rupiah(value)]
-    return [value] if isinstance(value, str) and len(value) > 3 else []
+    # A paper may print a deadline's day and hour as two values, with that word between them.
+    return value.split(" pukul ") if isinstance(value, str) and len(value) > 3 else []
 
 
 @pytest.mark.slow
