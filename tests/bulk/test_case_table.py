@@ -217,10 +217,11 @@ def test_a_wrong_option_is_refused_once(write, batch, option):
     assert f"{option}: “entah”" in shown
 
 
-def test_an_export_without_options_is_told_which_it_needs(write, batch):
-    _, shown = batch(write(TENDERS), status=2)
+@pytest.mark.parametrize(("heading", "needs_date"), [("tgl_pengumuman_tender", False), ("diunduh", True)])
+def test_an_export_without_options_is_told_which_it_needs(write, batch, heading, needs_date):
+    _, shown = batch(write(TENDERS.replace("tgl_pengumuman_tender", heading)), status=2)
     assert "--sop" in shown
-    assert "--tanggal" in shown
+    assert ("--tanggal" in shown) is needs_date
 
 
 @pytest.mark.parametrize(
