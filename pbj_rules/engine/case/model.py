@@ -130,7 +130,7 @@ class Case:
 def written_value(value: Any) -> Any:
     """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
     if isinstance(value, (str, int)):  # most values, and the next test is slow
-        return value
+        return str(value) if isinstance(value, PlannedHour) else value
     if isinstance(value, date):
         return value.isoformat()
     if isinstance(value, (list, tuple)):

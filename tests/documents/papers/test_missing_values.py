@@ -5,6 +5,7 @@ import re
 from collections import Counter
 
 import pytest
+import yaml
 
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.documents.fields.places import find_entry
@@ -112,6 +113,13 @@ def test_only_the_prices_that_rank_or_are_printed_are_assumed(office):
 def test_an_unknown_contract_form_is_a_proposal(office):
     (letter,) = office.prepare(SAMPLES["tender-yang-diketik"]).render_drafts(["sppbj"])
     assert "“Kontrak”" in letter.usulan["isian.kontrak.bentuk"]
+
+
+def test_a_proposed_hour_is_written_as_plain_text(office):
+    file = office.engine.read(SAMPLES["pengadaan-lengkap-barang"]).to_dict()
+    prepared = office.prepare(with_values(file, {"isian.ba-pembukaan-penawaran.waktu": None}))
+    written = yaml.safe_load(yaml.safe_dump(prepared.case.to_dict()))
+    assert written["isian"]["ba-pembukaan-penawaran"]["waktu"] == "10.00"
 
 
 def test_every_assumption_names_an_optional_value(office):
