@@ -155,7 +155,12 @@ def _find_step(package: Package, name: str) -> tuple[Ending, Step]:
     if ending is None or name not in offered:
         expected = ", ".join(offered) or "paket yang pemilihannya gagal atau harus diulang"
         message = "langkah itu tidak tersedia untuk paket ini sekarang"
-        raise InputError.of(message, path="langkah", expected=expected, kode="pilihan-tidak-dikenal")
+        remedy = ""
+        if ending is None and package.questions:
+            question = package.questions[0]
+            expected = "paket yang alurnya sudah berakhir"
+            remedy = f"jawab dahulu `{question.fakta}` ({question.pertanyaan})"
+        raise InputError.of(message, path="langkah", expected=expected, remedy=remedy, kode="pilihan-tidak-dikenal")
     return ending, offered[name]
 
 

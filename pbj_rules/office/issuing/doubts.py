@@ -28,6 +28,7 @@ from pbj_rules.engine.result import AWAITED_ANSWER, MISDATED_DECISION, UNCERTAIN
 from pbj_rules.office.binding import Binding, PaperKey
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
+from pbj_rules.office.issuing.late_failures import find_replaced_winner
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
@@ -53,6 +54,7 @@ FINDING: Final = "temuan"
 BLOCKED_STEP: Final = "langkah-tertahan"
 SANCTION: Final = "sanksi"
 CHANGED: Final = "nilai-berubah"
+NEW_WINNER: Final = "pemenang-berganti"
 _NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
 
 
@@ -353,6 +355,20 @@ def _find_changed_values(subject: Subject) -> Iterator[Doubt]:
             yield Doubt(CHANGED, level, text, (paper.name,))
 
 
+def _find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.new:
+        names = find_replaced_winner(subject.binding, paper.key)
+        if names is None:
+            continue
+        is_secret = subject.viewer.hides("penyedia.nama") or subject.viewer.hides("penyedia.penawaran")
+        who = "" if is_secret else " dari {} menjadi {}".format(*names)
+        text = (
+            f"Koreksi ini mengganti pemenang{who}. Bila belum, sesuaikan dahulu tanggal naskah, hasil klarifikasi, "
+            "masa sanggah, dan jawaban tentang sanggah: semuanya tidak ikut berganti"
+        )
+        yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
+
+
 def _find_overdraft(subject: Subject) -> Iterator[Doubt]:
     if subject.kept is None or subject.stored is None or subject.line is None:
         return
@@ -401,6 +417,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_blocked_steps,
     _find_lifted_blocks,
     _find_changed_values,
+    _find_replaced_winners,
     _find_overdraft,
     _find_split_purchases,
     _find_renamed_suppliers,

@@ -1,4 +1,4 @@
-"""Finds a winner who failed although the issued evaluation passed it: new papers must wait for its correction."""
+"""Finds a winner who failed although the issued evaluation passed it, and a correction that names another winner."""
 
 from __future__ import annotations
 
@@ -8,11 +8,12 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import write_places
 from pbj_rules.engine.case.bids import find_failure, find_winner
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.binding import Binding, describe_issued
+from pbj_rules.office.binding import Binding, PaperKey, describe_issued
 
 
 def find_failed_winner(binding: Binding) -> Problem | None:
@@ -41,6 +42,35 @@ def find_failed_winner(binding: Binding) -> Problem | None:
     )
 
 
+def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | None:
+    """Return the names of the winner of an issued paper and of its correction, if they are two firms."""
+    paper = binding.in_force.get(key)
+    if paper is None or paper.values is None or not paper.values.stated.get("penyedia"):
+        return None
+    then = Binding(binding.prepared, binding.issued[: binding.issued.index(paper) + 1])
+    evaluation = _find_evaluation(then)
+    template = binding.corrected.papers.bind("{}.{}".format(*key)).compiled
+    if evaluation is None and "pemenang" not in template.variables:
+        return None
+    case = binding.corrected.case
+    issued = write_places(case, paper.values.stated)
+    # A paper does not record the blacklist, so a sanction that was entered since must be taken back.
+    failed = [index for index, bidder in enumerate(_score(binding, issued)) if find_failure(bidder)]
+    late = [index for index in failed if evaluation is not None and _was_passed(then, evaluation, index + 1)]
+    old = find_winner(_score(binding, _restore(issued, late)), sole_bidder=True)
+    new = find_winner(_score(binding, case), sole_bidder=True)
+    if old is None or new is None or old == new or _is_next_invited(binding, old + 1):
+        return None
+    old_name, new_name = issued.penyedia[old].get("nama", ""), case.penyedia[new].get("nama", "")
+    return (old_name, new_name) if old_name != new_name else None
+
+
+def _is_next_invited(binding: Binding, number: int) -> bool:
+    """Where firms are invited one by one, the papers of an earlier invitation stay true."""
+    invitations = binding.prepared.profile.templates.definitions.winner.invitations.values()
+    return sum(one.id in invitations for one in binding.prepared.productions) > number
+
+
 def _find_evaluation(binding: Binding) -> IssuedPaper | None:
     """Return the latest issued paper of the first kind that records who passed and that the case makes."""
     scoring = binding.prepared.profile.templates.fields.scoring
@@ -51,9 +81,8 @@ def _find_evaluation(binding: Binding) -> IssuedPaper | None:
 
 def _was_passed(binding: Binding, evaluation: IssuedPaper, number: int) -> bool:
     """A failure from another record leaves no trace in the bid, but its stage was a proposal that issuing confirmed."""
-    invitations = binding.prepared.profile.templates.definitions.winner.invitations.values()
-    if sum(one.id in invitations for one in binding.prepared.productions) > number:
-        return False  # the next firm was invited in its place
+    if _is_next_invited(binding, number):
+        return False
     place = f"penyedia[{number}].penawaran"
     bid = value_at(evaluation.values.stated, place) if evaluation.values else None
     if not bid or bid.get("gugur") is not None or bid.get("memenuhi") is False:

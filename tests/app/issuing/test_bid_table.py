@@ -15,6 +15,7 @@ from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.documents.bidders.tender import INPUTS, NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY, registration
+from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
@@ -92,6 +93,62 @@ def test_a_winner_who_fails_after_the_evaluation_stops_new_papers_until_it_is_co
     award = whole_text(desk.download(1, "ba-penetapan-pemenang"))
     assert NAMES[0] in award
     assert NAMES[1] not in award
+
+
+def issue_award(desk):
+    names = [one.id for one in desk.begin(load_award(), WHO).papers]
+    desk.paper_sets.issue(1, WHO, names[: names.index("pengumuman-pemenang") + 1])
+
+
+def correct_award(desk, changes):
+    """Return the warnings of each correction."""
+    desk.fill(1, WHO, changes)
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Evaluasi keliru")
+    return {one.naskah: desk.issue(1, WHO, one.naskah).catatan or "" for one in desk.package(1).pending}
+
+
+LATE_FAILURES = [
+    {"daftar_hitam[2]": ENTRY | {"nama": NAMES[1], "npwp": "02.222.222.2-733.000"}},
+    {"penyedia[2].penawaran.gugur": "Akta palsu", "penyedia[2].penawaran.tahap_gugur": "kualifikasi"},
+    {"penyedia[2].pembuktian.sesuai": False},
+]
+
+
+@pytest.mark.parametrize("late", subset(LATE_FAILURES, slice(1)))
+def test_a_correction_that_replaces_the_winner_warns_of_what_stays(desk, late):
+    issue_award(desk)
+    notes = correct_award(desk, late)
+    assert {"ba-evaluasi", "ba-penetapan-pemenang", "pengumuman-pemenang"} <= notes.keys()
+    for note in notes.values():
+        assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in note
+        assert "masa sanggah" in note
+    again = correct_award(desk, {"isian.ba-evaluasi.tempat": "Aula"})
+    assert again
+    assert "mengganti pemenang" not in str(again)
+
+
+def test_a_respelled_winner_is_no_other_winner(desk):
+    issue_award(desk)
+    notes = correct_award(desk, {"penyedia[2].nama": NAMES[1] + "h"})
+    assert notes
+    assert "mengganti pemenang" not in str(notes)
+
+
+def test_the_page_asks_a_reason_to_replace_the_winner(desk, client):
+    issue_award(desk)
+    desk.fill(1, WHO, RESULTS | {"penyedia[2].penawaran.memenuhi": None, "penyedia[2].pembuktian.sesuai": False})
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
+    screen = Screen(client, client.get("/paket/1/tahap?hanya=ba-evaluasi")).send()
+    assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in screen.text
+    assert "ba-evaluasi" in [one.naskah for one in desk.package(1).pending]
+    screen.send(typed={"alasan_terbit": "Akta tidak terbukti"})
+    assert "ba-evaluasi" not in [one.naskah for one in desk.package(1).pending]
+
+
+def test_a_round_that_cannot_start_names_the_open_question(desk):
+    desk.begin(load_award(), WHO)
+    with pytest.raises(InputError, match="Jawab dahulu `ada_sanggah`"):
+        desk.rounds.start(1, WHO, "tender-ulang")
 
 
 def test_the_page_proposes_the_number_of_bids_and_the_result_still_waits(desk, client):
