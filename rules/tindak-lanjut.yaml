@@ -106,6 +106,12 @@ susulan:
     sesudah: bast
     sisa: {tambah: [utang_penyedia], kurang: [kontrak.disetor]}
     tempat: isian.kontrak.disetor
+  - {judul: Serah terima sisa pesanan, naskah: bast-pembelian, sesudah: nota-pesanan, sisa: {tambah: [belum_diterima]}}
+  - judul: Pembayaran sisa pesanan
+    naskah: kuitansi
+    sesudah: bast-pembelian
+    jika: nilai_terdahulu # pada satu serah terima, kuitansi yang lebih kecil dapat berarti potongan harga
+    sisa: {tambah: [sesudah.nilai, sesudah.nilai_terdahulu], kurang: [dibayar_seluruhnya]}
   - judul: Perhitungan akhir dan penagihan utang penyedia
     naskah: ba-pembayaran
     sesudah: pemutusan-kontrak

@@ -46,6 +46,9 @@ turunan:
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`
   nilai: {judul: nilai yang diserahterimakan, jumlah: {dari: rincian, kolom: jumlah}}
   nilai_terdahulu: {judul: nilai serah terima sebelumnya, jumlah: {dari: butir_terdahulu, kolom: jumlah}}
+  selisih_pesanan: {hitung: {tambah: [sebelumnya.nota_pesanan.nilai], kurang: [nilai, nilai_terdahulu]}}
+  belum_diterima: # menjadi pekerjaan: `susulan` dalam tindak-lanjut.yaml. Selisih Rp1 hanya pembulatan.
+    tabel: {baris: [{bila: {selisih_pesanan: {ada: ya, di_atas: 1}}, maka: "{selisih_pesanan}"}]}
   # Siapa yang mengantar sering belum diketahui: ia menulis namanya dengan tangan.
   penyerah: {baris: {isi: [{nama: "{pemenang.wakil.nama}"}]}}
   penyerah_disebut: {saring: {dari: penyerah, kolom: nama, ada: true}}

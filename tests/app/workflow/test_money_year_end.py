@@ -279,6 +279,26 @@ def test_the_rest_of_an_order_gets_its_own_handover_and_receipt(desk, day):
         story.issue("kuitansi.3")
 
 
+def test_an_order_is_work_until_its_rest_is_received_and_paid(desk):
+    part = {"isian.bast-pembelian.rincian[1].volume": "4000 unit", "isian.kuitansi.jumlah_pembayaran": 4_440_000}
+    story = Story(desk, purchase("Belanja Amplop", [("Amplop", 5_000, 1_110)], part))
+    story.issue_purchase()
+    assert story.list_tasks() == {"Serah terima sisa pesanan": 1_110_000}
+    story.fill({"isian.bast-pembelian[2]": {"tanggal": "2026-11-24"}})
+    story.issue("bast-pembelian.2")
+    assert story.list_tasks() == {"Pembayaran sisa pesanan": 1_110_000}
+    story.fill({"isian.kuitansi[2]": {"tanggal": "2026-11-24"}})
+    story.issue("kuitansi.2")
+    assert not story.list_tasks()
+
+
+def test_a_discount_leaves_no_work(desk):
+    discount = {"isian.kuitansi.jumlah_pembayaran": 5_500_000}
+    story = Story(desk, purchase("Belanja Pena", [("Pena", 5_000, 1_110)], discount))
+    story.issue_purchase()
+    assert not story.list_tasks()
+
+
 def test_each_receipt_cites_the_handovers_that_it_pays():
     handovers = []
     for number, item in enumerate(["Meja", "Lemari", "Kursi"], 1):
