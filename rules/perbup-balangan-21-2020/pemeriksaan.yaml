@@ -2673,4 +2673,4 @@ pemeriksaan:
       - bertanya: true
         setiap: p dalam ba-pembayaran
         bila: p.bruto = 0 dan p.retensi_tersisa = 0 dan p.retensi_dibayarkan = 0 dan p.harus_disetor = 0
-        pesan: "Pembayaran ke-{p.ke} tidak membayar apa pun: tidak ada prestasi atau retensi yang tersisa."
+        pesan: "Pembayaran ke-{p.ke} tidak membayar apa pun: prestasi atau bulan yang disebutnya sudah dibayar, dan tidak ada retensi yang tersisa."
