@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterable
 from pathlib import Path
 
 import pytest
 from attrs import evolve
 
-from pbj_rules import Engine, Office
+from pbj_rules import Engine
 from pbj_rules.audit.mutation.altering import alterations
 from pbj_rules.audit.mutation.effects import effects, unshown
 from pbj_rules.audit.mutation.mutants import DOCUMENT, Mutant, mutants
@@ -33,9 +34,13 @@ def unexplained(regulation: Regulation, surviving: Iterable[Mutant]) -> list[tup
     return [(mutant.tempat, mutant.ubahan) for mutant in surviving if not explain_survivor(mutant, enumeration)]
 
 
-def test_a_branch_that_ends_its_sop_can_be_altered() -> None:
-    office = Office.open(Path(__file__).parents[2] / "docs/contoh/kecamatan-misal")
-    assert [one for one in mutants(office.engine.regulation) if one.ubahan.startswith("lanjut selesai")]
+@pytest.mark.parametrize("status", ["status: ditolak", ""])
+def test_a_branch_that_ends_its_sop_can_be_altered(status, tmp_path) -> None:
+    rules = shutil.copytree(Path(__file__).parents[2] / "docs/contoh/kecamatan-misal/aturan", tmp_path / "aturan")
+    table = rules / "cuti.yaml"
+    table.write_text(table.read_text("utf-8").replace("status: ditolak", status, 1), "utf-8")
+    regulation = Engine.from_directory(rules).regulation
+    assert [one for one in mutants(regulation) if one.ubahan.startswith("lanjut selesai")]
 
 
 @pytest.mark.slow

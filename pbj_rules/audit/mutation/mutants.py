@@ -18,6 +18,7 @@ from pbj_rules.engine.language.tree import AddDays, Condition, Exists, Literal, 
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import STATUSES, Branch, Decision
 from pbj_rules.engine.regulation.flow import find_reachable, flow_problems, successors
+from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument
 from pbj_rules.engine.regulation.vocabulary import Fact, Parameter
@@ -109,7 +110,8 @@ class _RowMutants:
         for value in dict.fromkeys(other.nilai for other in decision.cabang):
             if value != branch.nilai:
                 yield self.mutant(TARGET, where, f"nilai {branch.nilai} → {value}", row(nilai=value))
-        yield from self.statuses(branch.status, where, row, (branch.lanjut,))
+        following = () if branch.lanjut == END else (branch.lanjut,)
+        yield from self.statuses(branch.status, where, row, following)
         for citation, words in _altered_citations(branch.citation, self.regulation):
             yield self.mutant(CITATION, where, words, row(citation=citation))
 
@@ -152,7 +154,8 @@ class _RowMutants:
         """Whether every way on from these rows comes through one that gives the case another status."""
         onward = {row.id: successors(row) for row in self.sop.baris.values()}
         setting = {row.id for row in self.sop.baris.values() if row.status is not None}
-        return bool(following) and all(onward[row] for row in find_reachable(following, onward.__getitem__, setting))
+        last = {row.id for row in self.sop.baris.values() if row.ends or not onward[row.id]}
+        return bool(following) and last.isdisjoint(find_reachable(following, onward.__getitem__, setting))
 
     def call(self, number: int, call: Call) -> Iterator[Mutant]:
         sop = call.sop
