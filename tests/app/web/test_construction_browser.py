@@ -269,6 +269,7 @@ def archive(clerk):
 
 
 @pytest.mark.clock(datetime(2026, 12, 25, 9, tzinfo=UTC))  # the clerk records work that is finished
+@pytest.mark.lama
 def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")
     desk = Desk.open(tmp_path / "kantor")

@@ -173,6 +173,7 @@ def read_text(content):
 
 
 @IN_JANUARY
+@pytest.mark.lama
 def test_a_new_district_pays_its_first_tender_with_at_most_81_values(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")  # as `pbj serve` does with an empty folder
     desk = Desk.open(tmp_path / "kantor")

@@ -86,6 +86,7 @@ def hire(browser, tmp_path_factory):  # noqa: F811
             yield lambda values: WatchfulClerk(page, key, values)
 
 
+@pytest.mark.lama
 def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     clerk = hire({"penyedia[1].nama": "Toko Pena"})
     page = clerk.page

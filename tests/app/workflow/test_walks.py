@@ -15,6 +15,7 @@ from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending, load_unnumbered, try_issue
 from tests.app.web.conftest import own_folder  # noqa: F401
 from tests.documents.reading_word import whole_text
+from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
@@ -177,7 +178,7 @@ SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(1, 12
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.parametrize("sample", SAMPLES)
+@pytest.mark.parametrize("sample", subset(SAMPLES, [PURCHASE, SPK]))
 def test_papers_in_force_agree(own_folder, sample, seed):
     walk = Walk(own_folder, sample, f"{sample}/{seed}")
     for _ in range(24):

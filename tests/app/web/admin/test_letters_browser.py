@@ -14,6 +14,7 @@ pytestmark = pytest.mark.needs("Chromium")
 LETTER = create_letter(runs("Paket [nama paket], rapat di [ruang rapat] [sic]."), runs("Biaya [nilai] ([terbilang])"))
 
 
+@pytest.mark.lama
 def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F811
     with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
         page = context.new_page()

@@ -34,6 +34,7 @@ def evaluate_all(folder):
     return {(case["kasus"], tuple(one.nilai for one in engine.evaluate(case).keputusan)) for case in CASES}
 
 
+@pytest.mark.lama
 def test_the_quorum_goes_from_three_to_two(browser, tmp_path):  # noqa: F811
     folder = tmp_path / "kantor"
     with serving(tmp_path) as address:
