@@ -59,10 +59,12 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
     late = [index for index in failed if evaluation is not None and _was_passed(then, evaluation, index + 1)]
     old = find_winner(_score(binding, _restore(issued, late)), sole_bidder=True)
     new = find_winner(_score(binding, case), sole_bidder=True)
-    if old is None or new is None or old == new or _is_next_invited(binding, old + 1):
+    if old is None or new is None or _is_next_invited(binding, old + 1):
         return None
     old_name, new_name = issued.penyedia[old].get("nama", ""), case.penyedia[new].get("nama", "")
-    return (old_name, new_name) if old_name != new_name else None
+    # Another name in the same row is a respelling, unless a rival moved up into that row.
+    is_rival = old != new or any(one.get("nama") == new_name for one in issued.penyedia)
+    return (old_name, new_name) if is_rival and old_name != new_name else None
 
 
 def _is_next_invited(binding: Binding, number: int) -> bool:

@@ -127,6 +127,14 @@ def test_a_correction_that_replaces_the_winner_warns_of_what_stays(desk, late):
     assert "mengganti pemenang" not in str(again)
 
 
+def test_a_rival_in_the_winners_row_is_another_winner(desk):
+    issue_award(desk)
+    rival, winner, *others = desk.package(1).stored.file["penyedia"]
+    desk.fill(1, WHO, {"penyedia": [winner | {"pembuktian": {"sesuai": False}}, rival, *others]})
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
+    assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in desk.issue(1, WHO, "ba-evaluasi").catatan
+
+
 def test_a_respelled_winner_is_no_other_winner(desk):
     issue_award(desk)
     notes = correct_award(desk, {"penyedia[2].nama": NAMES[1] + "h"})
