@@ -13,7 +13,7 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues, index_place, locate_paper, read_place, write_places
 from pbj_rules.documents.papers.sources import ValueSource, is_assumed, merge_typed
-from pbj_rules.engine.case.bids import PASSED_OVER
+from pbj_rules.engine.case.bids import PASSED_OVER, ScreenedBidder
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.engine.result import Pemeriksaan
@@ -28,6 +28,7 @@ from pbj_rules.office.disagreements import (
     select_printed,
     split_difference,
 )
+from pbj_rules.office.screened_bidders import collect_screened, reopen_screened
 from pbj_rules.runtime.tracking import Memo, isolate, note_read
 
 if TYPE_CHECKING:
@@ -137,6 +138,21 @@ class Binding:
         """The places at which `bound` has an issued paper's value."""
         return frozenset((*self._restored, *self._settled))
 
+    @cached_property
+    def screened(self) -> tuple[ScreenedBidder, ...]:
+        """What the issued papers took from the blacklist."""
+        return collect_screened(self.issued)
+
+    def _release_screened(self, released: Collection[PaperKey]) -> tuple[ScreenedBidder, ...]:
+        """The list is read anew when the evaluation is corrected, or else the first paper that named the winner."""
+        scoring = self.prepared.profile.templates.fields.scoring
+        kinds = scoring.recorded_in if scoring else ()
+        deciding = [key for kind in kinds for key in reversed(self.in_force) if key[0] == kind]
+        deciding += [one.letter.place[:2] for one in self.issued if collect_screened([one])]
+        if deciding and deciding[0] in released:
+            return reopen_screened(self.screened, self.prepared.typed)
+        return self.screened
+
     def bind(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
         """Return a view of the case with the issued values; ``allows`` limits them for a reader who may not see all."""
         restored = dict(self._restored)
@@ -144,7 +160,7 @@ class Binding:
             place = f"{locate_paper(key)}.koreksi"
             if (self._read(f"{place}.nomor") or "") != paper.letter.corrects:
                 restored[place] = (self._values[key].stated[place],) * 2
-        return self._apply(prepared, restored, self._settled, allows, "terbit")
+        return self._apply(prepared, restored, self._settled, self.screened, allows, "terbit")
 
     def release(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
         """Return a view of the case as it will be once every pending correction is made."""
@@ -161,9 +177,10 @@ class Binding:
                 }
             elif self._read(day) is None and values.get(day):
                 settled[day] = values.get(day)
-        freed = self._apply(self.prepared, cited, settled, None, "bebas")
+        screened = self._release_screened(released)
+        freed = self._apply(self.prepared, cited, settled, screened, None, "bebas")
         kept = self._keep_amounts(freed, released)
-        return self._apply(prepared, cited, kept | settled, allows, "koreksi")
+        return self._apply(prepared, cited, kept | settled, screened, allows, "koreksi")
 
     def _keep_amounts(self, freed: PreparedCase, released: Collection[PaperKey]) -> dict[str, Any]:
         """Return the issued amounts that no correction concerns: they come out alike with and without the changes."""
@@ -282,7 +299,7 @@ class Binding:
     def _find_evaluated(self, papers: Collection[PaperKey]) -> dict[str, Any]:
         """A bid that an issued paper passed was evaluated, also where today's proposal would pass over it."""
         passed = {place for key in papers for place in self.in_force[key].usulan if place.endswith(".memenuhi")}
-        bidders = self.prepared.profile.score_bids(self.prepared.typed).case.penyedia if passed else ()
+        bidders = self.prepared.profile.score_bids(self._screened_case).case.penyedia if passed else ()
         found = {}
         for number, bidder in enumerate(bidders, 1):
             bid = f"penyedia[{number}].penawaran"
@@ -323,6 +340,7 @@ class Binding:
         prepared: PreparedCase,
         restored: Mapping[str, tuple[Any, Any]],
         settled: Mapping[str, Any],
+        screened: tuple[ScreenedBidder, ...],
         allows: Callable[[str, Any], bool] | None,
         view: str,
     ) -> PreparedCase:
@@ -331,12 +349,13 @@ class Binding:
         if allows is not None:
             restored = {place: pair for place, pair in restored.items() if allows(place, pair[1])}
             settled = {place: value for place, value in settled.items() if allows(place, value)}
+            screened = screened if allows("penyedia.penawaran.gugur", "") else ()
         stated = {place: pair[0] for place, pair in restored.items()}
         case = write_places(prepared.typed, stated)
         issued = {**settled, **{place: pair[1] for place, pair in restored.items() if pair[1] is not None}}
         kept = {place: value for place, value in issued.items() if self._has_record(case, place)}
         may_decide = any(not place.startswith(("isian.", "pejabat.")) for place in stated)
-        bound = write_places(case, kept)
+        bound = evolve(write_places(case, kept), screened=screened)
         return prepared.with_values(
             bound, view, entered=case, may_decide=may_decide, confirmed=self._confirmed, issued=tuple(self.in_force)
         )
@@ -396,7 +415,11 @@ class Binding:
 
     @cached_property
     def _trials(self) -> Trials:
-        return Trials(self.prepared)
+        return Trials(evolve(self.prepared, typed=self._screened_case))
+
+    @property
+    def _screened_case(self) -> Case:
+        return evolve(self.prepared.typed, screened=self.screened)
 
     @cached_property
     def dates(self) -> dict[str, Any]:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.engine.case.bids import ORIGIN, PASSED_OVER, choose_price, find_failure
 from pbj_rules.values.formatting import rupiah
 
@@ -40,8 +41,9 @@ class BidRow:
 def list_bid_rows(package: Package) -> tuple[BidRow, ...]:
     """Return a row for each bidder that has a bid."""
     templates = package.office.templates
+    case = evolve(package.case, screened=package.corrected.typed.screened)
     rows = []
-    for number, bidder in enumerate(package.prepared.profile.score_bids(package.case).case.penyedia, 1):
+    for number, bidder in enumerate(package.prepared.profile.score_bids(case).case.penyedia, 1):
         if bid := bidder.get("penawaran"):
             price = bid.get(choose_price(bid, templates.definitions.prices.evaluated))
             name = bidder.get("nama") or f"Penyedia ke-{number}"
@@ -59,7 +61,7 @@ def _build_row(name: str, price: str, path: str, bid: Mapping[str, Any], typed: 
         result = NOT_EVALUATED
     if bid.get("gugur") is not None:
         result = "tidak"
-    reason = typed.get("gugur") if ORIGIN in bid else bid.get("gugur")
+    reason = typed.get("gugur") if ORIGIN in bid and not is_carried_over(bid) else bid.get("gugur")
     texts = {"memenuhi": result, "tahap_gugur": bid.get("tahap_gugur") or "", "gugur": reason or ""}
     return BidRow(
         name, price, {f"{place}.{key}": text for key, text in texts.items()}, is_passed_over=PASSED_OVER in bid

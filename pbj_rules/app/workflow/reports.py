@@ -10,7 +10,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY, Redaction
@@ -24,6 +24,7 @@ from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.screened_bidders import collect_screened
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.office.store.package_list.summaries import format_method
@@ -93,7 +94,8 @@ class Reports:
     def _build_row(self, case: int, status: str | None, end: date, methods: Sequence[str]) -> dict[str, Any]:
         with self._session.open_access() as access:
             stored, office = access.kept.cases.case(case), access.office
-            issued = {one.letter.paper: one.letter.day for one in access.kept.numbers.issued_in(case)}
+            left = access.kept.numbers.issued_in(case)
+        issued = {one.letter.paper: one.letter.day for one in left}
         assert stored is not None  # packages are never deleted
         # Others read the report too, so it holds nothing that is still secret from anyone.
         secrets = access.policy.rahasia.values() if access.separated else ()
@@ -111,7 +113,7 @@ class Reports:
         }
         if stored.file.get("penyedia") and status != CANCELLED and not redaction.hides("penyedia.penawaran.harga"):
             try:
-                row |= _find_outcome(Package(stored, office), issued, end)
+                row |= _find_outcome(Package(stored, office, left=left), issued, end)
             except InputError as error:  # one broken package must not stop the report
                 reraise_outage(error)
                 row["keterangan"] = "Hasilnya tidak terbaca"
@@ -169,7 +171,7 @@ def _find_outcome(package: Package, issued: Mapping[str, date], end: date) -> di
     days = [day for paper in reached if (day := issued.get(paper) or value_at(case.isian, f"{paper}[1].tanggal"))]
     if not reached or min(days, default=end) > end:
         return {"keterangan": name_status("menunggu")}
-    bidders = package.prepared.profile.score_bids(case).case.penyedia
+    bidders = package.prepared.profile.score_bids(evolve(case, screened=collect_screened(package.left))).case.penyedia
     if (index := find_winner(bidders, sole_bidder=definitions.winner.sole_bidder)) is None:
         return {}
     bid = bidders[index].get("penawaran", {})

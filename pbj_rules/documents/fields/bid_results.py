@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
+from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.engine.case.bids import ORIGIN, QUALIFICATION, Failure, find_failure
+from pbj_rules.engine.case.bids import ORIGIN, QUALIFICATION, Failure, ScreenedBidder, find_failure, find_screened
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.sanctions.screening import screen_bidders
 
-__all__ = ["find_evaluation_day", "mark_results"]
+__all__ = ["SANCTIONED", "find_evaluation_day", "is_carried_over", "list_screened", "mark_results"]
+
+SANCTIONED: Final = "Sedang dikenai sanksi daftar hitam"
 
 
 def find_evaluation_day(case: Case, papers: Sequence[str]) -> date:
@@ -71,6 +73,29 @@ def _find_listed(case: Case, day: date) -> dict[int, Failure]:
     for match in screen_bidders(case):
         if match.is_listed and match.first <= day <= match.last and not _is_passed(match.firm.get("penawaran", {})):
             decree = f" (Keputusan Nomor {match.entry['nomor_sk']})" if "nomor_sk" in match.entry else ""
-            reason = f"Sedang dikenai sanksi daftar hitam{decree}"
+            reason = SANCTIONED + decree
             found[match.bidder] = Failure(QUALIFICATION, reason, f"daftar_hitam[{match.number}]")
+    for number, bidder in enumerate(case.penyedia, 1):
+        issued = find_screened(case.screened, bidder)
+        if issued is None or _is_passed(bidder.get("penawaran", {})):
+            continue
+        if issued.reason:
+            found.setdefault(number, Failure(QUALIFICATION, issued.reason, f"penyedia[{number}].penawaran"))
+        else:
+            found.pop(number, None)
     return found
+
+
+def is_carried_over(bid: Mapping[str, Any]) -> bool:
+    """Return whether a scored bid fails by a sanction that an issued paper applied and today's list does not."""
+    return str(bid.get(ORIGIN)).endswith(".penawaran")
+
+
+def list_screened(bidders: Sequence[Mapping[str, Any]]) -> tuple[ScreenedBidder, ...]:
+    """Return what the blacklist did to each of the scored bids. It fails no sole supplier."""
+    found = []
+    for bidder in bidders if len(bidders) > 1 else ():
+        if bid := bidder.get("penawaran"):
+            is_listed = is_carried_over(bid) or bid.get(ORIGIN, "").startswith("daftar_hitam")
+            found.append(ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), bid["gugur"] if is_listed else ""))
+    return tuple(found)

@@ -8,6 +8,8 @@ from functools import cache
 
 from attrs import define, evolve, field
 
+from pbj_rules.documents.fields.bid_results import list_screened
+from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.finals.blank_problems import list_blank_problems
 from pbj_rules.documents.finals.preflight import check_output, check_template
 from pbj_rules.documents.papers.case_papers import CasePapers
@@ -117,9 +119,17 @@ class _Batch:
         letter = self.values.register.letter(made.production, made.context["tanggal"])
         reasons = reasons_of(findings, made.production, made.compiled, templates, signers)
         printed = evolve(made.collect_values(entered), undecided=list_undecided(self.values, made.production))
+        if _gives_results(made, templates.fields):
+            printed = evolve(printed, screened=list_screened(self.values.variables.score_bids().case.penyedia))
         payment = templates.definitions.payments.extract(made.production.id, made.compiled.variables, made.context)
         paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons, printed, payment)
         return evolve(made, sealed=lambda: paper)
+
+
+def _gives_results(made: Rendered, fields: Fields) -> bool:
+    """Return whether a paper records who passed, or names the winner."""
+    is_evaluation = fields.scoring is not None and made.production.id in fields.scoring.recorded_in
+    return is_evaluation or "pemenang" in made.compiled.variables
 
 
 def _numbers(

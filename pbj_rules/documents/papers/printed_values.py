@@ -14,6 +14,7 @@ from attrs import evolve, field, frozen
 
 from pbj_rules.documents.fields.blanks import PartlyBlank
 from pbj_rules.documents.papers.sources import Assumption, ValueSource, merge_typed
+from pbj_rules.engine.case.bids import ScreenedBidder
 from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.inputs.places import steps_to, value_at
@@ -32,21 +33,25 @@ class PrintedValues:
         settled: The value that the paper used, where that is more: confirmed, computed, or from another paper.
         usulan: The places of the proposals that issuing confirmed.
         undecided: The decisions among its premises that were not taken yet.
+        screened: What it took from the blacklist, if it gives the bidders' results or names the winner.
     """
 
     stated: Mapping[str, Any] = field(factory=dict)
     settled: Mapping[str, Any] = field(factory=dict)
     usulan: tuple[str, ...] = ()
     undecided: tuple[str, ...] = ()
+    screened: tuple[ScreenedBidder, ...] = ()
 
     def get(self, place: str) -> Any:
         """Return the value that the paper used at a place."""
         return self.settled.get(place, self.stated.get(place))
 
     def to_json(self) -> str:
-        parts = {"tertulis": self.stated, "ditetapkan": self.settled, "usulan": self.usulan}
+        parts: dict[str, Any] = {"tertulis": self.stated, "ditetapkan": self.settled, "usulan": self.usulan}
         if self.undecided:
             parts["belum_diputus"] = self.undecided
+        if self.screened:
+            parts["cek_daftar_hitam"] = self.screened
         return json.dumps(parts, default=_encode, ensure_ascii=False, separators=(",", ":"))
 
     @staticmethod
@@ -54,7 +59,8 @@ class PrintedValues:
     def from_json(text: str) -> PrintedValues:
         parts = json.loads(text, object_hook=_decode)
         undecided = tuple(parts.get("belum_diputus", ()))
-        return PrintedValues(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]), undecided)
+        screened = tuple(ScreenedBidder(*one) for one in parts.get("cek_daftar_hitam", ()))
+        return PrintedValues(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]), undecided, screened)
 
 
 def collect_printed(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from pbj_rules.runtime.records import frozen
 
@@ -12,8 +12,10 @@ __all__ = [
     "PASSED_OVER",
     "QUALIFICATION",
     "Failure",
+    "ScreenedBidder",
     "choose_price",
     "find_failure",
+    "find_screened",
     "find_winner",
     "rank_bidders",
 ]
@@ -30,6 +32,22 @@ class Failure:
     stage: str | None
     reason: str
     place: str
+
+
+class ScreenedBidder(NamedTuple):
+    """What the blacklist said of a firm when a paper was issued. ``reason``: why it failed; empty if it did not."""
+
+    nama: str | None
+    npwp: str | None
+    reason: str
+
+
+def find_screened(screened: Sequence[ScreenedBidder], bidder: Mapping[str, Any]) -> ScreenedBidder | None:
+    """Return the record of a bidder, whose row, name or NPWP may have been corrected since."""
+    same_npwp = [one for one in screened if one.npwp and one.npwp == bidder.get("npwp")]
+    same_name = [one for one in screened if one.nama and one.nama == bidder.get("nama")]
+    both = [one for one in same_npwp if one in same_name]
+    return next(iter(both + same_npwp + same_name), None)
 
 
 def find_failure(bidder: Mapping[str, Any], path: str = "penyedia") -> Failure | None:

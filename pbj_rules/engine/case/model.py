@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from attrs import asdict, evolve, field, frozen
 
+from pbj_rules.engine.case.bids import ScreenedBidder
 from pbj_rules.engine.case.blacklist_entries import ANSWERS, ENTRY, SOURCE
 from pbj_rules.engine.case.parts import BIDDER
 from pbj_rules.engine.case.timeline import Timeline
@@ -49,6 +50,7 @@ class Case:
         bagian: Further top-level sections that the regulation declares, by name.
         doubts: A warning for each value that has another reading; results repeat them.
         timeline: The deadlines that follow from its dates. `Office.prepare` adds it; a file never holds it.
+        screened: What issued papers took from the blacklist, which counts before today's list. Not in a file either.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -69,6 +71,7 @@ class Case:
     bagian: Mapping[str, Mapping[str, Any]] = field(factory=dict)
     doubts: tuple[str, ...] = field(default=(), eq=False, repr=False)
     timeline: Timeline | None = field(default=None, eq=False)
+    screened: tuple[ScreenedBidder, ...] = ()
 
     from_file = OldMember("model.from_file")
     from_mapping = OldMember("model.from_mapping")
@@ -81,6 +84,7 @@ class Case:
         parts = asdict(self, recurse=False, filter=lambda item, part: part not in (item.default, {}))
         parts.pop("doubts", None)
         parts.pop("timeline", None)
+        parts.pop("screened", None)
         parts |= parts.pop("bagian", {})
         if self.fakta:
             parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
@@ -90,7 +94,7 @@ class Case:
     def copy(self) -> Case:
         """Return an equal case that shares no mapping with this one."""
         parts = asdict(self, recurse=False)
-        del parts["timeline"]  # it never changes
+        del parts["timeline"], parts["screened"]  # they never change
         return evolve(self, **copy_nested(parts))
 
     @property

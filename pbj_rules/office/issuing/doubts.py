@@ -28,7 +28,7 @@ from pbj_rules.engine.result import AWAITED_ANSWER, MISDATED_DECISION, UNCERTAIN
 from pbj_rules.office.binding import Binding, PaperKey
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
-from pbj_rules.office.issuing.late_failures import find_replaced_winner
+from pbj_rules.office.issuing.late_failures import find_replaced_winner, list_carried_failures
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
@@ -128,6 +128,11 @@ class Viewer:
 
     scope: Membership | None = None
     hides: Callable[[str], bool] = lambda _place: False
+
+    @property
+    def hides_bidders(self) -> bool:
+        """Whether the bidders' names or results are secret."""
+        return self.hides("penyedia.nama") or self.hides("penyedia.penawaran")
 
 
 @frozen
@@ -360,13 +365,21 @@ def _find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
         names = find_replaced_winner(subject.binding, paper.key)
         if names is None:
             continue
-        is_secret = subject.viewer.hides("penyedia.nama") or subject.viewer.hides("penyedia.penawaran")
-        who = "" if is_secret else " dari {} menjadi {}".format(*names)
+        who = "" if subject.viewer.hides_bidders else " dari {} menjadi {}".format(*names)
         text = (
             f"Koreksi ini mengganti pemenang{who}. Bila belum, sesuaikan dahulu tanggal naskah, hasil klarifikasi, "
             "masa sanggah, dan jawaban tentang sanggah: semuanya tidak ikut berganti"
         )
         yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
+
+
+def _find_carried_failures(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.new:
+        for name in list_carried_failures(subject.binding, paper.key):
+            who = "Seorang peserta" if subject.viewer.hides_bidders else name
+            text = f"{who} tetap gugur karena daftar hitam, meskipun daftar yang sekarang tidak memastikan sanksinya"
+            advice = "Bila sanksi itu tidak berlaku pada hari evaluasi, nyatakan dahulu hasil peserta itu"
+            yield Doubt(SANCTION, Level.CONFIRM, f"{text}. {advice}", (paper.name,))
 
 
 def _find_overdraft(subject: Subject) -> Iterator[Doubt]:
@@ -418,6 +431,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_lifted_blocks,
     _find_changed_values,
     _find_replaced_winners,
+    _find_carried_failures,
     _find_overdraft,
     _find_split_purchases,
     _find_renamed_suppliers,

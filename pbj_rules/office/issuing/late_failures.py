@@ -7,6 +7,7 @@ from typing import Any
 
 from attrs import evolve
 
+from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import write_places
 from pbj_rules.engine.case.bids import find_failure, find_winner
@@ -21,7 +22,8 @@ def find_failed_winner(binding: Binding) -> Problem | None:
     evaluation = _find_evaluation(binding)
     if evaluation is None:
         return None
-    case = binding.prepared.case
+    # Sanctions that were entered since count here, and so do those that have left the list.
+    case = evolve(binding.prepared.case, screened=tuple(one for one in binding.screened if one.reason))
     bidders = _score(binding, case)
     failed = {
         index: failure
@@ -48,16 +50,13 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
     if paper is None or paper.values is None or not paper.values.stated.get("penyedia"):
         return None
     then = Binding(binding.prepared, binding.issued[: binding.issued.index(paper) + 1])
-    evaluation = _find_evaluation(then)
-    template = binding.corrected.papers.bind("{}.{}".format(*key)).compiled
-    if evaluation is None and "pemenang" not in template.variables:
-        return None
+    if _find_evaluation(then) is None:
+        template = binding.corrected.papers.bind("{}.{}".format(*key)).compiled
+        if "pemenang" not in template.variables:
+            return None
     case = binding.corrected.case
-    issued = write_places(case, paper.values.stated)
-    # A paper does not record the blacklist, so a sanction that was entered since must be taken back.
-    failed = [index for index, bidder in enumerate(_score(binding, issued)) if find_failure(bidder)]
-    late = [index for index in failed if evaluation is not None and _was_passed(then, evaluation, index + 1)]
-    old = find_winner(_score(binding, _restore(issued, late)), sole_bidder=True)
+    issued = evolve(write_places(case, paper.values.stated), screened=then.screened)
+    old = find_winner(_score(binding, issued), sole_bidder=True)
     new = find_winner(_score(binding, case), sole_bidder=True)
     if old is None or new is None or _is_next_invited(binding, old + 1):
         return None
@@ -65,6 +64,14 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
     # Another name in the same row is a respelling, unless a rival moved up into that row.
     is_rival = old != new or any(one.get("nama") == new_name for one in issued.penyedia)
     return (old_name, new_name) if is_rival and old_name != new_name else None
+
+
+def list_carried_failures(binding: Binding, key: PaperKey) -> list[str]:
+    """Return the firms that the evaluation's correction still fails by a sanction that has left the list."""
+    if key not in binding.in_force or binding.in_force[key] is not _find_evaluation(binding):
+        return []
+    bidders = _score(binding, binding.corrected.case)
+    return [one.get("nama", "") for one in bidders if is_carried_over(one.get("penawaran", {}))]
 
 
 def _is_next_invited(binding: Binding, number: int) -> bool:

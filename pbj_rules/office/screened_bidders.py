@@ -1,0 +1,43 @@
+"""What issued papers took from the blacklist. The list changes without any edit of a case, and must not undo them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from pbj_rules.documents.fields.bid_results import SANCTIONED
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.engine.case.bids import ScreenedBidder, find_failure, find_screened
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.sanctions.screening import screen_bidders
+
+
+def collect_screened(issued: Sequence[IssuedPaper]) -> tuple[ScreenedBidder, ...]:
+    """Return the record of the latest paper that has one. ``issued``: oldest first."""
+    for paper in reversed(issued):
+        if paper.values is not None and paper.values.screened:
+            return paper.values.screened
+    latest = {(one.nama, one.npwp): one for paper in issued for one in _infer_screened(paper)}
+    return tuple(latest.values())
+
+
+def _infer_screened(paper: IssuedPaper) -> Iterator[ScreenedBidder]:
+    """A paper of 0.4.0 has no record, but it confirmed a stage for each failure, and each pass, that nobody typed."""
+    bidders = (paper.values.stated.get("penyedia") if paper.values else None) or ()
+    for number, bidder in enumerate(bidders if len(bidders) > 1 else (), 1):
+        bid = f"penyedia[{number}].penawaran"
+        if f"{bid}.tahap_gugur" in paper.usulan and find_failure(bidder) is None:
+            yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), SANCTIONED)
+        elif f"{bid}.memenuhi" in paper.usulan:
+            yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), "")
+
+
+def reopen_screened(screened: Sequence[ScreenedBidder], case: Case) -> tuple[ScreenedBidder, ...]:
+    """Return the failures that a corrected evaluation keeps: those of which today's list says nothing certain.
+
+    A newer list leaves out a sanction that has ended, and that does not revoke it.
+    """
+    failed = [one for one in screened if one.reason]
+    if not failed:
+        return ()
+    decided = {find_screened(screened, match.firm) for match in screen_bidders(case) if match.is_listed is not None}
+    return tuple(one for one in failed if one not in decided)

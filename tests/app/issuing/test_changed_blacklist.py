@@ -1,0 +1,162 @@
+"""A blacklist that changes after the evaluation changes no result until the evaluation is corrected."""
+
+from datetime import date
+
+import pytest
+from attrs import evolve
+
+from pbj_rules import InputError
+from pbj_rules.engine.sanctions.screening import screen_bidders
+from pbj_rules.office.binding import Binding
+from tests.app.issuing.test_bid_table import RESULTS, WHO, client, correct_award, desk, issue_award  # noqa: F401
+from tests.app.issuing.test_stage_screens import Screen
+from tests.documents.bidders.tender import NAMES, load_award, load_tender
+from tests.documents.reading_word import whole_text
+from tests.engine.sanctions.firms import ENTRY
+
+# ruff: noqa: F811
+pytestmark = pytest.mark.slow
+
+RUNNER_UP, WINNER, LISTED = NAMES[:3]
+REPORT = "laporan-hasil-pemilihan"
+REASON = "Sedang dikenai sanksi daftar hitam (Keputusan Nomor 800/12/2025)"
+REPLACED = f"mengganti pemenang dari {WINNER} menjadi {LISTED}"
+
+
+def issue_until_award(desk, changes):
+    names = [one.id for one in desk.begin(load_award(changes), WHO).papers]
+    desk.paper_sets.issue(1, WHO, names[: names.index("pengumuman-pemenang") + 1])
+
+
+def issue_report(desk):
+    desk.answer(1, WHO, "ada_sanggah", False)
+    desk.issue(1, WHO, REPORT)
+    return whole_text(desk.download(1, REPORT))
+
+
+def read_winner(report):
+    section = report.partition("D. Pemenang")[2]
+    return min((name for name in NAMES if name in section), key=section.index)
+
+
+def import_list(client, name, npwp):
+    table = f"nama,npwp,mulai,selesai,nomor_sk\n{name},{npwp},2025-11-01,2027-11-01,800/12/2025\n"
+    client.post("/daftar-hitam", files={"berkas": ("hitam.csv", table)}).raise_for_status()
+
+
+def test_a_newer_office_list_keeps_the_winner(desk, client):
+    import_list(client, LISTED, "03.333.333.3-733.000")
+    issue_until_award(desk, RESULTS | {"daftar_hitam": None})
+    import_list(client, "CV Lain Sekali", "09.999.999.9-733.000")
+    assert not desk.package(1).typed.daftar_hitam
+    assert not desk.package(1).pending
+    report = issue_report(desk)
+    assert read_winner(report) == WINNER
+    assert REASON in report
+    (row,) = desk.reports.list_rows(date(2026, 1, 1), date(2026, 12, 31))
+    assert row["penyedia"] == WINNER
+
+
+@pytest.mark.lama
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"daftar_hitam": []},
+        {"daftar_hitam": None},
+        {"daftar_hitam[1].selesai": "2025-12-01"},
+        {"daftar_hitam[1].status": "dibatalkan"},
+        {"daftar_hitam[1].npwp": "03.3**.***.*-***.000"},
+        {"penyedia[3].npwp": "03.333.333.4-733.000"},
+    ],
+)
+def test_an_edit_keeps_every_result(desk, change):
+    issue_award(desk)
+    desk.fill(1, WHO, change)
+    report = issue_report(desk)
+    assert read_winner(report) == WINNER
+    assert REASON in report
+    assert report.count("sanksi daftar hitam") == 1
+
+
+@pytest.mark.parametrize("first", ["ba-evaluasi", "ba-penetapan-pemenang"])
+def test_a_case_file_keeps_the_winner(desk, first):
+    office = desk.office()
+    office.prepare(load_award()).render([first], final=True)
+    (notice,) = office.prepare(load_award({"daftar_hitam": []})).render(["pengumuman-pemenang"], final=True)
+    assert REASON in whole_text(notice.content)
+
+
+@pytest.mark.lama
+def test_a_runner_up_who_is_listed_later_is_reported_and_stops_no_contract(desk):
+    case = load_tender()
+    names = [one.id for one in desk.begin(case, WHO).papers]
+    desk.paper_sets.issue(1, WHO, names[: names.index("sppbj") + 1])
+    package = desk.fill(1, WHO, {"daftar_hitam[2]": ENTRY | {"nama": NAMES[4], "npwp": case["penyedia"][4]["npwp"]}})
+    assert "peserta-dalam-daftar-hitam-tidak-gugur" in [one.id for one in package.bound.findings]
+    assert NAMES[0] in whole_text(desk.issue(1, WHO, "kontrak").content)
+
+
+def test_papers_without_a_record_keep_the_winner(desk):
+    issue_award(desk)
+    package = desk.fill(1, WHO, {"daftar_hitam": [], "fakta.ada_sanggah": False})
+    older = [evolve(one, values=evolve(one.values, screened=())) for one in package.left]
+    (report,) = Binding(package.prepared, older).bound.render([REPORT])
+    assert read_winner(whole_text(report.content)) == WINNER
+
+
+def test_a_correction_keeps_a_failure_until_somebody_passes_the_firm(desk):
+    issue_award(desk)
+    notes = correct_award(desk, {"daftar_hitam": [], "isian.ba-evaluasi.tempat": "Aula"})
+    assert f"{LISTED} tetap gugur" in notes["ba-evaluasi"]
+    assert "mengganti pemenang" not in str(notes)
+    assert REASON in whole_text(desk.download(1, "ba-evaluasi"))
+    package = desk.fill(1, WHO, {"penyedia[3].penawaran.memenuhi": True})
+    assert "ba-evaluasi" in [one.naskah for one in package.pending]
+    assert REPLACED in correct_award(desk, {})["ba-penetapan-pemenang"]
+    assert read_winner(issue_report(desk)) == LISTED
+
+
+@pytest.mark.lama
+def test_a_changed_answer_counts_once_the_evaluation_is_corrected(desk):
+    doubtful = {"daftar_hitam[1].npwp": "N/A"}
+    (match,) = screen_bidders(desk.office().prepare(load_award(doubtful)).typed)
+    answer = f"jawaban_daftar_hitam.{match.code}"
+    issue_until_award(desk, doubtful | {answer: True})
+    desk.fill(1, WHO, {answer: False})
+    assert read_winner(issue_report(desk)) == WINNER
+    assert REPLACED in correct_award(desk, {})["ba-evaluasi"]
+    assert read_winner(whole_text(desk.download(1, REPORT))) == LISTED
+
+
+@pytest.mark.lama
+def test_a_winner_who_takes_the_rivals_place_on_the_list_stops_new_papers(desk):
+    issue_award(desk)
+    desk.fill(1, WHO, {"daftar_hitam": [ENTRY | {"nama": WINNER, "npwp": "02.222.222.2-733.000"}]})
+    with pytest.raises(InputError, match=f"{WINNER} gugur .* masih meluluskannya"):
+        issue_report(desk)
+    assert f"menjadi {RUNNER_UP}" in correct_award(desk, {})["ba-penetapan-pemenang"]
+
+
+@pytest.mark.lama
+def test_the_page_can_pass_a_firm_that_left_the_list(desk, client):
+    issue_until_award(desk, RESULTS)
+    desk.fill(1, WHO, {"daftar_hitam": []})
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Sanksi dibatalkan")
+    screen = Screen(client, client.get("/paket/1/tahap?hanya=ba-evaluasi"))
+    assert f"{LISTED} tetap gugur" in screen.text
+    assert screen.read("penyedia[3].penawaran.gugur") == REASON
+    screen = screen.send("simpan", {"penyedia[3].penawaran.memenuhi": "ya"}).send()
+    assert REPLACED in screen.text
+
+
+@pytest.mark.lama
+def test_a_runner_up_who_is_listed_later_is_named_as_no_reserve(desk):
+    names = [one.id for one in desk.begin(load_award(), WHO).papers]
+    desk.paper_sets.issue(1, WHO, names[: names.index("ba-evaluasi") + 1])
+    desk.fill(1, WHO, {"daftar_hitam[2]": ENTRY | {"nama": RUNNER_UP, "npwp": "01.111.111.1-733.000"}})
+    for paper in ("bahp", "ba-penetapan-pemenang", "pengumuman-pemenang"):
+        with pytest.raises(InputError, match=f"{RUNNER_UP} masih dalam daftar hitam"):
+            desk.issue(1, WHO, paper)
+    correct_award(desk, {})
+    desk.issue(1, WHO, "ba-penetapan-pemenang")
+    assert RUNNER_UP not in whole_text(desk.download(1, "ba-penetapan-pemenang"))
