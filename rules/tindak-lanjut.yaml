@@ -192,7 +192,7 @@ langkah:
             isian.jadwal.pemasukan_penawaran, isian.jadwal.pembukaan]
     hapus: [penyedia.penawaran.harga_terkoreksi, penyedia.penawaran.harga_negosiasi, penyedia.penawaran.nilai_teknis,
             penyedia.penawaran.nilai_harga, penyedia.penawaran.nilai_akhir, penyedia.penawaran.peringkat,
-            penyedia.penawaran.gugur, penyedia.penawaran.tahap_gugur, penyedia.penawaran.dievaluasi]
+            penyedia.penawaran.memenuhi, penyedia.penawaran.gugur, penyedia.penawaran.tahap_gugur, penyedia.penawaran.dievaluasi]
     hari: {ba-evaluasi.tanggal: 1}
   kualifikasi-ulang:
     judul: Penyampaian ulang dokumen kualifikasi

@@ -28,7 +28,7 @@ from pbj_rules.office.disagreements import (
     select_printed,
     split_difference,
 )
-from pbj_rules.office.screened_bidders import collect_screened, reopen_screened
+from pbj_rules.office.screened_bidders import collect_screened, find_overturned, reopen_screened
 from pbj_rules.runtime.tracking import Memo, isolate, note_read
 
 if TYPE_CHECKING:
@@ -192,11 +192,13 @@ class Binding:
         undone: dict[str, Any] = {}
         for pending in reversed(self.pending.values()):
             undone |= {place: one.issued for place, one in pending.differences.items()}
-        trials = Trials(freed)
+        before = after = Trials(freed)
+        if freed.typed.screened != self.screened:
+            before = Trials(evolve(freed, typed=evolve(freed.typed, screened=self.screened)))
         return {
             place: issued
             for place, issued in amounts.items()
-            if place not in undone and trials.read(place, undone) == trials.read(place, {})
+            if place not in undone and before.read(place, undone) == after.read(place, {})
         }
 
     def list_conflicts(self, sources: Collection[ValueSource]) -> Iterator[Problem]:
@@ -406,6 +408,9 @@ class Binding:
                     differences[place] = Difference(issued, now)
                 elif (latest := self._values[holder].get(place)) not in (None, issued):
                     differences[place] = Difference(issued, latest)
+        if self.screened:
+            for place, passed in find_overturned(paper, self.issued, self.prepared.typed).items():
+                differences[place] = Difference(passed, self._read(place))
         if not differences:
             return {}
         dates = self.dates | {place: day for place, day in values.settled.items() if place in self.dates}

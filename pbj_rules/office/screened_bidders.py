@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
 
-from pbj_rules.documents.fields.bid_results import SANCTIONED
+from pbj_rules.documents.fields.bid_results import SANCTIONED, is_passed
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.engine.case.bids import ScreenedBidder, find_failure, find_screened
 from pbj_rules.engine.case.model import Case
@@ -22,13 +23,34 @@ def collect_screened(issued: Sequence[IssuedPaper]) -> tuple[ScreenedBidder, ...
 
 def _infer_screened(paper: IssuedPaper) -> Iterator[ScreenedBidder]:
     """A paper of 0.4.0 has no record, but it confirmed a stage for each failure, and each pass, that nobody typed."""
-    bidders = (paper.values.stated.get("penyedia") if paper.values else None) or ()
+    bidders = _list_bidders(paper)
     for number, bidder in enumerate(bidders if len(bidders) > 1 else (), 1):
         bid = f"penyedia[{number}].penawaran"
         if f"{bid}.tahap_gugur" in paper.usulan and find_failure(bidder) is None:
             yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), SANCTIONED)
         elif f"{bid}.memenuhi" in paper.usulan:
             yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), "")
+
+
+def find_overturned(paper: IssuedPaper, issued: Sequence[IssuedPaper], case: Case) -> dict[str, bool]:
+    """Return, by place, whether a paper passed each firm that a later paper screened otherwise."""
+    then = collect_screened(issued[: issued.index(paper) + 1])
+    now = collect_screened(issued)
+    if then == now:
+        return {}
+    failed_by_hand = {find_screened(then, one) for one in case.penyedia if find_failure(one)}
+    overturned = {}
+    for number, bidder in enumerate(_list_bidders(paper), 1):
+        old, new = find_screened(then, bidder), find_screened(now, bidder)
+        if old is None or find_failure(bidder) or is_passed(bidder.get("penawaran", {})):
+            continue  # the list did not decide its result
+        if old not in failed_by_hand and bool(old.reason) != bool(new and new.reason):
+            overturned[f"penyedia[{number}].penawaran.memenuhi"] = not old.reason
+    return overturned
+
+
+def _list_bidders(paper: IssuedPaper) -> Sequence[Mapping[str, Any]]:
+    return (paper.values.stated.get("penyedia") if paper.values else None) or ()
 
 
 def reopen_screened(screened: Sequence[ScreenedBidder], case: Case) -> tuple[ScreenedBidder, ...]:

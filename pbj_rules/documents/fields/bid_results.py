@@ -12,7 +12,7 @@ from pbj_rules.engine.case.bids import ORIGIN, QUALIFICATION, Failure, ScreenedB
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.sanctions.screening import screen_bidders
 
-__all__ = ["SANCTIONED", "find_evaluation_day", "is_carried_over", "list_screened", "mark_results"]
+__all__ = ["SANCTIONED", "find_evaluation_day", "is_carried_over", "is_passed", "list_screened", "mark_results"]
 
 SANCTIONED: Final = "Sedang dikenai sanksi daftar hitam"
 
@@ -40,7 +40,7 @@ def mark_results(case: Case, day: date, *, is_prequalified: bool) -> Case:
             failure = find_failure(bidder, f"penyedia[{number}]") or listed.get(number)
             if failure is not None:
                 bid = _mark_failed(bid, failure)
-            elif _is_passed(bid) or (_is_qualified(bidder) and not is_prequalified):
+            elif is_passed(bid) or (_is_qualified(bidder) and not is_prequalified):
                 bid = {**bid, "memenuhi": True}
         bidders.append({**bidder, "penawaran": bid} if bid else bidder)
     return evolve(case, penyedia=tuple(bidders))
@@ -53,7 +53,7 @@ def _mark_failed(bid: Mapping[str, Any], failure: Failure) -> dict[str, Any]:
     return marked
 
 
-def _is_passed(bid: Mapping[str, Any]) -> bool:
+def is_passed(bid: Mapping[str, Any]) -> bool:
     """Ranking a bid passes it too."""
     return bid.get("memenuhi") is True or bid.get("peringkat") is not None
 
@@ -71,13 +71,13 @@ def _find_listed(case: Case, day: date) -> dict[int, Failure]:
     if len(case.penyedia) < 2:
         return found
     for match in screen_bidders(case):
-        if match.is_listed and match.first <= day <= match.last and not _is_passed(match.firm.get("penawaran", {})):
+        if match.is_listed and match.first <= day <= match.last and not is_passed(match.firm.get("penawaran", {})):
             decree = f" (Keputusan Nomor {match.entry['nomor_sk']})" if "nomor_sk" in match.entry else ""
             reason = SANCTIONED + decree
             found[match.bidder] = Failure(QUALIFICATION, reason, f"daftar_hitam[{match.number}]")
     for number, bidder in enumerate(case.penyedia, 1):
         issued = find_screened(case.screened, bidder)
-        if issued is None or _is_passed(bidder.get("penawaran", {})):
+        if issued is None or is_passed(bidder.get("penawaran", {})):
             continue
         if issued.reason:
             found.setdefault(number, Failure(QUALIFICATION, issued.reason, f"penyedia[{number}].penawaran"))

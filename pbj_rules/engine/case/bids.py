@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
 from pbj_rules.runtime.records import frozen
+from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = [
     "ORIGIN",
@@ -44,7 +45,10 @@ class ScreenedBidder(NamedTuple):
 
 def find_screened(screened: Sequence[ScreenedBidder], bidder: Mapping[str, Any]) -> ScreenedBidder | None:
     """Return the record of a bidder, whose row, name or NPWP may have been corrected since."""
-    same_npwp = [one for one in screened if one.npwp and one.npwp == bidder.get("npwp")]
+    if not screened:
+        return None
+    npwp = canonical_npwp(bidder.get("npwp", ""))
+    same_npwp = [one for one in screened if npwp and canonical_npwp(one.npwp or "") == npwp]
     same_name = [one for one in screened if one.nama and one.nama == bidder.get("nama")]
     both = [one for one in same_npwp if one in same_name]
     return next(iter(both + same_npwp + same_name), None)

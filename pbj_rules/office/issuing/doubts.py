@@ -368,7 +368,7 @@ def _find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
         who = "" if subject.viewer.hides_bidders else " dari {} menjadi {}".format(*names)
         text = (
             f"Koreksi ini mengganti pemenang{who}. Bila belum, sesuaikan dahulu tanggal naskah, hasil klarifikasi, "
-            "masa sanggah, dan jawaban tentang sanggah: semuanya tidak ikut berganti"
+            "masa sanggah, jawaban tentang sanggah, dan jumlah yang diketik sendiri: semuanya tidak ikut berganti"
         )
         yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
 

@@ -67,10 +67,11 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
 
 
 def list_carried_failures(binding: Binding, key: PaperKey) -> list[str]:
-    """Return the firms that the evaluation's correction still fails by a sanction that has left the list."""
-    if key not in binding.in_force or binding.in_force[key] is not _find_evaluation(binding):
+    """Return the firms that a new or corrected evaluation still fails by a sanction that has left the list."""
+    if key[0] != _name_evaluation(binding):
         return []
-    bidders = _score(binding, binding.corrected.case)
+    view = binding.corrected if key in binding.pending else binding.bound
+    bidders = _score(binding, view.case)
     return [one.get("nama", "") for one in bidders if is_carried_over(one.get("penawaran", {}))]
 
 
@@ -80,11 +81,16 @@ def _is_next_invited(binding: Binding, number: int) -> bool:
     return sum(one.id in invitations for one in binding.prepared.productions) > number
 
 
-def _find_evaluation(binding: Binding) -> IssuedPaper | None:
-    """Return the latest issued paper of the first kind that records who passed and that the case makes."""
+def _name_evaluation(binding: Binding) -> str | None:
+    """Return the first kind of paper that records who passed and that the case makes."""
     scoring = binding.prepared.profile.templates.fields.scoring
     made = {one.id for one in binding.prepared.productions}
-    kind = next((one for one in (scoring.recorded_in if scoring else ()) if one in made), None)
+    return next((one for one in (scoring.recorded_in if scoring else ()) if one in made), None)
+
+
+def _find_evaluation(binding: Binding) -> IssuedPaper | None:
+    """Return the latest issued paper of that kind."""
+    kind = _name_evaluation(binding)
     return next((paper for key, paper in reversed(binding.in_force.items()) if key[0] == kind), None)
 
 

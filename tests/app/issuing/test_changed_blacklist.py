@@ -8,11 +8,13 @@ from attrs import evolve
 from pbj_rules import InputError
 from pbj_rules.engine.sanctions.screening import screen_bidders
 from pbj_rules.office.binding import Binding
+from pbj_rules.values.formatting import rupiah
 from tests.app.issuing.test_bid_table import RESULTS, WHO, client, correct_award, desk, issue_award  # noqa: F401
 from tests.app.issuing.test_stage_screens import Screen
 from tests.documents.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY
+from tests.trials import subset
 
 # ruff: noqa: F811
 pytestmark = pytest.mark.slow
@@ -160,3 +162,57 @@ def test_a_runner_up_who_is_listed_later_is_named_as_no_reserve(desk):
     correct_award(desk, {})
     desk.issue(1, WHO, "ba-penetapan-pemenang")
     assert RUNNER_UP not in whole_text(desk.download(1, "ba-penetapan-pemenang"))
+
+
+@pytest.mark.lama
+def test_a_respelled_firm_stays_failed(desk):
+    issue_award(desk)
+    respelled = {"penyedia[3].nama": "PT. Batu Hitam Perkasa", "penyedia[3].npwp": "0033333333733000"}
+    correct_award(desk, respelled | {"daftar_hitam": []})
+    assert read_winner(issue_report(desk)) == WINNER
+
+
+LATE_ENTRY = {"daftar_hitam[2]": ENTRY | {"nama": WINNER, "npwp": "02.222.222.2-733.000"}}
+NEW_WINNERS = [
+    ({"daftar_hitam": [], "penyedia[3].penawaran.memenuhi": True}, 2_100_000_000),
+    ({"daftar_hitam[1].selesai": "2025-12-01"}, 2_100_000_000),
+    (LATE_ENTRY, 2_275_500_000),
+    ({"penyedia[2].pembuktian.sesuai": False}, 2_275_500_000),
+    ({"penyedia[2].penawaran.memenuhi": False, "penyedia[2].penawaran.tahap_gugur": "teknis"}, 2_275_500_000),
+    ({"penyedia[1].penawaran.harga_terkoreksi": 2_140_000_000}, 2_140_000_000),
+    ({"penyedia[2].penawaran.harga_terkoreksi": 2_130_000_000}, 2_130_000_000),
+]
+ACCEPTED = {
+    "fakta.ada_sanggah": False,
+    "fakta.hasil_disetujui": True,
+    "fakta.anggaran_tersedia": True,
+    "isian.kontrak.masa_hari": 120,
+    "isian.keputusan-reviu-hasil": load_tender()["isian"]["keputusan-reviu-hasil"],
+    "isian.sppbj.tanggal": load_tender()["isian"]["sppbj"]["tanggal"],
+}
+
+
+@pytest.mark.parametrize("at_once", subset([False, True], slice(1)))
+@pytest.mark.parametrize(("change", "price"), subset(NEW_WINNERS, slice(1)))
+def test_corrections_give_the_new_winners_price_and_bond(desk, change, price, at_once):
+    names = [one.id for one in desk.begin(load_award(ACCEPTED), WHO).papers]
+    desk.paper_sets.issue(1, WHO, names[: names.index("sppbj") + 1])
+    desk.fill(1, WHO, change)
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Evaluasi keliru")
+    pending = [one.naskah for one in desk.package(1).pending]
+    for papers in [pending] if at_once else [[one] for one in pending]:
+        desk.paper_sets.issue(1, WHO, papers)
+    assert not desk.package(1).pending
+    for paper in ("ba-penetapan-pemenang", "pengumuman-pemenang"):
+        assert desk.package(1).bound.papers.bind(paper).context["harga_penetapan"] == price
+    appointment = whole_text(desk.download(1, "sppbj"))
+    assert rupiah(price) in appointment
+    assert rupiah(price // 20) in appointment
+
+
+@pytest.mark.lama
+def test_a_re_evaluation_asks_for_the_results_again(desk):
+    dispute = {"hasil_disetujui": False, "sepakat": False, "keputusan_pa": "evaluasi-ulang", "ada_sanggah": False}
+    desk.begin(load_award(RESULTS | {f"fakta.{name}": answer for name, answer in dispute.items()}), WHO)
+    desk.rounds.start(1, WHO, "evaluasi-ulang")
+    assert [one["penawaran"].get("memenuhi") for one in desk.package(1).typed.penyedia] == [None] * 5
