@@ -414,7 +414,8 @@ class Binding:
         if not differences:
             return {}
         dates = self.dates | {place: day for place, day in values.settled.items() if place in self.dates}
-        question, trial = (paper.code, repr(differences)), (self._trials, paper.letter, differences, dates)
+        question = (paper.code, repr(differences), self.screened)
+        trial = (self._trials, paper.letter, differences, dates)
         printed = isolate(self.prepared.remember, question, select_printed, *trial)
         return {place: differences[place] for place in printed}
 

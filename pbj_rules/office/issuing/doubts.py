@@ -28,7 +28,7 @@ from pbj_rules.engine.result import AWAITED_ANSWER, MISDATED_DECISION, UNCERTAIN
 from pbj_rules.office.binding import Binding, PaperKey
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
-from pbj_rules.office.issuing.late_failures import find_replaced_winner, list_carried_failures
+from pbj_rules.office.issuing.late_failures import find_replaced_winner, list_carried_failures, list_inherited_details
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
@@ -368,9 +368,18 @@ def _find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
         who = "" if subject.viewer.hides_bidders else " dari {} menjadi {}".format(*names)
         text = (
             f"Koreksi ini mengganti pemenang{who}. Bila belum, sesuaikan dahulu tanggal naskah, hasil klarifikasi, "
-            "masa sanggah, jawaban tentang sanggah, dan jumlah yang diketik sendiri: semuanya tidak ikut berganti"
+            "masa sanggah, jawaban tentang sanggah, serta rekening dan jumlah yang diketik sendiri: "
+            "semuanya tidak ikut berganti"
         )
         yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
+
+
+def _find_inherited_details(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.new:
+        for place in list_inherited_details(subject.binding, paper.key):
+            name = place.rpartition(".")[2].replace("_", " ")
+            text = f"Pemenang paket ini telah berganti. Pastikan {name} yang diketik adalah milik pemenang yang baru"
+            yield Doubt(NEW_WINNER, Level.CONFIRM, text, (paper.name,))
 
 
 def _find_carried_failures(subject: Subject) -> Iterator[Doubt]:
@@ -431,6 +440,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_lifted_blocks,
     _find_changed_values,
     _find_replaced_winners,
+    _find_inherited_details,
     _find_carried_failures,
     _find_overdraft,
     _find_split_purchases,

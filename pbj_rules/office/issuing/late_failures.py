@@ -1,4 +1,4 @@
-"""Finds a winner who failed although the issued evaluation passed it, and a correction that names another winner."""
+"""Finds where today's results part from the issued ones: a winner who failed or was replaced, and what it leaves."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from attrs import evolve
 
 from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import write_places
+from pbj_rules.documents.papers.printed_values import index_place, read_place, write_places
 from pbj_rules.engine.case.bids import find_failure, find_winner
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import Problem
@@ -47,14 +47,35 @@ def find_failed_winner(binding: Binding) -> Problem | None:
 def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | None:
     """Return the names of the winner of an issued paper and of its correction, if they are two firms."""
     paper = binding.in_force.get(key)
-    if paper is None or paper.values is None or not paper.values.stated.get("penyedia"):
+    return None if paper is None else _compare_winners(binding, paper, binding.corrected.case)
+
+
+def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
+    """Return the places of typed details, such as an account, that a paper is the first to use for a new winner."""
+    replaced = [one for one in binding.issued if binding.in_force[one.letter.place[:2]] is not one]
+    if key in binding.in_force:
+        replaced.append(binding.in_force[key])
+    details = binding.prepared.profile.templates.definitions.known.supplier.values()
+    places = {index_place(f"isian.{one}") for one in details if read_place(binding.prepared.typed, f"isian.{one}")}
+    if not replaced or not places:
+        return []
+    view = binding.corrected if key in binding.pending else binding.bound
+    (draft,) = view.render_drafts(["{}.{}".format(*key)])
+    places &= {index_place(one.place) for one in draft.sources}
+    for paper in reversed(binding.issued):
+        if places and paper in replaced and _compare_winners(binding, paper, view.case):
+            return sorted(places)
+        if paper.values is not None and paper.letter.place[:2] not in binding.pending:
+            places -= paper.values.stated.keys()
+    return []
+
+
+def _compare_winners(binding: Binding, paper: IssuedPaper, case: Case) -> tuple[str, str] | None:
+    if paper.values is None or not paper.values.stated.get("penyedia"):
         return None
     then = Binding(binding.prepared, binding.issued[: binding.issued.index(paper) + 1])
-    if _find_evaluation(then) is None:
-        template = binding.corrected.papers.bind("{}.{}".format(*key)).compiled
-        if "pemenang" not in template.variables:
-            return None
-    case = binding.corrected.case
+    if _find_evaluation(then) is None and not _names_winner(binding, paper.letter.place[:2]):
+        return None
     issued = evolve(write_places(case, paper.values.stated), screened=then.screened)
     old = find_winner(_score(binding, issued), sole_bidder=True)
     new = find_winner(_score(binding, case), sole_bidder=True)
@@ -64,6 +85,12 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
     # Another name in the same row is a respelling, unless a rival moved up into that row.
     is_rival = old != new or any(one.get("nama") == new_name for one in issued.penyedia)
     return (old_name, new_name) if is_rival and old_name != new_name else None
+
+
+def _names_winner(binding: Binding, key: PaperKey) -> bool:
+    view = binding.corrected
+    is_made = any((one.id, one.number) == key for one in view.productions)
+    return is_made and "pemenang" in view.papers.bind("{}.{}".format(*key)).compiled.variables
 
 
 def list_carried_failures(binding: Binding, key: PaperKey) -> list[str]:

@@ -214,5 +214,33 @@ def test_corrections_give_the_new_winners_price_and_bond(desk, change, price, at
 def test_a_re_evaluation_asks_for_the_results_again(desk):
     dispute = {"hasil_disetujui": False, "sepakat": False, "keputusan_pa": "evaluasi-ulang", "ada_sanggah": False}
     desk.begin(load_award(RESULTS | {f"fakta.{name}": answer for name, answer in dispute.items()}), WHO)
+    desk.fill(1, WHO, {"isian.kontrak.rekening": {"bank": "Bank Ulin", "nomor": "0016"}})
     desk.rounds.start(1, WHO, "evaluasi-ulang")
+    assert "Bank Ulin" not in str(desk.package(1).stored.file)
     assert [one["penawaran"].get("memenuhi") for one in desk.package(1).typed.penyedia] == [None] * 5
+
+
+@pytest.mark.lama
+def test_every_paper_of_the_old_winner_is_pending_after_the_evaluations_correction(desk):
+    issue_until_award(desk, RESULTS)
+    package = desk.fill(1, WHO, LATE_ENTRY | {"penyedia[2].penawaran.memenuhi": None})
+    assert "pengumuman-pemenang" not in [one.naskah for one in package.pending]
+    desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur", others=[])
+    desk.issue(1, WHO, "ba-evaluasi")
+    assert "pengumuman-pemenang" in [one.naskah for one in desk.package(1).pending]
+
+
+@pytest.mark.lama
+@pytest.mark.parametrize(("change", "is_asked"), [(LATE_ENTRY, True), ({"isian.ba-evaluasi.tempat": "Aula"}, False)])
+def test_a_typed_account_is_questioned_once_after_the_winner_changed(desk, change, is_asked):
+    case = load_tender({"penyedia[2].wakil": {"nama": "Budi", "jabatan": "Direktur"}})
+    if is_asked:
+        del case["penyedia"][1]["penawaran"]["gugur"], case["penyedia"][1]["penawaran"]["tahap_gugur"]
+    names = [one.id for one in desk.begin(case, WHO).papers]
+    later = names.index("pengumuman-pemenang") + 1
+    desk.paper_sets.issue(1, WHO, names[:later])
+    correct_award(desk, change)
+    first = [*names[later : names.index("kontrak") + 1], "ba-uang-muka"]
+    papers = desk.paper_sets.issue(1, WHO, first)
+    papers += desk.paper_sets.issue(1, WHO, [name for name in names[later:] if name not in first])
+    assert [one.id for one in papers if "Pastikan rekening" in (one.catatan or "")] == ["ba-uang-muka"] * is_asked
