@@ -95,7 +95,7 @@ def open_database(file: str | Path, timeout: float = 30) -> Iterator[sqlite3.Con
     """Open an existing database to read it."""
     with guard_file(str(file)) as immutable:
         uri = build_uri(str(file), immutable=immutable)
-        with closing(sqlite3.connect(uri, timeout, uri=True)) as database:
+        with closing(sqlite3.connect(uri, timeout=timeout, uri=True)) as database:
             yield database
 
 
