@@ -3,10 +3,10 @@
 # By subject: each name below `pbj_rules`, with its public members. [] shows all that it has.
 names:
   Offices and cases:
-    Office: [open, name, engine, store, prepare, evaluate, check, render, verify, form, context, schedule, planned,
-      numbers, profile, templates]
+    Office: [open, name, engine, store, prepare, evaluate, check, render, verify, form, context, fields, schedule,
+      planned, numbers, profile, templates]
     Offices: []
-    PreparedCase: [case, result, render, form, review, reference, verify, find_skipped, find_examples,
+    PreparedCase: [typed, case, result, render, context, form, review, reference, verify, find_skipped, find_examples,
       unfilled_warnings]
     Engine: [default, from_directory, with_regulations, under, sops, schema, read, evaluate, questions, answer]
     Case: [to_dict]
@@ -20,13 +20,14 @@ names:
     bulk.evaluate_batches: []
   Results and schedules:
     Result: [skema, kasus, regulasi, sop, status, menunggu, jalur, keputusan, dokumen, jejak, peringatan, perbedaan,
-      naskah_tambahan, pemeriksaan, versi, get_decision, to_dict, to_json, from_dict]
+      naskah_tambahan, pemeriksaan, peserta, pemenang, versi, get_decision, to_dict, to_json, from_dict]
     Keputusan: [id, nilai, baris, aturan, lanjut, kutipan, rumusan, dasar, anomali, fakta, parameter, hasil, sumber]
     Sumber: []
     Menunggu: []
     Dokumen: []
     NaskahTambahan: []
     Perbedaan: []
+    Peserta: []
     Pemeriksaan: [id, tingkat, pesan, tempat, dasar, alasan, seharusnya, takes_reason]
     SkippedCheck: [id, kurang, pesan, to_dict]
     Jejak: []
@@ -38,7 +39,10 @@ names:
     UjungLain: []
     Dianggap: []
   Papers:
-    Paper: [id, name, content, nomor, tanggal, kode, kosong, usulan, catatan, tak_terperiksa, nilai_contoh]
+    Paper: [id, name, content, nomor, tanggal, kode, peringatan, record, kosong, usulan, catatan, tak_terperiksa,
+      nilai_contoh]
+    Peringatan: []
+    TemplateField: []
     Form: [html, values, optional, lists, notes, in_place]
     FormValue: [place, title, kind, choices, value, source]
     FormNote: [number, decision, quotation, row, basis, facts, reading]

@@ -16,6 +16,8 @@ from pbj_rules.documents.forms.form import FormNote as FormNote
 from pbj_rules.documents.forms.form import FormValue as FormValue
 from pbj_rules.documents.papers.contradicting import SkippedCheck as SkippedCheck
 from pbj_rules.documents.papers.paper import Paper as Paper
+from pbj_rules.documents.papers.paper import Peringatan as Peringatan
+from pbj_rules.documents.papers.template_fields import TemplateField as TemplateField
 from pbj_rules.documents.schedule import Dianggap as Dianggap
 from pbj_rules.documents.schedule import Schedule as Schedule
 from pbj_rules.documents.schedule import Tahap as Tahap
@@ -38,6 +40,7 @@ from pbj_rules.engine.result import Menunggu as Menunggu
 from pbj_rules.engine.result import NaskahTambahan as NaskahTambahan
 from pbj_rules.engine.result import Pemeriksaan as Pemeriksaan
 from pbj_rules.engine.result import Perbedaan as Perbedaan
+from pbj_rules.engine.result import Peserta as Peserta
 from pbj_rules.engine.result import Result as Result
 from pbj_rules.engine.result import Sumber as Sumber
 from pbj_rules.engine.result import Versi as Versi

@@ -27,6 +27,7 @@ __all__ = [
     "explain_missing_extra",
     "reason_of",
     "refusal_of",
+    "refuse_argument",
     "reraise_outage",
 ]
 
@@ -235,3 +236,9 @@ def collect_problems(problems: list[Problem]) -> Iterator[None]:
         yield
     except InputError as error:
         problems += error.problems
+
+
+def refuse_argument(name: str, value: object, expected: str, remedy: str = "") -> InputError:
+    """Return the error for an argument of the wrong type."""
+    message = f"argumen `{name}` tidak dapat berupa {type(value).__name__}"
+    return InputError.of(message, expected=expected, remedy=remedy, kode="argumen-salah")

@@ -95,6 +95,9 @@ class Desk(Session):
     An act that the caller may not do raises NotAllowedError; see `as_account`.
     """
 
+    def __repr__(self) -> str:
+        return f"Desk({self.office().name!r})"
+
     @classmethod
     def open(cls, folder: str | PathLike[str], *, database: str | None = None) -> Desk:
         """Open an office made by ``pbj init``. Edited files are reloaded. Raises InputError.

@@ -79,7 +79,7 @@ def _answer(
         name = record.values.get("kasus")
         case = build_case(record)
         name = case.get("kasus")
-        result = office.evaluate(case, perbedaan=perbedaan, pemeriksaan=pemeriksaan)
+        result = office.evaluate(case, perbedaan=perbedaan, pemeriksaan=pemeriksaan, issued=())
         result = evolve(result, peringatan=(*result.peringatan, *notes))
         decided = {decision.id: decision.nilai for decision in result.keputusan}
         return {"kasus": name, "status": result.status, "keputusan": decided, "hasil": result.to_json()}

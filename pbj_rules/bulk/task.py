@@ -50,7 +50,9 @@ class Task:
         """The line of a case, as ``pbj run --json`` has it: its result, or why it is refused."""
         try:
             case = self._apply_defaults(self.source.file(content))
-            return self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan).to_json()
+            return self.office.evaluate(
+                case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan, issued=()
+            ).to_json()
         except (OSError, MemoryError):  # no fault of the case
             raise
         except Exception as error:  # a defect that one case brings to light stops none of the others
@@ -70,7 +72,7 @@ class Task:
             case = self.office.engine.read(self._apply_defaults(file))
             notes = reading.notes if reading else ()
             if self.perbedaan or self.pemeriksaan:
-                result = self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan)
+                result = self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan, issued=())
                 line = evolve(result, peringatan=(*result.peringatan, *notes)).to_json()
             else:
                 walk, values = judge.walks.evaluate(case, notes)

@@ -159,7 +159,7 @@ def _redlines(cases: Iterable[Case], old: Version, new: Version, office: Office)
     find_comparer()  # its absence is said before any work
     found: list[Difference] = []
     for case in cases:
-        sides = (office.render(case, one.evaluate(case)) for one in (old, new))
+        sides = (office.prepare(case, one.evaluate(case), issued=()).render() for one in (old, new))
         found += differences(pair_papers(*sides), day=case.tanggal)
     return tuple(found)
 

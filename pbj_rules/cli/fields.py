@@ -9,8 +9,7 @@ from rich.text import Text
 
 from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.screen import plain_table, print_json, screen
-from pbj_rules.documents.fields.names import CASE, HABIT, NUMBERED
-from pbj_rules.documents.papers.template_fields import fields_of
+from pbj_rules.documents.fields.names import NUMBERED
 from pbj_rules.office.model import Office
 
 __all__ = ["arguments", "run"]
@@ -28,12 +27,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     templates = office.templates
     if options.id not in templates.files:
         raise unknown("templat naskah", options.id, templates.files)
-    fields = [
-        attrs.evolve(field, asal=f"{CASE} atau {HABIT}")
-        if field.asal == CASE and office.profile.usual_at(field.isi)
-        else field
-        for field in fields_of(options.id, templates)
-    ]
+    fields = office.fields(options.id)
     extra = templates.fields.papers[options.id].extra
     if options.json:
         made = {

@@ -13,7 +13,18 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import SCHEMA, Dokumen, Jejak, Keputusan, Menunggu, NaskahTambahan, Result, Sumber, Versi
+from pbj_rules.engine.result import (
+    SCHEMA,
+    Dokumen,
+    Jejak,
+    Keputusan,
+    Menunggu,
+    NaskahTambahan,
+    Result,
+    Status,
+    Sumber,
+    Versi,
+)
 from pbj_rules.inputs.shapes import Shape
 from pbj_rules.runtime.deprecation import warn_deprecated
 
@@ -81,7 +92,7 @@ def init_result(
     kasus: str,
     regulasi: str,
     sop: str,
-    status: str,
+    status: Status,
     menunggu: tuple[Menunggu, ...],
     jalur: tuple[str, ...],
     keputusan: tuple[Keputusan, ...],

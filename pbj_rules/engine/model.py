@@ -102,6 +102,7 @@ class Engine:
         isian: The shape that validates the ``isian`` of a case; by default anything passes.
         blacklist: The list for cases without their own.
         zone: The office's time zone. Without one, a timestamp whose day differs across Indonesia is refused.
+        office_law: The `regulasi` of the office's profile. It is never applied: a case that names none is warned.
 
     Examples:
         >>> engine = Engine.default()
@@ -112,12 +113,13 @@ class Engine:
     """
 
     regulation: Regulation = field(repr=lambda regulation: repr(regulation.id))
-    evaluator: Evaluator = field(factory=evaluator_named)
-    templates: frozenset[str] = frozenset()
+    evaluator: Evaluator = field(factory=evaluator_named, repr=lambda evaluator: type(evaluator).__name__)
+    templates: frozenset[str] = field(default=frozenset(), repr=False)
     regulations: Mapping[str, Regulation] = field(repr=False)
     isian: Shape = field(default=MapOf(Anything()), repr=False)
     blacklist: Blacklist | None = None
     zone: str | None = field(default=None, repr=False)
+    office_law: str | None = field(default=None, repr=False)
     _programs: dict[tuple[Regulation, str], Program] = field(factory=dict, init=False, repr=False)
     _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)
 
@@ -244,10 +246,15 @@ class Engine:
         return allow_version(admit_blanks(schema) if blanks else schema, "kasus")
 
     def with_papers(
-        self, templates: frozenset[str], isian: Shape, blacklist: Blacklist | None = None, zone: str | None = None
+        self,
+        templates: frozenset[str],
+        isian: Shape,
+        blacklist: Blacklist | None = None,
+        zone: str | None = None,
+        office_law: str | None = None,
     ) -> Engine:
-        """Return a copy with an office's template ids, ``isian`` shape, blacklist and time zone."""
-        made = evolve(self, templates=templates, isian=isian, blacklist=blacklist, zone=zone)
+        """Return a copy with an office's template ids, ``isian`` shape, blacklist, time zone and law."""
+        made = evolve(self, templates=templates, isian=isian, blacklist=blacklist, zone=zone, office_law=office_law)
         made._programs = self._programs
         return made
 
@@ -265,7 +272,31 @@ class Engine:
         case = self.read(case)
         ruling = self.ruling(case)
         result = assemble(case, *self._walked(case, ruling), self.templates, (*ruling.peringatan, *case.doubts))
+        if case.regulasi_bawaan and (warning := self._compare_office_law(case, ruling, result)):
+            result = evolve(result, peringatan=(*result.peringatan, warning))
         return evolve(result, perbedaan=self._differences(case, result)) if perbedaan else result
+
+    @use_own_arithmetic
+    def _compare_office_law(self, case: Case, ruling: Ruling, result: Result) -> str:
+        """Return a warning if the law of the profile would decide a case otherwise; else an empty text."""
+        from pbj_rules.engine.evaluation.other_law import differences
+
+        law = self.office_law or ""
+        if case.regulasi != self.regulation.id or law not in (IN_FORCE, *self.regulations):
+            return ""
+        other = self.ruling(evolve(case, regulasi=law))
+        if other.regulation is ruling.regulation or (other.sop or case.sop) not in other.regulation.sop:
+            return ""
+        found = differences(case, result, ruling.regulation, self.choose_program(case, other))
+        names = dict.fromkeys(
+            f"`{point.keputusan}`" for point in found if point.keputusan and point.nilai_berlaku != ""
+        )
+        if not names:
+            return ""
+        return (
+            f"kasus ini tidak memilih peraturan, jadi diputus menurut `{case.regulasi}`; peraturan dalam profil kantor "
+            f"memutus lain tentang {', '.join(names)}. Untuk mengikuti profil, tulis `regulasi: {law}` dalam kasus"
+        )
 
     def find_national_law(self, case: Case, ruling: Ruling | None = None) -> Regulation:
         """Return the unaltered law that a case is compared with; its own regulation where no law lies over that."""
@@ -306,7 +337,7 @@ class Engine:
         Raises:
             InputError: The value is invalid, or the fact is not among the current `questions`.
         """
-        case = self.read(case)
+        case = self.read(case).as_typed()
         asked = {question.fakta: question for question in self.questions(case, optional=True)}
         if fakta not in asked:
             now = "yang ditanyakan sekarang: " + ", ".join(asked) if asked else "kasus yang masih menunggu jawaban"
@@ -375,6 +406,8 @@ class Engine:
         read, problems = read_shape(shape, node, file, host=Host(self.zone))
         if problems:
             raise InputError(sorted(problems, key=lambda problem: problem.line or 0))
+        if self.office_law not in (None, self.regulation.id) and node.value.get("regulasi", Node(None)).is_blank():
+            read = evolve(read, regulasi_bawaan=True)  # so that a saved case does not seem to have chosen the default
         return cast(Case, read)
 
     def _chosen_in(self, node: Node) -> Regulation:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from functools import cached_property
 from operator import attrgetter
-from typing import Any, Final
+from typing import Any, Final, Literal
 
 from attrs import Attribute, evolve, field, fields, frozen
 from attrs.validators import in_
@@ -17,6 +17,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs.formats import parse_version
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
+from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sharing import freeze_mapping
 
 __all__ = [
@@ -33,12 +34,14 @@ __all__ = [
     "NaskahTambahan",
     "Pemeriksaan",
     "Perbedaan",
+    "Peserta",
     "Result",
     "Sumber",
     "Versi",
 ]
 
 SCHEMA: Final = "pbj-hasil/1"
+Status = Literal["selesai", "menunggu", "gagal", "dibatalkan", "kembali", "ditolak"]
 DECISION_IDS: dict[str, frozenset[str]] = {}  # by the digest of the rules; only error messages read it
 # The id of the finding on a paper whose premise is false. Its first place is that paper.
 FALSE_PREMISE: Final = "naskah-bertentangan-dengan-keputusan"
@@ -252,6 +255,29 @@ class Versi(_Part):
     aturan: str
 
 
+@frozen
+class Peserta:
+    """The outcome of one bidder, as the papers print it.
+
+    Attributes:
+        ke: Its position in ``penyedia``, from 1.
+        hasil: ``pemenang``, ``lulus``, ``gugur``, ``tidak-dievaluasi`` or ``tidak-menawar``.
+        alasan: Why it has that outcome.
+        daftar_hitam: Whether it is the blacklist that fails it.
+        usulan: Whether the outcome is only proposed: the evaluation is still ahead, or a result was not stated.
+    """
+
+    ke: int
+    nama: str | None
+    npwp: str | None
+    hasil: str
+    alasan: str
+    peringkat: int | None = None
+    daftar_hitam: bool = False
+    usulan: bool = False
+
+
+@accept_old_pickles
 @accept_old_calls("model.init_result")
 @frozen(kw_only=True)
 class Result:
@@ -263,13 +289,14 @@ class Result:
         perbedaan: Differences from national law; None unless requested.
         naskah_tambahan: Extra papers; empty until they are rendered.
         pemeriksaan: Failed checks; None unless requested.
+        peserta: The outcome of each bidder; empty without checks, without bids, and where bids are withheld.
     """
 
     skema: str = field(default=SCHEMA, validator=in_((SCHEMA,)))
     kasus: str
     regulasi: str
     sop: str
-    status: str
+    status: Status
     menunggu: tuple[Menunggu, ...]
     jalur: tuple[str, ...]
     keputusan: tuple[Keputusan, ...]
@@ -279,10 +306,16 @@ class Result:
     perbedaan: tuple[Perbedaan, ...] | None = None
     naskah_tambahan: tuple[NaskahTambahan, ...] = ()
     pemeriksaan: tuple[Pemeriksaan, ...] | None = None
+    peserta: tuple[Peserta, ...] = ()
     versi: Versi
 
     def __hash__(self) -> int:
         return hash(self.kasus)  # the other parts are no keys
+
+    @property
+    def pemenang(self) -> Peserta | None:
+        """The winner among `peserta`, if there is one."""
+        return next((bidder for bidder in self.peserta if bidder.hasil == "pemenang"), None)
 
     def get_decision(self, decision: str, /) -> Keputusan:
         """Return the latest decision with an id, such as ``penetap-pemenang``.
@@ -344,6 +377,7 @@ _PARTS: Final[Mapping[str, type]] = {
     "pemeriksaan": Pemeriksaan,
     "dasar": Bunyi,
     "perbedaan": Perbedaan,
+    "peserta": Peserta,
     "versi": Versi,
 }
 
@@ -361,7 +395,7 @@ def _made(key: str, value: Any) -> Any:
 _KEYS: Final = {part: tuple(item.name for item in fields(part)) for part in (*_PARTS.values(), Result)}
 # Keys that are absent where they have this value.
 LEFT_OUT: Final[Mapping[type, Mapping[str, Any]]] = {
-    Result: {"perbedaan": None, "naskah_tambahan": (), "pemeriksaan": None},
+    Result: {"perbedaan": None, "naskah_tambahan": (), "pemeriksaan": None, "peserta": ()},
     Keputusan: {"sumber": None},
     Perbedaan: {"nilai_berlaku": ""},
     Pemeriksaan: {"seharusnya": {}},

@@ -27,6 +27,7 @@ VERSIONS: Final = {
     "segel": 1,
     "simpanan": 1,
     "templat": 2,
+    "terbit": 1,
     "tinjauan": 2,
 }
 

@@ -26,7 +26,7 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
 
 @frozen(eq=False)
 class CaseDrafting:
-    """Each step runs on first use. `PreparedCase` publishes and describes them."""
+    """Each step runs on first use. `CaseView` publishes and describes them."""
 
     office: Office
     typed: Case
@@ -34,6 +34,7 @@ class CaseDrafting:
     confirmed: Collection[str]
     cache: EditCache | None
     view: str
+    issued: int = 0
 
     @cached_property
     def profile(self) -> Profile:
@@ -62,7 +63,7 @@ class CaseDrafting:
     def papers(self) -> CasePapers:
         from pbj_rules.documents.papers.case_papers import CasePapers
 
-        return CasePapers(self.case, self.evaluated, self.profile, self.productions, self.confirmed)
+        return CasePapers(self.case, self.evaluated, self.profile, self.productions, self.confirmed, self.issued)
 
     @cached_property
     def productions(self) -> tuple[Production, ...]:

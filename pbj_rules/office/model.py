@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Any, Final, cast
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.errors import InputError, OfficeError, Problem, blame_office, reraise_outage
+from pbj_rules.errors import InputError, OfficeError, Problem, blame_office, refuse_argument, reraise_outage
 from pbj_rules.office.layout import (
     BLACKLIST,
     FOLDERS,
@@ -34,6 +34,7 @@ from pbj_rules.office.layout import (
     require_readable,
 )
 from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.registers import choose_register
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.credentials import redact
 from pbj_rules.runtime.logs import log
@@ -58,6 +59,7 @@ if TYPE_CHECKING:  # else imported where they are used: most commands need few o
     from pbj_rules.documents.papers.letters import NumberFunction, NumberSource
     from pbj_rules.documents.papers.paper import Paper
     from pbj_rules.documents.papers.profile import Profile
+    from pbj_rules.documents.papers.template_fields import TemplateField
     from pbj_rules.documents.schedule import Schedule
     from pbj_rules.documents.verification.by_case import CaseReference
     from pbj_rules.documents.verification.verifying import Verification
@@ -203,14 +205,18 @@ class Office:
         home = self._home
         return (home and find_profile(home)) or default_profile()
 
-    @cached_property
+    @property
     def zone(self) -> str | None:
         """``WIB``, ``WITA`` or ``WIT``; None if the profile names no time zone."""
-        if self._given_profile is not None:
-            return self._given_profile.zona_waktu
-        from pbj_rules.documents.papers.zone import read_zone
+        return self._zone_and_law[0]
 
-        return read_zone(self._profile_file)
+    @cached_property
+    def _zone_and_law(self) -> tuple[str | None, str | None]:
+        if self._given_profile is not None:
+            return self._given_profile.zona_waktu, self._given_profile.regulasi
+        from pbj_rules.documents.papers.zone import read_zone_and_law
+
+        return read_zone_and_law(self._profile_file)
 
     def now(self) -> datetime:
         """Return the time in the office's zone; without one, in this machine's."""
@@ -239,11 +245,14 @@ class Office:
         return Engine.of(self.library) if self.own_rule_files else _shipped_engine()
 
     def with_papers(self, engine: Engine) -> Engine:
-        """Return a copy of ``engine`` with this office's templates, fields, blacklist and time zone."""
+        """Return a copy of ``engine`` with this office's templates, fields, blacklist, time zone and law."""
         from pbj_rules.inputs.shapes import Lazy
 
         return engine.with_papers(
-            frozenset(self.templates.files), Lazy(self.templates.isian_shape), self.current_blacklist, self.zone
+            frozenset(self.templates.files),
+            Lazy(self.templates.isian_shape),
+            self.current_blacklist,
+            *self._zone_and_law,
         )
 
     @cached_property
@@ -257,19 +266,35 @@ class Office:
             return load_blacklist(home / BLACKLIST)
 
     def prepare(
-        self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None = None
+        self,
+        case: Case | Mapping[str, Any] | str | PathLike[str],
+        result: Result | None = None,
+        *,
+        issued: Iterable[str] | None = None,
     ) -> PreparedCase:
         """Return a case ready to render, review or verify. Raises InputError for an invalid case.
 
         Args:
             case: A `Case`, a mapping with the keys of a case file, or the path of one.
             result: An earlier result to reuse. The checks always run again.
+            issued: Every `Paper.record` of this case, in any order. None asks the office's store, if it has one;
+                ``()`` turns that off.
         """
-        case = self.engine.read(case)
-        return PreparedCase(self, case, result or self.engine.evaluate(case, perbedaan=True))
+        from pbj_rules.engine.result import Result
+
+        if result and not isinstance(result, Result):
+            raise refuse_argument("result", result, "Result atau None", "untuk memilih naskah, tulis `only=[…]`")
+        case = self.engine.read(case).as_typed()
+        result = result or self.engine.evaluate(case, perbedaan=True)
+        return PreparedCase(self, case, result, register=choose_register(self, case, issued))
 
     def evaluate(
-        self, case: Case | Mapping[str, Any] | str | PathLike[str], *, perbedaan: bool = True, pemeriksaan: bool = True
+        self,
+        case: Case | Mapping[str, Any] | str | PathLike[str],
+        *,
+        perbedaan: bool = True,
+        pemeriksaan: bool = True,
+        issued: Iterable[str] | None = None,
     ) -> Result:
         """Return the result of a case. Raises as `Engine.evaluate` and `check` do.
 
@@ -277,10 +302,11 @@ class Office:
             case: As in `prepare`.
             perbedaan: Compare with the national law in force.
             pemeriksaan: Run the checks.
+            issued: As in `prepare`.
         """
         case = self.engine.read(case)
         result = self.engine.evaluate(case, perbedaan=perbedaan)
-        return self.prepare(case, result).add_checks(result) if pemeriksaan else result
+        return self.prepare(case, result, issued=issued).add_checks(result) if pemeriksaan else result
 
     def check(self, case: Case | Mapping[str, Any] | str | PathLike[str]) -> tuple[Pemeriksaan, ...]:
         """Return the failed checks of a case. A check is skipped until all its values are known.
@@ -467,7 +493,7 @@ class Office:
         """
         from pbj_rules.documents.schedule.scheduling import Scheduling, schedule_of
 
-        read = self.engine.read(case)
+        read = self.engine.read(case).as_typed()
         if read.isian.get("jadwal") is not None:
             result = self.engine.evaluate(read)
             read = self._add_papers(read, result)
@@ -480,7 +506,7 @@ class Office:
 
         A national procedure also gets the supplementary papers of its rows.
         """
-        return self._plan(case, result, call)
+        return self._plan(case, result, call).note_typed(case)
 
     def _plan(self, case: Case, result: Result | None, recall: Recall) -> Case:
         if not case.isian and not case.paket.get("metode"):
@@ -515,7 +541,7 @@ class Office:
         numbers: NumberSource | NumberFunction | None = None,
     ) -> tuple[Paper, ...]:
         """Return the Word papers of a case. See `prepare` and `PreparedCase.render` for arguments and errors."""
-        case = self.engine.read(case)
+        case = self.engine.read(case).as_typed()
         return self.prepare(case, result or self.engine.evaluate(case)).render(only, final, numbers)
 
     def verify(self, file: str | PathLike[str] | bytes, reference: CaseReference | None = None) -> Verification:
@@ -536,10 +562,13 @@ class Office:
 
         A missing required value is a false text such as ``[nama paket ............]``.
         """
-        from pbj_rules.documents.papers.plain_context import build_plain_context
+        return self.prepare(case).context(paper)
 
-        prepared = self.prepare(case)
-        return build_plain_context(prepared.case, prepared.profile, prepared.productions, paper)
+    def fields(self, paper: str) -> tuple[TemplateField, ...]:
+        """Return the values that a paper's template reads, as ``pbj fields`` lists them. Raises InputError."""
+        from pbj_rules.documents.papers.template_fields import list_fields
+
+        return list_fields(paper, self.profile)
 
     def form(self, case: Case | Mapping[str, Any] | str | PathLike[str], result: Result | None, paper: str) -> Form:
         """Return a paper as an HTML form. See `prepare` and `PreparedCase.form` for arguments and errors."""
@@ -564,6 +593,9 @@ class Offices(Mapping[str, Office]):
         self._opened: dict[str, tuple[_Stamps, Office]] = {}
         self._checked: dict[str, tuple[object, Office]] = {}
         self._turns: dict[str, Lock] = {}
+
+    def __repr__(self) -> str:
+        return f"Offices({str(self._home)!r})"
 
     def __getitem__(self, name: str) -> Office:
         # A request asks several times. One look at the files is far cheaper than opening them all.

@@ -90,7 +90,7 @@ def _prepare_case(case: Case, result: Result, profile: Profile, regulation: Regu
         known = office.engine.regulations
         if regulation.id not in known or known[regulation.id].versi != regulation.versi:
             office = office.using(engine=evolve(office.engine, regulation=regulation))
-    return office.prepare(case, result)
+    return office.prepare(case, result, issued=())
 
 
 @frozen

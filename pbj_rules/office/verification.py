@@ -9,11 +9,13 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.finals.records import Record
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.ooxml.seal import SEAL_PART, have_same_words, read_seal
 from pbj_rules.documents.ooxml.wording import likeness, paragraphs_in
 from pbj_rules.documents.papers.adoption import is_first_release
+from pbj_rules.documents.papers.letters import find_successor
 from pbj_rules.documents.remarks.rejection import drop_comments
 from pbj_rules.documents.review.clean_copy import paper_under_review
 from pbj_rules.documents.review.cover_sheet import SHEET
@@ -25,7 +27,7 @@ from pbj_rules.office.store import Store
 from pbj_rules.office.store.lookup import Lookup, Match
 from pbj_rules.office.store.number_doubts import find_last_restore
 
-__all__ = ["Verifier"]
+__all__ = ["Verifier", "verify_recorded"]
 
 # In order of how much they say for a file.
 _STATUS: Final[dict[Verdict, RecordStatus]] = {"asli": "terbit", "tulisan-sama": "tulisan-sama", "berubah": "diubah"}
@@ -138,6 +140,24 @@ class Verifier:
             kasus=paper.letter.case if readable else "",
             pengganti=replacement,
         )
+
+
+def verify_recorded(file: str | PathLike[str] | bytes, records: Sequence[Record]) -> Verification | None:
+    """Compare a file with the host's record that bears its code; None if there is none, or it is a review draft."""
+    opened = open_paper(file)
+    with refuse_broken_xml(opened.name):
+        sealed = verify_opened(opened)
+        if sealed.naskah == SHEET or paper_under_review(opened) is not opened:
+            return None
+        lines = list(paragraphs_in(opened))
+        codes = {sealed.kode, *CODE.findall(" ".join(lines))}
+        issued = [record.paper for record in records]
+        for record in records:
+            if record.paper.code in codes:
+                match = Match(0, record.paper, record.content, find_successor(record.paper, issued))
+                found = Verifier(Store.passing())._describe(opened.name, _compare(opened, lines, match))
+                return mention_remarks(found, opened)
+    return None
 
 
 def _add_reason(found: Verification, reason: str) -> Verification:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import functools
 from operator import attrgetter
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import attrs
 
@@ -36,4 +36,21 @@ else:
         return cls
 
 
-__all__ = ["cached_property", "frozen"]
+__all__ = ["accept_old_pickles", "cached_property", "frozen"]
+
+_Class = TypeVar("_Class", bound=type[Any])
+
+
+def accept_old_pickles(cls: _Class) -> _Class:
+    """Give a field its default when a pickle lacks it: a task queue may hold objects across an upgrade."""
+
+    def restore(self: object, state: dict[str, Any]) -> None:
+        for field in attrs.fields(cls):
+            if field.name not in state and field.default is not attrs.NOTHING:
+                factory = getattr(field.default, "factory", None)
+                object.__setattr__(self, field.name, factory() if factory else field.default)
+        for name, value in state.items():
+            object.__setattr__(self, name, value)
+
+    cls.__setstate__ = restore
+    return cls

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NoReturn, TypeVar
 
-from yaml.representer import Representer, SafeRepresenter
+from yaml.representer import SafeRepresenter
 
 T = TypeVar("T")
 
@@ -24,9 +24,15 @@ class ReadOnlyDict(dict[str, Any]):
         return dict, (dict(self),)
 
 
-# PyYAML goes by the exact class.
-SafeRepresenter.add_representer(ReadOnlyDict, SafeRepresenter.represent_dict)
-Representer.add_representer(ReadOnlyDict, Representer.represent_dict)
+def _teach_dumpers(representer: type[SafeRepresenter]) -> None:
+    """PyYAML goes by the exact class, and a dumper that a host has extended has its own copy of the table."""
+    if "yaml_representers" in vars(representer):
+        representer.add_representer(ReadOnlyDict, SafeRepresenter.represent_dict)
+    for subclass in representer.__subclasses__():
+        _teach_dumpers(subclass)
+
+
+_teach_dumpers(SafeRepresenter)
 
 
 def freeze_mapping(values: Mapping[str, Any]) -> Mapping[str, Any]:

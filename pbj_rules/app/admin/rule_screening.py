@@ -117,7 +117,7 @@ class _Screening:
         except InputError:  # a move would drop the values that these rules do not know
             case = (package if office is package.office else preview_impact(package, office).after).typed
         result = engine.evaluate(case)
-        failed = office.prepare(case, result).findings if is_checked else ()
+        failed = office.prepare(case, result, issued=()).findings if is_checked else ()
         findings = tuple(one for one in failed if change.jenis != CHECK or one.id == change.id)
         return _Outcome(case, engine.ruling(case).regulation, result, findings)
 

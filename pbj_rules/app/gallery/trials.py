@@ -132,7 +132,7 @@ def _render_outcome(office: Office, file: dict[str, Any], outcome: Mapping[str, 
     """The papers before it are made too, because it cites their numbers."""
     wanted = outcome["naskah"]
     entries = {wanted: read_sample(outcome["kasus"])["isian"][wanted], **file["isian"]}
-    prepared = office.prepare({**file, "isian": entries})
+    prepared = office.prepare({**file, "isian": entries}, issued=())
     made = [one.id for one in prepared.productions]
     with office.numbering(final=True, cases=[prepared.typed.kasus]) as numbers:
         return prepared.issue(made[: made.index(wanted) + 1], numbers)[-1]

@@ -18,7 +18,7 @@ from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal
-from pbj_rules.office.binding import PaperKey
+from pbj_rules.office.binding.model import PaperKey
 from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord
@@ -49,6 +49,11 @@ def issue_opened(
         raise _add_doubts(error, SetPreview(session, access.view(package), tuple(papers)), consent) from None
     only = ["{}.{}".format(*key) for key in records]
     viewer = access.build_viewer(package.stored)
+    visible = access.view(package)
+    if visible.withheld:
+        viewer = evolve(
+            viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.result.pemeriksaan or ())
+        )
     request = Request(only, consent, now.date(), viewer, authorize=lambda name: records[paper_named(name)])
     with ask_reasons():
         issued = issue(package.prepared, access.kept.numbers, request)

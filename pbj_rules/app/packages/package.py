@@ -25,6 +25,7 @@ from pbj_rules.documents.papers.draft_states import DraftState
 from pbj_rules.documents.papers.printed_values import index_place, locate_paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.evaluation.question import Question
@@ -32,10 +33,11 @@ from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
-from pbj_rules.engine.result import Result
+from pbj_rules.engine.result import Peserta, Result
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.binding import Binding
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.references import build_reference
 from pbj_rules.office.edit_cache import EDIT_CACHES, EditCache
 from pbj_rules.office.issuing.stored import read_stored
 from pbj_rules.office.model import Office
@@ -90,6 +92,9 @@ class Package:
     _left: tuple[IssuedPaper, ...] | None = field(default=None, eq=False, repr=False, kw_only=True)
     moved: tuple[str, ...] = field(default=(), eq=False, kw_only=True)
 
+    def __repr__(self) -> str:
+        return f"Package(id={self.id}, kasus={self.stored.file.get('kasus')!r}, revision={self.revision})"
+
     @cached_property
     def office(self) -> Office:
         """Its office under its own rules. Raises InputError if their stored copy is damaged."""
@@ -124,7 +129,7 @@ class Package:
     def prepared(self) -> PreparedCase:
         """Its case as entered, without the issued values. Raises InputError where the rules no longer take its file."""
         stored = load_findings(self.stored.findings, self.evaluated)
-        return evolve(self.office.prepare(self.typed, self.evaluated), cache=self._cache, stored=stored)
+        return evolve(self.office.prepare(self.typed, self.evaluated, issued=()), cache=self._cache, stored=stored)
 
     @cached_property
     def binding(self) -> Binding:
@@ -140,6 +145,11 @@ class Package:
     def corrected(self) -> PreparedCase:
         """Its case as corrections read it."""
         return self.binding.corrected
+
+    @property
+    def reference(self) -> CaseReference:
+        """What its review sheet is made from, and what returned drafts are compared with."""
+        return build_reference(self.binding, self.prepared)
 
     def get_prepared(self, paper: tuple[str, int]) -> PreparedCase:
         """Return the view of its case that a paper's draft is made from."""
@@ -216,17 +226,19 @@ class Package:
     @cached_property
     def case(self) -> Case:
         """Its file, with the days that its schedule gives."""
-        return self.prepared.case.copy()  # the edit cache keeps the original for the next revision
+        planned = self.prepared.case.copy()  # the edit cache keeps the original for the next revision
+        return planned.note_typed(self.typed)
 
     @cached_property
     def result(self) -> Result:
         """What the rules say, with what today's law says otherwise, and the checks that failed."""
-        found = self.bound.findings
-        if any(one.is_begun for one in self.binding.pending.values()):
-            found += tuple(one for one in self.corrected.findings if one not in found)
-        overruled = (one.overruled for one in self.binding.pending.values())
-        found += tuple(one for one in overruled if one is not None and one not in found)
-        return evolve(self.bound.add_checks(self.evaluated), pemeriksaan=found)
+        result = self.bound.add_checks(self.evaluated)
+        findings = self.binding.join_findings(self.get_prepared, self.bound)
+        return evolve(result, pemeriksaan=findings, peserta=self.list_bidders())
+
+    def list_bidders(self) -> tuple[Peserta, ...]:
+        """Return the outcome of each bidder, unless the bids are secret for this reader."""
+        return self.bound.verdicts
 
     def ask_decree(self, check: str) -> str:
         """Return the question that a page asks instead of "why", for a check that only a decree can lift."""

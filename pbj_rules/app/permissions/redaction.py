@@ -17,9 +17,12 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.seal import content_digest
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import locate_paper
+from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.engine.result import Peserta
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.office.binding import Binding
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.references import build_reference
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.office.store import Change, StoredCase
 
@@ -95,7 +98,7 @@ class Redaction:
         return HIDDEN if self._may_quote(place) else value
 
 
-@frozen
+@frozen(repr=False)
 class RedactedPackage(Package):
     """A package for a reader who may not see all of it."""
 
@@ -131,6 +134,17 @@ class RedactedPackage(Package):
     def corrected(self) -> PreparedCase:
         """The same for corrections."""
         return self.binding.release(self.prepared, self._may_show)
+
+    @property
+    def reference(self) -> CaseReference:
+        """The same for reviews."""
+        return build_reference(self.binding, self.prepared, self._may_show)
+
+    def list_bidders(self) -> tuple[Peserta, ...]:
+        """A ranking from part of the case could name another winner, and a reason may quote a secret."""
+        is_hidden = any(place.startswith("penyedia") for place in self._redaction.hidden)
+        own = super().list_bidders()
+        return own if not is_hidden and own == self._whole.list_bidders() else ()
 
     def _may_show(self, place: str, value: Any) -> bool:
         """An issued amount or table may have been computed from a secret; numbers, dates and names are not."""

@@ -136,6 +136,8 @@ class LegalReview:
     def _now(self) -> ReviewedCase:
         """The case as typed, so that the numbers and values of issued papers change nothing."""
         typed = self.package.prepared
+        if screened := self.package.bound.typed.screened:  # nobody types the blacklist, and it must not name the winner
+            typed = typed.with_values(evolve(typed.typed, screened=screened), "tinjauan")
         return ReviewedCase(typed.case, typed.result, typed.profile, typed.regulation, typed.drafts)
 
     @cached_property
@@ -240,7 +242,7 @@ class LegalReview:
 
     def sheet(self) -> ReviewSheet:
         """All of it as a Word file, to be signed on paper."""
-        return self.package.prepared.reference.sheet()
+        return self.package.reference.sheet()
 
     def to_dict(self) -> dict[str, Any]:
         """Return the review as JSON values."""

@@ -28,7 +28,9 @@ MAX_CHANGES: Final = 200  # each costs a rendering
 def list_versions(package: Package, history: Sequence[Change]) -> Versions:
     """Return each state with and without the numbers of issued papers: the page's drafts cite them, others do not."""
     sheet = Sheet(package, "")
-    current = [one.reference for one in dict.fromkeys((package.prepared, package.bound, package.corrected))]
+    current = [package.reference]
+    if package.left:
+        current += [view.reference for view in dict.fromkeys((package.prepared, package.bound, package.corrected))]
     names = {one.values["kasus"][1] for one in history if "kasus" in one.values}
     with package.home.store.reading() as kept:
         unused = [name for name in names if find_package(kept.connection, name) is None]

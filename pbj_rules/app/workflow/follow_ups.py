@@ -16,7 +16,7 @@ from pbj_rules.documents.papers.production import find_triggered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.disagreements import find_overruling
+from pbj_rules.office.binding.trials import find_overruling
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.rounds import Round, RoundBook
 
@@ -66,7 +66,7 @@ def _correct_overruled(before: Package, case: Case) -> dict[str, object]:
         awaited = before.office.templates.definitions.papers.awaits.get(key[0], ())
         known = decided.union(paper.values.undecided if paper.values else ())
         unrecorded = [name for name in awaited if name not in known]
-        if unrecorded and (finding := find_overruling(before.office.prepare(case), key, unrecorded)):
+        if unrecorded and (finding := find_overruling(before.office.prepare(case, issued=()), key, unrecorded)):
             values |= before.plan_correction(key, finding.pesan)
     return values
 

@@ -24,7 +24,7 @@ from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.screened_bidders import collect_screened
+from pbj_rules.office.binding.verdicts import collect_screened
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.office.store.package_list.summaries import format_method

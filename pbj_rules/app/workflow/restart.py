@@ -53,7 +53,7 @@ def plan_restart(package: Package, step: Step, today: date) -> Restart:
         file = with_values(file, {place: value})
     for place in (*load_endings().hapus, *step.hapus):
         _remove(file, place.split("."))
-    prepared = package.office.prepare(file)
+    prepared = package.office.prepare(file, issued=())
     # A reason given for the old bids must not excuse the new ones.
     remaining = {one.id for one in prepared.result.pemeriksaan or ()}
     reasons = {check: reason for check, reason in package.typed.alasan.items() if check in remaining}

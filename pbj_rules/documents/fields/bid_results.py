@@ -8,11 +8,19 @@ from typing import Any, Final
 
 from attrs import evolve
 
-from pbj_rules.engine.case.bids import ORIGIN, QUALIFICATION, Failure, ScreenedBidder, find_failure, find_screened
+from pbj_rules.engine.case.bids import (
+    ORIGIN,
+    QUALIFICATION,
+    Failure,
+    find_failure,
+    find_screened,
+    find_winner,
+)
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import Peserta
 from pbj_rules.engine.sanctions.screening import screen_bidders
 
-__all__ = ["SANCTIONED", "find_evaluation_day", "is_carried_over", "is_passed", "list_screened", "mark_results"]
+__all__ = ["SANCTIONED", "find_evaluation_day", "is_carried_over", "is_passed", "list_verdicts", "mark_results"]
 
 SANCTIONED: Final = "Sedang dikenai sanksi daftar hitam"
 
@@ -91,11 +99,24 @@ def is_carried_over(bid: Mapping[str, Any]) -> bool:
     return str(bid.get(ORIGIN)).endswith(".penawaran")
 
 
-def list_screened(bidders: Sequence[Mapping[str, Any]]) -> tuple[ScreenedBidder, ...]:
-    """Return what the blacklist did to each of the scored bids. It fails no sole supplier."""
-    found = []
-    for bidder in bidders if len(bidders) > 1 else ():
-        if bid := bidder.get("penawaran"):
-            is_listed = is_carried_over(bid) or bid.get(ORIGIN, "").startswith("daftar_hitam")
-            found.append(ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), bid["gugur"] if is_listed else ""))
-    return tuple(found)
+def list_verdicts(bidders: Sequence[Mapping[str, Any]], *, has_winner: bool = True) -> tuple[Peserta, ...]:
+    """Return the outcome of each bidder of a scored case. ``has_winner``: False once the selection has failed."""
+    winner = find_winner(bidders, sole_bidder=True) if has_winner else None
+    return tuple(_judge(bidder, index + 1, is_winner=index == winner) for index, bidder in enumerate(bidders))
+
+
+def _judge(bidder: Mapping[str, Any], number: int, *, is_winner: bool) -> Peserta:
+    firm = number, bidder.get("nama"), bidder.get("npwp")
+    bid = bidder.get("penawaran") or {}
+    rank = bid.get("peringkat")
+    failure = find_failure(bidder)
+    if failure is not None:
+        is_listed = is_carried_over(bid) or failure.place.startswith("daftar_hitam")
+        return Peserta(*firm, "gugur", failure.reason, daftar_hitam=is_listed)
+    if is_winner:
+        return Peserta(*firm, "pemenang", "Peringkat 1" if rank else "Satu-satunya peserta", rank)
+    if not bid:
+        return Peserta(*firm, "tidak-menawar", "Tidak ada penawaran yang tercatat")
+    if bid.get("dievaluasi") is False:
+        return Peserta(*firm, "tidak-dievaluasi", "Penawarannya tidak dievaluasi")
+    return Peserta(*firm, "lulus", f"Peringkat {rank}" if rank else "Belum diberi peringkat", rank)

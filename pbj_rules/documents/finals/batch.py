@@ -8,7 +8,7 @@ from functools import cache
 
 from attrs import define, evolve, field
 
-from pbj_rules.documents.fields.bid_results import list_screened
+from pbj_rules.documents.fields.bid_results import list_verdicts
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.finals.blank_problems import list_blank_problems
 from pbj_rules.documents.finals.preflight import check_output, check_template
@@ -120,10 +120,10 @@ class _Batch:
         reasons = reasons_of(findings, made.production, made.compiled, templates, signers)
         printed = evolve(made.collect_values(entered), undecided=list_undecided(self.values, made.production))
         if _gives_results(made, templates.fields):
-            printed = evolve(printed, screened=list_screened(self.values.variables.score_bids().case.penyedia))
+            printed = evolve(printed, verdicts=list_verdicts(self.values.variables.score_bids().case.penyedia))
         payment = templates.definitions.payments.extract(made.production.id, made.compiled.variables, made.context)
         paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons, printed, payment)
-        return evolve(made, sealed=lambda: paper)
+        return made.with_paper(paper)
 
 
 def _gives_results(made: Rendered, fields: Fields) -> bool:

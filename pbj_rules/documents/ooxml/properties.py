@@ -8,7 +8,7 @@ from datetime import date
 from html import escape, unescape
 from typing import Final
 
-__all__ = ["file_properties", "read_property"]
+__all__ = ["file_properties", "read_issued_count", "read_property"]
 
 _HEAD: Final = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>\n'
 _CORE: Final = (
@@ -17,11 +17,12 @@ _CORE: Final = (
     ' xmlns:dc="http://purl.org/dc/elements/1.1/"'
     ' xmlns:dcterms="http://purl.org/dc/terms/"'
     ' xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">'
-    "<dc:title>{title}</dc:title><dc:subject>{subject}</dc:subject><dc:creator>{creator}</dc:creator>"
+    "<dc:title>{title}</dc:title><dc:subject>{subject}</dc:subject><dc:creator>{creator}</dc:creator>{description}"
     '<dcterms:created xsi:type="dcterms:W3CDTF">{day}T00:00:00Z</dcterms:created>'
     '<dcterms:modified xsi:type="dcterms:W3CDTF">{day}T00:00:00Z</dcterms:modified>'
     "</cp:coreProperties>"
 )
+_FOLLOWS: Final = "Konsep ini mengikuti {} naskah yang pertama terbit"
 _APPLICATION: Final = (
     '<Properties xmlns="http://schemas.openxmlformats.org/officeDocument/2006/extended-properties">'
     "<Application>pbj-rules</Application></Properties>"
@@ -34,9 +35,16 @@ def read_property(parts: Mapping[str, bytes], name: str) -> str:
     return unescape(found[1]) if found else ""
 
 
-def file_properties(*, title: str, subject: str, creator: str, day: date) -> dict[str, bytes]:
+def read_issued_count(parts: Mapping[str, bytes]) -> int:
+    """Return how many issued papers a draft read. They are the first so many of its case."""
+    found = re.search(_FOLLOWS.format("([0-9]{1,6})"), read_property(parts, "description"))
+    return int(found[1]) if found else 0
+
+
+def file_properties(*, title: str, subject: str, creator: str, day: date, issued: int = 0) -> dict[str, bytes]:
     """The parts that hold the file's properties; they replace those that Word left in the template."""
     title, subject, creator = (escape(said, quote=False) for said in (title, subject, creator))
-    core = _CORE.format(title=title, subject=subject, creator=creator, day=day.isoformat())
+    description = f"<dc:description>{_FOLLOWS.format(issued)}</dc:description>" if issued else ""
+    core = _CORE.format(description=description, title=title, subject=subject, creator=creator, day=day.isoformat())
     made = {"docProps/core.xml": core, "docProps/app.xml": _APPLICATION}
     return {name: (_HEAD + xml).encode("utf-8") for name, xml in made.items()}

@@ -15,7 +15,7 @@ from pbj_rules.documents.fields.blanks import OPEN, Blanks
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.papers.letters import IssuedPaper, KeepingSource, Letter, NumberSource, Package, SeriesSource
 from pbj_rules.documents.papers.numbering import has_running_number
-from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.paper import Paper, Peringatan
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
@@ -24,7 +24,7 @@ from pbj_rules.errors import InputError, Problem
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.payments import Payment
 
-__all__ = ["Issuing", "Original", "describe_missing_original"]
+__all__ = ["Issuing", "Original", "describe_missing_original", "hand_back"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
@@ -90,17 +90,7 @@ class Issuing:
                 return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
             self.source.keep_paper(issued, paper.content)
             return paper
-        content = self.source.content_of(standing)
-        note = "" if content == paper.content else _left_behind(standing, content, paper)
-        return evolve(
-            paper,
-            content=content,
-            kode=standing.code,
-            nomor=standing.number,
-            kosong=(),
-            usulan=standing.usulan,
-            catatan=note,
-        )
+        return hand_back(standing, self.source.content_of(standing), paper)
 
     def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:
         """Refuse a number that its series has printed, and question one that another series has."""
@@ -109,7 +99,8 @@ class Issuing:
             # Not stored, so that the original can still be adopted.
             problem = describe_missing_original(letter.paper)
             note = f"Berkas ini ({issued.number}) dibuat ulang dan tidak disimpan sebagai naskah terbit"
-            return evolve(paper, catatan=f"{problem.message}. {note}; {problem.remedy}", dibuat_ulang=True)
+            warning = Peringatan("dibuat-ulang", f"{problem.message}. {note}; {problem.remedy}")
+            return evolve(paper, dibuat_ulang=True).add_warnings(warning)
         other, same_series = store.find_repeat(letter, issued.number) or (None, False)
         if other is not None:
             message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
@@ -125,10 +116,17 @@ class Issuing:
                 if same_series or other.paper != letter.paper
                 else f"Itu wajar bila {letter.office} unit lain; bila sama, catat aliasnya dan koreksi naskah ini"
             )
-            paper = evolve(paper, catatan=f"{message}. {advice}")
+            paper = paper.add_warnings(Peringatan("nomor-ganda", f"{message}. {advice}"))
         paper = evolve(paper, nomor_diragukan=store.question_number(letter, self.profile, typed=typed))
         store.keep_paper(issued, paper.content, may_repeat=same_series)
         return paper
+
+
+def hand_back(issued: IssuedPaper, content: bytes, now: Paper) -> Paper:
+    """Return a paper as it was issued, with a warning if its case would ``now`` print other words."""
+    note = "" if content == now.content else _left_behind(issued, content, now)
+    paper = evolve(now, content=content, kode=issued.code, nomor=issued.number, kosong=(), usulan=issued.usulan)
+    return paper.add_warnings(Peringatan("kasus-berubah", note))
 
 
 def describe_missing_original(paper: str) -> Problem:

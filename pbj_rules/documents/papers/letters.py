@@ -11,6 +11,7 @@ from attrs import field, frozen
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import list_people
+from pbj_rules.errors import refuse_argument
 from pbj_rules.runtime.deprecation import accept_old_calls
 from pbj_rules.values.npwp import canonical_npwp
 
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
 
 __all__ = [
+    "FunctionSource",
     "IssuedPaper",
     "KeepingSource",
     "Letter",
@@ -64,6 +66,11 @@ class Package:
         if self.code and other.code:
             return (self.kind, self.code) != (other.kind, other.code)
         return bool(self.name and other.name) and (self.kind, self.name) != (other.kind, other.name)
+
+    def is_same(self, other: Package) -> bool:
+        """Return whether a code or a name shows them to be one, or this one has neither."""
+        can_compare = bool(self.code and other.code) or bool(self.name and other.name)
+        return not self.differs_from(other) if can_compare else not str(self)
 
     def __str__(self) -> str:
         """As messages and lists call it; empty where the case does not say."""
@@ -211,7 +218,7 @@ class NumberFunction(Protocol):
 
 
 @frozen
-class _Asked:
+class FunctionSource:
     """A `NumberSource` that is a function: whoever gives it keeps what it gave, or not, in a transaction of theirs."""
 
     number: NumberFunction
@@ -232,4 +239,8 @@ class _Asked:
 
 def source_of(numbers: NumberSource | NumberFunction) -> NumberSource:
     """The source itself, or that of a function."""
-    return numbers if isinstance(numbers, NumberSource) else _Asked(numbers)
+    if isinstance(numbers, NumberSource):
+        return numbers
+    if not callable(numbers):
+        raise refuse_argument("numbers", numbers, "fungsi `number(letter, new)`, atau register yang sedang terbuka")
+    return FunctionSource(numbers)

@@ -10,13 +10,14 @@ from decimal import Decimal
 from functools import lru_cache
 from typing import Any, Final
 
-from attrs import evolve, field, frozen
+from attrs import asdict, evolve, field, frozen
 
 from pbj_rules.documents.fields.blanks import PartlyBlank
 from pbj_rules.documents.papers.sources import Assumption, ValueSource, merge_typed
 from pbj_rules.engine.case.bids import ScreenedBidder
 from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.terms import has_terms
+from pbj_rules.engine.result import Peserta
 from pbj_rules.inputs.places import steps_to, value_at
 
 _UNINDEXED: Final = re.compile(r"^(isian\.[^.\[]+)(?=\.)")
@@ -33,7 +34,8 @@ class PrintedValues:
         settled: The value that the paper used, where that is more: confirmed, computed, or from another paper.
         usulan: The places of the proposals that issuing confirmed.
         undecided: The decisions among its premises that were not taken yet.
-        screened: What it took from the blacklist, if it gives the bidders' results or names the winner.
+        verdicts: The outcome of each bidder, if it gives their results or names the winner.
+        screened: What 0.5.0 stored in place of verdicts: only whom the blacklist failed.
     """
 
     stated: Mapping[str, Any] = field(factory=dict)
@@ -41,6 +43,7 @@ class PrintedValues:
     usulan: tuple[str, ...] = ()
     undecided: tuple[str, ...] = ()
     screened: tuple[ScreenedBidder, ...] = ()
+    verdicts: tuple[Peserta, ...] = ()
 
     def get(self, place: str) -> Any:
         """Return the value that the paper used at a place."""
@@ -50,8 +53,8 @@ class PrintedValues:
         parts: dict[str, Any] = {"tertulis": self.stated, "ditetapkan": self.settled, "usulan": self.usulan}
         if self.undecided:
             parts["belum_diputus"] = self.undecided
-        if self.screened:
-            parts["cek_daftar_hitam"] = self.screened
+        if self.verdicts:
+            parts["peserta"] = [asdict(verdict) for verdict in self.verdicts]
         return json.dumps(parts, default=_encode, ensure_ascii=False, separators=(",", ":"))
 
     @staticmethod
@@ -60,7 +63,9 @@ class PrintedValues:
         parts = json.loads(text, object_hook=_decode)
         undecided = tuple(parts.get("belum_diputus", ()))
         screened = tuple(ScreenedBidder(*one) for one in parts.get("cek_daftar_hitam", ()))
-        return PrintedValues(parts["tertulis"], parts["ditetapkan"], tuple(parts["usulan"]), undecided, screened)
+        verdicts = tuple(Peserta(**verdict) for verdict in parts.get("peserta", ()))
+        proposed = tuple(parts["usulan"])
+        return PrintedValues(parts["tertulis"], parts["ditetapkan"], proposed, undecided, screened, verdicts)
 
 
 def collect_printed(

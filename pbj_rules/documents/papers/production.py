@@ -15,7 +15,7 @@ from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
 from pbj_rules.engine.case.model import PlannedValue
 from pbj_rules.engine.result import Result
-from pbj_rules.errors import InputError, Problem
+from pbj_rules.errors import InputError, Problem, refuse_argument
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.runtime.tracking import Recall
@@ -119,6 +119,15 @@ def _most(paper: str, fields: Fields, asked: Mapping[str, int]) -> float:
     return inf if fields.papers[paper].extra is None else asked.get(paper, 0)
 
 
+def list_names(only: Iterable[str]) -> list[str]:
+    """Return the names of papers that a caller gave; one may stand alone. Raises InputError for another type."""
+    names = list(only) if isinstance(only, Iterable) and not isinstance(only, str) else [only]
+    for name in names:
+        if not isinstance(name, str):
+            raise refuse_argument("only", name, "id naskah, mis. ['bapp', 'sppbj.2']")
+    return names
+
+
 def chosen(
     made: Sequence[Production],
     only: Iterable[str] | None,
@@ -135,9 +144,8 @@ def chosen(
     if only is None:
         return frozenset((one.id, one.number) for one in made if not (final and one.is_unasked))
     every = frozenset((one.id, one.number) for one in made)
-    only = [only] if isinstance(only, str) else only
     names = [one.id if (one.id, 2) not in every else f"{one.id}.{one.number}" for one in made]
-    wanted = {name: {one for one in every if name in (one[0], f"{one[0]}.{one[1]}")} for name in only}
+    wanted = {name: {one for one in every if name in (one[0], f"{one[0]}.{one[1]}")} for name in list_names(only)}
     expected = f"salah satu dari {', '.join(names)}" if names else "tidak satu pun: kasus ini belum menghasilkan naskah"
     # No hint at a similar name: that would be another official paper.
     facts = ", ".join(f"`{one.fakta}`" for one in result.menunggu) if result else ""

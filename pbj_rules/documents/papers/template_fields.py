@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.meanings import value_at
-from pbj_rules.documents.fields.names import known_names
+from pbj_rules.documents.fields.names import CASE, HABIT, known_names
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.lint.linting import read_template
-from pbj_rules.errors import InputError
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.errors import InputError, refuse_argument
+from pbj_rules.inputs.shapes import nearest
 
-__all__ = ["TemplateField", "fields_of"]
+__all__ = ["TemplateField", "fields_of", "list_fields"]
 
 
 @frozen
@@ -28,6 +30,21 @@ class TemplateField:
     wajib: bool
     judul: str
     bersyarat: bool = False
+
+
+def list_fields(paper: str, profile: Profile) -> tuple[TemplateField, ...]:
+    """Return a paper's fields, marking those that the profile fills by default. Raises InputError."""
+    templates = profile.templates
+    if not isinstance(paper, str):
+        raise refuse_argument("paper", paper, "id naskah, mis. 'bapp'")
+    if paper not in templates.files:
+        remedy = nearest(paper, templates.files)
+        raise InputError.of(f"templat naskah `{paper}` tidak dikenal", remedy=remedy, kode="nilai-tidak-dikenal")
+    fields = []
+    for field in fields_of(paper, templates):
+        is_usual = field.asal == CASE and profile.usual_at(field.isi)
+        fields.append(evolve(field, asal=f"{CASE} atau {HABIT}") if is_usual else field)
+    return tuple(fields)
 
 
 def fields_of(paper: str, templates: TemplateFolder) -> tuple[TemplateField, ...]:

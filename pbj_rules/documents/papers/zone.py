@@ -15,7 +15,7 @@ from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.values.zones import ZONES
 
-__all__ = ["ZONE", "complete_zone", "locate_printed_zone", "read_zone"]
+__all__ = ["ZONE", "complete_zone", "locate_printed_zone", "read_zone_and_law"]
 
 ZONE: Final = "zona_waktu"
 
@@ -26,16 +26,18 @@ def locate_printed_zone() -> tuple[str, ...]:
     return tuple(read_file(default_profile().with_name("penyiapan.yaml")).plain()[ZONE]["tempat"].split("."))
 
 
-def read_zone(profile: Path) -> str | None:
-    """Return a profile's zone without validating the rest, which decisions do without. Raises OfficeError."""
+def read_zone_and_law(profile: Path) -> tuple[str | None, str | None]:
+    """Return the two values of a profile that decisions need, without validating the rest. Raises OfficeError."""
 
-    def read() -> str | None:
+    def read() -> tuple[str | None, str | None]:
         try:
-            return _find_zone(read_file(profile, cached=True))
+            node = read_file(profile, cached=True)
         except InputError as error:
             if error.problems[0].kode in ("berkas-tidak-ditemukan", "berkas-tidak-terbaca"):
                 raise OfficeError(error.problems) from None
-            return None  # reading the profile itself reports it
+            return None, None  # reading the profile itself reports it
+        law = node.value.get("regulasi") if isinstance(node.value, dict) else None
+        return _find_zone(node), str(law.value) if law is not None and law.value else None
 
     return get_or_build(make_key([ZONE.encode(), profile, default_profile().with_name("penyiapan.yaml")]), read)
 

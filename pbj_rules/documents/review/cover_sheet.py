@@ -63,6 +63,9 @@ class ReviewSheet:
     data: Mapping[str, Any]
     content: bytes
 
+    def __repr__(self) -> str:
+        return f"ReviewSheet(kasus={self.data['kasus']!r}, segel={short_code(self.data['segel'])!r})"
+
     @property
     def json(self) -> bytes:
         """The data as UTF-8 JSON."""
@@ -78,6 +81,7 @@ def review_sheet(
     *,
     file: str = "",
     profile_file: str = "",
+    issued: int = 0,
 ) -> ReviewSheet:
     """The sheet of a review. ``file``, ``profile_file``: of the case and the office, for whoever verifies it later."""
     template = compile_template(profile.templates.sheets[SHEET], profile.look._replace(qr=False))
@@ -101,6 +105,8 @@ def review_sheet(
         "sebutan": pages.group_names,
         "halaman": stated(words_of(changed[BODY]).words, CODE_MARK),
     }
+    if issued:
+        data["terbit"] = issued
     data |= {"segel": seal_of(data), "berkas": Path(file).name, "profil": Path(profile_file).name}
     return ReviewSheet(data, _sealed(template.pack(changed), data))
 

@@ -66,6 +66,10 @@ class Missing:
     kurang: tuple[Needed, ...]
     boleh: tuple[Needed, ...]
 
+    def __repr__(self) -> str:
+        needed = [entry.fakta.id for entry in self.kurang]
+        return f"Missing(kasus={self.result.kasus!r}, kurang={needed}, {len(self.boleh)} optional)"
+
 
 def missing(engine: Engine | HasEngine, case: Case | Mapping[str, Any] | str | PathLike[str]) -> Missing:
     """Return the facts that a case needs now or may need later.

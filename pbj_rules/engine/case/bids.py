@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, Protocol, TypeVar
 
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.npwp import canonical_npwp
@@ -43,7 +43,17 @@ class ScreenedBidder(NamedTuple):
     reason: str
 
 
-def find_screened(screened: Sequence[ScreenedBidder], bidder: Mapping[str, Any]) -> ScreenedBidder | None:
+class _Firm(Protocol):
+    @property
+    def nama(self) -> str | None: ...
+    @property
+    def npwp(self) -> str | None: ...
+
+
+_Record = TypeVar("_Record", bound=_Firm)
+
+
+def find_screened(screened: Sequence[_Record], bidder: Mapping[str, Any]) -> _Record | None:
     """Return the record of a bidder, whose row, name or NPWP may have been corrected since."""
     if not screened:
         return None

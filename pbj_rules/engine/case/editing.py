@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import re
 import warnings
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from pbj_rules.inputs import places
@@ -26,4 +27,22 @@ def with_values(file: Mapping[str, Any] | Case, values: Mapping[str, Any]) -> di
     """
     for warning in places.describe_shifted(values):
         warnings.warn(warning, stacklevel=2)
+    if not isinstance(file, Mapping) and hasattr(file, "as_typed"):
+        file = _add_edited_rows(file.as_typed().to_dict(), file.to_dict(), values)
     return places.with_values(file.to_dict() if hasattr(file, "to_dict") else file, values)
+
+
+def _add_edited_rows(typed: dict[str, Any], planned: dict[str, Any], edited: Iterable[str]) -> dict[str, Any]:
+    """Editing a row of a proposed table adopts that table, and no other proposal."""
+    for place in map(str, edited):
+        for index in re.finditer(r"\[[1-9][0-9]{0,5}\]", place):
+            holder, row = place[: index.start()], place[: index.end()]
+            if places.value_at(typed, row) is not None or places.value_at(planned, row) is None:
+                continue
+            if holder.count(".") > 1:
+                typed = places.with_values(typed, {holder: places.value_at(planned, holder)})
+                continue
+            for number in range(1, int(index[0][1:-1]) + 1):  # copies of a paper, which the plan only dated
+                if places.value_at(typed, f"{holder}[{number}]") is None:
+                    typed = places.with_values(typed, {f"{holder}[{number}]": {}})
+    return typed

@@ -17,6 +17,7 @@ from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.inputs.declarations import key
 from pbj_rules.inputs.shapes import Anything, Day, Flag, Text, TupleOf
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
+from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 
@@ -39,6 +40,7 @@ class PlannedHour(str, PlannedValue):
     __slots__ = ()
 
 
+@accept_old_pickles
 @accept_old_calls("model.init_case")
 @frozen(kw_only=True, slots=False)
 class Case:
@@ -57,6 +59,7 @@ class Case:
     sop: str = key(TOLD, "SOP tempat kasus mulai")
     berlanjut: bool = key(Flag(), "sesudah SOP itu, teruskan proses yang memanggilnya", False)
     regulasi: str = key(TOLD, "peraturan yang dipakai", "")
+    regulasi_bawaan: bool = key(Flag(), "`regulasi` itu hanya bawaan, sedangkan profil kantor memilih yang lain", False)
     tanggal: date = key(Day(), "hari kasus mulai")
     parameter: Mapping[str, Money] = key(TOLD, "setelan lokal", {})
     paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})
@@ -90,6 +93,19 @@ class Case:
             parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
         file: dict[str, Any] = written_value(parts)
         return file
+
+    def note_typed(self, typed: Case) -> Case:
+        """Remember the entries from which this case was planned. They are no field, so that `evolve` forgets them."""
+        if self is not typed:
+            vars(self)["_planning"] = typed.as_typed().isian, copy_nested(self.isian)
+        return self
+
+    def as_typed(self) -> Case:
+        """Return the case without what planning added; itself if it was not planned, or was edited in place since."""
+        typed, planned = vars(self).get("_planning", (None, None))
+        if typed is None or planned != self.isian:
+            return self
+        return evolve(self, isian=copy_nested(typed), timeline=None)
 
     def copy(self) -> Case:
         """Return an equal case that shares no mapping with this one."""

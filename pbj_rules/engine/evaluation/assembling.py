@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from datetime import date
 from itertools import accumulate, count
+from typing import cast
 
 from attrs import evolve
 
@@ -18,7 +19,7 @@ from pbj_rules.engine.language.tree import Symbol
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Sumber, Versi
+from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Status, Sumber, Versi
 from pbj_rules.engine.sanctions.notices import applicant_warnings, list_warnings
 from pbj_rules.errors import EvaluationError
 from pbj_rules.runtime.records import frozen
@@ -49,7 +50,7 @@ def assemble(
         kasus=case.kasus,
         regulasi=regulation.nama,
         sop=case.sop,
-        status=trace.status if finished else "menunggu",
+        status=cast("Status", trace.status) if finished else "menunggu",
         menunggu=tuple([Menunggu(question.fakta, question.baris) for question in questions]),
         jalur=path,
         keputusan=tuple(decisions),

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
-from attrs import asdict
+from attrs import asdict, frozen
 
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.engine.regulation.vocabulary import Fact
-from pbj_rules.runtime.records import frozen
 
 __all__ = ["Question"]
 
 
-@frozen
+@frozen(slots=False)
 class Question:
     """A fact that a case asks for. Answer it with `Engine.answer`.
 

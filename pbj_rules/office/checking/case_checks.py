@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable
+from collections.abc import Callable, Collection, Hashable, Mapping
 from contextlib import suppress
 from copy import copy
 from functools import cached_property, partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, frozen
 
@@ -55,6 +55,10 @@ class CaseChecks:
     def findings(self) -> tuple[Pemeriksaan, ...]:
         """The checks that fail on the values that the papers print, then the papers that contradict a decision."""
         return self._checked[0] + self._false_premises if self._stored is None else self._stored.failed
+
+    def score_bids(self) -> tuple[Mapping[str, Any], ...]:
+        """Return the bidders as the papers score them."""
+        return self._graph.graph.variables.score_bids().case.penyedia
 
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""

@@ -6,8 +6,8 @@ from collections import Counter
 from datetime import date, timedelta
 
 from pbj_rules.documents.papers.printed_values import locate_paper
-from pbj_rules.office.binding import Binding, PaperKey, describe_issued
-from pbj_rules.office.disagreements import Trials
+from pbj_rules.office.binding.model import Binding, PaperKey, describe_issued
+from pbj_rules.office.binding.trials import Trials
 
 
 def list_overtaken(binding: Binding, paper: PaperKey, day: date) -> list[str]:

@@ -25,10 +25,10 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.result import AWAITED_ANSWER, MISDATED_DECISION, UNCERTAIN_TEMPLATE, Pemeriksaan
-from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.office.binding.model import Binding, PaperKey
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
-from pbj_rules.office.issuing.late_failures import find_replaced_winner, list_carried_failures, list_inherited_details
+from pbj_rules.office.issuing.winner_changes import find_replaced_winner, list_carried_failures, list_inherited_details
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
@@ -124,10 +124,14 @@ class Candidate:
 
 @frozen
 class Viewer:
-    """What a doubt may tell its reader: the packages in ``scope`` (None for all), and no place that it ``hides``."""
+    """What a doubt may tell its reader: the packages in ``scope`` (None for all), and no place that it ``hides``.
+
+    ``shows``: tests whether a finding's words also follow from what the reader may see.
+    """
 
     scope: Membership | None = None
     hides: Callable[[str], bool] = lambda _place: False
+    shows: Callable[[Pemeriksaan], bool] = lambda _finding: True
 
     @property
     def hides_bidders(self) -> bool:
@@ -162,11 +166,11 @@ class Subject:
 
     def get_view(self, paper: Candidate) -> PreparedCase:
         """Return the view of the case that a paper is made from."""
-        return self.binding.corrected if paper.key in self.binding.pending else self.binding.bound
+        return self.binding.get_view(paper.key)
 
     def quote(self, finding: Pemeriksaan) -> str:
         """Return a finding as the text of a doubt, unless it gives away a secret."""
-        if any(map(self.viewer.hides, finding.tempat)):
+        if any(map(self.viewer.hides, finding.tempat)) or not self.viewer.shows(finding):
             return f"Ada temuan `{finding.id}` tentang nilai yang dirahasiakan bagi Anda"
         return finding.pesan.removesuffix(".")
 

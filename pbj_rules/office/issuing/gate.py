@@ -9,13 +9,16 @@ from typing import TYPE_CHECKING, TypeGuard
 
 from attrs import field, frozen
 
+from pbj_rules.documents.finals.records import ADVICE, RecordKeeper
 from pbj_rules.documents.papers.issuing import Original
 from pbj_rules.documents.papers.letters import NumberSource
-from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.office.binding import PaperKey
+from pbj_rules.documents.papers.paper import Paper, Peringatan
+from pbj_rules.documents.papers.printed_values import find_paper
+from pbj_rules.office.binding.model import PaperKey
 from pbj_rules.office.issuing.bound import Numbered, issue_bound, name_paper
 from pbj_rules.office.issuing.consent import Consent, Demand
 from pbj_rules.office.issuing.doubts import Candidate, Subject, Viewer, list_doubts
+from pbj_rules.office.issuing.paper_warnings import warn_signer
 from pbj_rules.runtime.logs import log
 
 if TYPE_CHECKING:
@@ -43,7 +46,7 @@ class Request:
 
 
 def issue(prepared: PreparedCase, numbers: NumberSource | None, request: Request) -> dict[PaperKey, Paper]:
-    """Issue all the papers or none, and return them in the order of the case, with their doubts in ``catatan``.
+    """Issue all the papers or none, and return them in the order of the case, with their warnings.
 
     ``numbers``: an open register; without one the case states its numbers. Raises InputError for a paper that is
     incomplete or wrong, and for a doubt that lacks the caller's consent.
@@ -51,10 +54,27 @@ def issue(prepared: PreparedCase, numbers: NumberSource | None, request: Request
     prepared.profile.require_set_up()
     if not _is_store(numbers):
         numbered = issue_bound(prepared.refresh(), request.only, numbers, request.originals)
+        _warn_of_unread(numbered, numbers)
         return _admit(numbered, Subject(numbered.binding, _list_candidates(numbered), request.today), request)
     # A refusal takes the numbers back, also where the caller catches it and goes on with its transaction.
     with numbers.connection.begin_nested():
         return _issue_in_store(prepared, numbers, request)
+
+
+def _warn_of_unread(numbered: Numbered, numbers: NumberSource | None) -> None:
+    """Warn each new paper that cites one of which the host kept the number, but not the values."""
+    in_force = numbered.binding.in_force
+    unread = {key for key, paper in in_force.items() if paper.values is None}
+    if isinstance(numbers, RecordKeeper):
+        unread |= numbers.unread
+    if not unread:
+        return
+    for key, made in numbered.papers.items():
+        cited = unread & {find_paper(source.place) for source in made.sources}
+        if cited and key not in in_force:
+            names = ", ".join(f"`{paper}`" for paper, _ in sorted(cited))
+            text = f"Naskah ini merujuk {names} tanpa dapat membaca isinya, jadi dapat bertentangan dengannya; {ADVICE}"
+            numbered.papers[key] = made.with_paper(made.paper.add_warnings(Peringatan("rujukan-tak-terbaca", text)))
 
 
 def _issue_in_store(prepared: PreparedCase, numbers: Numbering, request: Request) -> dict[PaperKey, Paper]:
@@ -82,12 +102,12 @@ def _admit(
     """Require the caller's consent to the doubts, record the papers, and add the doubts to them as warnings."""
     doubts = [one for one in list_doubts(subject) if request.consent.get_demand(one) is not Demand.IGNORE]
     reasons = request.consent.require(doubts)
-    note = package.record(numbered.papers.values(), reasons) if package else ""
+    note = package.record([made.paper for made in numbered.papers.values()], reasons) if package else ""
     papers = {}
     for candidate in subject.papers:
-        paper = numbered.papers[candidate.key]
-        warnings = [one.describe(f"`{paper.id}`") for one in doubts if candidate.name in one.papers]
-        papers[candidate.key] = paper.add_notes(note, *warnings)
+        made = numbered.papers[candidate.key]
+        paper = made.paper.add_warnings(Peringatan("berkas-berbeda-dari-paket", note))
+        papers[candidate.key] = warn_signer(paper, made, candidate, subject, doubts)
     owner = f"package {package.stored.id}" if package else "no stored package"  # a case's name may not stand in the log
     log("final papers made: %s (%s)", ", ".join(one.id for one in papers.values()), owner)
     return papers
@@ -103,7 +123,8 @@ def _is_store(numbers: object) -> TypeGuard[Numbering]:
 
 def _list_candidates(numbered: Numbered) -> list[Candidate]:
     candidates = []
-    for key, paper in numbered.papers.items():
+    for key, made in numbered.papers.items():
+        paper = made.paper
         name = name_paper(numbered.binding.prepared, key)
         candidates.append(Candidate(key, name, paper.tanggal, paper.usulan, paper.nomor_diragukan))
     return candidates

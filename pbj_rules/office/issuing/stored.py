@@ -17,7 +17,7 @@ from pbj_rules.engine.case.model import Case, PlannedDay, written_value
 from pbj_rules.engine.evaluation.blacklist_excerpt import protect_answer
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
-from pbj_rules.office.binding import Binding, PaperKey
+from pbj_rules.office.binding.model import Binding, PaperKey
 from pbj_rules.office.issuing.bound import name_paper
 from pbj_rules.office.store import Change, Kept, Numbering, StoredCase
 from pbj_rules.office.store.cases import CaseFiles
@@ -94,23 +94,23 @@ class StoredIssue:
     ) -> StoredIssue:
         """Check that the caller may issue these papers with ``given``, their copy of the package. Raises InputError."""
         office = given.office.pins.resolve_issuing(given.typed.kasus, kept.numbers)
-        given = given.refresh() if office is given.office else office.prepare(given.typed.to_dict())
+        given = given.refresh() if office is given.office else office.prepare(given.typed.to_dict(), issued=())
         require_open(stored)
         before = kept.numbers.issued_in(stored.id)
         own, differences, added = given, list[Problem](), list[str]()
         if given.typed.to_dict() != stored.file:
-            own = office.prepare(read_stored(office, stored))
-            differences, added = _compare(given.typed, Binding(own, before), kept.cases.history(stored.id))
+            own = office.prepare(read_stored(office, stored), issued=())
+            differences, added = compare_file(given.typed, Binding(own, before), kept.cases.history(stored.id))
         if corrected := _read_corrections(given.typed, own.typed, differences):
             name = name_paper(given, corrected.papers[0])
             by = (authorize or _record_library)(name)
             case = office.prepare(with_values(read_stored(office, stored), corrected.values)).typed
             stored = kept.cases.change(stored, case, by.who, by.when, reason=by.reason, acting_for=by.acting_for)
-            own, differences = office.prepare(read_stored(office, stored)), []
+            own, differences = office.prepare(read_stored(office, stored), issued=()), []
         if differences and any(_asks_new(view, only, before, originals) for view in (given, own)):
             raise _refuse(differences)
         records = {}
-        for key in sorted(chosen(own.productions, only, own.typed.kasus, final=True, result=own.result)):
+        for key in sorted(chosen(own.productions, only, own.typed.kasus, final=True, result=own.evaluated)):
             records[key] = (authorize or _record_library)(name_paper(own, key))
         return cls(kept, stored, own, before, originals, records, differences, added)
 
@@ -211,7 +211,7 @@ def _asks_new(
     return any(binding.is_begun(key) or (key not in binding.in_force and key[0] not in old) for key in wanted)
 
 
-def _compare(given: Case, binding: Binding, history: Sequence[Change]) -> tuple[list[Problem], list[str]]:
+def compare_file(given: Case, binding: Binding, history: Sequence[Change]) -> tuple[list[Problem], list[str]]:
     """Return where a file says something else than its package, and what people added to the package since."""
     file, package = _flatten(given), _flatten(binding.prepared.typed)
     settled = _flatten(binding.bound.case)  # a file may state an issued number, or a date that the schedule gives
@@ -244,6 +244,7 @@ def _compare(given: Case, binding: Binding, history: Sequence[Change]) -> tuple[
 def _flatten(case: Case) -> dict[str, tuple[str, Any]]:
     """Return each value with its place. Reading a file takes the excerpt of the office's blacklist anew."""
     file = case.to_dict()
+    file.pop("regulasi_bawaan", None)
     if file.pop("sumber_daftar_hitam", {}).get("sidik_penyedia"):
         file.pop("daftar_hitam", None)
     return {_unindex(place): (place, value) for place, value in values_at_places(file) if value not in (None, {})}

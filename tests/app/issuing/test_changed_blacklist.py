@@ -7,7 +7,7 @@ from attrs import evolve
 
 from pbj_rules import InputError
 from pbj_rules.engine.sanctions.screening import screen_bidders
-from pbj_rules.office.binding import Binding
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.values.formatting import rupiah
 from tests.app.issuing.test_bid_table import RESULTS, WHO, client, correct_award, desk, issue_award  # noqa: F401
 from tests.app.issuing.test_stage_screens import Screen

@@ -3,7 +3,7 @@
 from datetime import UTC, date, datetime
 
 from pbj_rules import Office, with_values
-from pbj_rules.office.binding import Binding
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import Candidate, Subject, list_doubts
 from pbj_rules.office.issuing.gate import Request, issue

@@ -9,33 +9,36 @@ from attrs import evolve
 
 from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import index_place, read_place, write_places
-from pbj_rules.engine.case.bids import find_failure, find_winner
+from pbj_rules.documents.papers.printed_values import index_place, read_place
+from pbj_rules.engine.case.bids import Failure, find_failure, find_screened, find_winner
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import Peserta
 from pbj_rules.errors import Problem
-from pbj_rules.inputs.places import value_at
-from pbj_rules.office.binding import Binding, PaperKey, describe_issued
+from pbj_rules.office.binding.model import Binding, PaperKey, describe_issued
+from pbj_rules.office.binding.older_papers import infer_verdicts
 
 
 def find_failed_winner(binding: Binding) -> Problem | None:
     """Return why no new paper may name the bidders, or None if the issued evaluation still has its winner."""
-    evaluation = _find_evaluation(binding)
+    evaluation = binding.evaluation
     if evaluation is None:
         return None
+    verdicts = _read_verdicts(binding, evaluation)
+    winner = _find_issued_winner(binding, verdicts)
+    if winner is None:
+        return None
     # Sanctions that were entered since count here, and so do those that have left the list.
-    case = evolve(binding.prepared.case, screened=tuple(one for one in binding.screened if one.reason))
-    bidders = _score(binding, case)
-    failed = {
-        index: failure
-        for index, bidder in enumerate(bidders)
-        if (failure := find_failure(bidder, f"penyedia[{index + 1}]")) and _was_passed(binding, evaluation, index + 1)
-    }
-    if not failed:
-        return None
-    winner = find_winner(_score(binding, _restore(case, failed)), sole_bidder=True)
-    if winner is None or winner not in failed:
-        return None
-    name, failure = bidders[winner].get("nama", "Pemenang"), failed[winner]
+    case = evolve(binding.prepared.case, screened=tuple(firm for firm in binding.screened if firm.reason))
+    for number, bidder in enumerate(_score(binding, case), 1):
+        verdict = find_screened(verdicts, bidder)
+        was_winner = verdict is winner or (verdict is None and number == winner.ke)
+        failure = find_failure(bidder, f"penyedia[{number}]")
+        if was_winner and failure is not None:
+            return _describe_failure(bidder.get("nama", "Pemenang"), failure, evaluation)
+    return None
+
+
+def _describe_failure(name: str, failure: Failure, evaluation: IssuedPaper) -> Problem:
     return Problem(
         f"{name} gugur ({failure.reason}), tetapi {describe_issued(evaluation)} masih meluluskannya",
         path=failure.place,
@@ -59,7 +62,7 @@ def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
     places = {index_place(f"isian.{one}") for one in details if read_place(binding.prepared.typed, f"isian.{one}")}
     if not replaced or not places:
         return []
-    view = binding.corrected if key in binding.pending else binding.bound
+    view = binding.get_view(key)
     (draft,) = view.render_drafts(["{}.{}".format(*key)])
     places &= {index_place(one.place) for one in draft.sources}
     for paper in reversed(binding.issued):
@@ -71,20 +74,37 @@ def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
 
 
 def _compare_winners(binding: Binding, paper: IssuedPaper, case: Case) -> tuple[str, str] | None:
-    if paper.values is None or not paper.values.stated.get("penyedia"):
-        return None
-    then = Binding(binding.prepared, binding.issued[: binding.issued.index(paper) + 1])
-    if _find_evaluation(then) is None and not _names_winner(binding, paper.letter.place[:2]):
-        return None
-    issued = evolve(write_places(case, paper.values.stated), screened=then.screened)
-    old = find_winner(_score(binding, issued), sole_bidder=True)
+    verdicts = _read_verdicts(binding, paper)
+    old = _find_issued_winner(binding, verdicts)
     new = find_winner(_score(binding, case), sole_bidder=True)
-    if old is None or new is None or _is_next_invited(binding, old + 1):
+    if old is None or new is None:
         return None
-    old_name, new_name = issued.penyedia[old].get("nama", ""), case.penyedia[new].get("nama", "")
+    old_name, new_name = old.nama or "", case.penyedia[new].get("nama", "")
     # Another name in the same row is a respelling, unless a rival moved up into that row.
-    is_rival = old != new or any(one.get("nama") == new_name for one in issued.penyedia)
+    is_rival = old.ke != new + 1 or any(verdict.nama == new_name for verdict in verdicts)
     return (old_name, new_name) if is_rival and old_name != new_name else None
+
+
+def _find_issued_winner(binding: Binding, verdicts: Collection[Peserta]) -> Peserta | None:
+    for verdict in verdicts:
+        if verdict.hasil == "pemenang" and not _is_next_invited(binding, verdict.ke):
+            return verdict
+    return None
+
+
+def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
+    """Return the verdicts that a paper gave. One that only lists the bidders rests on the evaluation before it."""
+    if paper.values is None or not paper.values.stated.get("penyedia"):
+        return ()
+    if paper.values.verdicts:
+        return paper.values.verdicts
+    then = Binding(binding.prepared, binding.issued[: binding.issued.index(paper) + 1])
+    if then.evaluation is None and not _names_winner(binding, paper.letter.place[:2]):
+        return ()
+    evaluated = then.evaluation.values if then.evaluation else None
+    if evaluated is not None and evaluated.verdicts:
+        return evaluated.verdicts
+    return infer_verdicts(then.issued, binding.prepared)
 
 
 def _names_winner(binding: Binding, key: PaperKey) -> bool:
@@ -95,9 +115,9 @@ def _names_winner(binding: Binding, key: PaperKey) -> bool:
 
 def list_carried_failures(binding: Binding, key: PaperKey) -> list[str]:
     """Return the firms that a new or corrected evaluation still fails by a sanction that has left the list."""
-    if key[0] != _name_evaluation(binding):
+    if key[0] != binding.prepared.evaluation_paper:
         return []
-    view = binding.corrected if key in binding.pending else binding.bound
+    view = binding.get_view(key)
     bidders = _score(binding, view.case)
     return [one.get("nama", "") for one in bidders if is_carried_over(one.get("penawaran", {}))]
 
@@ -108,38 +128,17 @@ def _is_next_invited(binding: Binding, number: int) -> bool:
     return sum(one.id in invitations for one in binding.prepared.productions) > number
 
 
-def _name_evaluation(binding: Binding) -> str | None:
-    """Return the first kind of paper that records who passed and that the case makes."""
-    scoring = binding.prepared.profile.templates.fields.scoring
-    made = {one.id for one in binding.prepared.productions}
-    return next((one for one in (scoring.recorded_in if scoring else ()) if one in made), None)
-
-
-def _find_evaluation(binding: Binding) -> IssuedPaper | None:
-    """Return the latest issued paper of that kind."""
-    kind = _name_evaluation(binding)
-    return next((paper for key, paper in reversed(binding.in_force.items()) if key[0] == kind), None)
-
-
-def _was_passed(binding: Binding, evaluation: IssuedPaper, number: int) -> bool:
-    """A failure from another record leaves no trace in the bid, but its stage was a proposal that issuing confirmed."""
-    if _is_next_invited(binding, number):
-        return False
-    place = f"penyedia[{number}].penawaran"
-    bid = value_at(evaluation.values.stated, place) if evaluation.values else None
-    if not bid or bid.get("gugur") is not None or bid.get("memenuhi") is False:
-        return False
-    return not any(f"{place}.tahap_gugur" in one.usulan for one in binding.issued)
-
-
 def _score(binding: Binding, case: Case) -> tuple[Mapping[str, Any], ...]:
     return binding.prepared.profile.score_bids(case).case.penyedia
 
 
-def _restore(case: Case, passed: Collection[int]) -> Case:
-    """Return the case as if these bidders had never failed."""
-    bidders = list(case.penyedia)
-    for index in passed:
-        bid = {key: one for key, one in bidders[index].get("penawaran", {}).items() if not key.endswith("gugur")}
-        bidders[index] = {"penawaran": {**bid, "memenuhi": True}}
-    return evolve(case, penyedia=tuple(bidders))
+def describe_changed_list(binding: Binding) -> str:
+    """Return a warning if today's blacklist would give a bidder another result than the issued papers did."""
+    if not binding.screened:
+        return ""
+    case = binding.bound.case
+    pairs = zip(_score(binding, case), _score(binding, evolve(case, screened=())), strict=True)
+    if all(bool(find_failure(issued)) == bool(find_failure(today)) for issued, today in pairs):
+        return ""
+    paper = describe_issued(binding.evaluation) if binding.evaluation else "naskah"
+    return f"Hasil peserta mengikuti {paper} yang sudah terbit, meskipun daftar hitam kini berkata lain"

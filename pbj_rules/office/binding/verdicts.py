@@ -1,35 +1,26 @@
-"""What issued papers took from the blacklist. The list changes without any edit of a case, and must not undo them."""
+"""What issued papers said of the bidders. The blacklist changes without any edit, and must not undo them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from pbj_rules.documents.fields.bid_results import SANCTIONED, is_passed
+from pbj_rules.documents.fields.bid_results import is_passed
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.engine.case.bids import ScreenedBidder, find_failure, find_screened
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.sanctions.screening import screen_bidders
+from pbj_rules.office.binding.older_papers import infer_screened
 
 
 def collect_screened(issued: Sequence[IssuedPaper]) -> tuple[ScreenedBidder, ...]:
-    """Return the record of the latest paper that has one. ``issued``: oldest first."""
+    """Return the blacklist's part in the latest verdicts; it fails no sole supplier. ``issued``: oldest first."""
     for paper in reversed(issued):
-        if paper.values is not None and paper.values.screened:
-            return paper.values.screened
-    latest = {(one.nama, one.npwp): one for paper in issued for one in _infer_screened(paper)}
-    return tuple(latest.values())
-
-
-def _infer_screened(paper: IssuedPaper) -> Iterator[ScreenedBidder]:
-    """A paper of 0.4.0 has no record, but it confirmed a stage for each failure, and each pass, that nobody typed."""
-    bidders = _list_bidders(paper)
-    for number, bidder in enumerate(bidders if len(bidders) > 1 else (), 1):
-        bid = f"penyedia[{number}].penawaran"
-        if f"{bid}.tahap_gugur" in paper.usulan and find_failure(bidder) is None:
-            yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), SANCTIONED)
-        elif f"{bid}.memenuhi" in paper.usulan:
-            yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), "")
+        verdicts = paper.values.verdicts if paper.values else ()
+        bids = [verdict for verdict in verdicts if verdict.hasil != "tidak-menawar"]
+        if bids and len(verdicts) > 1:
+            return tuple(ScreenedBidder(bid.nama, bid.npwp, bid.alasan if bid.daftar_hitam else "") for bid in bids)
+    return infer_screened(issued)
 
 
 def find_overturned(paper: IssuedPaper, issued: Sequence[IssuedPaper], case: Case) -> dict[str, bool]:

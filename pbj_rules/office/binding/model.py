@@ -19,7 +19,7 @@ from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.disagreements import (
+from pbj_rules.office.binding.trials import (
     Difference,
     Trials,
     agrees,
@@ -28,7 +28,7 @@ from pbj_rules.office.disagreements import (
     select_printed,
     split_difference,
 )
-from pbj_rules.office.screened_bidders import collect_screened, find_overturned, reopen_screened
+from pbj_rules.office.binding.verdicts import collect_screened, find_overturned, reopen_screened
 from pbj_rules.runtime.tracking import Memo, isolate, note_read
 
 if TYPE_CHECKING:
@@ -56,6 +56,16 @@ class PendingCorrection:
     @property
     def key(self) -> PaperKey:
         return self.paper.letter.place[:2]
+
+    @property
+    def warning(self) -> str:
+        """The warning for a result, with the entry that begins the correction."""
+        places = ", ".join(list(self.differences)[:3]) or "jawabannya"
+        entry = f"{self.paper.letter.entry}.koreksi: {{nomor: {self.paper.number or self.paper.code}, sebab: …}}"
+        return (
+            f"{describe_issued(self.paper)} sudah terbit dan tetap diikuti, sedangkan kasusnya berubah ({places}); "
+            f"kembalikan nilainya, atau tulis `{entry}`"
+        )
 
 
 @define(eq=False)
@@ -133,6 +143,26 @@ class Binding:
         """The case that corrections read: as entered, with the values of the papers that need no correction."""
         return self.release(self.prepared) if self.pending else self.bound
 
+    def get_view(self, key: PaperKey) -> PreparedCase:
+        """Return the view from which a paper, or its correction, would be issued."""
+        return self.corrected if key in self.pending else self.bound
+
+    @property
+    def evaluation(self) -> IssuedPaper | None:
+        """The paper in force that records who passed."""
+        kind = self.prepared.evaluation_paper
+        return next((paper for key, paper in reversed(self.in_force.items()) if key[0] == kind), None)
+
+    def join_findings(
+        self, get_view: Callable[[PaperKey], PreparedCase], bound: PreparedCase
+    ) -> tuple[Pemeriksaan, ...]:
+        """Return the failed checks of new papers and of begun corrections, then the papers that an answer overruled."""
+        found = list(bound.findings)
+        begun = next((key for key, pending in self.pending.items() if pending.is_begun), None)
+        more = list(get_view(begun).findings) if begun else []
+        more += [pending.overruled for pending in self.pending.values() if pending.overruled]
+        return (*found, *(finding for finding in more if finding not in found))
+
     @cached_property
     def places(self) -> frozenset[str]:
         """The places at which `bound` has an issued paper's value."""
@@ -145,9 +175,7 @@ class Binding:
 
     def _release_screened(self, released: Collection[PaperKey]) -> tuple[ScreenedBidder, ...]:
         """The list is read anew when the evaluation is corrected, or else the first paper that named the winner."""
-        scoring = self.prepared.profile.templates.fields.scoring
-        kinds = scoring.recorded_in if scoring else ()
-        deciding = [key for kind in kinds for key in reversed(self.in_force) if key[0] == kind]
+        deciding = [self.evaluation.letter.place[:2]] if self.evaluation else []
         deciding += [one.letter.place[:2] for one in self.issued if collect_screened([one])]
         if deciding and deciding[0] in released:
             return reopen_screened(self.screened, self.prepared.typed)
@@ -359,7 +387,7 @@ class Binding:
         may_decide = any(not place.startswith(("isian.", "pejabat.")) for place in stated)
         bound = evolve(write_places(case, kept), screened=screened)
         return prepared.with_values(
-            bound, view, entered=case, may_decide=may_decide, confirmed=self._confirmed, issued=tuple(self.in_force)
+            bound, view, entered=case, may_decide=may_decide, confirmed=self._confirmed, issued=self.issued
         )
 
     @cached_property

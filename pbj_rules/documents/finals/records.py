@@ -1,0 +1,152 @@
+"""Issued papers that a host keeps itself: one text for each, which it saves and hands back."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from base64 import b64decode, b64encode
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import date
+from typing import Any, Final
+
+from attrs import asdict, define, evolve, field, frozen
+
+from pbj_rules.documents.papers.letters import FunctionSource, IssuedPaper, Letter, NotingSource, NumberSource, Package
+from pbj_rules.documents.papers.paper import Paper, Peringatan
+from pbj_rules.documents.papers.printed_values import PrintedValues
+from pbj_rules.engine.case.model import Case
+from pbj_rules.errors import InputError, refuse_argument
+from pbj_rules.inputs.formats import current_tag, parse_version
+
+ADVICE: Final = "simpan `Paper.record` setiap naskah, lalu berikan semuanya lewat `prepare(…, issued=…)`"
+_KIND: Final = "terbit"
+
+
+@frozen
+class Record:
+    """An issued paper with its file. ``position``: how many papers its case had issued before it."""
+
+    position: int
+    paper: IssuedPaper
+    content: bytes = field(repr=False)
+
+    def to_json(self) -> str:
+        """Return its text, in ASCII. A JSON column may reorder or respace it."""
+        paper = self.paper
+        parts = {
+            "skema": current_tag(_KIND),
+            "ke": self.position,
+            "surat": asdict(paper.letter) | {"day": paper.letter.day.isoformat()},
+            "nomor": paper.number,
+            "kode": paper.code,
+            "alasan": dict(paper.reasons),
+            "nilai": paper.values and paper.values.to_json(),
+            "isi": b64encode(self.content).decode(),
+        }
+        return json.dumps(parts | {"sidik": _digest(parts)})
+
+
+def read_records(texts: Iterable[str], case: Case) -> tuple[Record, ...]:
+    """Return records in the order of issue. Raises InputError for another case's, a gap, or two of one paper."""
+    if isinstance(texts, str | bytes | Mapping) or not isinstance(texts, Iterable):
+        raise refuse_argument("issued", texts, "daftar `Paper.record`, atau () bila belum ada")
+    by_place: dict[tuple[str, int, str], Record] = {}
+    for number, text in enumerate(texts, 1):
+        path = f"issued[{number}]"
+        record = _parse_record(text, path)
+        letter = record.paper.letter
+        if letter.case != case.kasus or not letter.package.is_same(Package.of(case)):
+            message = f"rekaman ini milik kasus atau paket lain daripada `{case.kasus}` ini"
+            remedy = "berikan hanya rekaman kasus ini; nama kasus, dan kode RUP atau nama paketnya, harus tetap sama"
+            raise InputError.of(message, path=path, remedy=remedy, kode="nama-kasus-sudah-dipakai")
+        if by_place.setdefault(letter.place, record).content != record.content:
+            raise _refuse(f"ada dua rekaman yang berbeda untuk `{letter.paper}`", path, "pakai yang ditandatangani")
+    records = sorted(by_place.values(), key=lambda record: (record.position, record.paper.code))
+    for position, record in enumerate(records):
+        if record.position > position:
+            raise _refuse(f"rekaman naskah yang terbit ke-{position + 1} tidak ada", "issued", ADVICE)
+    return tuple(records)
+
+
+def _parse_record(text: Any, path: str) -> Record:
+    try:
+        parts = dict(text if isinstance(text, Mapping) else json.loads(text))
+    except (TypeError, ValueError, RecursionError):
+        parts = {}
+    version = parse_version(parts.get("skema"), _KIND)
+    if version is None or parts.pop("sidik", None) != _digest(parts):
+        raise _refuse("ini bukan `Paper.record` yang utuh", path, "berikan teksnya seperti ketika disimpan")
+    written = parts["surat"]
+    letter = Letter(**written | {"day": date.fromisoformat(written["day"]), "package": Package(**written["package"])})
+    values = parts["nilai"] and PrintedValues.from_json(parts["nilai"])
+    paper = IssuedPaper(letter, parts["nomor"], parts["kode"], parts["alasan"], values=values)
+    return Record(parts["ke"], paper, b64decode(parts["isi"]))
+
+
+def _digest(parts: Mapping[str, Any]) -> str:
+    return hashlib.sha256(json.dumps(parts, sort_keys=True, default=str).encode()).hexdigest()
+
+
+def _refuse(message: str, path: str, remedy: str) -> InputError:
+    return InputError.of(message, path=path, remedy=remedy, kode="rekaman-tidak-utuh")
+
+
+@define
+class RecordKeeper:
+    """A `KeepingSource` made of a host's numbers and records. It lasts one call, so a rollback leaves nothing.
+
+    ``unread``: the papers that have a number and no record.
+    """
+
+    numbers: NumberSource
+    given: Sequence[Record]
+    unread: set[tuple[str, int]] = field(factory=set, init=False)
+    _new: dict[tuple[str, int], Record] = field(factory=dict, init=False)
+    _reprinted: set[tuple[str, int]] = field(factory=set, init=False)
+
+    @contextmanager
+    def issue(self) -> Iterator[Callable[[Letter], str | None]]:
+        with self.numbers.issue() as give:
+
+            def number(letter: Letter) -> str | None:
+                known = self.numbers.given_before(letter)
+                if not known:
+                    return give(letter)
+                self._reprinted.add(letter.place[:2])
+                # A function may ignore `new`, and would skip a number if it were asked again.
+                return known if isinstance(self.numbers, FunctionSource) else give(letter)
+
+            yield number
+
+    def given_before(self, letter: Letter, /) -> str | None:
+        number = self.numbers.given_before(letter)
+        if number:
+            self.unread.add(letter.place[:2])
+        return number
+
+    def holder(self, office: str, paper: str, year: int, number: str, /) -> Letter | None:
+        return self.numbers.holder(office, paper, year, number)
+
+    def note(self, letter: Letter, year: int, number: str, /) -> None:
+        if isinstance(self.numbers, NotingSource):
+            self.numbers.note(letter, year, number)
+
+    def issued_of(self, _case: str, _package: Package, /) -> list[IssuedPaper]:
+        return [record.paper for record in (*self.given, *self._new.values())]
+
+    def content_of(self, paper: IssuedPaper, /) -> bytes:
+        return next(record.content for record in (*self.given, *self._new.values()) if record.paper is paper)
+
+    def keep_paper(self, paper: IssuedPaper, content: bytes, /) -> None:
+        self._new[paper.letter.place[:2]] = Record(len(self.given) + len(self._new), paper, content)
+
+    def attach_record(self, key: tuple[str, int], paper: Paper) -> Paper:
+        """Return a paper with its record, if this call issued it."""
+        if key not in self._new:
+            return paper
+        paper = evolve(paper, record=self._new[key].to_json())
+        if key not in self._reprinted:
+            return paper
+        text = "Nomor naskah ini sudah pernah diberikan. Berkas ini dibuat dari data sekarang"
+        return paper.add_warnings(Peringatan("dicetak-ulang", f"{text}, dan dapat berbeda dari yang terbit; {ADVICE}"))

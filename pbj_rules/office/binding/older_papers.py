@@ -1,0 +1,52 @@
+"""Infers the verdicts of papers from 0.5.0 and earlier, which stored only what they read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING
+
+from attrs import evolve
+
+from pbj_rules.documents.fields.bid_results import SANCTIONED, list_verdicts
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import PrintedValues, write_places
+from pbj_rules.engine.case.bids import ScreenedBidder, find_failure
+from pbj_rules.engine.result import Peserta
+
+if TYPE_CHECKING:
+    from pbj_rules.office.case_view import CaseView
+
+
+def infer_verdicts(issued: Sequence[IssuedPaper], view: CaseView) -> tuple[Peserta, ...]:
+    """Score the bids again as the last of these papers read them."""
+    values = issued[-1].values
+    if values is None or not values.stated.get("penyedia"):
+        return ()
+    case = evolve(write_places(view.case, values.stated), screened=infer_screened(issued))
+    return list_verdicts(view.profile.score_bids(case).case.penyedia)
+
+
+def infer_screened(issued: Sequence[IssuedPaper]) -> tuple[ScreenedBidder, ...]:
+    """Return whom these papers failed and passed by the blacklist. ``issued``: oldest first."""
+    stored = [paper.values for paper in issued if paper.values is not None]
+    for values in reversed(stored):
+        if values.screened:
+            return values.screened
+    latest = {}
+    for values in stored:
+        for firm in _read_proposals(values):
+            latest[firm.nama, firm.npwp] = firm
+    return tuple(latest.values())
+
+
+def _read_proposals(values: PrintedValues) -> Iterator[ScreenedBidder]:
+    """A paper of 0.4.0 confirmed a stage for each failure, and each pass, that nobody typed."""
+    bidders = values.stated.get("penyedia") or ()
+    if len(bidders) < 2:
+        return
+    for number, bidder in enumerate(bidders, 1):
+        bid = f"penyedia[{number}].penawaran"
+        if f"{bid}.tahap_gugur" in values.usulan and find_failure(bidder) is None:
+            yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), SANCTIONED)
+        elif f"{bid}.memenuhi" in values.usulan:
+            yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), "")

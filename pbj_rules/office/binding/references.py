@@ -1,0 +1,27 @@
+"""The case that reviews and verification compare files with, now and before some of its papers were issued."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from attrs import evolve
+
+from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.office.binding.model import Binding
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
+
+
+def build_reference(
+    binding: Binding, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None
+) -> CaseReference:
+    """Return the papers as they would be issued now. ``prepared`` and ``allows``: as for `Binding.bind`."""
+
+    def rewind(count: int) -> CaseReference:
+        return build_reference(Binding(binding.prepared, binding.issued[:count]), prepared, allows)
+
+    begun = ["{}.{}".format(*key) for key, pending in binding.pending.items() if pending.is_begun]
+    corrections = dict.fromkeys(begun, binding.release(prepared, allows).reference) if begun else {}
+    return evolve(binding.bind(prepared, allows).reference, rewind=rewind, corrections=corrections)

@@ -1,0 +1,205 @@
+"""One view of a case, as typed or with issued values: its schedule, its checks and its drafts."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Self, TypeVar
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.errors import InputError
+from pbj_rules.office.case_drafting import CaseDrafting
+from pbj_rules.office.checking.case_checks import CaseChecks
+from pbj_rules.runtime.tracking import Memo
+
+if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
+    from pbj_rules.documents.papers.case_papers import CasePapers
+    from pbj_rules.documents.papers.draft_states import DraftState
+    from pbj_rules.documents.papers.letters import IssuedPaper
+    from pbj_rules.documents.papers.production import Production
+    from pbj_rules.documents.papers.profile import Profile
+    from pbj_rules.documents.papers.rendering import Rendered
+    from pbj_rules.engine.case.model import Case
+    from pbj_rules.engine.regulation.model import Regulation
+    from pbj_rules.engine.result import Pemeriksaan, Peserta, Result
+    from pbj_rules.office.checking.skipped_checks import StoredChecks
+    from pbj_rules.office.edit_cache import EditCache
+    from pbj_rules.office.model import Office
+
+
+T = TypeVar("T")
+
+
+@frozen(eq=False)
+class CaseView:
+    """The internal steps of a `PreparedCase`. Each runs once, on first use, and reads only ``typed``."""
+
+    office: Office = field(repr=False)
+    typed: Case
+    _evaluated: Result = field(repr=False)
+    _cache: EditCache | None = field(default=None, kw_only=True, repr=False)
+    _view: str = field(default="", kw_only=True, repr=False)
+    _entered: Case | None = field(default=None, kw_only=True, repr=False)
+    _stored: StoredChecks | None = field(default=None, kw_only=True, repr=False)  # of a closed package
+    _confirmed: Collection[str] = field(default=(), kw_only=True, repr=False)
+    _issued: Sequence[IssuedPaper] = field(default=(), kw_only=True, repr=False)
+
+    @property
+    def evaluated(self) -> Result:
+        """The result without the checks."""
+        return self._evaluated
+
+    def with_values(
+        self,
+        case: Case,
+        view: str | None = None,
+        *,
+        entered: Case | None = None,
+        may_decide: bool = False,
+        confirmed: Collection[str] = (),
+        issued: Sequence[IssuedPaper] = (),
+    ) -> Self:
+        """Return a view of the case with issued values written in. ``entered``: what of it was stated.
+
+        It keeps the decisions of the case as entered; ``may_decide``: rules may read a value that differs.
+        ``confirmed``: the places of the assumptions that the papers ``issued`` confirmed.
+        """
+        if view is None:
+            remedy = "untuk mengubah kasus, pakai `office.prepare(with_values(prepared.typed, {…}))`"
+            raise InputError.of("`PreparedCase.with_values` bukan untuk umum", remedy=remedy, kode="argumen-salah")
+        result = self._evaluated
+        if may_decide and self.decides_like(case):
+            result = self.office.engine.evaluate(case, perbedaan=True)
+        return evolve(
+            self, typed=case, evaluated=result, view=view, entered=entered, confirmed=confirmed, issued=issued
+        )
+
+    def decides_like(self, case: Case) -> bool:
+        """Return whether another state of the case takes the same way with the same decisions."""
+        own, other = self._evaluated, self.office.engine.evaluate(case)
+        outcomes = [(one.nilai, one.hasil) for one in own.keputusan]
+        return own.jalur == other.jalur and outcomes == [(one.nilai, one.hasil) for one in other.keputusan]
+
+    def remember(self, question: Hashable, answer: Callable[..., T], *arguments: Any) -> T:
+        """Return an answer that depends on nothing but ``question``, from an earlier revision if that had it."""
+        return answer(*arguments) if self._cache is None else self._cache.remember(question, answer, *arguments)
+
+    def recall_entered(self, context: object) -> Memo:
+        """Return what earlier revisions found out about the case as entered, as far as it still holds."""
+        return Memo() if self._cache is None else self._cache.advance("entered", (context, self.profile), self.typed)
+
+    @cached_property
+    def _drafting(self) -> CaseDrafting:
+        return CaseDrafting(
+            self.office, self.typed, self._evaluated, self._confirmed, self._cache, self._view, len(self._issued)
+        )
+
+    @cached_property
+    def _checks(self) -> CaseChecks:
+        in_force = {paper.letter.place[:2] for paper in self._issued}
+        return CaseChecks(self._drafting, self._entered, self._stored, in_force)
+
+    @property
+    def profile(self) -> Profile:
+        """The office's profile, in which the case's unit is also found under a former name."""
+        return self._drafting.profile
+
+    @property
+    def regulation(self) -> Regulation:
+        """The regulation that decides the case."""
+        return self._drafting.regulation
+
+    @property
+    def case(self) -> Case:
+        """The case with the days that its schedule gives."""
+        return self._drafting.case
+
+    @property
+    def papers(self) -> CasePapers:
+        """What its papers are made from."""
+        return self._drafting.papers
+
+    @property
+    def entered(self) -> Case:
+        """The case without what its schedule and issued papers add."""
+        return self._entered or self.typed
+
+    @property
+    def findings(self) -> tuple[Pemeriksaan, ...]:
+        """The checks that fail on the values that the papers print, then the papers that contradict a decision."""
+        return self._checks.findings
+
+    @property
+    def evaluation_paper(self) -> str | None:
+        """The id of the paper that records who passed, once the case makes one."""
+        scoring = self.office.templates.fields.scoring
+        made = {paper.id for paper in self.productions}
+        return next((paper for paper in (scoring.recorded_in if scoring else ()) if paper in made), None)
+
+    @cached_property
+    def verdicts(self) -> tuple[Peserta, ...]:
+        """The outcome of each bidder, as the papers print it; empty while nobody has bid."""
+        if not any(bidder.get("penawaran") for bidder in self.typed.penyedia):
+            return ()
+        from pbj_rules.documents.fields.bid_results import list_verdicts
+
+        bidders, status = self._checks.score_bids(), self._evaluated.status
+        verdicts = list_verdicts(bidders, has_winner=status not in ("gagal", "kembali"))
+        if self.typed.screened or any(paper.values and paper.values.verdicts for paper in self._issued):
+            return verdicts
+        is_reached = self.evaluation_paper is not None or status == "selesai"
+        passed = [bidders[verdict.ke - 1] for verdict in verdicts if verdict.hasil in ("pemenang", "lulus")]
+        if is_reached and all(bidder.get("penawaran", {}).get("memenuhi") for bidder in passed):
+            return verdicts
+        return tuple(evolve(verdict, usulan=True) for verdict in verdicts)
+
+    def weigh_finding(self, finding: Pemeriksaan, paper: Production, prints: Callable[[str], bool]) -> Pemeriksaan:
+        """Return a finding with its level for one paper. ``prints``: tests whether that prints a place."""
+        return self._checks.holds.weigh(finding, paper, prints)
+
+    def validate(self) -> None:
+        """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
+        self.add_checks(self._evaluated)
+        self._checks.validate()
+
+    def render_drafts(self, only: Iterable[str] | None) -> tuple[Rendered, ...]:
+        """Return some drafts, named as in `render`, with their templates and values. Raises InputError."""
+        return self.papers.draft(only)
+
+    def add_checks(self, result: Result) -> Result:
+        """Return a result with the failed checks, and with a warning of those that the templates cannot serve."""
+        result, warnings = evolve(result, pemeriksaan=self._checks.findings, peserta=self.verdicts), self.case.doubts
+        if source := self.case.sumber_daftar_hitam:  # the engine knows no proposed dates
+            from pbj_rules.engine.evaluation.decision_days import view_screening
+            from pbj_rules.engine.sanctions.notices import list_warnings
+
+            typed, printed = (view_screening(one, self.regulation, result.jalur) for one in (self.typed, self.case))
+            current = tuple(list_warnings(source, printed.tanggal))
+            outdated = set(list_warnings(source, typed.tanggal)).difference(current)
+            result = evolve(result, peringatan=tuple(one for one in result.peringatan if one not in outdated))
+            warnings += current
+        if self._stored is None and (dropped := self.office.checks(self.regulation).dropped):
+            warnings += (
+                f"folder templat tidak memuat isian atau rumus yang diperlukan {len(dropped)} pemeriksaan, jadi itu "
+                f"tidak dijalankan seluruhnya: {', '.join(dropped)}; mutakhirkan folder itu dengan `pbj upgrade`",
+            )
+        if self.typed.isian:
+            warnings += tuple(self.papers.list_unmet_requests(self.typed, self.regulation.dokumen))
+        added = [one for one in warnings if one not in result.peringatan]
+        return evolve(result, peringatan=(*result.peringatan, *added)) if added else result
+
+    @property
+    def productions(self) -> tuple[Production, ...]:
+        """The papers that the case produces, in order."""
+        return self._drafting.productions
+
+    @cached_property
+    def drafts(self) -> tuple[Rendered, ...]:
+        """Every draft with its template and values. Raises InputError."""
+        return self.render_drafts(None)
+
+    @property
+    def draft_states(self) -> tuple[DraftState, ...]:
+        """What each draft lacks and proposes. Raises InputError."""
+        return self._drafting.draft_states

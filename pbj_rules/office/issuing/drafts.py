@@ -1,0 +1,75 @@
+"""Makes drafts from the views that issuing reads, so that a draft shows what would be issued."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import cache, partial
+from typing import TYPE_CHECKING
+
+from attrs import evolve
+
+from pbj_rules.documents.papers.paper import LateWarnings, Paper, Peringatan
+from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.values.arithmetic import use_own_arithmetic
+
+if TYPE_CHECKING:  # imported where they are used: a case with nothing issued needs none of them
+    from pbj_rules.office.binding.model import Binding
+    from pbj_rules.office.prepared import PreparedCase
+    from pbj_rules.office.registers import Reading
+
+
+@use_own_arithmetic
+def draft_papers(prepared: PreparedCase, reading: Reading, only: Iterable[str] | None) -> tuple[Paper, ...]:
+    """Return drafts in order. A paper in force comes back as it was issued, until its correction is begun."""
+    binding = reading.binding
+    drafts = prepared.render_drafts(only) if binding is None else _draft_bound(binding, reading, only)
+    papers = []
+    for draft in drafts:
+        paper = draft.paper.add_warnings(Peringatan(*reading.trouble)) if reading.trouble else draft.paper
+        late = LateWarnings(cache(partial(_foresee_warnings, prepared, binding, draft)))
+        papers.append(evolve(paper, late=late))
+    return tuple(papers)
+
+
+def _draft_bound(binding: Binding, reading: Reading, only: Iterable[str] | None) -> list[Rendered]:
+    from pbj_rules.documents.papers.issuing import hand_back
+    from pbj_rules.office.binding.model import describe_issued
+    from pbj_rules.office.issuing.bound import list_obstacles, warn_overruled
+    from pbj_rules.office.issuing.paper_warnings import warn_changed_list
+
+    keys = [(made.id, made.number) for made in binding.prepared.papers.select(only)]
+    drafts = {}
+    for view in dict.fromkeys(map(binding.get_view, keys)):
+        names = ["{}.{}".format(*key) for key in keys if binding.get_view(key) is view]
+        for draft in view.render_drafts(names):
+            drafts[draft.production.id, draft.production.number] = draft
+    for key, draft in drafts.items():
+        paper, issued = draft.paper, binding.in_force.get(key)
+        if issued is None:
+            for problem in list_obstacles(binding, [draft]):
+                text = f"{problem.message}; {problem.remedy}"
+                paper = paper.add_warnings(Peringatan(problem.kode, text, "salah", (problem.path,)))
+            paper = paper.add_warnings(warn_overruled(binding, draft), warn_changed_list(binding, draft))
+        elif not binding.is_begun(key):
+            note = Peringatan("sudah-terbit", f"Ini bukan konsep: {describe_issued(issued)} sudah terbit", "info")
+            paper = hand_back(issued, reading.load_content(issued), paper).add_warnings(note, is_noted=False)
+        drafts[key] = draft.with_paper(paper)
+    return [drafts[key] for key in keys]
+
+
+@use_own_arithmetic
+def _foresee_warnings(prepared: PreparedCase, binding: Binding | None, draft: Rendered) -> tuple[Peringatan, ...]:
+    """Return the further warnings that issuing would give, apart from those about the register."""
+    from pbj_rules.office.binding.model import Binding
+    from pbj_rules.office.issuing.consent import Caller, Consent, Demand
+    from pbj_rules.office.issuing.doubts import Candidate, Subject, list_doubts
+    from pbj_rules.office.issuing.paper_warnings import warn_signer
+
+    key = draft.production.id, draft.production.number
+    candidate = Candidate(key, "{}.{}".format(*key), draft.day, draft.paper.usulan, "")
+    subject = Subject(binding or Binding(prepared, ()), [candidate], prepared.office.now().date())
+    consent = Consent(Caller.LIBRARY)
+    doubts = [doubt for doubt in list_doubts(subject) if consent.get_demand(doubt) is not Demand.IGNORE]
+    view = subject.get_view(candidate)
+    paper = evolve(draft.paper, tak_terperiksa=view.find_skipped(draft), nilai_contoh=view.find_examples(draft))
+    return warn_signer(paper, draft, candidate, subject, doubts).peringatan[len(paper.peringatan) :]

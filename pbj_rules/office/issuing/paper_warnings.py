@@ -1,0 +1,73 @@
+"""Collects what the signer of a paper should know, for drafts and final papers alike."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from pbj_rules.documents.papers.contradicting import match_printed, touching
+from pbj_rules.documents.papers.paper import Paper, Peringatan
+from pbj_rules.documents.papers.parties import find_signers
+from pbj_rules.documents.papers.printed_values import find_paper, index_place, locate_paper
+from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.issuing.bound import FOLLOWS_ISSUED
+from pbj_rules.office.issuing.doubts import FINDING, Candidate, Doubt, Subject
+from pbj_rules.office.issuing.winner_changes import describe_changed_list
+
+
+def warn_signer(paper: Paper, made: Rendered, candidate: Candidate, subject: Subject, doubts: Sequence[Doubt]) -> Paper:
+    """Return a paper with its doubts, its findings, and what it lacks or assumes."""
+    findings = {subject.quote(finding): finding for finding in _list_findings(made, candidate, subject)}
+    for doubt in doubts:
+        if candidate.name not in doubt.papers:
+            continue
+        if doubt.text in findings:
+            paper = paper.add_warnings(_describe_finding(findings.pop(doubt.text), doubt.text))
+        else:
+            paper = paper.add_warnings(Peringatan(doubt.kind, doubt.describe(f"`{paper.id}`")))
+    for text, finding in findings.items():
+        is_own = finding.alasan is None and find_paper(finding.tempat[0]) == candidate.key
+        paper = paper.add_warnings(_describe_finding(finding, text), is_noted=is_own)
+    if candidate.key not in subject.binding.in_force:
+        paper = paper.add_warnings(warn_changed_list(subject.binding, made), is_noted=False)
+    return paper.add_warnings(*_describe_values(paper, candidate), is_noted=False)
+
+
+def warn_changed_list(binding: Binding, made: Rendered) -> Peringatan:
+    """Return the warning that a paper follows issued results instead of today's blacklist; empty if it does not."""
+    names_bidders = any(source.place == "penyedia" for source in made.sources)
+    return Peringatan(FOLLOWS_ISSUED, describe_changed_list(binding) if names_bidders else "")
+
+
+def _list_findings(made: Rendered, candidate: Candidate, subject: Subject) -> Iterator[Pemeriksaan]:
+    """Yield the findings about a paper's entries, or about what it prints, with their levels for that paper."""
+    view = subject.get_view(candidate)
+    if not view.findings:
+        return
+    templates = view.profile.templates
+    signers = find_signers(view.case, view.profile, made.production, made.context["tanggal"])
+    printed = touching(view.findings, made.production, made.compiled, templates, signers)
+    prints = match_printed(made.production, made.compiled, templates, signers)
+    for finding in view.findings:
+        if finding in printed or candidate.key in map(find_paper, finding.tempat[:1]):
+            yield view.weigh_finding(finding, made.production, prints)
+
+
+def _describe_finding(finding: Pemeriksaan, text: str) -> Peringatan:
+    blocks = finding.tingkat == "salah" and finding.alasan is None
+    return Peringatan(FINDING, text, "salah" if blocks else "periksa", finding.tempat, finding.id)
+
+
+def _describe_values(paper: Paper, candidate: Candidate) -> Iterator[Peringatan]:
+    own_number = f"{locate_paper(candidate.key)}.nomor"
+    blanks = tuple(place for place in paper.kosong if index_place(place) != own_number)
+    if blanks:
+        yield Peringatan("kosong", f"Masih ada {len(blanks)} isian kosong", "salah", blanks)
+    for check in paper.tak_terperiksa:
+        yield Peringatan("tak-terperiksa", check.pesan, tempat=check.kurang, pemeriksaan=check.id)
+    if paper.nilai_contoh:
+        yield Peringatan("nilai-contoh", f"Naskah ini memuat nilai contoh: {'; '.join(paper.nilai_contoh)}")
+    if paper.usulan:
+        text = f"{len(paper.usulan)} nilai diusulkan oleh program, bukan diketik"
+        yield Peringatan("usulan", text, "info", paper.usulan)
