@@ -5,6 +5,12 @@ pemenang: # penawar peringkat 1 yang tidak gugur
   peserta_tunggal: ya # tanpa peringkat 1: satu-satunya penyedia dalam kasus, kecuali ia gugur
   # Bila pelaku usaha diundang satu per satu, naskah ini hanya menyebut penerima undangan terakhir sebelumnya.
   menurut_undangan: {ba-evaluasi: undangan-langsung, ba-pembuktian: undangan-langsung, ba-klarifikasi-negosiasi: undangan-langsung}
+  # Pemenang yang `keluar` digantikan cadangannya sejak tanggal itu, kecuali pada naskah tentang hasil pemilihan.
+  hasil_pemilihan: [ba-evaluasi, ba-pembuktian, ba-klarifikasi-negosiasi, bahp, ba-hasil-langsung, ba-penetapan-pemenang, pengumuman-pemenang,
+                    pengumuman-penunjukan, laporan-hasil-pemilihan, tembusan-hasil, keputusan-reviu-hasil, ba-penyelesaian-penolakan, keputusan-pa]
+  penunjukan: sppbj # satu untuk setiap pemenang yang sempat ditunjuk
+  persiapan: [ba-rapat-persiapan-kontrak] # seperti penunjukannya, tetap benar dan tidak mengikat lagi sesudah pemenang itu keluar
+  kontrak: kontrak # sesudah tanggalnya tidak ada yang dapat keluar
 
 harga: # yang pertama terisi berlaku; cara memeringkatnya ada dalam `penilaian` di isian.yaml
   dievaluasi: [harga_terkoreksi, harga]
@@ -80,7 +86,8 @@ naskah:
 temuan: # arti temuan pemeriksaan bagi penerbitan
   # Meskipun hanya `periksa`, di halaman naskah yang pertama ditunjuknya memerlukan alasan; program diperingatkan.
   perlu_alasan: [pembayaran-terakhir-sebelum-serah-terima, naskah-pendahulu-tidak-ada, penyedia-terpilih-belum-dicatat,
-                 peringkat-tanpa-nilai-teknis, pa-dianggap-setuju-terlalu-dini, sanksi-sesudah-pengecekan, pendaftaran-auditor-tidak-runtut]
+                 peringkat-tanpa-nilai-teknis, pa-dianggap-setuju-terlalu-dini, sanksi-sesudah-pengecekan, pendaftaran-auditor-tidak-runtut,
+                 pembayaran-tidak-mengikuti-adendum]
   hanya_menahan: # naskah lain yang mencetak nilainya tetap benar
     pembayaran-terakhir-sebelum-serah-terima: [ba-pembayaran]
     aset-melebihi-yang-diterima: [penyerahan-ke-pa]
@@ -90,7 +97,7 @@ temuan: # arti temuan pemeriksaan bagi penerbitan
   # Pemeriksaan yang menyebut salah satu nama atau dasar ini menguji hitungan templat. Seperti templatnya, ia selalu yang terbaru,
   # juga dalam paket yang memakai aturan lama.
   ikut_templat: [hitungan, dihitung, ba-pembayaran, ba-uang-muka, kuitansi, perhitungan-denda, adendum-kontrak, penyerahan-ke-pa, bast, bast-akhir,
-                 ba-hasil-langsung, batas_penawaran, batas_pemasukan, tenggat, diubah, diusulkan, awal_tahun_anggaran, dievaluasi]
+                 ba-hasil-langsung, batas_penawaran, batas_pemasukan, tenggat, diubah, diusulkan, awal_tahun_anggaran, dievaluasi, keluar]
 
 # Urutan metode di halaman. Yang pertama dibolehkan hukum bagi jenis dan nilai paketnya dianjurkan.
 urutan_metode: [pengadaan-langsung, seleksi, tender, e-purchasing, tender-cepat, penunjukan-langsung]
@@ -321,6 +328,7 @@ jadwal:
   #   sppbj.tanggal, adendum[1].tanggal   isian suatu naskah; isian naskah yang kesekian
   #   kontrak.jaminan.mulai               kolom tabel
   #   penyedia.penawaran.tanggal          setiap penawaran
+  #   penyedia.keluar.tanggal             hari terakhir seorang pemenang keluar
   #   tahap.ID.mulai, .selesai, .semula   awal tahap, akhirnya, dan akhirnya sebelum adendum
   #   tahap.batas-penawaran.selesai       batas penawaran, termasuk perpanjangannya
   #   tahun_anggaran.mulai                hari pertama tahun anggaran
@@ -381,6 +389,9 @@ jadwal:
          bila: {paket.jenis: [konsultansi]}}
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [ba-klarifikasi-negosiasi.tanggal], bila_melalui: tender-seleksi/14b,
          bila: {paket.jenis: [konsultansi]}, paling_sedikit: 1, kecuali_tutup_jam_kerja: masa-sanggah}
+    pemenang-keluar:
+      - {dari: [penyedia.keluar.tanggal], sampai: [sppbj.tanggal, kontrak.tanggal]}
+      - {dari: [ba-penetapan-pemenang.tanggal], sampai: [penyedia.keluar.tanggal], pasangan: semua}
     sppbj-sebelum-jawaban-sanggah:
       - {dari: [jawaban-sanggah.tanggal], sampai: [sppbj.tanggal]}
     pengumuman-prakualifikasi-kurang-lama:

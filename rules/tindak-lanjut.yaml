@@ -61,6 +61,14 @@ akhir:
   - {bila: [dibatalkan], judul: Proses dihentikan, langkah: [batalkan]}
   - {bila: [ditolak], judul: Permohonan ditolak, langkah: [ulangi, arsipkan]}
 
+# Bila pemenang dan semua cadangannya keluar, apa pun yang masih ditanyakan: Lampiran I 6.1 Peraturan LKPP 3/2026.
+tanpa_cadangan:
+  - {bila: [tender-seleksi/10], judul: Pemenang keluar dan tidak ada pemenang cadangan, langkah: [tender-ulang, batalkan]}
+  - bila: [tender-cepat/9, pengadaan-langsung/9, penunjukan-langsung/13]
+    judul: Pemenang keluar dan tidak ada pemenang cadangan
+    langkah: [pemilihan-ulang, batalkan]
+  - {bila: [menunggu, selesai], judul: Pemenang keluar dan tidak ada pemenang cadangan, langkah: [batalkan]}
+
 # Naskah yang, begitu terbit, mengakhiri paket sebelum langkah terakhirnya. Pertanyaan dan konsep `gugur` bukan pekerjaan lagi.
 penghentian:
   - naskah: pemutusan-kontrak
@@ -132,10 +140,16 @@ susulan:
     tempat: isian.kontrak.disetor
 
 # Berlaku pada setiap putaran baru: yang dikosongkan, yang tetap, dan naskah yang isiannya dibawa selain nomor dan tanggal.
-hapus: [isian.bahp, isian.ba-penetapan-pemenang, isian.pengumuman-pemenang] # juga bila hanya dirujuk
+hapus: [isian.bahp, isian.ba-penetapan-pemenang, isian.pengumuman-pemenang, penyedia.keluar] # juga bila hanya dirujuk
 tetap: [isian.sk-pejabat-pengadaan, isian.pakta-integritas, isian.penyelenggara, isian.kontrak.lingkup, isian.kontrak.masa_hari,
         isian.kontrak.jenis, isian.kontrak.denda]
 disalin: [jadwal-pemilihan, pengumuman-prakualifikasi, pengumuman-tender, undangan-tender-cepat]
+# Supaya naskahnya menyatakan pengulangan itu. Dari setiap daftar dirujuk naskah pertama yang terbit dalam putaran lalu.
+dicatat: isian.pengulangan.putaran
+dirujuk:
+  dasar: [ba-tender-gagal, laporan-prakualifikasi-gagal, keputusan-pa, ba-penyelesaian-penolakan, jawaban-sanggah-banding, jawaban-sanggah,
+          jawaban-sanggah-kualifikasi]
+  diganti: [ba-penetapan-pemenang, bahp, ba-hasil-langsung, ba-penetapan-kualifikasi]
 
 # Arti kuncinya: `Step` dalam pbj_rules/app/packages/endings.py.
 langkah:

@@ -15,7 +15,7 @@ isian:
     tipe: pilihan
     pilihan: [kondisi lapangan, perubahan jadwal, administrasi, keadaan kahar, pemberian kesempatan]
   justifikasi: {judul: justifikasi teknis, tipe: paragraf}
-  perubahan: # selain nilai, waktu, dan jaminan
+  perubahan: # selain yang mempunyai isiannya sendiri
     judul: ketentuan lain yang berubah
     tipe: daftar
     wajib: false
@@ -37,7 +37,32 @@ isian:
   selesai_baru: {judul: tanggal selesai setelah adendum, tipe: tanggal, utama: true}
   tanpa_denda_sampai: {judul: hari terakhir tanpa denda keterlambatan, tipe: tanggal}
   jaminan_baru: {judul: jaminan pelaksanaan berlaku sampai, tipe: tanggal}
+  rekening_baru:
+    judul: rekening penyedia yang baru
+    tipe: kelompok
+    wajib: false
+    kolom:
+      bank: {judul: bank rekening baru, tipe: teks}
+      nomor: {judul: nomor rekening baru, tipe: teks}
+      atas_nama: {judul: nama pemilik rekening baru, tipe: teks, wajib: false}
+  wakil_baru:
+    judul: wakil penyedia yang baru
+    tipe: kelompok
+    wajib: false
+    kolom:
+      nama: {judul: nama wakil baru, tipe: teks}
+      jabatan: {judul: jabatan wakil baru, tipe: teks}
+  alamat_baru: {judul: alamat penyedia yang baru, tipe: teks, wajib: false}
 turunan:
+  ganti_rekening:
+    tabel:
+      baris:
+        - {bila: {rekening_baru.nomor: {ada: ya}}, maka: 1}
+        - {bila: {rekening_baru.bank: {ada: ya}}, maka: 1}
+        - {bila: {rekening_baru.atas_nama: {ada: ya}}, maka: 1}
+        - maka: 0
+  pemilik_rekening: {judul: nama pemilik rekening baru, pakai: {yang_ada: [rekening_baru.atas_nama, pemenang.nama]}}
+  ganti_wakil: {tabel: {baris: [{bila: {wakil_baru.nama: {ada: ya}}, maka: 1}, {bila: {wakil_baru.jabatan: {ada: ya}}, maka: 1}, {maka: 0}]}}
   banyak_terdahulu: {banyak: {dari: sebelumnya.adendum_kontrak}}
   ke: {hitung: {tambah: [banyak_terdahulu, 1]}}
   perubahan:
@@ -54,6 +79,12 @@ turunan:
                     sama: [waktu, jangka waktu, tanggal selesai, tanggal penyelesaian, waktu penyelesaian, waktu pelaksanaan, masa pelaksanaan,
                            jangka waktu pelaksanaan, masa kontrak]
                 maka: waktu
+              - {bila: {hal: {ada: ya, kata: [kode rekening, rekening belanja, PPK, pejabat, pengiriman, jaminan, garansi]}}, maka: lain}
+              - {bila: {hal: {ada: ya, kata: [rekening, rek, norek, bank, tujuan pembayaran]}}, maka: rekening}
+              - {bila: {hal: {ada: ya, kata: [wakil, direktur, direksi, pimpinan, pengurus, kuasa, penandatangan, penanda tangan]}}, maka: wakil}
+              - {bila: {hal: {ada: ya, kata: [alamat, domisili, kedudukan]}}, maka: alamat}
+              - {bila: {menjadi: {ada: ya, kata: [rekening, rek, norek]}}, maka: rekening}
+              - {bila: {sebab: administrasi, justifikasi: {ada: ya, kata: [rekening]}}, maka: rekening}
               - maka: lain
   karena_lapangan: {menurut: {nilai: sebab, isi: {kondisi lapangan: 1}, lain: 0}}
   # Yang dipakai pemeriksaan bersama terakhir, kecuali adendum terdahulu sudah memuatnya.

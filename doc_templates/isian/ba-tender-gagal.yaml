@@ -94,6 +94,7 @@ turunan:
         - {bila: {keputusan.tindak_lanjut_gagal: dibatalkan}, maka: Tender/seleksi dibatalkan.}
         - {bila: {keputusan.tindak_lanjut_gagal: tidak-ada}, maka: Tender/seleksi tidak diulang.}
   penawar_gugur: {saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
+  banyak_keluar: {banyak: {dari: pemenang_keluar}}
   banyak_penawar: {banyak: {dari: penawar}}
   banyak_gugur: {banyak: {dari: penawar_gugur}}
   masih_ada_penawar:
@@ -101,6 +102,7 @@ turunan:
     tabel:
       baris:
         - {bila: {banyak_gugur: {ada: ya, di_atas: 0}, banyak_penawar: {ada: ya, sampai: banyak_gugur}}, maka: false}
+        - {bila: {banyak_keluar: {ada: ya, di_atas: 0}, pemenang.nama: {ada: tidak}}, maka: false} # tidak ada cadangannya
         - {bila: {tanggal: {ada: ya, sebelum: pengumuman_tender.tanggal}}, maka: false} # tentang tender sebelumnya
         - {maka: true}
   tanpa_sebab:

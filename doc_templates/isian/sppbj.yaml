@@ -1,6 +1,7 @@
 # Isian naskah sppbj: lihat ../isian.yaml untuk arti kuncinya.
 
 kop: perangkat-daerah
+diulang: true # untuk pemenang cadangan, sesudah pemenang yang telah ditunjuk keluar
 mungkin: [kewajiban-jaminan-pelaksanaan, kontrak-perselisihan]
 premis:
   kontrak-reviu: [disetujui, {nilai: ditolak, lalu: [kontrak-perselisihan]}]
@@ -12,6 +13,9 @@ isian:
   jaminan_hari: {judul: masa jaminan dalam hari kalender, tipe: jumlah}
   batas_tanda_tangan: {judul: batas penandatanganan kontrak, tipe: tanggal}
 turunan:
+  dicabut: {judul: surat penunjukan terdahulu, baris: {isi: [sebelumnya.sppbj]}}
+  banyak_keluar: {judul: banyaknya pemenang yang keluar sebelum surat ini, banyak: {dari: pemenang_keluar}}
+  ditunjuk: {judul: penyedia yang ditunjuk, pakai: {yang_ada: [pemenang.nama]}}
   jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
   # 14 hari kerja (Lampiran I 6.3.2 Peraturan LKPP 3/2026). Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat;
   # usulan jadwal mengikat begitu SPPBJ terbit.

@@ -261,7 +261,8 @@ class Peserta:
 
     Attributes:
         ke: Its position in ``penyedia``, from 1.
-        hasil: ``pemenang``, ``lulus``, ``gugur``, ``tidak-dievaluasi`` or ``tidak-menawar``.
+        hasil: ``pemenang``, ``lulus``, ``gugur``, ``tidak-dievaluasi``, ``tidak-menawar``, or ``keluar`` for a
+            winner who left before the contract.
         alasan: Why it has that outcome.
         daftar_hitam: Whether it is the blacklist that fails it.
         usulan: Whether the outcome is only proposed: the evaluation is still ahead, or a result was not stated.

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
@@ -16,7 +16,6 @@ from pbj_rules.runtime.tracking import Memo
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.documents.papers.case_papers import CasePapers
     from pbj_rules.documents.papers.draft_states import DraftState
-    from pbj_rules.documents.papers.letters import IssuedPaper
     from pbj_rules.documents.papers.production import Production
     from pbj_rules.documents.papers.profile import Profile
     from pbj_rules.documents.papers.rendering import Rendered
@@ -43,7 +42,7 @@ class CaseView:
     _entered: Case | None = field(default=None, kw_only=True, repr=False)
     _stored: StoredChecks | None = field(default=None, kw_only=True, repr=False)  # of a closed package
     _confirmed: Collection[str] = field(default=(), kw_only=True, repr=False)
-    _issued: Sequence[IssuedPaper] = field(default=(), kw_only=True, repr=False)
+    _issued: Collection[tuple[str, int]] = field(default=(), kw_only=True, repr=False)  # once for each issue
 
     @property
     def evaluated(self) -> Result:
@@ -58,7 +57,7 @@ class CaseView:
         entered: Case | None = None,
         may_decide: bool = False,
         confirmed: Collection[str] = (),
-        issued: Sequence[IssuedPaper] = (),
+        issued: Collection[tuple[str, int]] = (),
     ) -> Self:
         """Return a view of the case with issued values written in. ``entered``: what of it was stated.
 
@@ -97,8 +96,7 @@ class CaseView:
 
     @cached_property
     def _checks(self) -> CaseChecks:
-        in_force = {paper.letter.place[:2] for paper in self._issued}
-        return CaseChecks(self._drafting, self._entered, self._stored, in_force)
+        return CaseChecks(self._drafting, self._entered, self._stored, self._issued)
 
     @property
     def profile(self) -> Profile:
@@ -130,6 +128,10 @@ class CaseView:
         """The checks that fail on the values that the papers print, then the papers that contradict a decision."""
         return self._checks.findings
 
+    def count_papers(self, kind: str) -> int:
+        """Return how many papers of a kind the case makes."""
+        return sum(paper.id == kind for paper in self.productions)
+
     @property
     def evaluation_paper(self) -> str | None:
         """The id of the paper that records who passed, once the case makes one."""
@@ -144,9 +146,11 @@ class CaseView:
             return ()
         from pbj_rules.documents.fields.bid_results import list_verdicts
 
-        bidders, status = self._checks.score_bids(), self._evaluated.status
-        verdicts = list_verdicts(bidders, has_winner=status not in ("gagal", "kembali"))
-        if self.typed.screened or any(paper.values and paper.values.verdicts for paper in self._issued):
+        variables, status = self._checks.variables, self._evaluated.status
+        bidders, left = variables.score_bids().case.penyedia, len(variables.appointments.succession.days)
+        verdicts = list_verdicts(bidders, left, has_winner=status not in ("gagal", "kembali"))
+        terms = self.office.templates.definitions.winner
+        if self.typed.screened or any(kind in (*terms.selection, terms.appointment) for kind, _ in self._issued):
             return verdicts
         is_reached = self.evaluation_paper is not None or status == "selesai"
         passed = [bidders[verdict.ke - 1] for verdict in verdicts if verdict.hasil in ("pemenang", "lulus")]

@@ -1251,7 +1251,7 @@ pengecualian:
       Daftar hitam diperiksa lagi sebelum SPPBJ. Pemenang yang tidak lagi memenuhi syarat digantikan pemenang cadangan; bila tidak
       ada, PA/KPA menyatakan tender/seleksi gagal.
     teks: {tempat: pelaksanaan-kontrak/6, kutipan: Melaksanakan penerbitan SPPBJ dan persiapan kontrak}
-    keterangan: "Tidak diterapkan: SPPBJ tetap diterbitkan, kepada pemenang atau cadangannya."
+    keterangan: "Alurnya tetap: pemenang itu dicatat keluar, lalu SPPBJ menunjuk cadangannya."
 
   - id: anggaran-tidak-tersedia
     pokok: Anggaran yang tidak tersedia sebelum kontrak

@@ -452,6 +452,15 @@ dasar_pemeriksaan:
       - tempat: Lampiran I 6.1 huruf a
         kutipan: >-
           Penetapan surat penunjukan Penyedia barang/jasa dalam waktu 5 (lima) hari kerja setelah berita acara hasil pemilihan diterima
+  - id: pedoman-6-1-cadangan
+    menurut:
+      - tempat: Lampiran I 6.1
+        kutipan: >-
+          maka surat penunjukan Penyedia barang/jasa disampaikan kepada pemenang cadangan. Dalam hal tidak terdapat pemenang cadangan, maka
+          PPK melaporkan kepada PA/KPA untuk selanjutnya PA/KPA menyatakan tender/seleksi gagal
+  - id: pedoman-pembuktian
+    menurut:
+      - {tempat: Lampiran I 4.1.2, kutipan: Pembuktian pascakualifikasi dilakukan terhadap calon pemenang dan calon pemenang cadangan}
   - id: pedoman-6-3-dini
     menurut:
       - {tempat: Lampiran I 6.3, kutipan: Kontrak mulai berlaku dan dilaksanakan setelah DIPA/DPA berlaku efektif}
@@ -690,18 +699,18 @@ pemeriksaan:
     tingkat: salah
     dasar: [hitungan]
     nilai:
-      turun: selisih pemenang.harga dan pemenang.harga_negosiasi
+      turun: selisih pemenang_pemilihan.harga dan pemenang_pemilihan.harga_negosiasi
       rinci: jumlah selisih b.semula dan b.menjadi untuk setiap b dalam ba-klarifikasi-negosiasi.rincian_negosiasi
     bila: selisih turun dan rinci > Rp1.000 dan selisih turun dan (rinci + tarif_ppn kali rinci) > Rp1.000
-    pesan: "Harga turun {turun} (dari {pemenang.harga} menjadi {pemenang.harga_negosiasi}), tetapi rincian negosiasi dalam berita acara turun {rinci}."
+    pesan: "Harga turun {turun} (dari {pemenang_pemilihan.harga} menjadi {pemenang_pemilihan.harga_negosiasi}), tetapi rincian negosiasi dalam berita acara turun {rinci}."
   - id: negosiasi-tanpa-rincian
     tingkat: salah
     dasar: [naskah]
     temuan:
-      - bila: ada pemenang.harga_negosiasi dan ada ba-klarifikasi-negosiasi.alasan_tanpa_negosiasi
-        pesan: "Data {pemenang.nama} memuat harga hasil negosiasi {pemenang.harga_negosiasi}, tetapi berita acaranya memuat alasan tidak ada negosiasi."
-      - bila: ada pemenang dan tidak ada pemenang.harga_negosiasi dan ada b dalam ba-klarifikasi-negosiasi.rincian_negosiasi dengan (ada b.menjadi)
-        pesan: "Berita acara merinci negosiasi, tetapi data {pemenang.nama} tidak memuat harga hasil negosiasi."
+      - bila: ada pemenang_pemilihan.harga_negosiasi dan ada ba-klarifikasi-negosiasi.alasan_tanpa_negosiasi
+        pesan: "Data {pemenang_pemilihan.nama} memuat harga hasil negosiasi {pemenang_pemilihan.harga_negosiasi}, tetapi berita acaranya memuat alasan tidak ada negosiasi."
+      - bila: ada pemenang dan tidak ada pemenang_pemilihan.harga_negosiasi dan ada b dalam ba-klarifikasi-negosiasi.rincian_negosiasi dengan (ada b.menjadi)
+        pesan: "Berita acara merinci negosiasi, tetapi data {pemenang_pemilihan.nama} tidak memuat harga hasil negosiasi."
   - id: nilai-kontrak-bukan-hasil-pemilihan
     tingkat: salah
     dasar: [pedoman-6-3-1-f]
@@ -920,9 +929,9 @@ pemeriksaan:
       - bila: ada p.dievaluasi dan p.dievaluasi = tidak dan (ada p.peringkat atau ada p.memenuhi) dan ada p.nama
         pesan: "Penawaran {p.nama} tercatat tidak dievaluasi, tetapi juga mempunyai hasil atau peringkat. Hapus salah satunya."
       - bila: >-
-          ada p.dievaluasi dan p.dievaluasi = tidak dan tidak ada p.gugur dan ada p.nama dan p.harga < pemenang.harga
+          ada p.dievaluasi dan p.dievaluasi = tidak dan tidak ada p.gugur dan ada p.nama dan p.harga < pemenang_pemilihan.harga
           dan penetapan-metode.metode_evaluasi memuat "terendah"
-        pesan: "Penawaran {p.nama} sebesar {p.harga} tidak dievaluasi, padahal lebih rendah daripada harga pemenang, {pemenang.harga}."
+        pesan: "Penawaran {p.nama} sebesar {p.harga} tidak dievaluasi, padahal lebih rendah daripada harga pemenang, {pemenang_pemilihan.harga}."
       - bila: >-
           ada p.dievaluasi dan p.dievaluasi = tidak dan tidak ada p.gugur dan ada p.nama dan tidak ada ba-tender-gagal
           dan tidak ada q dalam penawar dengan (tidak ada q.gugur dan (tidak ada q.dievaluasi atau q.dievaluasi = ya))
@@ -1330,7 +1339,7 @@ pemeriksaan:
     tingkat: periksa
     dasar: [pedoman-6-1]
     nilai: {lama: hari kerja dari laporan-hasil-pemilihan.tanggal sampai sppbj.tanggal}
-    bila: lama > 5 dan tidak ada keputusan-pa
+    bila: lama > 5 dan tidak ada keputusan-pa dan tidak ada pemenang_pemilihan.keluar.tanggal
     pesan: "SPPBJ terbit {sppbj.tanggal}, {lama} hari kerja setelah laporan hasil pemilihan {laporan-hasil-pemilihan.tanggal}; paling lama 5 hari kerja."
   - id: kontrak-lewat-batas-tanda-tangan
     tingkat: salah
@@ -1611,7 +1620,11 @@ pemeriksaan:
     temuan:
       - setiap: h dalam cek_daftar_hitam, n dalam [ba-penetapan-pemenang, sppbj, kontrak]
         bila: h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
-        pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada {n.judul} {n.tanggal}."
+        pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada {n.judul} {n.tanggal}. Bila sanksinya datang sesudah penetapan, catat pemenang ini keluar."
+      - bila: >-
+          h.nama = pemenang_pemilihan.nama dan h.kedudukan != "pemenang" dan h.tercantum = ya
+          dan ba-penetapan-pemenang.tanggal antara h.mulai dan h.selesai
+        pesan: "{h.nama} sudah dalam daftar hitam ({h.entri}) pada penetapannya, {ba-penetapan-pemenang.tanggal}: ia gugur, bukan keluar."
       - bertanya: true # naskah yang akan terkena belum bertanggal
         bila: >-
           h.kedudukan = "pemenang" dan h.tercantum = ya dan h.selesai >= tanggal dan tidak ada kontrak.tanggal
@@ -1628,6 +1641,47 @@ pemeriksaan:
           dan (tidak ada ba-penetapan-pemenang.tanggal atau ba-penetapan-pemenang.tanggal < h.mulai)
           dan (tidak ada sppbj.tanggal atau sppbj.tanggal < h.mulai)
         pesan: "Pemenang {h.nama} mungkin dalam daftar hitam ({h.keraguan}). Entrinya: {h.entri}. Pastikan di portal, lalu jawab ya atau tidak (jawaban_daftar_hitam.{h.kode})."
+  - id: pemenang-keluar
+    tingkat: salah
+    dasar: [naskah]
+    temuan:
+      - setiap: p dalam semua_peserta
+        bila: ada p.keluar.sebab dan tidak ada p.keluar.tanggal dan ada p.nama
+        pesan: "{p.nama} dicatat keluar tanpa tanggal. Isi tanggalnya, atau hapus catatan itu."
+      - setiap: p dalam urut_peringkat
+        bila: ba-penetapan-pemenang.tanggal > p.keluar.tanggal
+        pesan: "{p.nama} keluar {p.keluar.tanggal}, sebelum penetapan {ba-penetapan-pemenang.tanggal}. Perbaiki tanggalnya, atau gugurkan penawarannya."
+      - bila: kontrak.tanggal < pemenang.keluar.tanggal
+        pesan: >-
+          {pemenang.nama} dicatat keluar {pemenang.keluar.tanggal}, sesudah kontrak {kontrak.tanggal}. Bila kontrak itu belum ditandatangani, ubah
+          tanggalnya; bila sudah, hapus catatan ini dan buat pemutusan kontrak.
+      - bila: ada kontrak.tanggal dan ada pemenang_pemilihan.keluar.tanggal dan sppbj.ditunjuk != pemenang.nama
+        pesan: >-
+          SPPBJ {sppbj.tanggal} masih menunjuk {sppbj.ditunjuk}, yang kemudian keluar. Bila surat itu belum terbit, ubah tanggalnya; bila sudah,
+          tambahkan satu isian pada daftar isian.sppbj untuk {pemenang.nama}.
+      - bertanya: true
+        bila: tidak ada kontrak.tanggal dan ada pemenang_pemilihan.keluar.tanggal dan sppbj.ditunjuk != pemenang.nama
+        pesan: >-
+          SPPBJ {sppbj.tanggal} masih menunjuk {sppbj.ditunjuk}, yang kemudian keluar. Bila surat itu belum terbit, ubah tanggalnya; bila sudah,
+          tambahkan satu isian pada daftar isian.sppbj untuk {pemenang.nama}.
+      - setiap: s dalam sppbj
+        bila: ada s.tanggal dan s.ke > s.banyak_keluar + 1
+        pesan: "SPPBJ ke-{s.ke} adalah untuk pemenang cadangan, tetapi sampai {s.tanggal} yang ditunjuk sebelumnya belum dicatat keluar."
+  - id: pemenang-keluar-tanpa-cadangan
+    tingkat: periksa
+    dasar: [pedoman-6-1-cadangan]
+    bila: ada pemenang_pemilihan.keluar.tanggal dan tidak ada pemenang
+    pesan: >-
+      {pemenang_pemilihan.nama} keluar, dan tidak ada pemenang cadangan yang tersisa. PPK melaporkannya kepada PA/KPA, yang menyatakan pemilihan
+      gagal; sesudah itu pemilihan diulang atau paketnya dibatalkan.
+  - id: pemenang-tanpa-pembuktian
+    tingkat: periksa
+    dasar: [pedoman-pembuktian]
+    setiap: p dalam urut_peringkat
+    bila: >-
+      tanggal >= 2026-09-22 dan ada ba-penetapan-pemenang dan tidak ada p.pembuktian.sesuai dan p.ke <= 3
+      dan (metode_kualifikasi = pascakualifikasi atau tidak ada metode_kualifikasi dan paket.jenis != konsultansi)
+    pesan: "{p.nama} (peringkat {p.peringkat}) ditetapkan sebagai pemenang atau cadangannya, tetapi hasil pembuktian kualifikasinya belum diisi."
   - id: peserta-dalam-daftar-hitam-tidak-gugur
     tingkat: salah
     dasar: [daftar-hitam]
@@ -2270,7 +2324,8 @@ pemeriksaan:
     temuan:
       - bila: >-
           ada a.sebab dan a.nilai_baru = a.nilai_semula dan a.selesai_baru = a.selesai_semula dan tidak ada a.perubahan dan tidak ada a.volume
-        pesan: "Adendum ke-{a.ke} tidak mengubah apa pun. Isi nilai kontrak, tanggal selesai, volume, atau ketentuan lain yang berubah."
+          dan a.ganti_rekening = 0 dan a.ganti_wakil = 0 dan tidak ada a.alamat_baru
+        pesan: "Adendum ke-{a.ke} tidak mengubah apa pun. Isi nilai kontrak, tanggal selesai, volume, data penyedia, atau ketentuan lain yang berubah."
       - setiap: a dalam adendum-kontrak, p dalam a.perubahan
         bila: a.nilai_baru = a.nilai_semula dan p.menyebut = "nilai"
         pesan: "Adendum ke-{a.ke} menyebut nilai kontrak tetap, tetapi juga mengubah \"{p.hal}\" menjadi {p.menjadi}. Ketik nilai barunya pada nilai kontrak setelah adendum, dan hapus baris itu."
@@ -2417,6 +2472,35 @@ pemeriksaan:
       - bila: p.kemajuan > p.prestasi_diputus
         pesan: "Kontrak diputus pada prestasi {p.prestasi_diputus}%, tetapi pembayaran ke-{p.ke} menyebut kemajuan {p.kemajuan}%."
         seharusnya: {p.kemajuan: p.prestasi_diputus}
+  - id: pembayaran-tidak-mengikuti-adendum
+    tingkat: periksa
+    dasar: [naskah]
+    setiap: b dalam [ba-pembayaran, ba-uang-muka, kuitansi], a dalam adendum-kontrak, p dalam a.perubahan
+    bila: >-
+      b.tanggal >= a.tanggal dan p.menyebut salah satu dari ["rekening", "wakil", "alamat"] dan tidak ada c dalam adendum-kontrak dengan (
+      c.tanggal antara a.tanggal dan b.tanggal dan (p.menyebut = "rekening" dan c.ganti_rekening = 1 atau p.menyebut = "wakil" dan c.ganti_wakil = 1
+      atau p.menyebut = "alamat" dan ada c.alamat_baru))
+    pesan: >-
+      Adendum ke-{a.ke} mengubah "{p.hal}" menjadi {p.menjadi} hanya sebagai teks, sehingga pembayaran {b.tanggal} masih menyebut {p.menyebut}
+      yang lama. Isi {p.menyebut} penyedia yang baru pada adendum.
+  - id: selisih-sesudah-koreksi
+    tingkat: periksa
+    dasar: [hitungan]
+    temuan:
+      - nilai: {beda: selisih ba-pembayaran.dibayar_sebelumnya dan ba-pembayaran.dihitung.dibayar_sebelumnya}
+        bila: beda > Rp1 dan tidak ada ba-pembayaran.diketik.dibayar_sebelumnya
+        pesan: >-
+          Pembayaran ke-{ba-pembayaran.ke} memperhitungkan {ba-pembayaran.dibayar_sebelumnya} sebagai telah dibayar; sesudah koreksi jumlahnya
+          {ba-pembayaran.dihitung.dibayar_sebelumnya}. Selisih {beda} itu belum diselesaikan, sampai ada pembayaran atau perhitungan berikutnya.
+      - nilai: {beda: selisih kuitansi.dibayar_seluruhnya dan kuitansi.nilai_pesanan}
+        bila: ada k dalam kuitansi dengan (ada k.koreksi.nomor dan k.ke < kuitansi.ke) dan beda > Rp1
+        pesan: "Sesudah koreksi, semua kuitansi berjumlah {kuitansi.dibayar_seluruhnya}: selisih {beda} dari nilai pesanan belum diselesaikan."
+      - nilai: {beda: selisih pembayaran-swakelola.dibayar_lalu dan pembayaran-swakelola.dihitung.dibayar_lalu}
+        bila: beda > Rp1
+        pesan: "Sesudah koreksi, dana yang telah dibayarkan berjumlah {pembayaran-swakelola.dihitung.dibayar_lalu}: selisih {beda} belum diselesaikan."
+      - setiap: a dalam adendum-kontrak
+        bila: tidak ada a.diketik.nilai_baru dan selisih a.ppn_selisih dan a.dihitung.ppn_selisih > Rp1.000
+        pesan: "Adendum ke-{a.ke} terbit dengan PPN {a.ppn_selisih} atas perubahannya; menurut daftar harga kontrak yang sekarang {a.dihitung.ppn_selisih}."
   - id: pembayaran-bulanan-tidak-cocok
     tingkat: periksa
     dasar: [prestasi]
@@ -2555,7 +2639,7 @@ pemeriksaan:
         pesan: "Kelebihan pembayaran pada pembayaran ke-{p.ke} tertulis {p.lebih_bayar}; dari prestasinya {p.dihitung.lebih_bayar}."
         seharusnya: {p.lebih_bayar: p.dihitung.lebih_bayar}
       - bertanya: true
-        bila: selisih p.dibayar_sebelumnya dan p.dihitung.dibayar_sebelumnya > Rp1.000
+        bila: ada p.diketik.dibayar_sebelumnya dan selisih p.dibayar_sebelumnya dan p.dihitung.dibayar_sebelumnya > Rp1.000
         pesan: "Pembayaran ke-{p.ke} menyebut {p.dibayar_sebelumnya} telah dibayar; pembayaran yang tercatat berjumlah {p.dihitung.dibayar_sebelumnya}."
       - bertanya: true
         bila: p.penutup = 0 dan p.potongan_uang_muka + Rp1.000 < p.dihitung.potongan_uang_muka

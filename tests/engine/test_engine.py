@@ -181,6 +181,7 @@ def said_by(result: Result) -> dict[str, Any]:
     said: dict[str, Any] = json.loads(json.dumps(attrs.asdict(result)))
     assert said.pop("perbedaan") is None
     assert said.pop("pemeriksaan") is None
+    assert said.pop("peserta") == []
     for decision in said["keputusan"]:
         assert decision.pop("sumber") is None
     return said

@@ -18,7 +18,7 @@ from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.documents.fields.definitions import Definitions
-from pbj_rules.engine.case.bids import find_winner
+from pbj_rules.engine.case.exits import find_succession
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
@@ -154,7 +154,7 @@ def _add_known(definitions: Definitions, redaction: Redaction, file: Mapping[str
 
 
 def _locate_winner(definitions: Definitions, file: Mapping[str, Any]) -> str:
-    at = find_winner(file.get("penyedia") or (), sole_bidder=definitions.winner.sole_bidder)
+    at = find_succession(file.get("penyedia") or (), sole_bidder=definitions.winner.sole_bidder).supplier
     return "" if at is None else f"penyedia[{at + 1}]"
 
 

@@ -10,6 +10,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.engine.case.bids import ORIGIN, PASSED_OVER, choose_price, find_failure
+from pbj_rules.inputs.places import value_at
 from pbj_rules.values.formatting import rupiah
 
 __all__ = ["NOT_EVALUATED", "BidRow", "list_bid_rows", "spread_over_bidders"]
@@ -90,8 +91,18 @@ def spread_over_bidders(
             yield from (place.replace(_BIDDERS, f"{_BIDDERS}[{at}]", 1) for at in passed)
         else:
             yield place
+    if is_decided and (asks_results or any(".pembuktian" in place for place in places)):
+        yield from _list_missing_proofs(package)
     if asks_results or any(place.startswith(_BIDDERS) for place in places):
         columns = ("nama", "npwp", *(_BID_COLUMNS if "penawaran" in answered else ()))
         columns += tuple(at.partition(".")[2] for at in places if at.startswith(f"{_BIDDERS}[1].kualifikasi."))
         for number, bidder in enumerate(bidders + [{}] * (count - len(bidders)), 1):
             yield from (f"{_BIDDERS}[{number}].{name}" for name in columns if "nama" not in bidder)
+
+
+def _list_missing_proofs(package: Package) -> Iterator[str]:
+    """Yield the proofs of qualification that a finding asks for. No paper has a blank for those of the reserves."""
+    for finding in package.result.pemeriksaan or ():
+        for place in finding.tempat:
+            if ".pembuktian." in place and value_at(package.stored.file, place) is None:
+                yield place

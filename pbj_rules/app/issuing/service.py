@@ -18,7 +18,7 @@ from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal
-from pbj_rules.office.binding.model import PaperKey
+from pbj_rules.office.binding.issued import PaperKey
 from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord

@@ -299,7 +299,7 @@ class StageScreen:
     @cached_property
     def _typed_places(self) -> tuple[str, ...]:
         sheets, package, blanks = self.preview.sheets, self.package, set(self.blanks)
-        settled = () if package.binding.pending else package.binding.places
+        settled = () if package.binding.pending else package.binding.held.places
         places = dict.fromkeys(place for sheet in sheets for place in sheet.form.values)
         given = (at for at in places if value_at(package.stored.file, at) is not None and at not in blanks)
         return tuple(

@@ -24,6 +24,7 @@ __all__ = [
     "Step",
     "Termination",
     "find_ending",
+    "find_ending_without_reserve",
     "load_endings",
 ]
 
@@ -110,11 +111,14 @@ class Endings:
     """The whole file."""
 
     akhir: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
+    tanpa_cadangan: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
     penghentian: tuple[Termination, ...] = key(TupleOf(Made(Termination)))
     susulan: tuple[FollowUp, ...] = key(TupleOf(Made(FollowUp)))
     tetap: tuple[str, ...] = key(_NAMES)
     hapus: tuple[str, ...] = key(_NAMES)
     disalin: tuple[str, ...] = key(_NAMES)
+    dicatat: str = key(Text(), "tabel yang mendapat satu baris setiap putaran baru")
+    dirujuk: Mapping[str, tuple[str, ...]] = key(MapOf(_NAMES), "kolomnya yang menyebut naskah putaran lalu")
     langkah: Mapping[str, Step] = key(MapOf(Made(Step)))
 
 
@@ -132,6 +136,12 @@ def find_ending(result: Result) -> Ending | None:
         return None
     marks = _collect_marks(result)
     return next(one for one in load_endings().akhir if not marks.isdisjoint(one.bila))
+
+
+def find_ending_without_reserve(result: Result) -> Ending:
+    """Return the ending of a case whose winner and reserves have all left."""
+    marks = _collect_marks(result)
+    return next(ending for ending in load_endings().tanpa_cadangan if not marks.isdisjoint(ending.bila))
 
 
 def _collect_marks(result: Result) -> set[str]:

@@ -13,6 +13,7 @@ from typing import Any, Final, TypeVar
 from attrs import asdict, evolve, field, frozen
 
 from pbj_rules.app.packages.closed_findings import load_findings
+from pbj_rules.app.packages.endings import Ending, find_ending, find_ending_without_reserve
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
 from pbj_rules.app.packages.pending import Correction, Pending, describe_pending, group_corrections
 from pbj_rules.app.packages.recovery import recover_values
@@ -26,6 +27,7 @@ from pbj_rules.documents.papers.printed_values import index_place, locate_paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.evaluation.question import Question
@@ -239,6 +241,28 @@ class Package:
     def list_bidders(self) -> tuple[Peserta, ...]:
         """Return the outcome of each bidder, unless the bids are secret for this reader."""
         return self.bound.verdicts
+
+    @property
+    def may_replace_winner(self) -> bool:
+        """Whether a winner has been named, and the contract is not issued yet."""
+        templates, bidders = self.office.templates, self.list_bidders()
+        contract = templates.fields.standing_for(templates.definitions.winner.contract, self.typed.isian)
+        is_named = any(bidder.hasil in ("pemenang", "keluar") and not bidder.usulan for bidder in bidders)
+        is_awarded = any(kind in templates.definitions.winner.selection for kind, _ in self.issued)
+        return (
+            is_named
+            and (is_awarded or len(bidders) > 1)
+            and (contract, 1) not in self.issued
+            and not self.stored.closed
+        )
+
+    @property
+    def ending(self) -> Ending | None:
+        """How its walk ended; None while it goes on. Once the last reserve has left, no answer can help."""
+        outcomes = {bidder.hasil for bidder in self.binding.bound.verdicts} if has_exits(self.typed.penyedia) else ()
+        if "keluar" in outcomes and "pemenang" not in outcomes and self.evaluated.status in ("menunggu", "selesai"):
+            return find_ending_without_reserve(self.evaluated)
+        return find_ending(self.evaluated)
 
     def ask_decree(self, check: str) -> str:
         """Return the question that a page asks instead of "why", for a check that only a decree can lift."""

@@ -12,7 +12,7 @@ from pbj_rules.app.packages.places import Vocabulary, called, quoted
 from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs.places import strip_indexes, value_at
-from pbj_rules.office.binding.model import PendingCorrection
+from pbj_rules.office.binding.differences import PendingCorrection
 
 _MOST_SHOWN: Final = 5  # values of one paper
 _PAPER_NUMBER: Final = re.compile(r"isian\.[^.]+\.nomor")

@@ -128,12 +128,12 @@ class RedactedPackage(Package):
     @cached_property
     def bound(self) -> PreparedCase:
         """Its case with the issued values that this reader may see."""
-        return self.binding.bind(self.prepared, self._may_show)
+        return self.binding.held.apply(self.prepared, self._may_show)
 
     @cached_property
     def corrected(self) -> PreparedCase:
         """The same for corrections."""
-        return self.binding.release(self.prepared, self._may_show)
+        return self.binding.released.apply(self.prepared, self._may_show)
 
     @property
     def reference(self) -> CaseReference:

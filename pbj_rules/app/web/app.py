@@ -62,6 +62,7 @@ from pbj_rules.app.web.workflow import (
     repair,
     rounds,
     schedules,
+    winner_exits,
 )
 from pbj_rules.office.location import follow_store
 from pbj_rules.office.store.connections import share_connections
@@ -93,6 +94,7 @@ PARTS: Final = (
     field_list,
     importing,
     laws,
+    winner_exits,
     legal,
     letters,
     methods,

@@ -12,6 +12,7 @@ from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
+from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.errors import InputError
 
 __all__ = ["Corrections", "list_repeating"]
@@ -61,8 +62,11 @@ class Corrections:
         """Drop the corrections that are begun and not issued. Values that were edited meanwhile stay."""
 
         def plan(package: Package) -> dict[str, Any]:
-            before = package.binding.list_withdrawn().items()
-            return {f"{package.place_of(*key)}.{name}": value for key, one in before for name, value in one.items()}
+            values = {}
+            for key, issued in package.binding.differences.issued.values.items():
+                for name in ("koreksi", "nomor") if package.binding.is_begun(key) else ():
+                    values[f"{package.place_of(*key)}.{name}"] = issued.stated[f"{locate_paper(key)}.{name}"]
+            return values
 
         return fill_package(self.session, number, who, plan, seen)
 
@@ -73,4 +77,8 @@ def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
     states = {
         paper_named(one.id): one for one in package.papers if one.keadaan == "terbit" and one.id in package.produced
     }
-    return tuple(states[one] for one in binding.find_affected([key, *binding.pending]) if one != key and one in states)
+    return tuple(
+        states[one]
+        for one in binding.differences.find_affected([key, *binding.pending])
+        if one != key and one in states
+    )

@@ -12,6 +12,7 @@ from pbj_rules.app.packages.package import Package, evaluate_case
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.reports import carry_report
 from pbj_rules.app.workflow.route_papers import list_route_papers
+from pbj_rules.app.workflow.winner_exits import update_appointments
 from pbj_rules.documents.papers.production import find_triggered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
@@ -26,6 +27,7 @@ __all__ = ["apply_follow_ups", "correct_redecided", "find_first_round_answer"]
 def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
     """Return a changed case with the drafts that fell due, and without untouched drafts of steps taken back."""
     office = before.office
+    case = update_appointments(before, case)
     if not _has_new_facts(before, case):
         return case
     try:

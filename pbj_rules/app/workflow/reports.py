@@ -18,7 +18,8 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
 from pbj_rules.app.workflow.overview import name_method, name_status
 from pbj_rules.documents.fields.declared import MAX_ROWS
-from pbj_rules.engine.case.bids import choose_price, find_winner
+from pbj_rules.engine.case.bids import choose_price
+from pbj_rules.engine.case.exits import find_succession
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError, reraise_outage
@@ -172,7 +173,7 @@ def _find_outcome(package: Package, issued: Mapping[str, date], end: date) -> di
     if not reached or min(days, default=end) > end:
         return {"keterangan": name_status("menunggu")}
     bidders = package.prepared.profile.score_bids(evolve(case, screened=collect_screened(package.left))).case.penyedia
-    if (index := find_winner(bidders, sole_bidder=definitions.winner.sole_bidder)) is None:
+    if (index := find_succession(bidders, end, sole_bidder=definitions.winner.sole_bidder).supplier) is None:
         return {}
     bid = bidders[index].get("penawaran", {})
     price = bid.get(choose_price(bid, definitions.prices.final))

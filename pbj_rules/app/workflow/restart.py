@@ -14,6 +14,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.timeline.statements import EDITS
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["Restart", "plan_restart"]
 
@@ -30,7 +31,7 @@ class Restart:
         return number <= self.kept.get(paper, 0)
 
 
-def plan_restart(package: Package, step: Step, today: date) -> Restart:
+def plan_restart(package: Package, step: Step, today: date, reason: str = "") -> Restart:
     """Rewind a package to the row from which a step repeats the walk. Raises InputError."""
     path, old = package.evaluated.jalur, package.typed.to_dict()
     visits = Counter(path[: next((at for at, row in enumerate(path) if row in step.dari), 0)])
@@ -49,6 +50,9 @@ def plan_restart(package: Package, step: Step, today: date) -> Restart:
     unmade = {one.id for row in package.regulation.rows() if row.sop not in walked for one in row.dokumen}
     unmade -= {one.id for one in package.produced.values()}
     values |= {place: text for place, text in step.isi.items() if unmade.isdisjoint(place.split(".")[1:2])}
+    if reason and step.dari:
+        table = load_endings().dicatat
+        values[table] = [*(value_at(old, table) or ()), _describe_round(package, step, reason, kept)]
     for place, value in values.items():  # one by one, as a later value may overrule part of an earlier
         file = with_values(file, {place: value})
     for place in (*load_endings().hapus, *step.hapus):
@@ -58,6 +62,20 @@ def plan_restart(package: Package, step: Step, today: date) -> Restart:
     remaining = {one.id for one in prepared.result.pemeriksaan or ()}
     reasons = {check: reason for check, reason in package.typed.alasan.items() if check in remaining}
     return Restart(evolve(prepared.typed, alasan=reasons), kept)
+
+
+def _describe_round(package: Package, step: Step, reason: str, kept: Mapping[str, int]) -> dict[str, str]:
+    """Return what the new round's papers say of it: why it is held, and which result it replaces."""
+    row = {"langkah": step.judul.lower(), "sebab": reason.rstrip(". ")}
+    titles = {paper.id: paper.title for paper in package.produced.values()}
+    ended = {
+        paper.letter.paper: paper for paper in package.left if paper.letter.production > kept.get(paper.letter.paper, 0)
+    }
+    for column, kinds in load_endings().dirujuk.items():
+        kind = next((kind for kind in kinds if kind in ended and kind in titles), None)
+        if kind is not None:
+            row[column] = f"{titles[kind]} Nomor {ended[kind].number} tanggal {tanggal_panjang(ended[kind].letter.day)}"
+    return row
 
 
 def _keep_answers(package: Package, visits: Counter[str]) -> dict[str, tuple[Any, ...]]:
@@ -82,16 +100,17 @@ def _keep_entries(package: Package, kept: Mapping[str, int]) -> dict[str, Any]:
     walked = {row.partition("/")[0] for row in package.evaluated.jalur}
     made = {one.id for one in package.produced.values()}
     made |= {one.id for row in rows if row.sop in walked for one in row.dokumen if not one.salinan_dari}
+    is_announced_anew = kept.keys().isdisjoint(load_endings().disalin)  # then a cited schedule is over, too
     entries = {}
     for name, given in package.typed.isian.items():
         if given is None or name in fields.shared:
             continue
         if name in kept:
             entries[name] = given if isinstance(given, Mapping) else given[: kept[name]]
+        elif name in load_endings().disalin and given and (name in made or is_announced_anew):
+            entries[name] = _copy_wording(given if isinstance(given, Mapping) else given[-1])
         elif name not in made or name not in package.office.templates.files:  # only cited, or not reached yet
             entries[name] = given
-        elif name in load_endings().disalin and given:
-            entries[name] = _copy_wording(given if isinstance(given, Mapping) else given[-1])
     return entries
 
 

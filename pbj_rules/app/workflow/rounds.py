@@ -8,7 +8,7 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.copies import paper_named
-from pbj_rules.app.packages.endings import ROUND, Ending, Step, find_ending
+from pbj_rules.app.packages.endings import ROUND, Ending, Step
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
 from pbj_rules.app.packages.package import Package, PaperState
 from pbj_rules.app.packages.policy import load_policy
@@ -48,7 +48,7 @@ class Rounds:
     def find_ending(self, number: int | str) -> Ending | None:
         """Return how the walk ended, with the next steps; None while the package waits or is closed."""
         package = self.session.package(number)
-        return None if package.stored.closed else find_ending(package.evaluated)
+        return None if package.stored.closed else package.ending
 
     def list(self, number: int | str) -> tuple[Round, ...]:
         """Return the ended rounds in order. `Desk.list_issued` has their papers."""
@@ -70,16 +70,18 @@ class Rounds:
         return _sort_papers(package, chosen, plan_restart(package, chosen, self.session.now().date()))
 
     def start(self, number: int | str, who: str, step: str, reason: str = "", seen: int | None = None) -> Package:
-        """End the current round and begin the next. The reason defaults to how the round ended."""
+        """End the current round and begin the next. Its papers print the reason, by default how the round ended."""
         with self.session.edit(number, who, seen) as (access, package):
             (ending, chosen), now, stored = _find_step(package, step), self.session.now(), package.stored
-            restart, book = plan_restart(package, chosen, now.date()), RoundBook(access.kept.connection, int(number))
+            reason = require_reason(reason.strip() or ending.judul)
+            restart = plan_restart(package, chosen, now.date(), reason)
+            book = RoundBook(access.kept.connection, int(number))
             ended = Round(
                 nomor=len(book.list()) + 1,
                 akhir=ending.judul,
                 langkah=step,
                 judul=chosen.judul,
-                alasan=require_reason(reason.strip() or ending.judul),
+                alasan=reason,
                 oleh=access.who,
                 kapan=now.isoformat(),
                 revisi=stored.revision,
@@ -150,7 +152,7 @@ def filter_readable(session: Session, package: Package, papers: Iterable[IssuedP
 
 
 def _find_step(package: Package, name: str) -> tuple[Ending, Step]:
-    ending = find_ending(package.evaluated)
+    ending = package.ending
     offered = {key: step for key, step in (ending.steps if ending else {}).items() if step.jenis == ROUND}
     if ending is None or name not in offered:
         expected = ", ".join(offered) or "paket yang pemilihannya gagal atau harus diulang"

@@ -234,8 +234,9 @@ def _bidders(_: Regulation, __: Fields, definitions: Definitions) -> Names:
     told |= {name: _value(f"jumlah {name}", Kind.COUNT) for name in ("tertulis", "tercatat")}
     find_counts = partial(values.told_offers, definitions.offer_counts)
     yield "penawaran_disebut", _declare_list("jumlah penawaran", told, find_counts)
-    find_winner = partial(values.winner, tuple(offered), definitions.winner, definitions.prices)
-    yield "pemenang", Name(Subject("pemenang", parts=parts), find_winner, "penyedia")
+    terms = tuple(offered), definitions.winner, definitions.prices
+    yield "pemenang", Name(Subject("pemenang", parts=parts), partial(values.supplier, *terms), "penyedia")
+    yield "pemenang_pemilihan", Name(Subject("pemenang", parts=parts), partial(values.winner, *terms), "penyedia")
 
 
 def _followed(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:

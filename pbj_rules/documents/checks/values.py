@@ -12,6 +12,7 @@ from pbj_rules.documents.checks.compiling import Row, elements_of
 from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.documents.timeline.statements import count_cited, list_copies
 from pbj_rules.engine.case.bids import ORIGIN, choose_price, find_failure, find_winner, rank_bidders
+from pbj_rules.engine.case.exits import find_succession, has_exits
 from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.case.terms import PLACE
 from pbj_rules.engine.evaluation.memory import memory_of
@@ -342,6 +343,17 @@ def winner(offered: tuple[str, ...], rule: Winner, prices: Prices, known: CaseVa
     return None if index is None else _build_bidder(known.case, index, 1, offered, prices)
 
 
+def supplier(offered: tuple[str, ...], rule: Winner, prices: Prices, known: CaseValues) -> Row | None:
+    """The winner, or the reserve that took its place."""
+    if not has_exits(known.case.penyedia):
+        return winner(offered, rule, prices, known)
+    contract = known[rule.contract] if rule.contract else None
+    day = contract["tanggal"] if contract is not None else None
+    signed = None if isinstance(day, PlannedDay) else day
+    index = find_succession(known.case.penyedia, signed, sole_bidder=rule.sole_bidder).supplier
+    return None if index is None else _build_bidder(known.case, index, 1, offered, prices)
+
+
 def ranked(offered: tuple[str, ...], prices: Prices, known: CaseValues) -> tuple[Row, ...]:
     """The bidders that passed, by their ranks; ``ke`` is the place in this order."""
     order = enumerate(rank_bidders(known.case.penyedia), 1)
@@ -390,6 +402,7 @@ def numbered(
         values = {
             **{key: paper[key] for key in DATED},
             "hari": day and hari(day),
+            "mengoreksi": bool(number and (paper["koreksi"] or {}).get("nomor")),
             "diusulkan": is_derived or isinstance(day, PlannedDay),
             "bulan": day and f"{bulan_romawi(day)}/{day.year}",
             "bulan_nomor": month and f"{month['bulan_romawi']}/{month['tahun']}",
@@ -404,6 +417,8 @@ def by_number(patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[R
     """Papers of one series, each beside the one whose number comes before its own."""
     series: dict[str, list[tuple[int, int, date, Row]]] = {}
     for one in known["naskah"]:
+        if one["mengoreksi"]:  # it keeps its date, and takes a later number
+            continue
         if one["tanggal"] and (found := parse_letter_number(one["nomor"] or "", patterns)):
             running, _, inserted = found["urut"].partition(".")
             place = (int(running), int(inserted or 0), one["tanggal"], one)

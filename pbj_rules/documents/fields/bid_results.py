@@ -14,11 +14,12 @@ from pbj_rules.engine.case.bids import (
     Failure,
     find_failure,
     find_screened,
-    find_winner,
 )
+from pbj_rules.engine.case.exits import EXIT, find_succession
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Peserta
 from pbj_rules.engine.sanctions.screening import screen_bidders
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["SANCTIONED", "find_evaluation_day", "is_carried_over", "is_passed", "list_verdicts", "mark_results"]
 
@@ -99,10 +100,21 @@ def is_carried_over(bid: Mapping[str, Any]) -> bool:
     return str(bid.get(ORIGIN)).endswith(".penawaran")
 
 
-def list_verdicts(bidders: Sequence[Mapping[str, Any]], *, has_winner: bool = True) -> tuple[Peserta, ...]:
-    """Return the outcome of each bidder of a scored case. ``has_winner``: False once the selection has failed."""
-    winner = find_winner(bidders, sole_bidder=True) if has_winner else None
-    return tuple(_judge(bidder, index + 1, is_winner=index == winner) for index, bidder in enumerate(bidders))
+def list_verdicts(
+    bidders: Sequence[Mapping[str, Any]], left: int = 0, *, has_winner: bool = True
+) -> tuple[Peserta, ...]:
+    """Return the outcome of each bidder of a scored case, once so many winners have ``left``.
+
+    ``has_winner``: False once the selection has failed.
+    """
+    succession = find_succession(bidders)
+    winner = succession.get_candidate(left) if has_winner else None
+    verdicts = [_judge(bidder, index + 1, is_winner=index == winner) for index, bidder in enumerate(bidders)]
+    for index in succession.candidates[:left]:
+        record = bidders[index][EXIT]
+        reason = f"{record.get('sebab', 'Keluar')} ({tanggal_panjang(record['tanggal'])})"
+        verdicts[index] = evolve(verdicts[index], hasil="keluar", alasan=reason)
+    return tuple(verdicts)
 
 
 def _judge(bidder: Mapping[str, Any], number: int, *, is_winner: bool) -> Peserta:
@@ -114,7 +126,7 @@ def _judge(bidder: Mapping[str, Any], number: int, *, is_winner: bool) -> Pesert
         is_listed = is_carried_over(bid) or failure.place.startswith("daftar_hitam")
         return Peserta(*firm, "gugur", failure.reason, daftar_hitam=is_listed)
     if is_winner:
-        return Peserta(*firm, "pemenang", "Peringkat 1" if rank else "Satu-satunya peserta", rank)
+        return Peserta(*firm, "pemenang", f"Peringkat {rank}" if rank else "Satu-satunya peserta", rank)
     if not bid:
         return Peserta(*firm, "tidak-menawar", "Tidak ada penawaran yang tercatat")
     if bid.get("dievaluasi") is False:

@@ -38,6 +38,10 @@ _PRICES: Final = TupleOf(Lazy(_list_prices), 1)
 class Winner:
     sole_bidder: bool = key(Flag(), name="peserta_tunggal")
     invitations: Mapping[str, str] = key(MapOf(PAPER, ID.pattern), default={}, name="menurut_undangan")
+    selection: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="hasil_pemilihan")
+    appointment: str = key(PAPER, default="", name="penunjukan")
+    preparations: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="persiapan")
+    contract: str = key(PAPER, default="", name="kontrak")
 
 
 @frozen(kw_only=True)

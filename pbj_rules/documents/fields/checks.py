@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import define, field
 
-from pbj_rules.documents.fields.declared import BIDS, Entry, Fields, PaperFields, Revision, entry_at
+from pbj_rules.documents.fields.declared import BIDDERS, BIDS, Entry, Fields, PaperFields, Revision, entry_at
 from pbj_rules.documents.fields.derived import Derived, Each
 from pbj_rules.documents.fields.formulas.base import NUMBERS, Use
 from pbj_rules.documents.fields.formulas.tables import Picked
@@ -81,6 +81,8 @@ def _validate_revision(fields: Fields, name: str, revision: Revision) -> list[Pr
     said |= {one.name: names[one.name] for one in derived}
     require("", revision.targets, own)
     require(".ganti", revision.replaced.values(), said)
+    require(".penyedia", revision.supplier.values(), said)
+    require(".penyedia", revision.supplier, {entry.name: entry for entry in BIDDERS})
     require(".sebut", (use.name for words in revision.citation.values() for use in Worded(words=words).uses()), said)
     for target, rows in revision.rows.items():
         key, sources = f".baris.{target}", [rows.key, *rows.columns.values(), *rows.previous.values()]

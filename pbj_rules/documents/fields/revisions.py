@@ -18,7 +18,7 @@ from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.runtime.tracking import Memo
 
-__all__ = ["Revised", "Reviser", "select_revisions"]
+__all__ = ["Revised", "Reviser", "has_value", "select_revisions"]
 
 
 class Revised(dict[str, Any]):
@@ -190,10 +190,20 @@ class _Change:
     unknown: Blank | None
 
     def set_value(self, record: dict[str, Any], name: str, value: Any, place: str = "", *, within: str = "") -> None:
+        if isinstance(value, dict):
+            if has_value(value):  # a group is replaced whole: a new account must not keep the old bank
+                record[name] = value if self.unknown is None else dict.fromkeys(value, self.unknown)
+                self.version.places |= {f"{self.path}.{name}.{column}": f"{place}.{column}" for column in value}
+            return
         if value is None or is_same(record[name], value):
             return
         record[name] = value if self.unknown is None else self.unknown
         self.version.places[f"{self.path}{within}.{name}"] = place
+
+
+def has_value(value: Any) -> bool:
+    """Return whether a value, or any part of a group, was given."""
+    return any(map(has_value, value.values())) if isinstance(value, Mapping) else is_known(value)
 
 
 def _mentions(text: str, number: str) -> bool:

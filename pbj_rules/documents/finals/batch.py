@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import nullcontext
 from functools import cache
 
@@ -10,6 +10,7 @@ from attrs import define, evolve, field
 
 from pbj_rules.documents.fields.bid_results import list_verdicts
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.supplier import list_detail_changes
 from pbj_rules.documents.finals.blank_problems import list_blank_problems
 from pbj_rules.documents.finals.preflight import check_output, check_template
 from pbj_rules.documents.papers.case_papers import CasePapers
@@ -20,6 +21,7 @@ from pbj_rules.documents.papers.letters import Letter, NotingSource, NumberSourc
 from pbj_rules.documents.papers.paper_numbers import Numbers
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.premises import list_undecided
+from pbj_rules.documents.papers.printed_values import find_paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered, bind_template, join_problems, make_loader
 from pbj_rules.documents.templates.compiled import CompiledTemplate
@@ -100,10 +102,28 @@ class _Batch:
         printed = bound.trace()
         if not is_issued:
             self.problems += list_blank_problems(bound)
+            self.problems += self._list_unissued_addenda(production, {source.place for source in printed.origins})
             if is_checked:
                 self.problems += faults or check_output(production.id, template, printed.value)
         if not self.problems:
             self.made.append((bound.finish(printed, self.confirmed, bound.context["nomor"]), signers))
+
+    def _list_unissued_addenda(self, production: Production, read: Collection[str]) -> Iterator[Problem]:
+        """A draft must never redirect a payment, even if somebody has typed its number."""
+        numbers = self.values.numbers
+        if self.issuing.source is None or numbers is None:
+            return
+        issued = {*(numbers.wanted or ()), *(place[:2] for place in self.issuing.before)}
+        for change in list_detail_changes(self.values.typed, production.id, production.number):
+            key = find_paper(change.place)
+            if change.place not in read or key is None or key in issued:
+                continue
+            letter = self.values.register.letter(self.values.produced[key], self.values.typed.get_date(*key))
+            if self.issuing.store is None and numbers.given_to(letter):  # a host numbered it, and keeps no records
+                continue
+            message = f"`{production.id}` mengikuti {change.entry.title} dalam `{key[0]}` yang belum terbit"
+            remedy = "terbitkan naskah itu lebih dahulu atau bersama-sama, atau hapus konsepnya"
+            yield Problem(message, path=change.place, remedy=remedy, kode="naskah-belum-lengkap")
 
     def _adopt(self, bound: BoundTemplate) -> bool:
         """Keep a paper's original from the first release as issued; return whether there is one."""
@@ -120,7 +140,9 @@ class _Batch:
         reasons = reasons_of(findings, made.production, made.compiled, templates, signers)
         printed = evolve(made.collect_values(entered), undecided=list_undecided(self.values, made.production))
         if _gives_results(made, templates.fields):
-            printed = evolve(printed, verdicts=list_verdicts(self.values.variables.score_bids().case.penyedia))
+            variables = self.values.variables
+            left = variables.appointments.count_left(made.production.id, made.production.number)
+            printed = evolve(printed, verdicts=list_verdicts(variables.score_bids().case.penyedia, left))
         payment = templates.definitions.payments.extract(made.production.id, made.compiled.variables, made.context)
         paper = self.issuing.issued(made.paper, letter, made.context["nomor"], reasons, printed, payment)
         return made.with_paper(paper)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable, Mapping
+from copy import copy
 from datetime import date
 from functools import cached_property
 from typing import Any, Final
@@ -15,12 +16,22 @@ from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse
 from pbj_rules.documents.fields.names import DEADLINES, package_name
 from pbj_rules.documents.fields.scoring import Scored
+from pbj_rules.documents.fields.supplier import Appointments, DetailChange, list_detail_changes
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.ooxml.seal import VerificationCode
-from pbj_rules.documents.papers.parties import appointed, bidders, blank_bidder, holder_of, narrow_bidders, officials
+from pbj_rules.documents.papers.parties import (
+    appointed,
+    bidders,
+    blank_bidder,
+    blank_winner,
+    holder_of,
+    narrow_bidders,
+    officials,
+)
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import ValueSource, find_assumptions
+from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.case.timeline import Closing
@@ -34,7 +45,17 @@ from pbj_rules.runtime.tracking import Memo, isolate, note_read
 from pbj_rules.values.formatting import tanggal_panjang
 
 _OF_BIDDERS: Final = frozenset(
-    {"peserta", "peserta_pembuktian", "penawar", "cadangan", "pemenang", "pemohon", "peserta_ini", "penilaian"}
+    {
+        "peserta",
+        "peserta_pembuktian",
+        "penawar",
+        "cadangan",
+        "pemenang",
+        "pemenang_keluar",
+        "pemohon",
+        "peserta_ini",
+        "penilaian",
+    }
 )
 _SIGNERS: Final = ("penetap", "pengesah", "ketua_pokja")
 _ALIASES: Final = {"jenis_pengadaan": "jenis_paket", "kop": "perangkat_daerah"}
@@ -97,7 +118,37 @@ class CaseVariables:
             made |= _describe_day(view_visit(self.case, self.get_decision_day(production), production.number))
         if (invited := production.earlier.get(definitions.winner.invitations.get(paper, ""), 0)) > 1:
             made |= narrow_bidders(self._find_bidder(invited))
+        made |= self._find_successor(paper, production.number)
+        if changes := self._list_detail_changes(production):
+            filler = Filler(self.blanks)
+            made["pemenang"] = _amend_supplier(made["pemenang"], changes, filler)
+            self.problems |= dict.fromkeys(filler.problems)
         return made
+
+    @property
+    def appointments(self) -> Appointments:
+        """Who has left, and whose turn it is on each paper."""
+        return Appointments.of(self.typed, self.profile.templates.definitions.winner, self.score_bids().case)
+
+    def _find_successor(self, paper: str, number: int) -> dict[str, Any]:
+        """Return the winner, and those before it, of a paper that comes after somebody left."""
+        if not has_exits(self.case.penyedia):
+            return {}
+        appointments, rows = self.appointments, self._get_common()["peserta"]
+        left = appointments.count_left(paper, number)
+        if not left:
+            return {}
+        firms = [rows[index] for index in appointments.succession.candidates]
+        if left == len(firms):
+            reason = "pemenang telah keluar dan tidak ada cadangannya, sehingga pemilihan ini gagal"
+            firms.append(blank_winner(Filler(self.blanks), self.profile.templates.definitions.prices, reason))
+        return {"pemenang_keluar": firms[:left], "pemenang": firms[left], "cadangan": firms[left + 1 :]}
+
+    def _list_detail_changes(self, production: Production | None) -> list[DetailChange]:
+        terms = self.profile.templates.definitions.winner
+        if production is None or production.id in (*terms.selection, *terms.preparations):
+            return []
+        return list(list_detail_changes(self.typed, production.id, production.number))
 
     def get_decision_day(self, production: Production) -> date:
         """Return the day on which the decisions that a paper states were taken."""
@@ -109,7 +160,8 @@ class CaseVariables:
 
     def collect_shared(self, day: date | Blank) -> dict[str, Any]:
         """Return the variables of shared entries of this date."""
-        return {**self._get_common(), **self._find_officials(day)}
+        contract = self.typed.holder(self.profile.templates.definitions.winner.contract)
+        return {**self._get_common(), **self._find_officials(day), **self._find_successor(contract, 1)}
 
     def is_common(self, name: str) -> bool:
         """Return whether every paper has a variable of this name."""
@@ -130,7 +182,9 @@ class CaseVariables:
             ranking = (
                 self.memo.get(("peringkat", name), self._list_ranking, name) if name in ("pemenang", "cadangan") else []
             )
-            return self.memo.get("sumber", self._list_bidders) + terms + ranking
+            changes = self._list_detail_changes(production) if name == "pemenang" else ()
+            amended = [ValueSource(change.place, change.value, change.value) for change in changes]
+            return self.memo.get("sumber", self._list_bidders) + terms + ranking + amended
         if name in self.fields.roles or name in _SIGNERS:
             role = self._find_role(name, production)
             return [
@@ -255,6 +309,7 @@ class CaseVariables:
             **officials(self.case, self.profile, filler, self.case.tanggal),
             **{package_name(key): value for key, value in package.items()},
             **bidders(bids.case, filler, self.get_usual("penyedia"), self.profile.templates.definitions),
+            "pemenang_keluar": [],
             "penilaian": bids.terms,
             "jenis_pengadaan": self._word(package["jenis"]),
             **_describe_day(self.case),
@@ -346,6 +401,19 @@ class CaseVariables:
             "nama": unit.upper() if unit else known["perangkat_daerah"],
             "alamat": [known["alamat_perangkat_daerah"] if unit else nobodys],
         }
+
+
+def _amend_supplier(firm: dict[str, Any], changes: list[DetailChange], filler: Filler) -> dict[str, Any]:
+    """Return a firm with the details that addenda gave it. While a date is missing, they are blank."""
+    amended = copy(firm)
+    for change in changes:
+        value = filler.value(change.entry, change.value, change.place)
+        if change.doubt:
+            unknown = filler.blanks.blank(change.doubt, "tanggal", reason="menunggu tanggalnya")
+            value = dict.fromkeys(value, unknown) if isinstance(value, dict) else unknown
+        amended[change.name] = dict.fromkeys(firm[change.name]) | value if isinstance(value, dict) else value
+    amended["diubah"] = True
+    return amended
 
 
 def _is_open(bid: Mapping[str, Any]) -> bool:

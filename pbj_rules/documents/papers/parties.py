@@ -220,12 +220,21 @@ def _sorted(case: Case, filler: Filler, rows: list[dict[str, Any]], definitions:
     if (index := find_winner(case.penyedia, sole_bidder=definitions.winner.sole_bidder)) is not None:
         winner = rows[index]
     else:
-        winner = _conclude(definitions.prices, filler.missing_rows(BIDDERS, NO_WINNER, "peringkat").row)
         # Not from the rows: reading a failure there would make every paper rest on its assumed stage.
-        if offering and all(one["penawaran"].get("gugur") is not None for one, _ in given if one.get("penawaran")):
-            _explain_blanks(winner, "semua penawaran gugur, sehingga pemilihan ini gagal")
+        bids = [bidder["penawaran"] for bidder in case.penyedia if bidder.get("penawaran")]
+        have_all_failed = bool(bids) and all(bid.get("gugur") is not None for bid in bids)
+        reason = "semua penawaran gugur, sehingga pemilihan ini gagal" if have_all_failed else ""
+        winner = blank_winner(filler, definitions.prices, reason)
     reserves = [rows[number] for rank, number in rank_bidders(case.penyedia) if rank > 1]
     return {"peserta_pembuktian": proven, "penawar": offering or rows, "pemenang": winner, "cadangan": reserves}
+
+
+def blank_winner(filler: Filler, prices: Prices, reason: str) -> dict[str, Any]:
+    """Return the blanks that stand for a winner. ``reason``: why there is none, if more is lacking than a rank."""
+    winner = _conclude(prices, filler.missing_rows(BIDDERS, NO_WINNER, "peringkat").row)
+    if reason:
+        _explain_blanks(winner, reason)
+    return winner
 
 
 def _explain_blanks(record: Mapping[str, Any], reason: str) -> None:
@@ -303,6 +312,7 @@ def _conclude(prices: Prices, row: dict[str, Any]) -> dict[str, Any]:
         row["pembuktian"]["wakil"] = row["wakil"]["nama"]
     bid, row["harga_tertutup"] = row["penawaran"], False
     row["tahap_tercatat"] = True
+    row["diubah"] = False
     row["harga"] = row["harga_disepakati"] = bid[choose_price(bid, prices.final)]
     if bid["gugur"] is not None:
         row["hasil"] = "Gugur"

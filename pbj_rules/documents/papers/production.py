@@ -7,7 +7,7 @@ from math import inf
 from operator import call
 from typing import Any, Final, TypeAlias
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.documents.fields.conclusions import Conclusions, Walk
 from pbj_rules.documents.fields.declared import Fields, PaperFields
@@ -106,6 +106,15 @@ def _produced(
             later = enumerate(result.dokumen[index + 1 :], index + 1)
             same += tuple(at for at, other in later if other.id == entry.id and other.salinan_dari is None)
         made.append(Production(index, entry.id, entry.judul, number, earlier, same, tuple(made), conclusions, order))
+        is_last = paper.repeats and all(
+            later.id != entry.id or later.salinan_dari for later in result.dokumen[index + 1 :]
+        )
+        while is_last and counts[entry.id] < asked.get(entry.id, 0):
+            order += 1
+            made.append(
+                evolve(made[-1], number=made[-1].number + 1, earlier=dict(counts), before=tuple(made), order=order)
+            )
+            counts[entry.id] += 1
     if result.jalur:
         triggered = {paper: at for paper, at in find_triggered(result, fields).items() if paper in templates}
         _add_extras(made, order, fields, asked, triggered, walk)

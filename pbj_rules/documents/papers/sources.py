@@ -53,7 +53,12 @@ class ValueSource:
 
     @property
     def can_be_stated(self) -> bool:
-        """False if an earlier formula asks whether the value was typed, so that stating it would change others."""
+        """False if an earlier formula asks whether the value was typed, so that stating it would change others.
+
+        A sum of money always can: it was paid, whatever is corrected later.
+        """
+        if self.entry is not None and self.entry.kind == "rupiah":
+            return True
         earlier = takewhile(lambda one: one is not self.formula, self.formulas)
         return self.formula is None or not any(self.formula.name in one.looks_at for one in earlier)
 

@@ -13,6 +13,7 @@ from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, pap
 from pbj_rules.documents.schedule.stages import Tahap, Tenggat
 from pbj_rules.documents.timeline.fitting import Key
 from pbj_rules.documents.timeline.statements import EDGES, END, SCHEDULE, START, Statements, list_copies
+from pbj_rules.engine.case.exits import EXIT, get_exit_day
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions, find_decision_day
 from pbj_rules.engine.regulation.calendar import Calendar
@@ -189,6 +190,10 @@ class Dates:
             if bid.get(DATE):
                 self._state(Key(_BIDDERS, number, f"penawaran.{DATE}"), bid[DATE])
                 self._rows[Key(_BIDDERS, number, f"penawaran.{DATE}")] = bid
+        exits = [(day, at) for at, firm in enumerate(self.case.penyedia, 1) if (day := get_exit_day(firm))]
+        if exits:
+            day, number = max(exits)
+            self._state(Key(_BIDDERS, number, f"{EXIT}.{DATE}"), day)
         if year := self.case.paket.get(BUDGET_YEAR.owner):
             self._state(BUDGET_YEAR, date(year, 1, 1))
         work = read_execution(self.case, self.statements.terms.execution)
@@ -250,6 +255,9 @@ class Dates:
             day = stage.mulai if is_first else self._find_last_open(stage)
             wish = Wish(day, position, paper.salinan_dari is None, (paper.id, number) in self.reached)
             self._wish(Key(paper.id, number, DATE), wish)
+            if paper.id == self.definitions.winner.appointment:  # the reserve's is due on the same row
+                for later, _, _ in list(list_copies(self.case.isian, paper.id))[number:]:
+                    self._wish(Key(paper.id, later, DATE), wish)
 
     def _wish_for_followers(self) -> None:
         for follower, step in self.definitions.papers.on_route.items():

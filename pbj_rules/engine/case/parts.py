@@ -185,6 +185,9 @@ BID: Final = Given(
         "tahap_gugur": Field(_STAGES, False, "tahap gugur"),
     }
 )
+_EXIT: Final = Given(
+    {"tanggal": Field(Day(), False, "tanggal keluar sebagai pemenang"), "sebab": _line("sebab keluar sebagai pemenang")}
+)
 BIDDER: Final = Given(
     {
         "nama": _line("nama penyedia"),
@@ -202,6 +205,7 @@ BIDDER: Final = Given(
         "kualifikasi": Field(_QUALIFICATION, False, "hasil kualifikasi"),
         "pembuktian": Field(_PROOF, False, "hasil pembuktian"),
         "penawaran": Field(BID, False, "penawaran"),
+        "keluar": Field(_EXIT, False, "keluar sesudah ditetapkan, sebelum kontrak"),
     },
     title="Penyedia",
 )

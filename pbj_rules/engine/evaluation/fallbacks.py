@@ -7,7 +7,7 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.engine.case.bids import find_winner
+from pbj_rules.engine.case.exits import find_succession
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.decision_days import list_dating_papers, list_paper_dates
 from pbj_rules.engine.language.tree import Kind
@@ -69,7 +69,7 @@ def _read_source(source: str, fact: Fact, constants: Mapping[str, Any], case: Ca
 def _look_up(source: str, fact: Fact, constants: Mapping[str, Any], case: Case) -> Any:
     part, _, name = source.partition(".")
     if part == "pemenang":
-        winner = find_winner(case.penyedia, sole_bidder=True) if case.penyedia else None
+        winner = find_succession(case.penyedia).supplier if case.penyedia else None
         return None if winner is None else case.penyedia[winner].get("penawaran", {}).get(name)
     if part == "isian":
         value = _get_entry(case, *name.split("."))  # an engine without templates leaves entries unparsed

@@ -1,4 +1,4 @@
-"""Infers the verdicts of papers from 0.5.0 and earlier, which stored only what they read."""
+"""Infers what papers from 0.5.0 and earlier did not store: their verdicts, and the gross amount of a payment."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from attrs import evolve
 
 from pbj_rules.documents.fields.bid_results import SANCTIONED, list_verdicts
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import PrintedValues, write_places
+from pbj_rules.documents.papers.printed_values import PrintedValues, locate_paper, write_places
 from pbj_rules.engine.case.bids import ScreenedBidder, find_failure
 from pbj_rules.engine.result import Peserta
 
@@ -50,3 +50,15 @@ def _read_proposals(values: PrintedValues) -> Iterator[ScreenedBidder]:
             yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), SANCTIONED)
         elif f"{bid}.memenuhi" in values.usulan:
             yield ScreenedBidder(bidder.get("nama"), bidder.get("npwp"), "")
+
+
+def recover_gross(key: tuple[str, int], values: PrintedValues) -> PrintedValues:
+    """Return a payment's values with its gross amount, which follows from the running totals that it did store."""
+    own = locate_paper(key)
+    total, before, excess = (
+        values.get(f"{own}.{name}") for name in ("prestasi_dibayar", "dibayar_sebelumnya", "lebih_bayar")
+    )
+    place = f"{own}.bruto"
+    if place not in values.stated or values.get(place) is not None or None in (total, before, excess):
+        return values
+    return evolve(values, settled={**values.settled, place: total - before + excess})

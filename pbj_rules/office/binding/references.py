@@ -17,11 +17,11 @@ if TYPE_CHECKING:
 def build_reference(
     binding: Binding, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None
 ) -> CaseReference:
-    """Return the papers as they would be issued now. ``prepared`` and ``allows``: as for `Binding.bind`."""
+    """Return the papers as they would be issued now. ``prepared`` and ``allows``: as for `Overlay.apply`."""
 
     def rewind(count: int) -> CaseReference:
         return build_reference(Binding(binding.prepared, binding.issued[:count]), prepared, allows)
 
     begun = ["{}.{}".format(*key) for key, pending in binding.pending.items() if pending.is_begun]
-    corrections = dict.fromkeys(begun, binding.release(prepared, allows).reference) if begun else {}
-    return evolve(binding.bind(prepared, allows).reference, rewind=rewind, corrections=corrections)
+    corrections = dict.fromkeys(begun, binding.released.apply(prepared, allows).reference) if begun else {}
+    return evolve(binding.held.apply(prepared, allows).reference, rewind=rewind, corrections=corrections)

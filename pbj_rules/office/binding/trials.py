@@ -1,4 +1,4 @@
-"""Finds the edits that make a case disagree with an issued paper."""
+"""Renders a paper with other values, to find out which differences it prints."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.papers.checked_values import CheckedGraph
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.documents.papers.printed_values import find_paper, locate_paper, write_places
+from pbj_rules.documents.papers.printed_values import find_paper, locate_paper, read_place, write_places
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
-from pbj_rules.engine.result import FALSE_PREMISE, Bunyi, Pemeriksaan
+from pbj_rules.engine.result import FALSE_PREMISE, Bunyi, Pemeriksaan, Result
 from pbj_rules.errors import Refusal
 
 if TYPE_CHECKING:
@@ -47,6 +47,7 @@ class Trials:
 
     prepared: PreparedCase
     _graphs: dict[str, ValueGraph | None] = field(factory=dict, init=False)
+    _plans: dict[tuple[str, Result], PreparedCase] = field(factory=dict, init=False)
 
     def render(self, letter: Letter, values: Mapping[str, Any]) -> _Print:
         """Return what a paper says, with no pages if such a case does not make it."""
@@ -72,6 +73,8 @@ class Trials:
         return None
 
     def _get_graph(self, values: Mapping[str, Any]) -> ValueGraph | None:
+        typed = self.prepared.typed
+        values = {at: value for at, value in values.items() if value is not None or read_place(typed, at) is not None}
         if (key := repr(sorted(values.items()))) not in self._graphs:
             self._graphs[key] = self._build_graph(values)
         return self._graphs[key]
@@ -81,10 +84,19 @@ class Trials:
         return make_loader(self.prepared.profile)
 
     def _build_graph(self, values: Mapping[str, Any]) -> ValueGraph | None:
+        """Officials and the numbers of dated papers move no date, so trials that differ in those share a schedule."""
+        words, rest = {}, {}
+        for place, value in values.items():
+            if place.startswith("pejabat.") or values.get(f"{place.removesuffix('.nomor')}.tanggal"):
+                words[place] = value
+            else:
+                rest[place] = value
         with Refusal():
-            case = write_places(self.prepared.typed, values)
-            tried = evolve(self.prepared, typed=case, evaluated=self.prepared.office.engine.evaluate(case))
-            return ValueGraph(tried.case, self.prepared.profile, None, tried.productions)
+            case = write_places(self.prepared.typed, rest)
+            result = self.prepared.office.engine.evaluate(write_places(case, words))
+            key = repr(sorted(rest.items())), result
+            tried = self._plans.setdefault(key, evolve(self.prepared, typed=case, evaluated=result))
+            return ValueGraph(write_places(tried.case, words), self.prepared.profile, None, tried.productions)
         return None
 
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Hashable, Mapping
+from collections.abc import Callable, Collection, Hashable
 from contextlib import suppress
 from copy import copy
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
@@ -16,6 +16,7 @@ from pbj_rules.values.arithmetic import use_own_arithmetic
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.documents.checks.values import CaseValues as CheckedValues
+    from pbj_rules.documents.papers.case_variables import CaseVariables
     from pbj_rules.documents.papers.checked_values import CheckedGraph
     from pbj_rules.documents.papers.contradicting import SkippedCheck
     from pbj_rules.documents.papers.draft_states import DraftState
@@ -56,9 +57,10 @@ class CaseChecks:
         """The checks that fail on the values that the papers print, then the papers that contradict a decision."""
         return self._checked[0] + self._false_premises if self._stored is None else self._stored.failed
 
-    def score_bids(self) -> tuple[Mapping[str, Any], ...]:
-        """Return the bidders as the papers score them."""
-        return self._graph.graph.variables.score_bids().case.penyedia
+    @property
+    def variables(self) -> CaseVariables:
+        """The parties as the papers read them."""
+        return self._graph.graph.variables
 
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""

@@ -6,7 +6,8 @@ from collections import Counter
 from datetime import date, timedelta
 
 from pbj_rules.documents.papers.printed_values import locate_paper
-from pbj_rules.office.binding.model import Binding, PaperKey, describe_issued
+from pbj_rules.office.binding.issued import PaperKey, describe_issued
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.trials import Trials
 
 
@@ -24,8 +25,8 @@ def list_overtaken(binding: Binding, paper: PaperKey, day: date) -> list[str]:
     trials = Trials(binding.prepared)
     overtaken = []
     for issued in later:
-        without = trials.render(issued.letter, {**binding.dates, place: afterwards})
-        with_it = trials.render(issued.letter, {**binding.dates, place: day})
+        without = trials.render(issued.letter, {**binding.differences.dates, place: afterwards})
+        with_it = trials.render(issued.letter, {**binding.differences.dates, place: day})
         if _loses_value(without.values, with_it.values):
             overtaken.append(describe_issued(issued))
     return overtaken

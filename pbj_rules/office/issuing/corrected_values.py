@@ -11,7 +11,8 @@ from pbj_rules.documents.fields.meanings import Value
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.inputs.places import values_at_places
-from pbj_rules.office.binding.model import Binding, PaperKey
+from pbj_rules.office.binding.issued import PaperKey
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.parse import parse_text
 

@@ -25,7 +25,9 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.result import AWAITED_ANSWER, MISDATED_DECISION, UNCERTAIN_TEMPLATE, Pemeriksaan
-from pbj_rules.office.binding.model import Binding, PaperKey
+from pbj_rules.office.binding.issued import PaperKey
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.views import find_unnamed_contract
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
 from pbj_rules.office.issuing.winner_changes import find_replaced_winner, list_carried_failures, list_inherited_details
@@ -268,7 +270,7 @@ def _find_replaced_terms(subject: Subject) -> Iterator[Doubt]:
 
 
 def _has_older_terms(subject: Subject, paper: Candidate, terms: ContractTerms) -> bool:
-    if paper.key == subject.binding.find_unnamed_contract():
+    if paper.key == find_unnamed_contract(subject.binding.differences):
         return True
     issued = subject.binding.in_force.get(paper.key)
     if issued is None or issued.values is None or paper.key[0] not in terms.noticed:
@@ -297,8 +299,11 @@ def _find_open_findings(subject: Subject) -> Iterator[Doubt]:
 
 def _find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
     """A paper that is issued alone rests on the earlier decisions, also where their own record cannot be issued."""
-    bound = subject.binding.bound
     settled = {*subject.binding.in_force, *(one.key for one in subject.papers)}
+    rows = subject.binding.prepared.productions
+    if all(paper.index is None or (paper.id, paper.number) in settled for paper in rows):
+        return  # spares a correction the other view's checks
+    bound = subject.binding.bound
     made = {(one.id, one.number): one for one in bound.productions}
     for finding in bound.findings:
         if finding.tingkat != "salah" or finding.alasan is not None:

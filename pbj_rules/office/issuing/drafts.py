@@ -33,7 +33,7 @@ def draft_papers(prepared: PreparedCase, reading: Reading, only: Iterable[str] |
 
 def _draft_bound(binding: Binding, reading: Reading, only: Iterable[str] | None) -> list[Rendered]:
     from pbj_rules.documents.papers.issuing import hand_back
-    from pbj_rules.office.binding.model import describe_issued
+    from pbj_rules.office.binding.issued import describe_issued
     from pbj_rules.office.issuing.bound import list_obstacles, warn_overruled
     from pbj_rules.office.issuing.paper_warnings import warn_changed_list
 

@@ -14,7 +14,7 @@ from pbj_rules.documents.papers.issuing import Original
 from pbj_rules.documents.papers.letters import NumberSource
 from pbj_rules.documents.papers.paper import Paper, Peringatan
 from pbj_rules.documents.papers.printed_values import find_paper
-from pbj_rules.office.binding.model import PaperKey
+from pbj_rules.office.binding.issued import PaperKey
 from pbj_rules.office.issuing.bound import Numbered, issue_bound, name_paper
 from pbj_rules.office.issuing.consent import Consent, Demand
 from pbj_rules.office.issuing.doubts import Candidate, Subject, Viewer, list_doubts

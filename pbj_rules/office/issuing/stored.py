@@ -17,7 +17,8 @@ from pbj_rules.engine.case.model import Case, PlannedDay, written_value
 from pbj_rules.engine.evaluation.blacklist_excerpt import protect_answer
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
-from pbj_rules.office.binding.model import Binding, PaperKey
+from pbj_rules.office.binding.issued import PaperKey
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.issuing.bound import name_paper
 from pbj_rules.office.store import Change, Kept, Numbering, StoredCase
 from pbj_rules.office.store.cases import CaseFiles

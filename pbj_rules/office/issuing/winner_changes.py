@@ -11,16 +11,19 @@ from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.engine.case.bids import Failure, find_failure, find_screened, find_winner
+from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Peserta
 from pbj_rules.errors import Problem
-from pbj_rules.office.binding.model import Binding, PaperKey, describe_issued
+from pbj_rules.office.binding.issued import PaperKey, describe_issued
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.older_papers import infer_verdicts
+from pbj_rules.office.binding.views import find_evaluation
 
 
 def find_failed_winner(binding: Binding) -> Problem | None:
     """Return why no new paper may name the bidders, or None if the issued evaluation still has its winner."""
-    evaluation = binding.evaluation
+    evaluation = find_evaluation(binding.differences)
     if evaluation is None:
         return None
     verdicts = _read_verdicts(binding, evaluation)
@@ -28,7 +31,9 @@ def find_failed_winner(binding: Binding) -> Problem | None:
     if winner is None:
         return None
     # Sanctions that were entered since count here, and so do those that have left the list.
-    case = evolve(binding.prepared.case, screened=tuple(firm for firm in binding.screened if firm.reason))
+    case = evolve(
+        binding.prepared.case, screened=tuple(firm for firm in binding.differences.issued.screened if firm.reason)
+    )
     for number, bidder in enumerate(_score(binding, case), 1):
         verdict = find_screened(verdicts, bidder)
         was_winner = verdict is winner or (verdict is None and number == winner.ke)
@@ -42,7 +47,8 @@ def _describe_failure(name: str, failure: Failure, evaluation: IssuedPaper) -> P
     return Problem(
         f"{name} gugur ({failure.reason}), tetapi {describe_issued(evaluation)} masih meluluskannya",
         path=failure.place,
-        remedy="terbitkan dahulu koreksi naskah itu dan naskah yang mengulangnya, atau perbaiki catatan ini",
+        remedy="terbitkan dahulu koreksi naskah itu dan naskah yang mengulangnya, atau perbaiki catatan ini. "
+        "Pemenang yang baru kemudian mundur atau dikenai sanksi tidak gugur: catat tanggal dan sebabnya pada `keluar`",
         kode="koreksi-tertunda",
     )
 
@@ -55,22 +61,25 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
 
 def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
     """Return the places of typed details, such as an account, that a paper is the first to use for a new winner."""
-    replaced = [one for one in binding.issued if binding.in_force[one.letter.place[:2]] is not one]
-    if key in binding.in_force:
-        replaced.append(binding.in_force[key])
     details = binding.prepared.profile.templates.definitions.known.supplier.values()
-    places = {index_place(f"isian.{one}") for one in details if read_place(binding.prepared.typed, f"isian.{one}")}
-    if not replaced or not places:
+    places = {index_place(f"isian.{name}") for name in details if read_place(binding.prepared.typed, f"isian.{name}")}
+    if not places:
         return []
     view = binding.get_view(key)
-    (draft,) = view.render_drafts(["{}.{}".format(*key)])
-    places &= {index_place(one.place) for one in draft.sources}
     for paper in reversed(binding.issued):
-        if places and paper in replaced and _compare_winners(binding, paper, view.case):
-            return sorted(places)
-        if paper.values is not None and paper.letter.place[:2] not in binding.pending:
+        own = paper.letter.place[:2]
+        is_replaced = own == key or binding.in_force[own] != paper
+        if is_replaced and _compare_winners(binding, paper, view.case):
+            break
+        if paper.values is not None and own not in binding.pending:
             places -= paper.values.stated.keys()
-    return []
+    else:
+        if not has_exits(view.case.penyedia):
+            return []
+    if not places:
+        return []
+    (draft,) = view.render_drafts(["{}.{}".format(*key)])
+    return sorted(places & {index_place(source.place) for source in draft.sources})
 
 
 def _compare_winners(binding: Binding, paper: IssuedPaper, case: Case) -> tuple[str, str] | None:
@@ -87,7 +96,8 @@ def _compare_winners(binding: Binding, paper: IssuedPaper, case: Case) -> tuple[
 
 def _find_issued_winner(binding: Binding, verdicts: Collection[Peserta]) -> Peserta | None:
     for verdict in verdicts:
-        if verdict.hasil == "pemenang" and not _is_next_invited(binding, verdict.ke):
+        has_won = verdict.hasil in ("pemenang", "keluar") and verdict.peringkat in (None, 1)  # not as a reserve
+        if has_won and not _is_next_invited(binding, verdict.ke):
             return verdict
     return None
 
@@ -98,13 +108,14 @@ def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
         return ()
     if paper.values.verdicts:
         return paper.values.verdicts
-    then = Binding(binding.prepared, binding.issued[: binding.issued.index(paper) + 1])
-    if then.evaluation is None and not _names_winner(binding, paper.letter.place[:2]):
+    until = binding.issued[: binding.issued.index(paper) + 1]
+    evaluations = [earlier for earlier in until if earlier.letter.paper == binding.prepared.evaluation_paper]
+    if not evaluations and not _names_winner(binding, paper.letter.place[:2]):
         return ()
-    evaluated = then.evaluation.values if then.evaluation else None
+    evaluated = evaluations[-1].values if evaluations else None
     if evaluated is not None and evaluated.verdicts:
         return evaluated.verdicts
-    return infer_verdicts(then.issued, binding.prepared)
+    return infer_verdicts(until, binding.prepared)
 
 
 def _names_winner(binding: Binding, key: PaperKey) -> bool:
@@ -134,11 +145,12 @@ def _score(binding: Binding, case: Case) -> tuple[Mapping[str, Any], ...]:
 
 def describe_changed_list(binding: Binding) -> str:
     """Return a warning if today's blacklist would give a bidder another result than the issued papers did."""
-    if not binding.screened:
+    if not binding.differences.issued.screened:
         return ""
     case = binding.bound.case
     pairs = zip(_score(binding, case), _score(binding, evolve(case, screened=())), strict=True)
     if all(bool(find_failure(issued)) == bool(find_failure(today)) for issued, today in pairs):
         return ""
-    paper = describe_issued(binding.evaluation) if binding.evaluation else "naskah"
+    evaluation = find_evaluation(binding.differences)
+    paper = describe_issued(evaluation) if evaluation else "naskah"
     return f"Hasil peserta mengikuti {paper} yang sudah terbit, meskipun daftar hitam kini berkata lain"

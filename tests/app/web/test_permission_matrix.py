@@ -144,6 +144,8 @@ MATRIX = [
     ("POST /api/kantor/tanpa-contoh", ADMINS),
     ("GET /api/kantor", ADMINS),
     ("PATCH /api/kantor", ADMINS, {"regulasi": "tidak-ada"}),
+    ("GET /paket/{number}/pemenang", READERS),
+    ("POST /paket/{number}/pemenang", EDITORS, {"ke": 1, "revisi": 1, "tanggal": "2020-06-01", "sebab": "mundur"}),
     ("GET /paket/{number}/hukum", READERS),
     ("GET /api/kasus/{kasus}/hukum", READERS),
     ("POST /paket/{number}/hukum", EDITORS, {"regulasi": "berlaku", "revisi": 1, "alasan": "a"}),

@@ -142,8 +142,9 @@ def correct(request: Request, by: By, sebab: Text, juga: SomeTexts = (), semua: 
     if semua:
         package = by.session.package(by.package)
         others = [one.id for one in Sheet(package, by.paper).repeating if not package.withholds(one.id)]
-        by.correct(sebab, others)
-        return RedirectResponse(f"/paket/{by.package}/tahap?hanya={','.join((by.paper, *others))}", 303)
+        package = by.correct(sebab, others).package
+        begun = [paper.naskah for paper in package.pending if paper.dimulai and not package.withholds(paper.naskah)]
+        return RedirectResponse(f"/paket/{by.package}/tahap?hanya={','.join(begun)}", 303)
     return _changed(request, lambda: (by.correct(sebab, juga), ""))
 
 
@@ -212,7 +213,7 @@ def _describe_input(sheet: Sheet, one: FormValue) -> dict[str, Any]:
     """Return an input as the page's script reads it. ``dulu`` is sent back, to notice another person's change."""
     package = sheet.package
     elsewhere = one.place.startswith("isian.") and not one.place.startswith(f"{sheet.place}.")
-    is_issued = index_place(one.place) in package.binding.places and sheet.prepared is package.bound
+    is_issued = index_place(one.place) in package.binding.held.places and sheet.prepared is package.bound
     origins = ["dari naskah yang sudah terbit" if is_issued else _SOURCES.get(one.source, "")]
     if one.place.startswith(("paket.", "penyedia[", "pejabat.")):
         origins.append("sama di semua naskah")

@@ -20,7 +20,7 @@ from pbj_rules.office.store.tables import FILES
 __all__ = ["PartyIndex", "pick_identity"]
 
 Amend = Callable[[Mapping[str, Any]], Mapping[str, Any]]
-_OF_THE_PACKAGE: Final = ("penawaran", "kualifikasi", "pembuktian")
+_OF_THE_PACKAGE: Final = ("penawaran", "kualifikasi", "pembuktian", "keluar")
 _OF_AN_OFFICIAL: Final = ("nama", "nip", "pangkat", "sertifikat", "jabatan", "sk", "alamat", "instansi")
 _LONGEST_NAME: Final = 200  # PostgreSQL limits the size of an index entry
 _RECENT: Final = 40  # rows

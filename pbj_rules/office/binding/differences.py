@@ -1,0 +1,228 @@
+"""How a case differs from its issued papers, and which of them that makes wrong."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Collection, Iterable, Mapping
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any, Final
+
+from attrs import define, evolve, field, frozen
+
+from pbj_rules.documents.fields.declared import Entry, Fields
+from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import locate_paper, read_place
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.terms import has_terms
+from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.binding.issued import IssuedPapers, PaperKey, describe_issued, is_own
+from pbj_rules.office.binding.trials import (
+    Difference,
+    Trials,
+    agrees,
+    find_overruling,
+    select_printed,
+    split_difference,
+)
+from pbj_rules.office.binding.verdicts import find_overturned
+from pbj_rules.runtime.tracking import Memo, isolate, note_read
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
+
+_ENTRY: Final = re.compile(r"isian\.([^.\[]+)(?:\[\d+\])?\.([^.\[]+)")
+
+
+@frozen
+class PendingCorrection:
+    """An issued paper that its case disagrees with, or whose correction was begun and not yet issued.
+
+    ``overruled``: the finding, if an answer that came after the paper contradicts it.
+    """
+
+    paper: IssuedPaper
+    _compare: Callable[[], Mapping[str, Difference]] = field(eq=False, repr=False)
+    is_begun: bool
+    overruled: Pemeriksaan | None = None
+
+    @property
+    def differences(self) -> Mapping[str, Difference]:
+        """Found on first use: that renders the paper, and issuing another correction does not need them."""
+        return self._compare()
+
+    @property
+    def key(self) -> PaperKey:
+        return self.paper.letter.place[:2]
+
+    @property
+    def warning(self) -> str:
+        """The warning for a result, with the entry that begins the correction."""
+        places = ", ".join(list(self.differences)[:3]) or "jawabannya"
+        entry = f"{self.paper.letter.entry}.koreksi: {{nomor: {self.paper.number or self.paper.code}, sebab: …}}"
+        return (
+            f"{describe_issued(self.paper)} sudah terbit dan tetap diikuti, sedangkan kasusnya berubah ({places}); "
+            f"kembalikan nilainya, atau tulis `{entry}`"
+        )
+
+
+@define(eq=False)
+class Differences:
+    """Compares the case as entered with what was issued. ``memo`` keeps the results between revisions."""
+
+    prepared: PreparedCase
+    issued: IssuedPapers
+    memo: Memo
+    _entered: dict[str, Any] = field(factory=dict, init=False)
+
+    @cached_property
+    def pending(self) -> dict[PaperKey, PendingCorrection]:
+        """The papers that wait for a correction."""
+        found = {}
+        for key, paper in self.issued.in_force.items():
+            compare = partial(self.memo.get, key, self._compare_printed, key)
+            correction = PendingCorrection(paper, compare, self.is_begun(key), self._find_overruling(key))
+            if correction.is_begun or correction.overruled or correction.differences:
+                found[key] = correction
+        return found
+
+    def is_begun(self, key: PaperKey) -> bool:
+        """Return whether the case asks for a correction of a paper that was not issued yet."""
+        corrects = self.read_entered(f"{locate_paper(key)}.koreksi.nomor")
+        if not corrects or key not in self.issued.in_force:
+            return False
+        return all(paper.letter.place != (*key, corrects) for paper in self.issued.all)
+
+    def find_affected(self, corrected: Iterable[PaperKey]) -> list[PaperKey]:
+        """Return these papers and all that print a value which their corrections change, oldest first."""
+        in_force, found = self.issued.in_force, set(corrected)
+        while more := {key for key in in_force.keys() - found if self._compare_printed(key, found)}:
+            found |= more
+        return [key for key in in_force if key in found]
+
+    def read_entered(self, place: str) -> Any:
+        """Return what the case says at a place."""
+        if entry := _ENTRY.match(place):
+            note_read(*entry.groups())
+        if place not in self._entered:
+            self._entered[place] = read_place(self.prepared.typed, place)
+        return self._entered[place]
+
+    def read_issued(self, key: PaperKey, place: str) -> Any:
+        """Return what a paper used at a place. A blank binds nothing, so cells that were filled in since count."""
+        values, now = self.issued.values[key], self.read_entered(place)
+        issued = values.get(place)
+        if not isinstance(now, list | dict) or now == values.stated[place] or not place.startswith("isian."):
+            return issued
+        fields = self.prepared.profile.templates.fields
+        entry = find_entry(fields, place)
+        if entry is None or (is_own(place, key) and key[0] not in fields.shared):
+            return issued
+        return _fill_blanks(entry, issued, now)
+
+    def is_in_profile(self, place: str, issued: Any) -> bool:
+        """Return whether the profile still gives an issued value. Terms of office are a lawful change."""
+        part, _, name = place.partition(".")
+        case, defaults = self.prepared.typed, self.prepared.profile.defaults
+        if part == "pejabat":
+            holder = defaults.resolve_official(case, name)
+            return has_terms(name, holder) or read_place(evolve(case, pejabat={name: holder}), place) == issued
+        return part == "paket" and bool(defaults.find_usual(part, case.paket).get(name) == issued)
+
+    def compare_stored(self, key: PaperKey, released: Collection[PaperKey] = ()) -> dict[str, Difference]:
+        """Return where a paper's values differ from its case, printed or not, were ``released`` corrected."""
+        values = self.issued.values[key]
+        differences: dict[str, Difference] = {}
+        for place, stated in values.stated.items():
+            now = self.read_entered(place)
+            if (now == stated and place not in values.settled) or place not in self.issued.holders:
+                continue
+            issued = self.read_issued(key, place)
+            if not agrees(stated, now, issued):
+                differences.update(split_difference(place, issued, now))
+            elif place in values.settled and now != issued:
+                latest = self.read_issued(self.issued.holders[place], place)
+                if self._is_computed_anew(place, issued, released):
+                    differences[place] = Difference(issued, now)
+                elif latest not in (None, issued):
+                    differences[place] = Difference(issued, latest)
+        if self.issued.screened:
+            overturned = find_overturned(self.issued.in_force[key], self.issued.all, self.prepared.typed)
+            for place, passed in overturned.items() if "penyedia" in values.stated else ():
+                differences[place] = Difference(passed, self.read_entered(place))
+        return differences
+
+    def _is_computed_anew(self, place: str, issued: Any, released: Collection[PaperKey]) -> bool:
+        """Return whether the correction of the paper that settled a value may give another. Its date stays."""
+        origin = self.issued.origins[place]
+        if origin not in released and not self.issued.is_outdated(place):
+            return False
+        if place == f"{locate_paper(origin)}.tanggal" or self.is_in_profile(place, issued):
+            return False
+        return bool(isolate(self.trials.read, place, self.dates) != issued)
+
+    def _compare_printed(self, key: PaperKey, released: Collection[PaperKey] = ()) -> dict[str, Difference]:
+        """Return those of `compare_stored` that change what the paper says."""
+        differences = self.compare_stored(key, released)
+        if not differences:
+            return {}
+        paper, settled = self.issued.in_force[key], self.issued.values[key].settled
+        dates = {place: settled.get(place, day) for place, day in self.dates.items()}
+        question = (paper.code, repr(differences), self.issued.screened)
+        printed = isolate(
+            self.prepared.remember, question, select_printed, self.trials, paper.letter, differences, dates
+        )
+        return {place: differences[place] for place in printed}
+
+    def _find_overruling(self, key: PaperKey) -> Pemeriksaan | None:
+        undecided = self.issued.values[key].undecided
+        if undecided or not self.is_begun(key):
+            return find_overruling(self.prepared, key, undecided)
+        # A paper of 0.4.0 did not record what it awaited; the answer began its correction, and gave the reason.
+        awaited = self.prepared.profile.templates.definitions.papers.awaits.get(key[0], ())
+        found = find_overruling(self.prepared, key, awaited)
+        return found if found and found.pesan == self.read_entered(f"{locate_paper(key)}.koreksi.sebab") else None
+
+    @cached_property
+    def trials(self) -> Trials:
+        """Renders the case as entered, with the issued results of the blacklist."""
+        return Trials(evolve(self.prepared, typed=evolve(self.prepared.typed, screened=self.issued.screened)))
+
+    @cached_property
+    def dates(self) -> dict[str, Any]:
+        """The dates that issuing confirmed. With them in place, the schedule does not move between trials."""
+        dates: dict[str, Any] = {}
+        for values in self.issued.values.values():
+            dates |= {place: day for place, day in values.settled.items() if place.endswith(".tanggal")}
+        fields = self.prepared.profile.templates.fields
+        return {place: day for place, day in dates.items() if has_record(self.prepared.typed, fields, place)}
+
+
+def _fill_blanks(entry: Entry, issued: Any, now: Any) -> Any:
+    """Return an issued value with today's in place of each required part that it lacked."""
+    if issued is None:
+        return now if entry.required else None
+    if isinstance(issued, list) and isinstance(now, list) and len(issued) == len(now):
+        return [_fill_blanks(entry, row, other) for row, other in zip(issued, now, strict=True)]
+    if not isinstance(issued, dict) or not isinstance(now, dict):
+        return issued
+    filled = dict(issued)
+    for column in entry.columns:
+        cell = _fill_blanks(column, issued.get(column.name), now.get(column.name))
+        if cell is not None:
+            filled[column.name] = cell
+    return filled
+
+
+def has_record(case: Case, fields: Fields, place: str) -> bool:
+    """Return False for a place in a supplementary paper or a bidder that was removed: no value may bring it back."""
+    record = place.rpartition(".")[0]
+    if not place.startswith("isian."):
+        return not record.startswith("penyedia") or read_place(case, record) is not None
+    paper = record.removeprefix("isian.").partition("[")[0]
+    if paper in fields.shared or paper in fields.cited:
+        return True
+    if paper not in fields.papers:
+        return False
+    return fields.papers[paper].extra is None or value_at({"isian": case.isian}, record) is not None

@@ -1,0 +1,180 @@
+"""The two views of a case with issued papers: one for new papers, and one for corrections."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from typing import TYPE_CHECKING, Any
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import locate_paper, write_places
+from pbj_rules.documents.papers.sources import merge_typed
+from pbj_rules.engine.case.bids import PASSED_OVER, ScreenedBidder
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.binding.amounts import keep_amounts
+from pbj_rules.office.binding.differences import Differences, has_record
+from pbj_rules.office.binding.issued import IssuedPapers, PaperKey, find_root, is_own
+from pbj_rules.office.binding.trials import agrees
+from pbj_rules.office.binding.verdicts import collect_screened, reopen_screened
+
+if TYPE_CHECKING:
+    from pbj_rules.office.prepared import PreparedCase
+
+
+@frozen
+class Overlay:
+    """What a view lays over the case as entered.
+
+    Attributes:
+        name: Keeps the views apart in the edit cache.
+        restored: Where it undoes an edit: what the case had stated, and what was issued.
+        settled: What papers confirmed or computed, where the case still agrees with them.
+    """
+
+    name: str
+    issued: IssuedPapers
+    restored: Mapping[str, tuple[Any, Any]]
+    settled: Mapping[str, Any]
+    screened: tuple[ScreenedBidder, ...]
+
+    @property
+    def places(self) -> set[str]:
+        """The places at which the view has an issued paper's value."""
+        return {*self.restored, *self.settled}
+
+    def apply(self, prepared: PreparedCase, allows: Callable[[str, Any], bool] | None = None) -> PreparedCase:
+        """Return the view. ``allows`` limits the issued values for a reader who may not see all."""
+        if not self.issued.all:
+            return prepared
+        restored, settled, screened = self.restored, self.settled, self.screened
+        if allows is not None:
+            restored = {place: pair for place, pair in restored.items() if allows(place, pair[1])}
+            settled = {place: value for place, value in settled.items() if allows(place, value)}
+            screened = screened if allows("penyedia.penawaran.gugur", "") else ()
+        entered = write_places(prepared.typed, {place: stated for place, (stated, _) in restored.items()})
+        values = {**settled, **{place: issued for place, (_, issued) in restored.items() if issued is not None}}
+        fields = prepared.profile.templates.fields
+        values = {place: value for place, value in values.items() if has_record(entered, fields, place)}
+        return prepared.with_values(
+            evolve(write_places(entered, values), screened=screened),
+            self.name,
+            entered=entered,
+            may_decide=any(not place.startswith(("isian.", "pejabat.")) for place in restored),
+            confirmed=self.issued.confirmed,
+            issued=[paper.letter.place[:2] for paper in self.issued.all],
+        )
+
+
+def hold_issued(differences: Differences) -> Overlay:
+    """Return the overlay for new papers: the issued values, whatever was entered since."""
+    issued, restored = differences.issued, {}
+    for pending in differences.pending.values():
+        for place in pending.differences:
+            root = find_root(place)
+            holder = issued.holders[root]
+            if root == place:
+                restored[place] = issued.values[holder].stated[place], differences.read_issued(holder, place)
+            else:
+                part = value_at({root: issued.values[holder].get(root)}, place)
+                restored[place] = part, part
+    for key, paper in issued.in_force.items():  # a correction that is only begun replaces nothing
+        place = f"{locate_paper(key)}.koreksi"
+        if (differences.read_entered(f"{place}.nomor") or "") != paper.letter.corrects:
+            stated = issued.values[key].stated[place]
+            restored[place] = stated, stated
+    settled = differences.memo.get("settled", _settle, differences, issued.holders)
+    return Overlay("terbit", issued, restored, settled, issued.screened)
+
+
+def release_pending(differences: Differences) -> Overlay:
+    """Return the overlay for corrections: the values of the papers that need none."""
+    issued = differences.issued
+    released = differences.find_affected(differences.pending)
+    holders = issued.find_holders([key for key in issued.in_force if key not in released])
+    own = tuple(f"{locate_paper(key)}." for key in released)
+    freed = {place for place in holders if place.startswith(own) or _is_released(issued, place, released)}
+    settled = _settle(differences, {place: key for place, key in holders.items() if place not in freed})
+    cited = {}
+    for key in released:
+        values, number, day = issued.values[key], f"{locate_paper(key)}.nomor", f"{locate_paper(key)}.tanggal"
+        if not differences.is_begun(key):  # until then others cite it as it was issued
+            for place in filter(values.get, (number, day)):
+                cited[place] = values.stated[place], values.get(place)
+        elif differences.read_entered(day) is None and values.get(day):
+            settled[day] = values.get(day)
+    overlay = Overlay("bebas", issued, cited, settled, _release_screened(differences, released))
+    kept = keep_amounts(differences, overlay.apply(differences.prepared), released)
+    return evolve(overlay, name="koreksi", settled=kept | settled)
+
+
+def _is_released(issued: IssuedPapers, place: str, released: Collection[PaperKey]) -> bool:
+    """A paper that stands may have read such a value without printing it. That must not hold up the correction."""
+    return issued.origins.get(place) in released and not place.endswith(".tanggal")
+
+
+def _release_screened(differences: Differences, released: Collection[PaperKey]) -> tuple[ScreenedBidder, ...]:
+    """The list is read anew when the evaluation is corrected, or else the first paper that named the winner."""
+    issued = differences.issued
+    deciding = find_evaluation(differences)
+    if deciding is None:
+        deciding = next((paper for paper in issued.all if collect_screened([paper])), None)
+    if deciding is not None and deciding.letter.place[:2] in released:
+        return reopen_screened(issued.screened, differences.prepared.typed)
+    return issued.screened
+
+
+def find_evaluation(differences: Differences) -> IssuedPaper | None:
+    """Return the paper in force that records who passed."""
+    kind = differences.prepared.evaluation_paper
+    return next((paper for key, paper in reversed(differences.issued.in_force.items()) if key[0] == kind), None)
+
+
+def _settle(differences: Differences, holders: Mapping[str, PaperKey]) -> dict[str, Any]:
+    """Return what papers confirmed or computed, at the places where the case still agrees with them."""
+    settled = {}
+    for place, key in holders.items():
+        values = differences.issued.values[key]
+        if values.settled.get(place) is None:
+            continue
+        issued, now = differences.read_issued(key, place), differences.read_entered(place)
+        if issued == now or not agrees(values.stated[place], now, issued):
+            continue
+        is_cited = place.count(".") == 2 and place.endswith("].nomor") and not is_own(place, key)
+        if not (is_cited or differences.is_in_profile(place, issued) or differences.issued.is_outdated(place)):
+            settled[place] = merge_typed(now, issued)
+    papers = set(holders.values())
+    return _settle_terms(differences, papers) | settled | _settle_evaluated(differences, papers)
+
+
+def _settle_evaluated(differences: Differences, papers: Collection[PaperKey]) -> dict[str, Any]:
+    """A bid that an issued paper passed was evaluated, also where today's proposal would pass over it."""
+    proposed = {place for key in papers for place in differences.issued.in_force[key].usulan}
+    if not any(place.endswith(".memenuhi") for place in proposed):
+        return {}
+    case = differences.trials.prepared.typed
+    found = {}
+    for number, bidder in enumerate(differences.prepared.profile.score_bids(case).case.penyedia, 1):
+        bid = f"penyedia[{number}].penawaran"
+        if PASSED_OVER in bidder.get("penawaran", {}) and f"{bid}.memenuhi" in proposed:
+            found[f"{bid}.dievaluasi"] = True
+    return found
+
+
+def _settle_terms(differences: Differences, papers: Collection[PaperKey]) -> dict[str, Any]:
+    """A contract that was issued without naming an edition has older terms, or the office's own."""
+    terms = differences.prepared.profile.templates.definitions.papers.terms
+    if terms is None or find_unnamed_contract(differences) not in papers:
+        return {}
+    return {terms.place: terms.other} if differences.read_entered(terms.place) is None else {}
+
+
+def find_unnamed_contract(differences: Differences) -> PaperKey | None:
+    """Return the contract in force, if it names no edition of its terms."""
+    templates = differences.prepared.profile.templates
+    terms = templates.definitions.papers.terms
+    if terms is None:
+        return None
+    contract = (templates.fields.standing_for(terms.paper, differences.prepared.typed.isian), 1)
+    values = differences.issued.values.get(contract)
+    return contract if values is not None and terms.place not in values.stated else None

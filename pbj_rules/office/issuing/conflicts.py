@@ -1,0 +1,54 @@
+"""What a new paper would contradict while issued papers wait for their correction."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.sources import ValueSource
+from pbj_rules.errors import Problem
+from pbj_rules.office.binding.issued import describe_issued, find_root
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.trials import is_within
+
+
+def list_conflicts(binding: Binding, sources: Collection[ValueSource]) -> Iterator[Problem]:
+    """Yield why a new paper that rests on these values cannot be issued before a correction."""
+    read = {index_place(source.place) for source in sources}
+    is_decided_otherwise = not binding.prepared.decides_like(binding.bound.typed)
+    clashes = _list_clashes(binding, read)
+    for pending in binding.pending.values():
+        # An earlier paper may know less of a firm than a later one, and still agree with it.
+        disputed = set()
+        for place, difference in pending.differences.items():
+            if not is_within(difference.issued, binding.held.restored[place][1]):
+                disputed.add(find_root(place))
+        if is_decided_otherwise or clashes & pending.differences.keys() or disputed & read:
+            message = f"naskah ini akan bertentangan dengan {describe_issued(pending.paper)}, yang belum dikoreksi"
+            remedy = "terbitkan koreksinya dahulu, atau kembalikan nilainya"
+            yield Problem(message, path=pending.paper.letter.entry, remedy=remedy, kode="koreksi-tertunda")
+
+
+def _list_clashes(binding: Binding, read: Collection[str]) -> set[str]:
+    """Return the places of checks that fail only as an entered value, which a paper reads, meets an issued one."""
+    entered = {(finding.id, finding.tempat) for finding in binding.prepared.findings}
+    clashes: set[str] = set()
+    for finding in binding.bound.findings:
+        places = set(map(index_place, finding.tempat))
+        is_read = any(find_root(place) in read for place in places - binding.held.restored.keys())
+        if is_read and (finding.id, finding.tempat) not in entered:
+            clashes |= places
+    return clashes
+
+
+def describe_overruled(binding: Binding, sources: Collection[ValueSource]) -> str:
+    """Return a warning if a new paper prints an issued value in place of an entered one; else an empty text."""
+    read = {index_place(source.place) for source in sources}
+    names = []
+    for key, pending in binding.pending.items():
+        held = {*map(find_root, pending.differences), *binding.differences.issued.values[key].settled}
+        if pending.differences and held & read:
+            names.append(describe_issued(pending.paper))
+    return (
+        f"Naskah ini mengikuti {' dan '.join(names)} seperti ketika terbit, bukan perubahan sesudahnya" if names else ""
+    )
