@@ -165,6 +165,10 @@ class CaseView:
     def validate(self) -> None:
         """Raise InputError for what would stop every paper, such as two bidders of one rank. Nothing is rendered."""
         self.add_checks(self._evaluated)
+        self.validate_parties()
+
+    def validate_parties(self) -> None:
+        """Do `validate` without running the checks."""
         self._checks.validate()
 
     def render_drafts(self, only: Iterable[str] | None) -> tuple[Rendered, ...]:

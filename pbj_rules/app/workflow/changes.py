@@ -98,7 +98,10 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
     after = Package(kept.cases.change(stored, case, access.who, now, undoes=undoes), access.office, case)
     try:
         after.bound.validate()
-        after.corrected.validate()
+        if any(pending.is_begun for pending in after.binding.pending.values()):
+            after.corrected.validate()
+        elif after.binding.pending:  # no finding is shown for it yet, so its checks can wait
+            after.prepared.validate_parties()
     except Exception as error:
         reraise_outage(error)
         if undoes is None and not before.faults:  # a broken package is repaired step by step

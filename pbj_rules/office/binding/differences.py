@@ -156,7 +156,7 @@ class Differences:
     def _is_computed_anew(self, place: str, issued: Any, released: Collection[PaperKey]) -> bool:
         """Return whether the correction of the paper that settled a value may give another. Its date stays."""
         origin = self.issued.origins[place]
-        if origin not in released and not self.issued.is_outdated(place):
+        if not self.issued.is_released(place, released) and not self.issued.is_outdated(place):
             return False
         if place == f"{locate_paper(origin)}.tanggal" or self.is_in_profile(place, issued):
             return False

@@ -65,6 +65,10 @@ class IssuedPapers:
         keys = list(self.in_force)
         return [later for later in keys[keys.index(key) + 1 :] if self.in_force[later].letter.corrects]
 
+    def is_released(self, place: str, corrected: Collection[PaperKey]) -> bool:
+        """Return whether correcting these papers opens a value that one of them settled. Bidders are only typed."""
+        return self.origins.get(place) in corrected and not place.startswith("penyedia")
+
     def is_outdated(self, place: str) -> bool:
         """Return whether a value was read from a paper that has been corrected since, and does not store it."""
         owner, holder = find_paper(place), self.holders[place]

@@ -110,7 +110,7 @@ def release_pending(differences: Differences) -> Overlay:
 
 def _is_released(issued: IssuedPapers, place: str, released: Collection[PaperKey]) -> bool:
     """A paper that stands may have read such a value without printing it. That must not hold up the correction."""
-    return issued.origins.get(place) in released and not place.endswith(".tanggal")
+    return issued.is_released(place, released) and not place.endswith(".tanggal")
 
 
 def _release_screened(differences: Differences, released: Collection[PaperKey]) -> tuple[ScreenedBidder, ...]:
