@@ -272,18 +272,19 @@ class Engine:
         case = self.read(case)
         ruling = self.ruling(case)
         result = assemble(case, *self._walked(case, ruling), self.templates, (*ruling.peringatan, *case.doubts))
-        if case.regulasi_bawaan and (warning := self._compare_office_law(case, ruling, result)):
+        if case.regulasi_bawaan and (warning := self.compare_office_law(case, result)):
             result = evolve(result, peringatan=(*result.peringatan, warning))
         return evolve(result, perbedaan=self._differences(case, result)) if perbedaan else result
 
     @use_own_arithmetic
-    def _compare_office_law(self, case: Case, ruling: Ruling, result: Result) -> str:
+    def compare_office_law(self, case: Case, result: Result) -> str:
         """Return a warning if the law of the profile would decide a case otherwise; else an empty text."""
         from pbj_rules.engine.evaluation.other_law import differences
 
         law = self.office_law or ""
-        if case.regulasi != self.regulation.id or law not in (IN_FORCE, *self.regulations):
+        if not case.regulasi_bawaan or case.regulasi != self.regulation.id or law not in (IN_FORCE, *self.regulations):
             return ""
+        ruling = self.ruling(case)
         other = self.ruling(evolve(case, regulasi=law))
         if other.regulation is ruling.regulation or (other.sop or case.sop) not in other.regulation.sop:
             return ""

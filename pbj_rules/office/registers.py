@@ -13,6 +13,7 @@ if TYPE_CHECKING:  # imported where they are used: most cases have nothing issue
     from pbj_rules.documents.finals.records import Record
     from pbj_rules.documents.papers.letters import IssuedPaper, KeepingSource
     from pbj_rules.engine.case.model import Case
+    from pbj_rules.engine.result import Result
     from pbj_rules.office.binding.model import Binding
     from pbj_rules.office.model import Office
     from pbj_rules.office.prepared import PreparedCase
@@ -52,10 +53,11 @@ def read_source(source: KeepingSource, prepared: PreparedCase) -> Reading:
 
 
 class Register:
-    """The issued papers of one case, from a host's ``records``."""
+    """The issued papers of one case, from a host's ``records``. ``result``: the case's, until more is issued."""
 
     def __init__(self, records: Sequence[Record] = ()) -> None:
         self.records = records
+        self.result: Result | None = None
         self._binding: Binding | None = None
 
     def read(self, prepared: PreparedCase) -> Reading:
@@ -73,6 +75,7 @@ class Register:
         known = self._binding
         if known is None or known.issued != issued or known.prepared is not prepared:
             known = self._binding = Binding(prepared, issued)
+            self.result = None
         return known
 
 

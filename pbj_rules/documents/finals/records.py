@@ -56,7 +56,8 @@ def read_records(texts: Iterable[str], case: Case) -> tuple[Record, ...]:
         path = f"issued[{number}]"
         record = _parse_record(text, path)
         letter = record.paper.letter
-        if letter.case != case.kasus or not letter.package.is_same(Package.of(case)):
+        is_foreign = bool(str(letter.package)) and not letter.package.is_same(Package.of(case))
+        if letter.case != case.kasus or is_foreign:
             message = f"rekaman ini milik kasus atau paket lain daripada `{case.kasus}` ini"
             remedy = "berikan hanya rekaman kasus ini; nama kasus, dan kode RUP atau nama paketnya, harus tetap sama"
             raise InputError.of(message, path=path, remedy=remedy, kode="nama-kasus-sudah-dipakai")

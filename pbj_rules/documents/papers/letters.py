@@ -68,9 +68,9 @@ class Package:
         return bool(self.name and other.name) and (self.kind, self.name) != (other.kind, other.name)
 
     def is_same(self, other: Package) -> bool:
-        """Return whether a code or a name shows them to be one, or this one has neither."""
+        """Return whether a code or a name shows them to be one, or neither has any."""
         can_compare = bool(self.code and other.code) or bool(self.name and other.name)
-        return not self.differs_from(other) if can_compare else not str(self)
+        return not self.differs_from(other) if can_compare else not str(self) and not str(other)
 
     def __str__(self) -> str:
         """As messages and lists call it; empty where the case does not say."""

@@ -171,6 +171,8 @@ def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
 
 def drop_blanks(value: Any) -> Any:
     """Return a value with None for each part that nobody knows, and tuples for lists."""
+    if isinstance(value, PartlyBlank) and all(isinstance(piece, str) for piece in value.pieces):
+        return "".join(value.pieces)  # a number that the register has just completed
     if isinstance(value, (Blank, PartlyBlank, MissingList)):
         return None
     if isinstance(value, dict):

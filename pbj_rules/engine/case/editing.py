@@ -7,6 +7,7 @@ import warnings
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
+from pbj_rules.errors import refuse_argument
 from pbj_rules.inputs import places
 
 if TYPE_CHECKING:
@@ -25,6 +26,8 @@ def with_values(file: Mapping[str, Any] | Case, values: Mapping[str, Any]) -> di
     >>> with_values({"a": ["A", "B", "C"]}, {"a[1]": "a", "a[2]": None})
     {'a': ['a', 'C']}
     """
+    if not isinstance(file, Mapping) and not hasattr(file, "to_dict"):
+        raise refuse_argument("file", file, "Case atau mapping, mis. `prepared.typed`")
     for warning in places.describe_shifted(values):
         warnings.warn(warning, stacklevel=2)
     if not isinstance(file, Mapping) and hasattr(file, "as_typed"):

@@ -24,4 +24,9 @@ def build_reference(
 
     begun = ["{}.{}".format(*key) for key, pending in binding.pending.items() if pending.is_begun]
     corrections = dict.fromkeys(begun, binding.released.apply(prepared, allows).reference) if begun else {}
-    return evolve(binding.held.apply(prepared, allows).reference, rewind=rewind, corrections=corrections)
+    disputed = {
+        binding.issued.index(pending.paper): key[0] for key, pending in binding.pending.items() if pending.differences
+    }
+    return evolve(
+        binding.held.apply(prepared, allows).reference, rewind=rewind, corrections=corrections, disputed=disputed
+    )

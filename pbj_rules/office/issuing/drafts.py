@@ -34,7 +34,7 @@ def draft_papers(prepared: PreparedCase, reading: Reading, only: Iterable[str] |
 def _draft_bound(binding: Binding, reading: Reading, only: Iterable[str] | None) -> list[Rendered]:
     from pbj_rules.documents.papers.issuing import hand_back
     from pbj_rules.office.binding.issued import describe_issued
-    from pbj_rules.office.issuing.bound import list_obstacles, warn_overruled
+    from pbj_rules.office.issuing.bound import drop_false_alarm, list_obstacles, warn_overruled
     from pbj_rules.office.issuing.paper_warnings import warn_changed_list
 
     keys = [(made.id, made.number) for made in binding.prepared.papers.select(only)]
@@ -52,7 +52,9 @@ def _draft_bound(binding: Binding, reading: Reading, only: Iterable[str] | None)
             paper = paper.add_warnings(warn_overruled(binding, draft), warn_changed_list(binding, draft))
         elif not binding.is_begun(key):
             note = Peringatan("sudah-terbit", f"Ini bukan konsep: {describe_issued(issued)} sudah terbit", "info")
-            paper = hand_back(issued, reading.load_content(issued), paper).add_warnings(note, is_noted=False)
+            standing = draft.with_paper(hand_back(issued, reading.load_content(issued), paper))
+            paper = evolve(drop_false_alarm(binding, standing).paper, tanggal=issued.letter.day)
+            paper = paper.add_warnings(note, is_noted=False)
         drafts[key] = draft.with_paper(paper)
     return [drafts[key] for key in keys]
 

@@ -11,6 +11,7 @@ from pbj_rules.documents.papers.printed_values import find_paper, index_place, l
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.issuing.bound import FOLLOWS_ISSUED
 from pbj_rules.office.issuing.doubts import FINDING, Candidate, Doubt, Subject
 from pbj_rules.office.issuing.winner_changes import describe_changed_list
@@ -31,7 +32,7 @@ def warn_signer(paper: Paper, made: Rendered, candidate: Candidate, subject: Sub
         paper = paper.add_warnings(_describe_finding(finding, text), is_noted=is_own)
     if candidate.key not in subject.binding.in_force:
         paper = paper.add_warnings(warn_changed_list(subject.binding, made), is_noted=False)
-    return paper.add_warnings(*_describe_values(paper, candidate), is_noted=False)
+    return paper.add_warnings(*_describe_values(paper, candidate, subject.binding.prepared), is_noted=False)
 
 
 def warn_changed_list(binding: Binding, made: Rendered) -> Peringatan:
@@ -59,11 +60,15 @@ def _describe_finding(finding: Pemeriksaan, text: str) -> Peringatan:
     return Peringatan(FINDING, text, "salah" if blocks else "periksa", finding.tempat, finding.id)
 
 
-def _describe_values(paper: Paper, candidate: Candidate) -> Iterator[Peringatan]:
-    own_number = f"{locate_paper(candidate.key)}.nomor"
-    blanks = tuple(place for place in paper.kosong if index_place(place) != own_number)
-    if blanks:
+def _describe_values(paper: Paper, candidate: Candidate, view: CaseView) -> Iterator[Peringatan]:
+    numbers = {f"{locate_paper((made.id, made.number))}.nomor" for made in view.productions}
+    others = [place for place in paper.kosong if index_place(place) != f"{locate_paper(candidate.key)}.nomor"]
+    if blanks := tuple(place for place in others if index_place(place) not in numbers):
         yield Peringatan("kosong", f"Masih ada {len(blanks)} isian kosong", "salah", blanks)
+    if cited := tuple(place for place in others if place not in blanks):
+        yield Peringatan("kosong", "Naskah yang dirujuknya harus terbit lebih dahulu, atau bersama-sama", "info", cited)
+    if law := view.office.engine.compare_office_law(view.typed, view.evaluated):
+        yield Peringatan("hukum-kantor", law, tempat=("regulasi",))
     for check in paper.tak_terperiksa:
         yield Peringatan("tak-terperiksa", check.pesan, tempat=check.kurang, pemeriksaan=check.id)
     if paper.nilai_contoh:
