@@ -823,3 +823,26 @@
 - pemeriksaan: pembayaran-sebelum-tahun-anggaran
   salah: {kasus: pembelian-lengkap-kuitansi, ubah: {paket.tahun_anggaran: 2027, isian.kuitansi.tanggal: 2026-12-31}}
   boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {paket.tahun_anggaran: 2027, isian.kuitansi.tanggal: 2027-01-04}, karena: pesanannya boleh mendahului tahun anggaran}
+- pemeriksaan: pemenang-keluar
+  salah: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-09-03, sebab: mengundurkan diri}}}
+  boleh: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-26, sebab: mengundurkan diri}}, karena: SPPBJ hari itu sudah menunjuk cadangannya}
+- pemeriksaan: pemenang-keluar
+  pokok: keluar-sebelum-ditetapkan
+  salah: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-06, sebab: mengundurkan diri}}}
+  boleh: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-07, sebab: mengundurkan diri}}, karena: keluar pada hari penetapan}
+- pemeriksaan: pemenang-keluar
+  pokok: keluar-sesudah-ditunjuk
+  salah: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-27, sebab: mengundurkan diri}}}
+  boleh: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-27, sebab: mengundurkan diri}, isian.sppbj: [{tanggal: 2020-08-26}, {tanggal: 2020-08-27}]}, karena: cadangannya mendapat SPPBJ sendiri}
+- pemeriksaan: pemenang-keluar-tanpa-cadangan
+  salah: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-25, sebab: mengundurkan diri}, 'penyedia[3].keluar': {tanggal: 2020-08-26, sebab: mengundurkan diri}}}
+  boleh: {kasus: barang, ubah: {'penyedia[2].keluar': {tanggal: 2020-08-25, sebab: mengundurkan diri}}, karena: masih ada peringkat kedua}
+- pemeriksaan: pemenang-tanpa-pembuktian
+  salah: {kasus: pemenang-oleh-pokja, ubah: {tanggal: 2026-09-22, 'penyedia[1].pembuktian': {sesuai: ya}, 'penyedia[2].pembuktian': {wakil: Nama Wakil}}}
+  boleh: {kasus: pemenang-oleh-pokja, ubah: {tanggal: 2026-09-22, 'penyedia[1].pembuktian': {sesuai: ya}, 'penyedia[2].pembuktian': {sesuai: ya}}, karena: yang gugur tidak perlu dibuktikan}
+- pemeriksaan: pembayaran-tidak-mengikuti-adendum
+  salah: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Nomor rekening, semula: '0000000212', menjadi: '222000222'}]}}}
+  boleh: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Kode rekening belanja, semula: 5.2.3, menjadi: 5.2.2}]}}, karena: mata anggaran bukan rekening penyedia}
+- pemeriksaan: selisih-sesudah-koreksi # pembayaran yang sudah terbit diuji dalam tests/app/events/
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {jumlah_pembayaran: 2000000}]}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {}]}, karena: kuitansi berikutnya membayar sisanya}
