@@ -1,0 +1,223 @@
+"""A correction reaches only the papers that are wrong."""
+
+import pytest
+from starlette.testclient import TestClient
+
+from tests.app.events.cases import (
+    AWARD,
+    MONTH,
+    NEW_ACCOUNT,
+    NEW_BANK,
+    PRICE,
+    amend,
+    load_sample,
+    monthly,
+    tender,
+    two_deliveries,
+)
+from tests.app.events.routes import REASON, StoredPackage, plain_in_trials
+from tests.app.issuing.test_stage_screens import Screen
+from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
+
+pytestmark = pytest.mark.slow
+
+PAYMENTS = ["ba-pembayaran", "ba-pembayaran.2", "ba-pembayaran.3"]
+UNSETTLED = "selisih-sesudah-koreksi"
+TYPO = {"isian.ba-pembayaran[1].tagihan": "01/RA/2026"}
+LESS = {"isian.ba-pembayaran[1].bruto": 7_770_000}
+
+
+@pytest.fixture
+def package(begin):
+    package = begin(monthly(3))
+    package.issue("spk", *PAYMENTS)
+    return package
+
+
+def test_a_typo_in_an_invoice_number_corrects_that_payment_alone(package):
+    later = package.download(PAYMENTS[1])
+    package.fill(TYPO)
+    assert package.pending == ["ba-pembayaran"]
+    package.correct("ba-pembayaran")
+    assert package.pending == []
+    assert package.download(PAYMENTS[1]) == later
+    assert UNSETTLED not in package.findings
+
+
+def test_the_recap_keeps_the_numbers_that_were_signed(desk):
+    package = StoredPackage.begin(desk, monthly(3))
+    _, _, *later = package.issue_all(["spk", *PAYMENTS])
+    package.fill(TYPO)
+    desk.corrections.begin(package.id, WHO, "ba-pembayaran.1", REASON)
+    (corrected,) = package.issue_all(package.pending)
+    assert [row.nomor for row in desk.recap.read(2026).pembayaran] == [paper.nomor for paper in (corrected, *later)]
+
+
+def test_corrections_are_listed_in_an_order_in_which_they_issue(desk):
+    package = StoredPackage.begin(desk, monthly(2))
+    package.issue("spk", *PAYMENTS[:2])
+    package.fill(TYPO)
+    package.correct("ba-pembayaran")
+    package.fill({"paket.nama": "Jasa Pengamanan"})
+    for paper in desk.corrections.begin(package.id, WHO, "spk", REASON).pending:
+        package.issue(paper.naskah)
+    assert package.pending == []
+
+
+def test_the_next_payment_settles_a_corrected_amount(package):
+    package.fill(LESS)
+    assert package.pending == ["ba-pembayaran"]
+    package.correct("ba-pembayaran")
+    assert package.pending == []
+    assert "Rp555.000" in package.findings[UNSETTLED]
+    package.pay("2026-05-04")
+    assert package.list_gross() == [7_770_000, MONTH, MONTH, 8_880_000]
+    assert UNSETTLED not in package.findings
+
+
+@pytest.mark.parametrize(("change", "first"), [(TYPO, MONTH), (LESS, 7_770_000)], ids=["number", "amount"])
+def test_a_program_may_still_correct_the_later_payments(package, change, first):
+    package.fill(change)
+    package.begin_corrections(*PAYMENTS)
+    for name in PAYMENTS:
+        package.issue(name)
+    assert package.pending == []
+    assert package.list_gross() == [first, MONTH, MONTH]
+
+
+@pytest.mark.parametrize("is_issued_together", [True, pytest.param(False, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("is_corrected_together", [False, True])
+def test_amounts_do_not_depend_on_batches(begin, is_issued_together, is_corrected_together):
+    package, papers = begin(monthly(3)), ["spk", *PAYMENTS]
+    for batch in [papers] if is_issued_together else zip(papers):
+        package.issue(*batch)
+    package.fill({"penyedia[1].penawaran.harga": 101_898_000, PRICE: 8_491_500})
+    package.begin_corrections(*papers)
+    for batch in [papers] if is_corrected_together else zip(papers):
+        package.issue(*batch)
+    assert package.list_gross() == [8_491_500] * 3
+    assert package.pending == []
+    assert UNSETTLED not in package.findings
+
+
+@plain_in_trials
+def test_a_corrected_receipt_leaves_the_last_and_names_the_difference(begin):
+    package = begin(two_deliveries())
+    package.issue("nota-pesanan", "bast-pembelian", "bast-pembelian.2", "kuitansi", "kuitansi.2")
+    package.fill({"isian.kuitansi[1].jumlah_pembayaran": 2_000_000})
+    assert package.pending == ["kuitansi"]
+    package.correct("kuitansi")
+    assert package.pending == []
+    assert "Rp4.440.000" in package.read("kuitansi.2")
+    assert "Rp220.000" in package.findings[UNSETTLED]
+    assert "Rp220.000" in package.issue_text(package.add("kuitansi", "2026-11-23"))
+    assert UNSETTLED not in package.findings
+
+
+@plain_in_trials
+def test_a_corrected_swakelola_instalment_leaves_the_final_account(begin, desk):
+    case = load_sample("swakelola/swakelola-tipe-iv-lengkap")
+    package = begin(case)
+    package.issue(*(f"{paper.id}.{paper.number}" for paper in desk.office().prepare(case).productions))
+    paid = case["isian"]["pembayaran-swakelola"][0]["jumlah"]
+    package.fill({"isian.pembayaran-swakelola[1].jumlah": paid - 500_000})
+    assert [name for name in package.pending if name.startswith("pembayaran")] == ["pembayaran-swakelola"]
+    package.correct(*package.pending)
+    assert package.pending == []
+    assert "Rp500.000" in package.findings[UNSETTLED]
+
+
+def build_fence(begin):
+    """Return works of Rp177,600,000 whose advance and first two instalments are paid."""
+    terms = {
+        "uang_muka_persen": 50,
+        "jaminan": [bond("uang muka", 88_800_000)],
+        "lingkup": "Pagar",
+        "pemeliharaan_hari": 90,
+    }
+    case = contract(
+        "Pagar",
+        [("Pagar", 100, 1_776_000)],
+        {"isian.spk": CLERICAL["spk"]},
+        kind="konstruksi",
+        cara_bayar="bulanan",
+        **terms,
+    )
+    package = begin(case)
+    package.issue(package.add("ba-uang-muka", "2026-07-09", rencana=[{"uraian": "Bahan", "jumlah": 88_800_000}]))
+    package.pay("2026-07-27", kemajuan=30)
+    package.pay("2026-08-18", kemajuan=60)
+    return package
+
+
+@plain_in_trials
+def test_advance_and_retention_add_up_after_a_correction(begin):
+    package = build_fence(begin)
+    package.fill({"isian.ba-pembayaran[1].kemajuan": 25})
+    assert package.pending == ["ba-pembayaran"]
+    package.correct("ba-pembayaran")
+    package.issue(amend(package, "2026-08-20", rekening_baru=NEW_BANK))
+    accepted = [{"volume_diterima": "100 unit", "mutu": "Baik", "sesuai": "ya"}]
+    package.fill({"fakta.hasil_sesuai": True})
+    package.add(
+        "ba-pemeriksaan-hasil", "2026-09-02", nomor="7/BAP", permohonan_tanggal="2026-09-02", hasil_periksa=accepted
+    )
+    package.add("bast-pertama", "2026-09-02", nomor="8/BAST")
+    package.pay("2026-09-04")
+    paid = [read_amounts(package.download(name)) for name in PAYMENTS]
+    assert [payment.gross for payment in paid] == [44_400_000, 53_280_000, 79_920_000]
+    assert sum(payment.advance for payment in paid) == 88_800_000
+    assert sum(payment.retention for payment in paid) == 8_880_000
+    package.add("bast-akhir", "2026-12-02", nomor="9/BAST")
+    last = read_amounts(package.pay("2026-12-04").content)
+    assert last.released == 8_880_000
+    assert NEW_ACCOUNT in last.text
+    assert package.pending == []
+
+
+def test_a_blank_binds_nothing(begin):
+    terms = {
+        "isian.kontrak.jenis": "harga satuan",
+        "isian.kontrak.barang": [{"harga_satuan": 7_500_000}],
+        "isian.kontrak.pemeliharaan_hari": 180,
+    }
+    package = begin(tender({"paket.jenis": "konstruksi", "isian.keputusan-reviu-hasil.butir_reviu[4]": None} | terms))
+    package.issue(*AWARD, "sppbj", "kontrak", "spmk")
+    row = {"uraian": "Bak penampung", "satuan": "unit", "harga_satuan": 7_500_000, "semula": 100, "menjadi": 105}
+    package.issue(package.add("adendum-kontrak", "2026-10-26", sebab="kondisi lapangan", volume=[row]))
+    package.fill(
+        {
+            "fakta.hasil_sesuai": True,
+            "isian.kontrak.barang[1].uraian": "Bak penampung",
+            "isian.kontrak.barang[1].kuantitas": 100,
+            "isian.ba-pemeriksaan-hasil.hasil_periksa": [
+                {"volume_diterima": "105 unit", "mutu": "Baik", "sesuai": True}
+            ],
+        }
+    )
+    assert package.pending == []
+    assert "Bak penampung" in package.read("ba-pemeriksaan-hasil")
+
+
+@pytest.mark.parametrize("first", ["pengumuman-pemenang", "ba-evaluasi"])
+def test_a_joint_correction_includes_the_paper_that_it_began_on(desk, first):
+    package = StoredPackage.begin(desk, tender())
+    package.issue(*AWARD[:5])
+    package.fill({"penyedia[1].penawaran.harga": 832_000_000})
+    client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    screen = Screen(client, client.post(f"/paket/1/naskah/{first}/koreksi", data={"sebab": REASON, "semua": "1"}))
+    assert screen.page.xpath("//input[@name='naskah'][@checked]/@value") == AWARD[:5]
+
+
+@pytest.mark.lama
+def test_a_whole_tender_is_corrected_paper_by_paper(desk):
+    package = StoredPackage.begin(desk, load_sample("proses-utama/tender-yang-diketik"))
+    package.issue(*(paper.id for paper in package.now.papers))
+    package.fill({"paket.nama": "Pengadaan Ambulans Keliling"})
+    names = package.pending
+    assert len(names) > 30
+    package.begin_corrections(*names)
+    for name in names:
+        assert "ambulans keliling" in package.issue_text(name).lower()
+    assert package.pending == []

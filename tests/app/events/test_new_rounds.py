@@ -1,0 +1,94 @@
+"""The papers of a new round say why it is held and which award it replaces."""
+
+import pytest
+
+from tests.app.events.cases import AWARD, RESERVE, load_sample, tender
+from tests.app.events.routes import PlainCase, StoredPackage
+from tests.app.workflow.money import WHO
+
+pytestmark = pytest.mark.slow
+
+RESULTS = ("ba-evaluasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang")
+UNDECIDED = dict.fromkeys(
+    (
+        "fakta.ada_sanggah",
+        "fakta.hasil_disetujui",
+        "fakta.anggaran_tersedia",
+        "isian.kontrak",
+        "isian.sppbj",
+        "isian.keputusan-reviu-hasil",
+    )
+)
+
+
+def uphold_objection(package, lodged, answered):
+    """Issue the award and the answer that overturns it; return their numbers."""
+    award = package.issue_all(AWARD[:5])[3]
+    answer = {
+        "tanggal": answered,
+        "penyanggah": RESERVE,
+        "nomor_sanggah": "1/S",
+        "tanggal_sanggah": lodged,
+        "tindak_lanjut": "evaluasi ulang",
+        "pokok_sanggah": [{"uraian": "Sasis tidak sesuai", "jawaban": "Benar", "benar": True}],
+    }
+    package.fill({"fakta.ada_sanggah": True, "fakta.sanggah_diterima": True, "isian.jawaban-sanggah": answer})
+    return [award.nomor, package.issue("jawaban-sanggah").nomor]
+
+
+def evaluate_again(package, reason, day):
+    package.desk.rounds.start(package.id, WHO, "evaluasi-ulang", reason)
+    values = {f"isian.{paper}": tender()["isian"].get(paper, {}) | {"tanggal": day} for paper in AWARD[:5]}
+    values |= {f"penyedia[{bidder}].penawaran.memenuhi": True for bidder in (1, 2, 3)}
+    package.fill(values | {"fakta.sebab_gagal": "tidak-ada"})
+
+
+def test_the_second_and_third_round_name_what_they_replace(desk):
+    package = StoredPackage.begin(desk, tender(UNDECIDED))
+    package.issue("pengumuman-tender")
+    cited = uphold_objection(package, "2026-09-25", "2026-09-30")
+    evaluate_again(package, "Sasis tidak sesuai.", "2026-10-07")
+    for paper in RESULTS:
+        text = package.read(paper)
+        assert "evaluasi ulang, dengan alasan: Sasis tidak sesuai.\n" in text
+        assert [number for number in cited if number not in text] == []
+    cited += uphold_objection(package, "2026-10-09", "2026-10-13")
+    evaluate_again(package, "Brosur belum diperiksa", "2026-10-21")
+    package.issue(*AWARD[:5])
+    for paper in RESULTS:
+        text = package.read(paper)
+        assert "Brosur belum diperiksa" in text
+        assert [number for number in cited if number not in text] == []
+    assert package.pending == []
+
+
+def test_a_repeated_tender_leaves_the_failed_schedule_behind(desk):
+    package = StoredPackage.begin(desk, load_sample("mulai/kuorum-gagal"))
+    package.issue(*(paper.id for paper in package.now.papers))
+    failure = package.binding.in_force["ba-tender-gagal", 1].number
+    desk.rounds.start(package.id, WHO, "tender-ulang")
+    assert [finding.pesan for finding in package.result.pemeriksaan if finding.tingkat == "salah"] == []
+    text = package.read("pengumuman-tender")
+    assert "16 Juni 2020" not in text
+    assert failure in text
+
+
+def test_the_round_after_a_refusal_by_the_pa_says_so(desk):
+    refusal = {"fakta.hasil_disetujui": False, "fakta.sepakat": False, "fakta.keputusan_pa": "evaluasi-ulang"}
+    package = StoredPackage.begin(desk, tender(refusal))
+    award = package.issue(*AWARD[:4])
+    evaluate_again(package, "PA menolak hasil pemilihan", "2026-10-14")
+    text = package.read("bahp")
+    assert "PA menolak hasil pemilihan" in text
+    assert award.nomor in text
+
+
+def test_a_case_file_states_its_round(desk):
+    row = {"langkah": "evaluasi ulang", "sebab": "sanggah diterima", "diganti": "Berita Acara Nomor 7/BA"}
+    package = PlainCase.begin(desk, tender({"isian.pengulangan.putaran": [row]}))
+    package.issue(*AWARD[:5])
+    for paper in RESULTS:
+        text = package.read(paper)
+        assert "sanggah diterima" in text
+        assert "Nomor 7/BA, yang tidak berlaku lagi" in text
+    assert "evaluasi ulang" not in package.read("pengumuman-tender")
