@@ -17,7 +17,7 @@ PAYMENTS = ("kuitansi", "ba-pembayaran", "ba-uang-muka", "pembayaran-swakelola")
 WITHOUT_STORE = Office.open()
 
 
-@pytest.mark.parametrize("seed", subset(range(23), [0, 1, 2]))
+@pytest.mark.parametrize("seed", subset(range(23), [0, 2, 4]))
 def test_a_walk_ends_with_papers_that_agree(desk, seed):
     walk = choose_walk(desk, seed)
     walk.run()
