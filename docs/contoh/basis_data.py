@@ -1,13 +1,14 @@
-"""Basis data yang sudah dimiliki aplikasi: berkas kasus menurut kantor dan nama, dan buku agenda surat."""
+"""Basis data yang sudah dimiliki aplikasi: berkas kasus, buku agenda surat, dan naskah yang sudah terbit."""
 
 import json
 import os
 import sqlite3
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import Any
 
+from pbj_rules import Paper
 from pbj_rules.documents import Letter, NumberFunction
 
 DATA = Path(os.environ.get("DATA", "."))
@@ -15,6 +16,8 @@ TABLES = (
     "CREATE TABLE IF NOT EXISTS kasus (kantor, nama, isi, PRIMARY KEY (kantor, nama))",
     """CREATE TABLE IF NOT EXISTS surat (kop, naskah, tahun, nomor, kantor, kasus, ke, koreksi,
        PRIMARY KEY (kop, naskah, tahun, nomor), UNIQUE (kantor, kasus, naskah, ke, koreksi))""",
+    "CREATE TABLE IF NOT EXISTS terbit (kantor, kasus, rekaman)",
+    "CREATE INDEX IF NOT EXISTS terbit_kasus ON terbit (kantor, kasus)",
 )
 
 
@@ -24,7 +27,7 @@ class NotStoredError(Exception):
 
 @contextmanager
 def transaction() -> Iterator[sqlite3.Connection]:
-    """Of two at once, the second sees what the first wrote; what ends with an exception wrote nothing."""
+    """Lock the database, and so the case. An exception rolls back numbers and records together."""
     with closing(sqlite3.connect(DATA / "aplikasi.sqlite")) as database, database:
         for table in TABLES:
             database.execute(table)
@@ -42,6 +45,17 @@ def load(database: sqlite3.Connection, office: str, name: str) -> dict[str, Any]
 
 def save(database: sqlite3.Connection, office: str, name: str, file: dict[str, Any]) -> None:
     database.execute("REPLACE INTO kasus VALUES (?, ?, ?)", (office, name, json.dumps(file)))
+
+
+def load_records(database: sqlite3.Connection, office: str, name: str) -> list[str]:
+    rows = database.execute("SELECT rekaman FROM terbit WHERE kantor = ? AND kasus = ?", (office, name))
+    return [record for (record,) in rows]
+
+
+def save_records(database: sqlite3.Connection, office: str, name: str, papers: Iterable[Paper]) -> None:
+    for paper in papers:
+        if paper.record:  # empty if it was issued before
+            database.execute("INSERT INTO terbit VALUES (?, ?, ?)", (office, name, paper.record))
 
 
 def register(database: sqlite3.Connection, office: str) -> NumberFunction:

@@ -2,19 +2,21 @@
 
 import json
 import logging
+from functools import partial
 from pathlib import Path
+from typing import Any
 
-import basis_data
 from celery import shared_task
 from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404
 from django.urls import path
 from django.utils.deprecation import MiddlewareMixin
-from django_proyek import StoredCase
+from django.views.decorators.http import require_http_methods
+from django_proyek import DATA, Number, Record, Series, StoredCase
 
-from pbj_rules import Case, InputError, Office, OfficeError, Offices
-from pbj_rules.documents import write_papers
+from pbj_rules import Case, InputError, OfficeError, Offices, Paper, PreparedCase, with_values
+from pbj_rules.documents import Letter, write_papers
 
 OFFICES = Offices(Path(__file__).parent)
 
@@ -27,35 +29,75 @@ class Refusals(MiddlewareMixin):
         return JsonResponse(error.to_dict(), status=422) if isinstance(error, InputError) else None
 
 
-def keep(office: Office, case: Case) -> JsonResponse:
-    StoredCase.objects.update_or_create(office=office.name, name=case.kasus, defaults={"file": case.to_dict()})
-    return JsonResponse({"pertanyaan": [question.to_dict() for question in office.engine.questions(case)]})
+def lock(office: str, name: str) -> StoredCase:
+    """Until the transaction ends, nobody else edits this case or issues its papers."""
+    return get_object_or_404(StoredCase.objects.select_for_update(), office=office, name=name)
 
 
-def begin(request: HttpRequest, office: str, name: str) -> JsonResponse:
-    if not (opened := OFFICES.get(office)):
+def prepare(stored: StoredCase) -> PreparedCase:
+    records = Record.objects.filter(case=stored).values_list("text", flat=True)
+    return OFFICES[stored.office].prepare(stored.file, issued=records)
+
+
+def keep(office: str, case: Case) -> JsonResponse:
+    stored, _ = StoredCase.objects.update_or_create(office=office, name=case.kasus, defaults={"file": case.to_dict()})
+    questions = [question.to_dict() for question in OFFICES[office].engine.questions(case)]
+    return JsonResponse({"pertanyaan": questions, "peringatan": prepare(stored).result.peringatan})
+
+
+def describe(paper: Paper) -> dict[str, Any]:
+    warnings = [warning.to_dict() for warning in paper.peringatan]
+    return {"id": paper.id, "berkas": paper.name, "nomor": paper.nomor, "peringatan": warnings}
+
+
+@require_http_methods(["PUT", "PATCH"])
+@transaction.atomic
+def save(request: HttpRequest, office: str, name: str) -> JsonResponse:
+    """PUT takes a case. PATCH sets values by their paths; `isian.ID.koreksi` begins a correction."""
+    if office not in OFFICES:
         raise Http404
-    return keep(opened, opened.engine.read({**json.loads(request.body), "kasus": name}))
+    file = json.loads(request.body)
+    if request.method == "PATCH":
+        file = with_values(lock(office, name).file, file)
+    return keep(office, OFFICES[office].engine.read({**file, "kasus": name}))
 
 
 @transaction.atomic
 def answer(request: HttpRequest, office: str, name: str) -> JsonResponse:
-    stored = get_object_or_404(StoredCase.objects.select_for_update(), office=office, name=name)
-    opened, given = OFFICES[office], json.loads(request.body)
-    return keep(opened, opened.engine.answer(stored.file, given.get("fakta"), given.get("nilai")))
+    stored, given = lock(office, name), json.loads(request.body)
+    return keep(office, OFFICES[office].engine.answer(stored.file, given.get("fakta"), given.get("nilai")))
 
 
-def papers(_request: HttpRequest, office: str, name: str) -> JsonResponse:
+def papers(request: HttpRequest, office: str, name: str) -> JsonResponse:
     stored = get_object_or_404(StoredCase, office=office, name=name)
-    return JsonResponse({"tugas": issue.delay(office, stored.file).id}, status=202)
+    if request.method == "POST":
+        return JsonResponse({"tugas": issue.delay(office, name, request.GET.getlist("hanya") or None).id}, status=202)
+    return JsonResponse([describe(paper) for paper in prepare(stored).render()], safe=False)
+
+
+def number(stored: StoredCase, letter: Letter, new: bool) -> int | None:
+    """Return the number that a paper has; else the next of its series, if it may be new."""
+    paper = f"{letter.paper}/{letter.production}/{letter.corrects}"
+    found = Number.objects.filter(case=stored, paper=paper).first()
+    if found is None and new:
+        name = f"{stored.office}/{letter.series}/{letter.paper}/{letter.day.year}"
+        series, _ = Series.objects.select_for_update().get_or_create(name=name)
+        series.last += 1
+        series.save()
+        found = Number.objects.create(case=stored, paper=paper, value=series.last)
+    return found.value if found else None
 
 
 @shared_task
-def issue(office: str, file: dict[str, object]) -> None:
-    with basis_data.transaction() as book:
-        made = OFFICES[office].render(file, final=True, numbers=basis_data.register(book, office))
-        write_papers(made, basis_data.DATA / office / str(file["kasus"]))
+def issue(office: str, name: str, only: list[str] | None) -> None:
+    with transaction.atomic():
+        stored = lock(office, name)
+        made = prepare(stored).render(only, final=True, numbers=partial(number, stored))
+        Record.objects.bulk_create(Record(case=stored, text=paper.record) for paper in made if paper.record)
+    folder = DATA / office / name
+    write_papers(made, folder)  # after the commit: if this fails, the next run gets the same files from the records
+    (folder / "naskah.json").write_text(json.dumps([describe(paper) for paper in made]), "utf-8")
 
 
 CASE = "<office>/<name>"
-urlpatterns = [path(CASE, begin), path(f"{CASE}/jawaban", answer), path(f"{CASE}/naskah", papers)]
+urlpatterns = [path(CASE, save), path(f"{CASE}/jawaban", answer), path(f"{CASE}/naskah", papers)]

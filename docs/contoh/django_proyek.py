@@ -1,14 +1,15 @@
 """Proyek Django yang sudah ada: setelan, tabel dan Celery (`gunicorn django_proyek:application`)."""
 
 import os
+from pathlib import Path
 
 import django
-from basis_data import DATA
 from celery import Celery
 from django.conf import settings
 from django.core.wsgi import get_wsgi_application
 from django.db import connection, models
 
+DATA = Path(os.environ.get("DATA", "."))
 SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": DATA / "django.sqlite"}  # PostgreSQL needs no options
 settings.configure(
     DATABASES={"default": {**SQLITE, "OPTIONS": {"transaction_mode": "IMMEDIATE"}}},
@@ -27,9 +28,32 @@ class StoredCase(models.Model):
         unique_together = ("office", "name")
 
 
-if StoredCase._meta.db_table not in connection.introspection.table_names():  # in place of `manage.py migrate`
-    with connection.schema_editor() as editor:
-        editor.create_model(StoredCase)
+class Series(models.Model):
+    name, last = models.TextField(unique=True), models.IntegerField(default=0)
+
+    class Meta:
+        app_label = "kasus"
+
+
+class Number(models.Model):
+    case, paper, value = models.ForeignKey(StoredCase, models.PROTECT), models.TextField(), models.IntegerField()
+
+    class Meta:
+        app_label = "kasus"
+        unique_together = ("case", "paper")
+
+
+class Record(models.Model):
+    case, text = models.ForeignKey(StoredCase, models.PROTECT), models.TextField()
+
+    class Meta:
+        app_label = "kasus"
+
+
+for model in StoredCase, Series, Number, Record:  # in place of `manage.py migrate`
+    if model._meta.db_table not in connection.introspection.table_names():
+        with connection.schema_editor() as editor:
+            editor.create_model(model)
 tasks = Celery(broker=os.environ.get("CELERY_BROKER"), include=["django_app"])
 tasks.set_default()  # in the threads of the server, too
 application = get_wsgi_application()

@@ -1,16 +1,17 @@
 """Kasus yang dijawab lewat HTTP: `uvicorn fastapi_app:app`."""
 
+import json
 import logging
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from sqlite3 import Connection
 from typing import Annotated, Any
 
-from basis_data import NotStoredError, load, register, save, transaction
-from fastapi import Body, Depends, FastAPI, Response
+from basis_data import NotStoredError, load, load_records, register, save, save_records, transaction
+from fastapi import Body, Depends, FastAPI, Query, Response
 from fastapi.responses import JSONResponse
 
-from pbj_rules import Case, InputError, Office, OfficeError, Offices
+from pbj_rules import Case, InputError, Office, OfficeError, Offices, Paper, with_values
 from pbj_rules.documents import bundle
 
 OFFICES = Offices(Path(__file__).parent)
@@ -40,8 +41,15 @@ Opened = Annotated[Office, Depends(opened)]
 
 
 def keep(database: Connection, office: Office, case: Case) -> dict[str, Any]:
-    save(database, office.name, case.kasus, case.to_dict())
-    return {"pertanyaan": [question.to_dict() for question in office.engine.questions(case)]}
+    prepared = office.prepare(case, issued=load_records(database, office.name, case.kasus))
+    save(database, office.name, case.kasus, prepared.typed.to_dict())
+    questions = [question.to_dict() for question in office.engine.questions(case)]
+    return {"pertanyaan": questions, "peringatan": prepared.result.peringatan}
+
+
+def describe(paper: Paper) -> dict[str, Any]:
+    warnings = [warning.to_dict() for warning in paper.peringatan]
+    return {"id": paper.id, "berkas": paper.name, "nomor": paper.nomor, "peringatan": warnings}
 
 
 @app.put("/{office}/{name}")
@@ -56,13 +64,31 @@ def answer(office: Opened, name: str, fakta: Annotated[str, Body()], nilai: Anno
         return keep(database, office, office.engine.answer(load(database, office.name, name), fakta, nilai))
 
 
-@app.post("/{office}/{name}/naskah")
-def papers(office: Opened, name: str) -> Response:
-    return Response(WORKERS.submit(issue, office.name, name).result(), media_type="application/zip")
-
-
-def issue(office: str, name: str) -> bytes:
+@app.patch("/{office}/{name}")
+def edit(office: Opened, name: str, values: dict[str, Any]) -> dict[str, Any]:
+    """Set values by their paths. `isian.ID.koreksi` begins the correction of an issued paper."""
     with transaction() as database:
-        file = load(database, office, name)
-        made = OFFICES[office].render(file, final=True, numbers=register(database, office))
-    return bundle({paper.name: paper.content for paper in made})
+        file = with_values(load(database, office.name, name), values)
+        return keep(database, office, office.engine.read({**file, "kasus": name}))
+
+
+@app.get("/{office}/{name}/naskah")
+def preview(office: Opened, name: str) -> list[dict[str, Any]]:
+    with transaction() as database:
+        file, records = load(database, office.name, name), load_records(database, office.name, name)
+    return [describe(paper) for paper in office.prepare(file, issued=records).render()]
+
+
+@app.post("/{office}/{name}/naskah")
+def papers(office: Opened, name: str, hanya: Annotated[list[str] | None, Query()] = None) -> Response:
+    return Response(WORKERS.submit(issue, office.name, name, hanya).result(), media_type="application/zip")
+
+
+def issue(office: str, name: str, only: list[str] | None) -> bytes:
+    with transaction() as database:
+        prepared = OFFICES[office].prepare(load(database, office, name), issued=load_records(database, office, name))
+        made = prepared.render(only, final=True, numbers=register(database, office))
+        save_records(database, office, name, made)
+    files = {paper.name: paper.content for paper in made}
+    files["naskah.json"] = json.dumps([describe(paper) for paper in made]).encode()
+    return bundle(files)

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import io
+import json
 import re
 import sys
 import zipfile
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from importlib import import_module
 from pathlib import Path
 from typing import Any
@@ -109,7 +111,7 @@ def test_fastapi_gives_papers_with_the_hosts_own_numbers(fastapi: Any) -> None:
     for name, number in [("satu", "1"), ("dua", "2"), ("satu", "1")]:
         answered(fastapi, name)
         with zipfile.ZipFile(io.BytesIO(fastapi.post(f"/kecamatan-misal/{name}/naskah").content)) as papers:
-            (paper,) = papers.namelist()
+            (paper,) = set(papers.namelist()) - {"naskah.json"}
             assert f"851/{number}/2021" in every_text(papers.read(paper))
 
 
@@ -128,3 +130,66 @@ def test_django_hands_the_papers_to_celery(django: Any, data: Path) -> None:
     assert django.post("/kecamatan-misal/tiga/naskah").status_code == 202
     (paper,) = (data / "kecamatan-misal" / "tiga").glob("*.docx")
     assert re.search(r"851/\d+/2021", every_text(paper.read_bytes()))
+
+
+def issue(client, name, data):
+    """Return what the application says of the one paper that it issues, and its file."""
+    response = client.post(f"/kecamatan-misal/{name}/naskah?hanya=surat-izin-cuti")
+    folder = data / "kecamatan-misal" / name
+    if response.status_code != 202:
+        folder = zipfile.Path(io.BytesIO(response.content))
+    (paper,) = json.loads((folder / "naskah.json").read_bytes())
+    return paper, (folder / paper["berkas"]).read_bytes()
+
+
+def list_codes(paper):
+    return [warning["kode"] for warning in paper["peringatan"]]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("server", ["fastapi", "django"])
+def test_an_issued_paper_stands_until_it_is_corrected(server, request, data):
+    client, address = request.getfixturevalue(server), "/kecamatan-misal/koreksi"
+    answered(client, "koreksi")
+    old, content = issue(client, "koreksi", data)
+    edited = send(client, "patch", address, {"isian.surat-izin-cuti.alamat": "Desa Lain"}).json()
+    assert old["nomor"] in edited["peringatan"][0]
+    assert "kasus-berubah" in list_codes(client.get(f"{address}/naskah").json()[0])
+    same, again = issue(client, "koreksi", data)
+    assert again == content
+    assert "kasus-berubah" in list_codes(same)
+
+    send(client, "patch", address, {"isian.surat-izin-cuti.koreksi": {"nomor": old["nomor"], "sebab": "Salah alamat"}})
+    new, corrected = issue(client, "koreksi", data)
+    assert new["nomor"] != old["nomor"]
+    assert "Desa Lain" in every_text(corrected)
+    assert issue(client, "koreksi", data)[1] == corrected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("server", "saving"), [("fastapi", "save_records"), ("django", "Record.objects.bulk_create")])
+def test_a_record_that_cannot_be_saved_takes_its_number_back(server, saving, request, data, monkeypatch):
+    def fail(*_):
+        raise OSError("disk full")
+
+    client = request.getfixturevalue(server)
+    for name in "sebelum", "gagal", "sesudah":
+        answered(client, name)
+    before, _ = issue(client, "sebelum", data)
+    with monkeypatch.context() as patch:
+        patch.setattr(f"{server}_app.{saving}", fail)
+        with pytest.raises(OSError, match="disk full"):
+            import_module(f"{server}_app").issue("kecamatan-misal", "gagal", None)
+    after, _ = issue(client, "sesudah", data)
+    assert int(after["nomor"].split("/")[1]) == int(before["nomor"].split("/")[1]) + 1
+    assert "dicetak-ulang" not in list_codes(issue(client, "gagal", data)[0])
+
+
+@pytest.mark.slow
+def test_two_requests_at_once_keep_one_record(fastapi):
+    answered(fastapi, "serentak")
+    with ThreadPoolExecutor() as threads:
+        list(threads.map(import_module("fastapi_app").issue, ["kecamatan-misal"] * 2, ["serentak"] * 2, [None] * 2))
+    storage = import_module("basis_data")
+    with storage.transaction() as database:
+        assert len(storage.load_records(database, "kecamatan-misal", "serentak")) == 1

@@ -22,8 +22,8 @@ EXAMPLES = {
     for name, code in re.findall(r"## (\S+)\n\n```python\n(.*?)```", file.read_text("utf-8"), re.DOTALL)
 }
 COMPLETE = "pendaftaran-dengan-naskah-lengkap.yaml"  # each release's own sample
-# These need servers or clusters. Today's manual has the very same code, and its tests run it.
-APPLICATIONS = ["integrator-6", *(f"data-engineers-{n}" for n in range(2, 6))]
+# These need clusters. Today's manual has the very same code, and its tests run it.
+APPLICATIONS = [f"data-engineers-{n}" for n in range(2, 6)]
 
 
 @pytest.fixture(autouse=True)
@@ -158,8 +158,8 @@ for client in (TestClient(fastapi_app.app), Client(headers={"host": "localhost"}
 @pytest.mark.slow
 def test_web_applications_answer_and_refuse(tmp_path):
     folder = shutil.copytree(HERE.parents[1] / "docs" / "contoh", tmp_path / "contoh")
-    for file, name in (("fastapi_app.py", "integrator-4"), ("django_app.py", "integrator-5")):
-        (folder / file).write_text(EXAMPLES["0be4d61", name], encoding="utf-8")
+    for number, file in enumerate(("basis_data.py", "fastapi_app.py", "django_app.py", "django_proyek.py"), 3):
+        (folder / file).write_text(EXAMPLES["0be4d61", f"integrator-{number}"], encoding="utf-8")
     environment = os.environ | {"DATA": str(tmp_path), "PYTHONPATH": str(HERE.parents[1])}
     command = [sys.executable, "-c", SERVE_BOTH]
     done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, check=False)
