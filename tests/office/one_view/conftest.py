@@ -1,0 +1,18 @@
+import pytest
+
+from tests.app.offices import borrow_office
+from tests.office.one_view.hosts import Host, OfficeStore
+
+
+@pytest.fixture
+def office(tmp_path_factory):
+    with borrow_office(tmp_path_factory) as office:
+        yield office
+
+
+@pytest.fixture(params=["records", pytest.param("store", marks=pytest.mark.slow)])
+def keeper(request):
+    """Each of the two places where a plain case's issued papers are kept."""
+    if request.param == "records":
+        return Host()
+    return OfficeStore(request.getfixturevalue("office"))

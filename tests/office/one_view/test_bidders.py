@@ -1,0 +1,88 @@
+"""A checked result names the winner and each bidder's outcome, except to a reader who may not see the bids."""
+
+import json
+
+import pytest
+
+from pbj_rules import Result, with_values
+from tests.office.one_view.hosts import (
+    AWARD,
+    EARLIER,
+    EXAMPLE,
+    FIRST,
+    LISTED,
+    SECOND,
+    TENDER,
+    THIRD,
+    UNLISTED,
+    WHO,
+    load_sample,
+)
+from tests.staff import staff_office
+
+
+def test_a_blacklisted_bidder_is_in_the_result():
+    result = EXAMPLE.prepare(LISTED).result
+    outcomes = [(bidder.nama, bidder.hasil, bidder.peringkat, bidder.daftar_hitam) for bidder in result.peserta]
+    assert outcomes == [(FIRST, "gugur", None, True), (SECOND, "pemenang", 1, False), (THIRD, "lulus", 2, False)]
+    assert "daftar hitam" in result.peserta[0].alasan
+    assert (result.pemenang.ke, result.pemenang.usulan) == (2, False)
+    assert Result.from_dict(json.loads(result.to_json())).peserta == result.peserta
+
+
+def test_a_typed_failure_and_a_missing_bid_have_their_reasons():
+    failed = {"penyedia[1].penawaran.memenuhi": None, "penyedia[1].penawaran.gugur": "Tanpa garansi"}
+    first, *_, last = EXAMPLE.evaluate(with_values(TENDER, failed | {"penyedia[4].nama": "CV Empat"})).peserta
+    assert (first.hasil, first.alasan, first.daftar_hitam) == ("gugur", "Tanpa garansi", False)
+    assert last.hasil == "tidak-menawar"
+
+
+@pytest.mark.parametrize("case", [{**TENDER, "fakta": {}}, UNLISTED], ids=["not-reached", "not-stated"])
+def test_outcomes_are_proposals_before_the_evaluation(case):
+    assert [bidder.usulan for bidder in EXAMPLE.evaluate(case).peserta] == [True] * 3
+
+
+def test_issuing_the_evaluation_confirms_them(keeper):
+    keeper.issue(UNLISTED, EARLIER[:2])
+    assert keeper.prepare(UNLISTED).result.pemenang.usulan
+    keeper.issue(UNLISTED, EARLIER[:3])
+    assert not keeper.prepare(UNLISTED).result.pemenang.usulan
+
+
+def test_a_failed_tender_and_an_unchecked_result_have_no_winner():
+    assert EXAMPLE.evaluate(load_sample("mulai/kuorum-gagal")).pemenang is None
+    assert "peserta" not in EXAMPLE.evaluate(TENDER, pemeriksaan=False).to_dict()
+
+
+def test_a_case_that_only_asks_for_decisions_may_hold_unusable_bids():
+    ranks = {"penyedia[1].penawaran.peringkat": 1, "penyedia[2].penawaran.peringkat": 1}
+    assert EXAMPLE.evaluate(with_values({**TENDER, "isian": {}, "fakta": {}}, ranks)).status == "menunggu"
+
+
+@pytest.mark.slow
+def test_outcomes_are_withheld_with_the_bids(office, monkeypatch):
+    desk = staff_office(office, monkeypatch)
+    number = desk.begin(LISTED, WHO).id
+    desk.paper_sets.issue(number, WHO, EARLIER)
+    desk.accounts.separate_duties("administrator")
+    assert desk.as_account("pokja").package(number).result.pemenang.nama == SECOND
+    package = desk.as_account("ukpbj").package(number)
+    assert package.withheld
+    assert package.result.peserta == ()
+    assert "peserta" not in package.to_dict()["hasil"]
+    desk.as_account("pokja").paper_sets.issue(number, WHO, [AWARD, "pengumuman-pemenang"])
+    assert desk.as_account("ukpbj").package(number).result.pemenang.nama == SECOND
+
+
+@pytest.mark.slow
+def test_a_papers_warnings_quote_no_withheld_bid(office, monkeypatch):
+    desk = staff_office(office, monkeypatch)
+    number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.harga": 612_345_000}), WHO).id
+    desk.accounts.separate_duties("administrator")
+    told = {}
+    for login in "ukpbj", "pokja":
+        paper = desk.as_account(login).acting_for("pokja", "Uji").issue(number, WHO, "pengumuman-tender")
+        told[login] = f"{paper.catatan} {paper.peringatan}"
+    assert "612.345" in told["pokja"]
+    assert "612.345" not in told["ukpbj"]
+    assert FIRST not in told["ukpbj"]
