@@ -90,6 +90,7 @@ nav:
       - appendix/http.md
       - appendix/events.md
       - appendix/errors.md
+      - appendix/warnings.md
       - appendix/output.md
       - appendix/papers.md
       - appendix/keys.md

@@ -47,9 +47,10 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("app")
-def test_guide_corrects_a_changed_case(capsys):
+@pytest.mark.parametrize("page", ["docs/integration/guide.md", "docs/integration/applications.md"])
+def test_guide_keeps_an_issued_paper(page, capsys):
     shutil.copy(SAMPLES.parent / "mulai/audit-30-hari.yaml", "audit.yaml")
-    code = read_example("docs/integration/guide.md")
+    code = read_example(page)
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
 

@@ -1,0 +1,27 @@
+"""The manual lists every code that `Paper.peringatan` can hold, and no other."""
+
+import re
+
+from tests.docs.harness import PAGES, ROOT
+
+# A code is the first argument of a warning or doubt, or the first half of a register's trouble.
+CODE = re.compile(r'(?:\bPeringatan|\bDoubt|\btrouble=)\(\s*(?:"([\w.-]+)"|([A-Z_]+),)')
+CONSTANT = re.compile(r'^([A-Z_]+): Final = "([\w.-]+)"', re.MULTILINE)
+FROM_REFUSALS = {"koreksi-tertunda"}
+NEVER_RETURNED = {"belum-dipilih", "catatan"}  # only a page asks for the choice; `Paper.add_notes` is private
+
+
+def test_the_manual_lists_every_code():
+    shared = {}
+    for file in (ROOT / "pbj_rules/office/issuing").glob("*.py"):
+        shared.update(CONSTANT.findall(file.read_text("utf-8")))
+    codes = set(FROM_REFUSALS)
+    for file in (ROOT / "pbj_rules").rglob("*.py"):
+        source = file.read_text("utf-8")
+        if "Peringatan(" not in source and "trouble=" not in source and file.parent.name != "issuing":
+            continue
+        constants = shared | dict(CONSTANT.findall(source))
+        for literal, name in CODE.findall(source):
+            codes.add(literal or constants[name])
+    tables = PAGES["docs/appendix/warnings.md"].partition("## Codes")[2]
+    assert set(re.findall(r"^\| `(\S+)` \|", tables, re.MULTILINE)) == codes - NEVER_RETURNED
