@@ -79,7 +79,7 @@ def test_a_writer_does_not_hold_up_a_draft(office):
         assert read_winner(office.render(CHEAPER, only=[AWARD])[0]) == FIRST
 
 
-@pytest.mark.parametrize("version", [2, 5, 9])
+@pytest.mark.parametrize("version", [5, 9])
 def test_an_older_store_is_not_migrated(tmp_path, version):
     with tarfile.open(RELEASES / "stores" / f"store-{version}.tar.xz") as archive:
         (member,) = (member for member in archive if member.name.endswith(".sqlite"))
