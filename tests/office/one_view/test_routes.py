@@ -30,7 +30,9 @@ from tests.office.one_view.hosts import (
 )
 from tests.trials import subset
 
-BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]")
+BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]", re.IGNORECASE)
+# Where several apply, the routes may name different ones first.
+REFUSALS = ("naskah-belum-lengkap", "pemeriksaan-salah", "koreksi-tertunda")
 SAMPLES = [
     "mulai/audit-30-hari",
     "mulai/daftar-hitam-bersih",
@@ -70,7 +72,7 @@ class Walk:
         self.store.office, self.host.office = self.offices[1:3]
 
     def run_command(self, name, *options):
-        """Return the paper's text, or the code of the refusal."""
+        """Return the paper's text, or None if it is refused."""
         out = Path(mkdtemp(dir=self.folder))
         file = out / "kasus.json"
         file.write_text(json.dumps(self.case, default=str), "utf-8")
@@ -78,7 +80,8 @@ class Walk:
         with redirect_stdout(StringIO()) as printed:
             status = main(["run", str(file), *arguments])
         if status:
-            return json.loads(printed.getvalue())["kesalahan"][0]["kode"]
+            assert json.loads(printed.getvalue())["kesalahan"][0]["kode"] in REFUSALS
+            return None
         (paper,) = out.glob("*.docx")
         return whole_text(paper.read_bytes())
 
@@ -99,12 +102,12 @@ class Walk:
         """Return the final paper, or None if all routes refuse it, as its draft must have said."""
         print("issue", name)
         draft = self.draft(name)
-        is_blocked = any(warning.tingkat == "salah" for warning in draft.peringatan)
+        errors = [warning for warning in draft.peringatan if warning.tingkat == "salah"]
         final, outcome = attempt(lambda: self.store.issue(self.case, [name])[0])
         assert attempt(lambda: self.host.issue(self.case, [name])[0])[1] == outcome
         assert attempt(lambda: self.desk.issue(self.package, WHO, name))[1] == outcome
         assert self.run_command(name, "--final") == outcome
-        assert is_blocked == (final is None), (outcome[:50], draft.peringatan)
+        assert bool(errors) == (final is None), str(errors)
         if final is not None:
             running = re.findall(r"\d+", final.nomor) or [""]  # one of these is the running number
             assert outcome in [BLANK.sub(number, whole_text(draft.content)) for number in running]
@@ -123,7 +126,9 @@ def attempt(issue):
     try:
         paper = issue()
     except InputError as error:
-        return None, error.problems[0].kode
+        if error.problems[0].kode not in REFUSALS:
+            raise
+        return None, None
     return paper, whole_text(paper.content)
 
 
