@@ -133,7 +133,7 @@ class OfficeStore:
 
 
 class Host:
-    """Keeps the numbers and records of one case, and commits nothing by itself."""
+    """Keeps the numbers and records of one case. Each `issue` is one transaction."""
 
     def __init__(self, office=EXAMPLE):
         self.office = office
@@ -160,8 +160,9 @@ class Host:
         return self.office.prepare(case, issued=self.records)
 
     def issue(self, case, only=None):
-        papers = self.prepare(case).render(only, final=True, numbers=self.number)
-        for paper in papers:
-            if paper.record:
-                self.database.execute("INSERT INTO records VALUES (?)", [paper.record])
+        with self.database:
+            papers = self.prepare(case).render(only, final=True, numbers=self.number)
+            for paper in papers:
+                if paper.record:
+                    self.database.execute("INSERT INTO records VALUES (?)", [paper.record])
         return papers

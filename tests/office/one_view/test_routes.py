@@ -31,8 +31,6 @@ from tests.office.one_view.hosts import (
 from tests.trials import subset
 
 BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]", re.IGNORECASE)
-# Where several apply, the routes may name different ones first.
-REFUSALS = ("naskah-belum-lengkap", "pemeriksaan-salah", "koreksi-tertunda")
 SAMPLES = [
     "mulai/audit-30-hari",
     "mulai/daftar-hitam-bersih",
@@ -72,7 +70,7 @@ class Walk:
         self.store.office, self.host.office = self.offices[1:3]
 
     def run_command(self, name, *options):
-        """Return the paper's text, or None if it is refused."""
+        """Return the paper's text, or the code of the refusal."""
         out = Path(mkdtemp(dir=self.folder))
         file = out / "kasus.json"
         file.write_text(json.dumps(self.case, default=str), "utf-8")
@@ -80,8 +78,7 @@ class Walk:
         with redirect_stdout(StringIO()) as printed:
             status = main(["run", str(file), *arguments])
         if status:
-            assert json.loads(printed.getvalue())["kesalahan"][0]["kode"] in REFUSALS
-            return None
+            return json.loads(printed.getvalue())["kesalahan"][0]["kode"]
         (paper,) = out.glob("*.docx")
         return whole_text(paper.read_bytes())
 
@@ -111,8 +108,7 @@ class Walk:
             errors = []
         assert bool(errors) == (final is None), str(errors)
         if final is not None:
-            running = re.findall(r"\d+", final.nomor) or [""]  # one of these is the running number
-            assert outcome in [BLANK.sub(number, whole_text(draft.content)) for number in running]
+            assert fill_number(whole_text(draft.content), final.nomor) == outcome
             self.issued[name] = final
         return final
 
@@ -124,13 +120,20 @@ class Walk:
         return self.issue(name)
 
 
+def fill_number(text, number):
+    """Put the running part of a paper's number into its draft."""
+    for running in re.findall(r"\d+", number):
+        filled = BLANK.sub(running, text)
+        if filled.lower().count(number.lower()) > text.lower().count(number.lower()):
+            return filled
+    return text
+
+
 def attempt(issue):
     try:
         paper = issue()
     except InputError as error:
-        if error.problems[0].kode not in REFUSALS:
-            raise
-        return None, None
+        return None, error.problems[0].kode
     return paper, whole_text(paper.content)
 
 
