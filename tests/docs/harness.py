@@ -66,7 +66,7 @@ def validate_setup(words):
         case ["python3", "dev.py", job]:
             assert job in dev["JOBS"]
         case ["source", script]:
-            assert Path(script).parts == (dev["ENVIRONMENT"].name, "bin", "activate")
+            assert Path(script).parts == (dev["DEFAULT_FOLDER"].name, "bin", "activate")
         case ["pip", "install", target]:
             extra = re.search(r"\[(\w+)\]", target)[1]
             assert extra in dev["read_setup"]()["options.extras_require"]

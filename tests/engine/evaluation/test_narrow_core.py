@@ -90,8 +90,9 @@ def test_version_and_dev_tell_which_one_runs(tmp_path, monkeypatch, capsys):
     assert "mesin Python murni" in told.stdout
     assert told.stderr.count(WARNING) == 1
 
-    choose = runpy.run_path(str(Path(__file__).parents[3] / "dev.py"))["choose_evaluator"]
-    choose.__globals__["PYTHON"] = sys.executable
-    choose()
+    dev = runpy.run_path(str(Path(__file__).parents[3] / "dev.py"))
+    environment = dev["choose_environment"](None)
+    environment.python = sys.executable
+    dev["choose_evaluator"](environment)
     assert WARNING in capsys.readouterr().out
     assert os.environ["PBJ_EVALUATOR"] == "plain"
