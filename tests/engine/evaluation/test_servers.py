@@ -121,6 +121,7 @@ def test_an_engine_may_be_interrupted_at_any_instruction(
 
     def trace(frame: FrameType, event: str, _argument: Any) -> Any:
         nonlocal left
+        frame.f_trace = trace  # from Python 3.13, the next line takes effect only in a frame that is traced already
         frame.f_trace_opcodes, frame.f_trace_lines = True, False
         if event == "opcode":
             left -= 1
