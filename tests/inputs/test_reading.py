@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from datetime import date, datetime
 from typing import Any
 
@@ -90,7 +91,8 @@ def test_a_syntax_error_says_where_and_how_to_mend_it() -> None:
     assert problem.line == 3
     assert "tab" in problem.remedy
     (problem,) = refusal('{"a": 1,}', is_json=True).problems
-    assert (problem.line, "kolom 9" in problem.message) == (1, True)
+    column = 8 if sys.version_info >= (3, 13) else 9  # `json` points at the comma; before, at the brace after it
+    assert (problem.line, f"kolom {column}" in problem.message) == (1, True)
 
 
 def test_a_second_document_and_an_empty_file_are_refused() -> None:
