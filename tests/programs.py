@@ -61,7 +61,7 @@ PROGRAMS = {
     "NSIS": (lambda: find_command("makensis"), "apt install nsis"),
     "micromamba": (lambda: find_command("micromamba"), "no package; `python3 dev.py windows` says where to get it"),
     "Git": (lambda: find_command("git"), "apt install git"),
-    "durable-rules": (find_durable_rules, "apt install gcc python3-dev, then delete .venv and run dev.py again"),
+    "durable-rules": (find_durable_rules, "apt install gcc python3-dev, then delete .venv* and run dev.py again"),
 }
 
 
@@ -72,6 +72,8 @@ def require(name):
         return Path(path)
     if name == "durable-rules" and sys.platform == "win32":
         pytest.skip("durable-rules is not used on Windows", allow_module_level=True)
+    if name == "durable-rules" and sys.version_info >= (3, 13):
+        pytest.skip("durable-rules does not run on Python 3.13 or later", allow_module_level=True)
     message = f"{name} is not installed (Debian, Ubuntu: {remedy})"
     if os.environ.get("CI"):
         pytest.fail(f"{message}; CI is set, so this test may not be skipped", pytrace=False)

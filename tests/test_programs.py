@@ -1,5 +1,8 @@
 """A missing external program skips its tests, except in CI."""
 
+import sys
+from types import SimpleNamespace
+
 import pytest
 
 from tests.programs import require
@@ -11,4 +14,18 @@ def test_a_missing_program_is_reported_with_its_package(ci, outcome, monkeypatch
     monkeypatch.setenv("CI", ci)
     with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match="apt install chromium") as raised:
         require("Chromium")
+    assert raised.type is outcome.Exception
+
+
+@pytest.mark.parametrize(
+    ("version", "outcome", "reason"),
+    [((3, 12), pytest.fail, "apt install gcc"), ((3, 13), pytest.skip, "does not run on Python 3.13 or later")],
+    ids=["3.12", "3.13"],
+)
+def test_ci_demands_durable_rules_only_where_it_can_run(version, outcome, reason, monkeypatch):
+    monkeypatch.setenv("CI", "true")
+    monkeypatch.setitem(sys.modules, "durable_rules_engine", None)
+    monkeypatch.setattr("tests.programs.sys", SimpleNamespace(platform="linux", version_info=version))
+    with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match=reason) as raised:
+        require("durable-rules")
     assert raised.type is outcome.Exception

@@ -86,7 +86,7 @@ def test_a_paper_owes_nothing_to_a_shipped_namesake(paper, tmp_path, capsys):
 
 
 @pytest.mark.parametrize("declared", ["", '  - {id: tanggal, judul: Tanggal, tipe: tanggal, pertanyaan: "Kapan?"}\n'])
-@pytest.mark.parametrize("evaluator", ["durable", "plain"])
+@pytest.mark.parametrize("evaluator", [pytest.param("durable", marks=pytest.mark.needs("durable-rules")), "plain"])
 def test_the_date_of_the_case_is_always_known(declared, evaluator, tmp_path):
     make_office(tmp_path, {"aturan/fakta.yaml": FACTS + declared})
     result = Engine.from_directory(tmp_path / "aturan", evaluator=evaluator).evaluate(build_case())
