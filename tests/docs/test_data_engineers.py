@@ -74,6 +74,7 @@ def ray_workers(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 
 @pytest.mark.lama
+@pytest.mark.skipif(sys.version_info >= (3, 15), reason="Ray has no release for Python 3.15")
 @pytest.mark.usefixtures("ray_workers")
 def test_ray(engine: Engine, tmp_path: Path) -> None:
     run_beside(engine, tmp_path, CODE["Ray"], 4_000)
