@@ -83,7 +83,7 @@ turunan:
               - {bila: {hal: {ada: ya, kata: [rekening, rek, norek, bank, tujuan pembayaran]}}, maka: rekening}
               - {bila: {hal: {ada: ya, kata: [wakil, direktur, direksi, pimpinan, pengurus, kuasa, penandatangan, penanda tangan]}}, maka: wakil}
               - {bila: {hal: {ada: ya, kata: [alamat, domisili, kedudukan]}}, maka: alamat}
-              - {bila: {menjadi: {ada: ya, kata: [rekening, rek, norek]}}, maka: rekening}
+              - {bila: {menjadi: {ada: ya, kata: [rekening, rek, norek, bank]}}, maka: rekening}
               - {bila: {sebab: administrasi, justifikasi: {ada: ya, kata: [rekening]}}, maka: rekening}
               - maka: lain
   karena_lapangan: {menurut: {nilai: sebab, isi: {kondisi lapangan: 1}, lain: 0}}

@@ -19,6 +19,7 @@ kop_menurut:
   jawaban-pa: {ditolak: perangkat-daerah}
   keputusan-pa: {tender-ulang: perangkat-daerah}
   cepat-verifikasi: {gagal-oleh-pa-kpa: perangkat-daerah}
+kop_sesudah_pemenang_keluar: perangkat-daerah # PA/KPA yang menyatakannya
 mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan, cepat-verifikasi, pernyataan-gagal, jawaban-pa,
           hasil-sanggah, sanggah-banding, negosiasi-biaya, keputusan-pa, tindak-lanjut-gagal, tindak-lanjut-dokumen-salah,
           tindak-lanjut-penolakan-pa, penawaran-ulang, tender-ulang, penunjukan-langsung]
@@ -60,6 +61,7 @@ isian:
 turunan:
   banyak_sebab: {banyak: {dari: sebab}}
   banyak_langkah: {banyak: {dari: tindak_lanjut}}
+  banyak_keluar: {banyak: {dari: pemenang_keluar}}
   kode_sebab:
     tabel:
       baris:
@@ -72,6 +74,7 @@ turunan:
         - {bila: {keputusan.sanggah_banding: dianggap-diterima}, maka: banding-tidak-dijawab}
         - {bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: negosiasi-gagal}
         - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: hasil-ditolak-pa}
+        - {bila: {banyak_keluar: {ada: ya, di_atas: 0}, pemenang.nama: {ada: tidak}}, maka: tanpa-cadangan}
   bunyi_sebab: {sertakan: sebab_gagal}
   langkah_diputus:
     judul: tindak lanjut yang diputuskan
@@ -94,7 +97,6 @@ turunan:
         - {bila: {keputusan.tindak_lanjut_gagal: dibatalkan}, maka: Tender/seleksi dibatalkan.}
         - {bila: {keputusan.tindak_lanjut_gagal: tidak-ada}, maka: Tender/seleksi tidak diulang.}
   penawar_gugur: {saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
-  banyak_keluar: {banyak: {dari: pemenang_keluar}}
   banyak_penawar: {banyak: {dari: penawar}}
   banyak_gugur: {banyak: {dari: penawar_gugur}}
   masih_ada_penawar:

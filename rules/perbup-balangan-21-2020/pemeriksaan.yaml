@@ -1619,8 +1619,21 @@ pemeriksaan:
     setiap: h dalam cek_daftar_hitam
     temuan:
       - setiap: h dalam cek_daftar_hitam, n dalam [ba-penetapan-pemenang, sppbj, kontrak]
-        bila: h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
+        bila: >-
+          h.kedudukan = "pemenang" dan h.tercantum = ya dan n.tanggal antara h.mulai dan h.selesai
+          dan (n.id != "sppbj" atau tidak ada pemenang_pemilihan.keluar.tanggal)
         pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada {n.judul} {n.tanggal}. Bila sanksinya datang sesudah penetapan, catat pemenang ini keluar."
+      - setiap: h dalam cek_daftar_hitam, s dalam sppbj
+        bila: >-
+          ada pemenang_pemilihan.keluar.tanggal dan s.ditunjuk = h.nama dan h.tercantum = ya dan s.tanggal antara h.mulai dan h.selesai
+          dan (h.kedudukan = "pemenang" atau tidak ada s.nomor)
+        pesan: "{h.nama} dalam daftar hitam ({h.entri}), masih berlaku pada SPPBJ {s.tanggal}. Catat ia keluar sebelum hari itu."
+      - setiap: h dalam cek_daftar_hitam, s dalam sppbj
+        bertanya: true # surat yang telanjur terbit tidak boleh menahan pencabutannya
+        bila: >-
+          ada pemenang_pemilihan.keluar.tanggal dan s.ditunjuk = h.nama dan h.tercantum = ya dan s.tanggal antara h.mulai dan h.selesai
+          dan h.kedudukan != "pemenang" dan ada s.nomor
+        pesan: "SPPBJ {s.tanggal} menunjuk {h.nama}, yang pada hari itu sudah dalam daftar hitam ({h.entri}). Pastikan surat itu dicabut."
       - bila: >-
           h.nama = pemenang_pemilihan.nama dan h.kedudukan != "pemenang" dan h.tercantum = ya
           dan ba-penetapan-pemenang.tanggal antara h.mulai dan h.selesai
@@ -1667,6 +1680,9 @@ pemeriksaan:
       - setiap: s dalam sppbj
         bila: ada s.tanggal dan s.ke > s.banyak_keluar + 1
         pesan: "SPPBJ ke-{s.ke} adalah untuk pemenang cadangan, tetapi sampai {s.tanggal} yang ditunjuk sebelumnya belum dicatat keluar."
+      - bertanya: true
+        bila: ada sppbj.tanggal dan paket.jenis = konsultansi dan ada pemenang_pemilihan.keluar.tanggal dan ada pemenang.nama dan tidak ada pemenang.harga_negosiasi
+        pesan: "SPPBJ {sppbj.tanggal} menunjuk {pemenang.nama} dengan harga yang belum dinegosiasikan. Isi harga hasil negosiasinya."
   - id: pemenang-keluar-tanpa-cadangan
     tingkat: periksa
     dasar: [pedoman-6-1-cadangan]
@@ -1850,7 +1866,7 @@ pemeriksaan:
     tingkat: salah
     dasar: [naskah]
     setiap: d dalam dok-persiapan-pengadaan, b dalam d.isi_bundel
-    bila: b.dokumen salah satu dari ["Harga Perkiraan Sendiri", "HPS"] dan (b.nomor != hps.nomor atau b.tanggal != hps.tanggal)
+    bila: b.dokumen salah satu dari ["Harga Perkiraan Sendiri", "HPS"] dan (b.nomor != hps.nomor dan tidak ada hps.koreksi.nomor atau b.tanggal != hps.tanggal)
     pesan: "Daftar isi dokumen persiapan menyebut HPS {b.nomor} tanggal {b.tanggal}, tetapi HPS bernomor {hps.nomor} tanggal {hps.tanggal}."
     seharusnya: {b.nomor: hps.nomor, b.tanggal: hps.tanggal}
   - id: rujukan-pemeriksaan-terdahulu-berbeda
@@ -1939,9 +1955,12 @@ pemeriksaan:
       - bila: >-
           ba-tender-gagal.tanggal antara ba-evaluasi.tanggal dan laporan-hasil-pemilihan.tanggal dan (tidak ada keputusan_pa atau keputusan_pa != tender-ulang)
           dan ((tidak ada p dalam penawar) atau ada q dalam penawar dengan tidak ada q.gugur)
+          dan (ada pemenang atau tidak ada pemenang_pemilihan.keluar.tanggal)
         pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, tetapi menurut jawaban kasus pemenangnya dilaporkan {laporan-hasil-pemilihan.tanggal}."
       - bertanya: true # pemenang dapat mundur sesudah dilaporkan
-        bila: ba-tender-gagal.tanggal > laporan-hasil-pemilihan.tanggal dan (tidak ada keputusan_pa atau keputusan_pa != tender-ulang)
+        bila: >-
+          ba-tender-gagal.tanggal > laporan-hasil-pemilihan.tanggal dan (tidak ada keputusan_pa atau keputusan_pa != tender-ulang)
+          dan (ada pemenang atau tidak ada pemenang_pemilihan.keluar.tanggal)
         pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sesudah pemenangnya dilaporkan {laporan-hasil-pemilihan.tanggal}."
       - bila: jawaban-sanggah-banding.benar = ya dan jawaban-sanggah-banding.tanggal antara ba-evaluasi.tanggal dan laporan-hasil-pemilihan.tanggal
         pesan: "Sanggah banding dinyatakan benar {jawaban-sanggah-banding.tanggal}, tetapi hasil pemilihan tetap dilaporkan {laporan-hasil-pemilihan.tanggal}."

@@ -6,6 +6,7 @@ turunan:
     menurut:
       nilai: kode_sebab
       isi:
+        tanpa-cadangan: pemenang tidak lagi menjadi calon Penyedia dan tidak ada pemenang cadangan yang tersisa
         kesalahan-evaluasi: terdapat kesalahan dalam proses evaluasi
         tidak-ada-yang-lulus: tidak ada peserta yang lulus evaluasi penawaran
         tidak-lulus-verifikasi: tidak ada peserta yang lulus verifikasi

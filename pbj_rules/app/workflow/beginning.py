@@ -39,7 +39,7 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
     office.profile.require_set_up()
     if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
         file = {**file, "regulasi": office.profile.regulasi}
-    rules, case = office.pins.validate_current(), office.engine.read(file)
+    rules, case = office.pins.validate_current(), office.engine.read(file).as_typed()
     with session.open_access(who, "mengisi", write=True, packages=()) as access:
         given = file if isinstance(file, Mapping) else case.to_dict()
         return access.view(store_package(access, session.now(), rules, case, given))

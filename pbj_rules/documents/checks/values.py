@@ -50,6 +50,8 @@ class PaperReader(Protocol):
 
     def list_made(self) -> list[str]: ...
 
+    def find_cited(self, paper: str, number: int, kind: str, latest: int) -> int: ...
+
 
 class CaseValues(dict[str, Any]):
     """The values of a case by the names that checks use, each found when it is first asked for.
@@ -454,6 +456,8 @@ def in_order(order: Mapping[str, tuple[str, ...]], in_parts: frozenset[str], kno
         later = _made_of(known[name])
         for other in cited if later else ():
             before = _made_of(known[other])
+            if len(before) > 1 and known.printed is not None:
+                before = before[: known.printed.find_cited(name, len(later), other, len(before))]
             if name in in_parts and other in in_parts:  # a further delivery may still wait for its receipt
                 before = before[: len(later)]
             elif len(before) > len(later) and known.printed is not None:

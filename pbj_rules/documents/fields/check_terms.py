@@ -42,6 +42,7 @@ class Winner:
     appointment: str = key(PAPER, default="", name="penunjukan")
     preparations: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="persiapan")
     contract: str = key(PAPER, default="", name="kontrak")
+    belongings: tuple[str, ...] = key(TupleOf(Text()), default=(), name="miliknya")
 
 
 @frozen(kw_only=True)

@@ -36,14 +36,27 @@ class Appointments:
             return 0
         days, day = self.succession.days, _get_stated_day(self.typed, paper, number)
         left = sum(day is None or exit_day <= day for exit_day in days)
+        at_dawn = left - sum(exit_day == day for exit_day in days)
+        is_preparing = paper in (self.terms.appointment, *self.terms.preparations)
+        as_issued = dict(self.typed.case.turns).get((paper, number))
+        if is_preparing and as_issued is not None and at_dawn <= as_issued <= left:
+            return as_issued
         appointments = self.typed.made.get(self.terms.appointment, 0)
         if paper == self.terms.appointment and number < appointments:
-            return max(0, min(left, self.count_left(paper, number + 1) - 1))  # each appoints another firm
-        if paper in self.terms.preparations and day in days and appointments > 1:
+            left = max(0, min(left, self.count_left(paper, number + 1) - 1))  # each appoints another firm
+            while left >= number and days[left] == days[left - 1]:  # that reserve was gone when its turn came
+                left -= 1
+        elif paper in self.terms.preparations and appointments > 1:
             appointed = _get_stated_day(self.typed, self.terms.appointment, appointments)
-            if appointed != day:  # the firm left at this meeting, or after it
-                return days.index(day)
+            if appointed != day or number < self.typed.count(paper):  # the firm left at this meeting, or after it
+                return at_dawn
         return left
+
+    def find_appointment(self, paper: str, number: int) -> int:
+        """Return the position of the appointment that was in force for a paper."""
+        kind, left = self.terms.appointment, self.count_left(paper, number)
+        positions = range(1, self.typed.count(kind) + 1)
+        return max((position for position in positions if self.count_left(kind, position) <= left), default=1)
 
 
 def _get_stated_day(typed: TypedPapers, paper: str, number: int) -> date | None:

@@ -10,6 +10,7 @@ from typing import Any
 from attrs import define, field
 
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.engine.case.exits import get_exit_day
 from pbj_rules.engine.case.model import Case
 from pbj_rules.runtime.tracking import TrackedDict, note_read
 
@@ -49,6 +50,8 @@ class TypedPapers:
     def locate_entry(self, paper: str, number: int, name: str) -> str:
         """Return the place of an entry. A paper that stands for shared entries may be numbered and dated there."""
         shared, own = self._stands_for.get(paper), self.case.isian.get(paper)
+        if isinstance(own, list | tuple) and own:
+            own = own[0]
         is_inherited = shared is not None and isinstance(own, Mapping) and own.get(name) is None and number == 1
         if is_inherited and self._common(self.case.isian.get(shared or "")).get(name) is not None:
             return f"isian.{shared}.{name}"
@@ -63,11 +66,12 @@ class TypedPapers:
         note_read(paper, only)
         written, path = self.case.isian.get(paper), f"isian.{paper}"
         if isinstance(written, list | tuple):
-            return (written[number - 1] if number <= len(written) else None), f"{path}[{number}]"
-        if number > 1:
+            written = written[number - 1] if number <= len(written) else None
+            path = f"{path}[{number}]"
+        elif number > 1:
             return None, f"{path}[{number}]"
         shared = self._stands_for.get(paper)
-        if shared is not None and written is not None:
+        if shared is not None and written is not None and number == 1:
             note_read(shared, only)
             own = {key: value for key, value in written.items() if value is not None}
             written = {**self._common(self.case.isian.get(shared)), **own}
@@ -104,6 +108,15 @@ class TypedPapers:
         for number in numbers:  # an undated one stays behind those typed before it
             days.append(self.get_date(paper, number) or max(days))
         return sorted(numbers, key=days.__getitem__)
+
+    def choose_letterhead(self, paper: str, number: int, decisions: Mapping[str, str]) -> str:
+        """Return whose letterhead a paper bears."""
+        declared = self.fields.papers[paper]
+        if declared.letterhead_after_exit:
+            exits = filter(None, map(get_exit_day, self.case.penyedia))
+            if any(day <= (self.get_date(paper, number) or date.max) for day in exits):
+                return declared.letterhead_after_exit
+        return declared.letterhead_for(decisions)
 
     def get_date(self, paper: str, number: int) -> date | None:
         """Return the date typed for a paper."""

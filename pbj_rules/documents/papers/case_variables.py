@@ -390,7 +390,7 @@ class CaseVariables:
 
         Of a unit that no profile knows, the case tells the address.
         """
-        if self.fields.papers[production.id].letterhead_for(production.conclusions.decisions) == "kantor":
+        if self.typed.choose_letterhead(production.id, production.number, production.conclusions.decisions) == "kantor":
             return asdict(self.profile.kop)
         unit = self.profile.defaults.find_unit(self.case.paket)
         if unit in self.profile.perangkat_daerah:

@@ -70,6 +70,10 @@ class CheckedGraph:
         """Return the id of each paper that the case makes, in the order of its path."""
         return [paper for paper, _ in self.graph.produced]
 
+    def find_cited(self, paper: str, number: int, kind: str, latest: int) -> int:
+        """As `ValueGraph.find_cited`."""
+        return self.graph.find_cited(paper, number, kind, latest)
+
     def outline(self, reached: Collection[str]) -> Case:
         """Return the case with an entry for each paper that it makes, and with the profile's officials and bidders.
 

@@ -164,6 +164,13 @@ class ValueGraph:
         read = node.read if derived else node.read_given
         return LazyRecord(node.names, lambda name: read(name) if name in node.names else None)
 
+    def find_cited(self, paper: str, number: int, kind: str, latest: int) -> int:
+        """Return which paper of a kind another cites: the ``latest``, or for a meeting its firm's appointment."""
+        terms = self.profile.templates.definitions.winner
+        if latest > 1 and kind == terms.appointment and paper in terms.preparations:
+            return self.variables.appointments.find_appointment(paper, number)
+        return latest
+
     def read_number(self, paper: str, number: int, reader: Production) -> Any:
         """Return a paper's number as another cites it. One that comes later has no running number yet."""
         node = self.get_paper(paper, number)
@@ -280,6 +287,7 @@ class PaperNode(Node):
             return self.get_variables()[name]
         paper = graph.typed.holder(graph.fields.citable[name])
         number = reader.earlier.get(paper) or graph.typed.count(paper) or 1  # the latest so far, else as typed
+        number = graph.find_cited(self.paper, self.number, paper, number)
         return LazyRecord([one.name for one in graph.fields.common], partial(self._cite, paper, number))
 
     def _cite(self, paper: str, number: int, name: str) -> Any:

@@ -99,7 +99,3 @@ class Paper:
         added = [warning for warning in warnings if warning.pesan and warning not in self._warnings]
         notes = [warning.pesan.removesuffix(".") for warning in added if is_noted]
         return evolve(self, warnings=(*self._warnings, *added), catatan=". ".join(filter(None, (self.catatan, *notes))))
-
-    def add_notes(self, *notes: str) -> Paper:
-        """Return it with more sentences in ``catatan``. Empty ones are left out."""
-        return self.add_warnings(*(Peringatan("catatan", note) for note in notes))

@@ -132,7 +132,7 @@ class PaperNumbers:
 
     def _office_of(self, made: Production) -> Any:
         """In whose register a paper stands: that of the office whose letterhead it bears."""
-        if self.typed.fields.papers[made.id].letterhead_for(made.conclusions.decisions) == "kantor":
+        if self.typed.choose_letterhead(made.id, made.number, made.conclusions.decisions) == "kantor":
             return self.profile.kantor.nama
         unit = self.typed.case.paket.get("perangkat_daerah")
         return unit or self.blanks.blank("paket.perangkat_daerah", "perangkat daerah")

@@ -133,6 +133,8 @@ def _link_citations(dates: Dates, check: str) -> Iterator[Link]:
         later = dates.select(f"{paper}.{DATE}")
         for other in cited if later else ():
             earlier = dates.select(f"{other}.{DATE}")
+            if paper in dates.definitions.winner.preparations and later[-1] in dates.stated:
+                earlier = earlier[: len(later)]  # it may have been held with a firm that then left
             if len(earlier) > len(later):
                 earlier = earlier[: count_cited([one for one, _ in dates.made], paper, other)]
             if earlier:

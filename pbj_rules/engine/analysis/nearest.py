@@ -52,7 +52,7 @@ class Way:
     keputusan: Keputusan
 
 
-@frozen
+@frozen(repr=False)
 class WhyNot:
     """What a decision is now (None: not made), and the smallest changes that make it what was wanted, nearest first.
 
@@ -66,6 +66,9 @@ class WhyNot:
     sudah: bool
     ways: tuple[Way, ...]
     sebab: str
+
+    def __repr__(self) -> str:
+        return f"<WhyNot {self.result.kasus}: sudah={self.sudah}, perubahan={self.perubahan}>"
 
     @property
     def perubahan(self) -> int | None:

@@ -53,6 +53,7 @@ class Case:
         doubts: A warning for each value that has another reading; results repeat them.
         timeline: The deadlines that follow from its dates. `Office.prepare` adds it; a file never holds it.
         screened: What issued papers took from the blacklist, which counts before today's list. Not in a file either.
+        turns: The id and position of issued papers, and how many winners had left before each. Nor is this.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -75,6 +76,7 @@ class Case:
     doubts: tuple[str, ...] = field(default=(), eq=False, repr=False)
     timeline: Timeline | None = field(default=None, eq=False)
     screened: tuple[ScreenedBidder, ...] = ()
+    turns: tuple[tuple[tuple[str, int], int], ...] = ()
 
     from_file = OldMember("model.from_file")
     from_mapping = OldMember("model.from_mapping")
@@ -85,9 +87,8 @@ class Case:
     def to_dict(self) -> dict[str, Any]:
         """Return the case as JSON values; `Engine.read` reverses this."""
         parts = asdict(self, recurse=False, filter=lambda item, part: part not in (item.default, {}))
-        parts.pop("doubts", None)
-        parts.pop("timeline", None)
-        parts.pop("screened", None)
+        for name in ("doubts", "timeline", "screened", "turns"):
+            parts.pop(name, None)
         parts |= parts.pop("bagian", {})
         if self.fakta:
             parts["fakta"] = {name: given[0] if len(given) == 1 else given for name, given in self.fakta.items()}
@@ -110,7 +111,7 @@ class Case:
     def copy(self) -> Case:
         """Return an equal case that shares no mapping with this one."""
         parts = asdict(self, recurse=False)
-        del parts["timeline"], parts["screened"]  # they never change
+        del parts["timeline"], parts["screened"], parts["turns"]  # they never change
         return evolve(self, **copy_nested(parts))
 
     @property

@@ -80,7 +80,8 @@ class Differences:
     def pending(self) -> dict[PaperKey, PendingCorrection]:
         """The papers that wait for a correction."""
         found = {}
-        for key, paper in self.issued.in_force.items():
+        for key in self.issued.list_oldest_first():
+            paper = self.issued.in_force[key]
             compare = partial(self.memo.get, key, self._compare_printed, key)
             correction = PendingCorrection(paper, compare, self.is_begun(key), self._find_overruling(key))
             if correction.is_begun or correction.overruled or correction.differences:
@@ -99,7 +100,7 @@ class Differences:
         in_force, found = self.issued.in_force, set(corrected)
         while more := {key for key in in_force.keys() - found if self._compare_printed(key, found)}:
             found |= more
-        return [key for key in in_force if key in found]
+        return [key for key in self.issued.list_oldest_first() if key in found]
 
     def read_entered(self, place: str) -> Any:
         """Return what the case says at a place."""
@@ -187,7 +188,8 @@ class Differences:
     @cached_property
     def trials(self) -> Trials:
         """Renders the case as entered, with the issued results of the blacklist."""
-        return Trials(evolve(self.prepared, typed=evolve(self.prepared.typed, screened=self.issued.screened)))
+        case = evolve(self.prepared.typed, screened=self.issued.screened, turns=self.issued.turns)
+        return Trials(evolve(self.prepared, typed=case))
 
     @cached_property
     def dates(self) -> dict[str, Any]:

@@ -12,7 +12,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues, find_paper, index_place, locate_paper
 from pbj_rules.documents.papers.sources import is_assumed
 from pbj_rules.engine.case.bids import find_screened
-from pbj_rules.engine.case.exits import get_exit_day
+from pbj_rules.engine.case.exits import get_exit_day, has_exits
 from pbj_rules.office.binding.older_papers import recover_gross
 from pbj_rules.office.binding.verdicts import collect_screened
 
@@ -31,6 +31,7 @@ class IssuedPapers:
         holders: The paper whose value counts at each place.
         origins: The paper that others took each settled value from: the one that it belongs to, else the first.
         screened: What they took from the blacklist.
+        turns: How many winners had left before each, which dates alone cannot tell within one day.
         confirmed: The places of their assumptions. Other proposals are confirmed by writing their values in.
     """
 
@@ -44,6 +45,7 @@ class IssuedPapers:
         self.holders = self.find_holders(self.in_force)
         self.origins = self._find_origins()
         self.screened = collect_screened(papers)
+        self.turns = self._count_turns() if has_exits(view.typed.penyedia) else ()
         self.confirmed = frozenset(
             index_place(place) for paper in papers for place in paper.usulan if is_assumed(place)
         )
@@ -74,6 +76,15 @@ class IssuedPapers:
         owner, holder = find_paper(place), self.holders[place]
         is_corrected = owner != holder and owner in self.in_force and bool(self.in_force[owner].letter.corrects)
         return is_corrected and owner in self.list_corrected_since(holder)
+
+    def list_oldest_first(self) -> list[PaperKey]:
+        """Return the papers by their first issue. In that order each correction can cite those before it."""
+        return list(dict.fromkeys(paper.letter.place[:2] for paper in self.all))
+
+    def _count_turns(self) -> tuple[tuple[PaperKey, int], ...]:
+        return tuple(
+            (key, sum(verdict.hasil == "keluar" for verdict in values.verdicts)) for key, values in self.values.items()
+        )
 
     def _find_origins(self) -> dict[str, PaperKey]:
         origins: dict[str, PaperKey] = {}
@@ -116,8 +127,6 @@ class IssuedPapers:
             day = get_exit_day(bidder)
             if day is None or not paper.letter.day <= day <= signed:
                 continue
-            if day == paper.letter.day and key == (terms.appointment, view.count_papers(terms.appointment)):
-                continue  # until the case asks for a further one, this is taken for the reserve's appointment
             verdict = find_screened(paper.values.verdicts, bidder)
             if verdict is None or verdict.hasil == "pemenang":
                 return True

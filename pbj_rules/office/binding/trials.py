@@ -18,6 +18,7 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.printed_values import find_paper, locate_paper, read_place, write_places
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
+from pbj_rules.engine.case.exits import EXIT
 from pbj_rules.engine.result import FALSE_PREMISE, Bunyi, Pemeriksaan, Result
 from pbj_rules.errors import Refusal
 
@@ -196,6 +197,8 @@ def is_within(part: Any, whole: Any, *, may_grow: bool = False) -> bool:
 
 
 def _is_same_record(place: str, issued: Any, now: Any) -> bool:
+    if place.endswith(f".{EXIT}"):  # half of an exit would be an error of its own
+        return bool(issued and now)
     if place.endswith("]"):
         return bool(issued and now) and issued.get("nama") == now.get("nama")
     return isinstance(issued or {}, dict) and isinstance(now or {}, dict) and bool(issued or now)

@@ -57,7 +57,7 @@ class Overlay:
         fields = prepared.profile.templates.fields
         values = {place: value for place, value in values.items() if has_record(entered, fields, place)}
         return prepared.with_values(
-            evolve(write_places(entered, values), screened=screened),
+            evolve(write_places(entered, values), screened=screened, turns=self.issued.turns),
             self.name,
             entered=entered,
             may_decide=any(not place.startswith(("isian.", "pejabat.")) for place in restored),

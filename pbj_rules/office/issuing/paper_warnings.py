@@ -32,6 +32,7 @@ def warn_signer(paper: Paper, made: Rendered, candidate: Candidate, subject: Sub
         paper = paper.add_warnings(_describe_finding(finding, text), is_noted=is_own)
     if candidate.key not in subject.binding.in_force:
         paper = paper.add_warnings(warn_changed_list(subject.binding, made), is_noted=False)
+        paper = paper.add_warnings(*_warn_unissued_addenda(made, subject))
     return paper.add_warnings(*_describe_values(paper, candidate, subject.binding.prepared), is_noted=False)
 
 
@@ -39,6 +40,20 @@ def warn_changed_list(binding: Binding, made: Rendered) -> Peringatan:
     """Return the warning that a paper follows issued results instead of today's blacklist; empty if it does not."""
     names_bidders = any(source.place == "penyedia" for source in made.sources)
     return Peringatan(FOLLOWS_ISSUED, describe_changed_list(binding) if names_bidders else "")
+
+
+def _warn_unissued_addenda(made: Rendered, subject: Subject) -> Iterator[Peringatan]:
+    """An addendum with a typed number may have been signed elsewhere, so its sum and dates only draw a warning."""
+    if not subject.binding.issued:
+        return
+    fields = subject.binding.prepared.profile.templates.fields
+    issued = {*subject.binding.in_force, *(candidate.key for candidate in subject.papers)}
+    cited = {source.place for source in made.sources if source.place.endswith(".nomor") and source.stated}
+    for place in sorted(cited):
+        key = find_paper(place)
+        if key is not None and key not in issued and fields.is_amending(key[0]):
+            text = f"Naskah ini mengikuti `{key[0]}` ke-{key[1]}, yang belum terbit; pastikan itu sudah ditandatangani"
+            yield Peringatan("adendum-belum-terbit", text, tempat=(place,))
 
 
 def _list_findings(made: Rendered, candidate: Candidate, subject: Subject) -> Iterator[Pemeriksaan]:

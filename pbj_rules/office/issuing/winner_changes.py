@@ -61,7 +61,8 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
 
 def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
     """Return the places of typed details, such as an account, that a paper is the first to use for a new winner."""
-    details = binding.prepared.profile.templates.definitions.known.supplier.values()
+    definitions = binding.prepared.profile.templates.definitions
+    details = (*definitions.known.supplier.values(), *definitions.winner.belongings)
     places = {index_place(f"isian.{name}") for name in details if read_place(binding.prepared.typed, f"isian.{name}")}
     if not places:
         return []
@@ -72,7 +73,7 @@ def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
         if is_replaced and _compare_winners(binding, paper, view.case):
             break
         if paper.values is not None and own not in binding.pending:
-            places -= paper.values.stated.keys()
+            places -= binding.differences.issued.values[own].stated.keys()
     else:
         if not has_exits(view.case.penyedia):
             return []

@@ -52,7 +52,7 @@ def test_a_receipt_pays_the_order_as_it_was_issued(desk, program):
         assert "mengikuti `nota-pesanan`" in issued["peringatan"][0]
     assert set(re.findall(r"2[23]\.\d00\.000", read_words(desk, number, "kuitansi"))) == {"22.200.000"}
     assert list_pending(desk, number) == SET[:1]
-    assert [one.id for one in desk.corrections.list_affected(number, SET[0])] == SET[1:]
+    assert [one.id for one in desk.corrections.list_affected(number, SET[0])] == ["kuitansi"]  # no other has a price
     assert "peringatan" not in program.patch(f"/api/kasus/{number}", json={PRICE: 2_220_000}).json()
 
 
@@ -125,7 +125,7 @@ def test_a_correction_covers_the_set(desk, program, place, value, old):
     number = begin(desk, PURCHASE)
     assert issue_all(desk, number) == []
     page = f"/paket/{number}/naskah/nota-pesanan"
-    assert re.findall(r'name="juga" value="(\S+)" checked', program.get(page).text) == SET[1:]
+    assert re.findall(r'name="juga" value="(\S+)" checked', program.get(page).text) == []  # nothing is wrong yet
     program.post(f"{page}/koreksi", data={"sebab": "salah pesan", "juga": SET[1:]})
     desk.fill(number, WHO, {place: value})
     assert list_pending(desk, number) == SET
@@ -142,6 +142,7 @@ def test_a_program_corrects_the_set(desk, program):
     number = begin(desk, PURCHASE)
     issue_all(desk, number)
     url = f"/api/kasus/{number}/naskah/nota-pesanan/koreksi"
+    desk.fill(number, WHO, {"penyedia[1].nama": "CV Lain"})
     assert program.get(url).json() == {"juga": SET[1:]}
     state = program.post(url, json={"sebab": "salah pesan"}).json()
     assert [(one["naskah"], one["dimulai"]) for one in state["koreksi_tertunda"]] == [(one, True) for one in SET]

@@ -96,7 +96,7 @@ def test_every_check_stage_and_row_exists(terms, laws):
 
 
 def test_every_date_and_entry_exists(terms, laws):
-    dates = {"tahun_anggaran.mulai", "pekerjaan.belum_selesai", "penyedia.penawaran.tanggal"}
+    dates = {"tahun_anggaran.mulai", "pekerjaan.belum_selesai", "penyedia.penawaran.tanggal", "penyedia.keluar.tanggal"}
     for stage in (*terms.phrases, "batas-penawaran"):
         dates.update(f"tahap.{stage}.{edge}" for edge in ("mulai", "selesai", "semula"))
     entries = {"gugur"}  # of a bid

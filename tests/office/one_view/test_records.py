@@ -30,8 +30,8 @@ def records():
 @pytest.mark.lama
 def test_records_give_the_stores_bytes_through_a_whole_tender(office):
     case, host = load_sample("proses-utama/tender-yang-diketik"), Host(office)
-    for paper in office.render(case, final=True):
-        assert paper in host.issue(case, [paper.id])
+    for kind in dict.fromkeys(paper.id for paper in office.render(case)):
+        assert host.issue(case, [kind]) == office.render(case, only=[kind], final=True)
 
 
 @pytest.mark.slow

@@ -38,7 +38,7 @@ def submit_exit(
     with Refusal() as refusal:
         if not tarik and not tanggal.strip():
             raise InputError.of(
-                "tanggalnya belum diisi", expected="tanggal surat pengunduran diri, atau awal sanksinya"
+                "tanggalnya belum diisi", expected="tanggal surat pengunduran diri, atau hari sanksinya diketahui"
             )
         record = None if tarik else {"tanggal": tanggal, "sebab": require_reason(sebab)}
         desk_of(request).fill(number, who.name, {f"penyedia[{ke}].{EXIT}": record}, revisi)
