@@ -99,7 +99,7 @@ class Walk:
         """Return the final paper, or None if all routes refuse it, as its draft must have said."""
         print("issue", name)
         draft = self.draft(name)
-        errors = [warning for warning in draft.peringatan if warning.tingkat == "salah"]
+        errors = [warning for warning in draft.peringatan if warning.tingkat == "salah" or warning.kode == "kosong"]
         final, outcome = attempt(lambda: self.store.issue(self.case, [name])[0])
         assert attempt(lambda: self.host.issue(self.case, [name])[0])[1] == outcome
         assert attempt(lambda: self.desk.issue(self.package, WHO, name))[1] == outcome
