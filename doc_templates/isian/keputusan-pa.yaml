@@ -15,6 +15,7 @@ isian:
     kolom:
       uraian: {judul: pertimbangan PA/KPA, tipe: paragraf}
 turunan:
+  sudah_keluar: {tabel: {baris: [{bila: {pemenang.keluar.tanggal: {ada: ya, sebelum: tanggal}}, maka: 1}, {maka: 0}]}}
   diktum: {sertakan: diktum-tambahan}
   negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, pakai: {yang_ada: [1]}}
   penetapan: {sertakan: harga-penetapan}

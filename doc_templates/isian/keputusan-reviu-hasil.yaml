@@ -29,5 +29,6 @@ isian:
     kolom:
       uraian: {judul: bukti dukung, tipe: paragraf}
 turunan:
+  sudah_keluar: {tabel: {baris: [{bila: {pemenang.keluar.tanggal: {ada: ya, sebelum: tanggal}}, maka: 1}, {maka: 0}]}}
   negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, pakai: {yang_ada: [1]}}
   penetapan: {sertakan: harga-penetapan}

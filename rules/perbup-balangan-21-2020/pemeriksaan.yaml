@@ -752,10 +752,14 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-33-3]
     temuan:
-      - bila: paket.jenis != konsultansi dan pemenang.harga < ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali paket.hps
+      - bila: >-
+          paket.jenis != konsultansi dan pemenang.harga < ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali paket.hps
+          dan (tidak ada pemenang_pemilihan.keluar.tanggal atau sppbj.ditunjuk = pemenang.nama)
         pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} HPS (penawaran di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali paket.hps}."
         seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali paket.hps}
-      - bila: paket.jenis != konsultansi dan pemenang.harga >= ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali pemenang.harga_akhir
+      - bila: >-
+          paket.jenis != konsultansi dan pemenang.harga >= ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali pemenang.harga_akhir
+          dan (tidak ada pemenang_pemilihan.keluar.tanggal atau sppbj.ditunjuk = pemenang.nama)
         pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali pemenang.harga_akhir}."
         seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali pemenang.harga_akhir}
   - id: jaminan-pelaksanaan-lebih
@@ -1680,6 +1684,9 @@ pemeriksaan:
       - setiap: s dalam sppbj
         bila: ada s.tanggal dan s.ke > s.banyak_keluar + 1
         pesan: "SPPBJ ke-{s.ke} adalah untuk pemenang cadangan, tetapi sampai {s.tanggal} yang ditunjuk sebelumnya belum dicatat keluar."
+      - setiap: s dalam sppbj, p dalam urut_peringkat
+        bila: s.tanggal < p.keluar.tanggal dan p.ke <= s.banyak_keluar
+        pesan: "SPPBJ untuk pemenang cadangan bertanggal {s.tanggal}, sebelum {p.nama} keluar {p.keluar.tanggal}. Ketik tanggal suratnya."
       - bertanya: true
         bila: ada sppbj.tanggal dan paket.jenis = konsultansi dan ada pemenang_pemilihan.keluar.tanggal dan ada pemenang.nama dan tidak ada pemenang.harga_negosiasi
         pesan: "SPPBJ {sppbj.tanggal} menunjuk {pemenang.nama} dengan harga yang belum dinegosiasikan. Isi harga hasil negosiasinya."
@@ -1689,7 +1696,7 @@ pemeriksaan:
     bila: ada pemenang_pemilihan.keluar.tanggal dan tidak ada pemenang
     pesan: >-
       {pemenang_pemilihan.nama} keluar, dan tidak ada pemenang cadangan yang tersisa. PPK melaporkannya kepada PA/KPA, yang menyatakan pemilihan
-      gagal; sesudah itu pemilihan diulang atau paketnya dibatalkan.
+      gagal (tambahkan berita acara tender/seleksi gagal); sesudah itu pemilihan diulang atau paketnya dibatalkan.
   - id: pemenang-tanpa-pembuktian
     tingkat: periksa
     dasar: [pedoman-pembuktian]

@@ -32,7 +32,8 @@ def update_appointments(before: Package, case: Case) -> Case:
         if verdict.hasil == "keluar" and (then is None or then.hasil == "pemenang"):
             has_left |= last.letter.day <= (get_exit_day(bidder) or date.min)
     number = last.letter.production
-    if has_left == (after.count_papers(kind) > number):
+    is_needed = has_left and any(verdict.hasil == "pemenang" for verdict in bidders)
+    if is_needed == (after.count_papers(kind) > number):
         return case
     file = case.to_dict()
     if value_at(file, f"isian.{kind}") is None:
@@ -40,4 +41,4 @@ def update_appointments(before: Package, case: Case) -> Case:
     place = f"isian.{kind}[{number + 1}]"
     if value_at(file, place):  # somebody has typed in it
         return case
-    return before.office.engine.read(with_values(file, {place: {} if has_left else None}))
+    return before.office.engine.read(with_values(file, {place: {} if is_needed else None}))

@@ -26,7 +26,7 @@ _TAG = "\ufdef"  # a noncharacter, which no text of a case may hold
 _AROUND = 40  # characters quoted of a paragraph's start, and on each side of a blank
 _RECORD_FAILURE = (
     "catat tender gagal dalam `isian.ba-tender-gagal` beserta `sebab`-nya, dan terbitkan hanya naskah yang tidak "
-    "menyebut pemenang (`--only`); bila `sebab_gagal` ditanyakan, jawab `tidak-ada-yang-lulus`"
+    "menyebut pemenang (`--only`); bila semua gugur dan `sebab_gagal` ditanyakan, jawab `tidak-ada-yang-lulus`"
 )
 _ATTACH = "unggah di halaman Lampiran paket, sebagai “Foto atau berkas lain” yang tidak rahasia"
 _EXAMPLES = {

@@ -66,6 +66,8 @@ class ValueSource:
     def proposals(self) -> Mapping[str, Any]:
         """Its proposed values by place. A table that nobody typed is one proposal."""
         entry, formula = self.entry, self.formula
+        if isinstance(self.value, PartlyBlank):  # the register's number is no proposal
+            return {}
         if entry is None or (
             not entry.columns and self.stated is not None and not isinstance(self.stated, PlannedValue)
         ):

@@ -189,7 +189,16 @@ class Parser(Generic[Tree]):
     def unknown(self, what: str, token: Token, names: Iterable[str]) -> ConditionError:
         close = difflib.get_close_matches(token.text, names, n=1, cutoff=0.5)
         remedy = f"mungkin maksudnya `{close[0]}`" if close else f"pakai {what} yang tertulis dalam berkas aturan"
+        if close and _is_other_field(token.text, close[0]):
+            remedy = f"nyatakan dahulu `{token.text}` dalam berkas aturan, atau pakai {what} yang sudah tertulis"
         return self.error(f"{what} `{token.text}` tidak dikenal", token, remedy=remedy)
+
+
+def _is_other_field(typed: str, similar: str) -> bool:
+    """Two amounts of a package look alike by their prefix alone, and one must not be offered for the other."""
+    if not typed.startswith("paket.") or not similar.startswith("paket."):
+        return False
+    return not difflib.get_close_matches(typed.removeprefix("paket."), [similar.removeprefix("paket.")], cutoff=0.5)
 
 
 class _RuleParser(Parser[Condition]):

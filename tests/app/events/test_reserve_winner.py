@@ -315,3 +315,17 @@ def test_with_separate_duties_the_ppk_records_the_exit(desk, monkeypatch):
         desk.fill(package.id, "pokja", leave(1, "2026-10-02"))
     desk.fill(package.id, "ppk", leave(1, "2026-10-02") | {PRICE: UNIT_PRICES[RESERVE]})
     assert f"Yth. Direktur {RESERVE}" in whole_text(desk.issue(package.id, "ppk", "sppbj.2").content)
+
+
+def test_the_reserves_appointment_is_not_proposed_before_the_exit(desk):
+    package = StoredPackage.begin(desk, tender())
+    package.issue(*AWARD, "sppbj")
+    package.issue(package.add(MEETING, "2026-10-02", **AGENDA, rencana_tanda_tangan="2026-10-08"))
+    package.fill(leave(1, "2026-10-06") | {PRICE: UNIT_PRICES[RESERVE], "isian.kontrak.akta": "Akta Nomor 1"})
+    assert str(package.issue("sppbj.2").tanggal) >= "2026-10-06"
+    assert "akta" in package.issue("kontrak").catatan
+
+
+def test_a_review_after_the_exit_does_not_promise_the_appointment(desk):
+    package = PlainCase.begin(desk, tender(leave(1, "2026-09-24")))
+    assert "SPPBJ itu beralih kepada pemenang cadangan" in package.read("keputusan-reviu-hasil")

@@ -186,7 +186,7 @@ def test_papers_that_knew_less_of_a_firm_do_not_hold_up_the_next(desk):
 
 @pytest.mark.slow
 @pytest.mark.slow
-def test_a_pending_correction_names_whole_records_and_replaced_numbers(desk):
+def test_a_pending_correction_names_whole_records_but_no_replaced_number(desk):
     number = begin_order(desk)
     desk.issue(number, WHO, "bast-pembelian")
     row = {"uraian": "Meja", "volume": "1 unit", "harga_satuan": 1_000}
@@ -196,8 +196,7 @@ def test_a_pending_correction_names_whole_records_and_replaced_numbers(desk):
     desk.undo(number, WHO)
     desk.corrections.begin(number, WHO, "nota-pesanan", "salah ketik", others=())
     desk.issue(number, WHO, "nota-pesanan")
-    (citing,) = desk.package(number).pending
-    assert (citing.naskah, [one.terbit.split("/")[1] for one in citing.perubahan]) == ("bast-pembelian", ["1"])
+    assert list_pending(desk, number) == []
 
 
 def test_a_correction_keeps_a_date_that_issuing_confirmed(desk):
@@ -227,8 +226,8 @@ def test_a_partly_corrected_package_is_not_finished(desk, program):
 def test_no_new_paper_chooses_between_papers_that_disagree(desk):
     number = begin_order(desk)
     desk.issue(number, WHO, "bast-pembelian")
-    desk.corrections.begin(number, WHO, "nota-pesanan", "salah harga", others=())
-    desk.fill(number, WHO, {PRICE: 2_200_000})
+    desk.corrections.begin(number, WHO, "nota-pesanan", "salah toko", others=())
+    desk.fill(number, WHO, {"penyedia[1].nama": "CV Lain"})
     desk.issue(number, WHO, "nota-pesanan")
     with pytest.raises(InputError, match="bertentangan dengan `bast-pembelian`"):
         desk.issue(number, WHO, "kuitansi")

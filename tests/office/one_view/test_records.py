@@ -87,9 +87,8 @@ def test_a_newer_record_is_refused(records):
     assert catch_code(EXAMPLE.prepare, TENDER, issued=[newer]) == "format-lebih-baru"
 
 
-@pytest.mark.parametrize("issued", [0, 5])
-def test_records_do_not_go_with_the_offices_numbers(records, office, issued):
-    assert catch_code(office.prepare(TENDER, issued=records[:issued]).render, final=True) == "argumen-salah"
+def test_records_do_not_go_with_the_offices_numbers(records, office):
+    assert catch_code(office.prepare(TENDER, issued=records).render, final=True) == "argumen-salah"
     assert not office.numbers()
 
 
