@@ -203,9 +203,11 @@ def test_new_table_is_copied_without_loading_it_whole(address, request):
     request.addfinalizer(lambda: TABLES.remove(table))
     with Store(address).writing() as kept:
         kept.connection.execute(table.insert(), [{"isi": bytes(500_000)}] * 40)
+    office = Office.open(register=address)
+    assert office.profile  # loaded now, so that only the copying is measured
     tracemalloc.start()
     request.addfinalizer(tracemalloc.stop)
-    back_up(Office.open(register=address), "b")
+    back_up(office, "b")
     restore("b", "baru")
     assert tracemalloc.get_traced_memory()[1] < 10_000_000
     with Office.open("baru").store.reading() as kept:
