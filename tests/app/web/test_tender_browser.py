@@ -154,7 +154,8 @@ class TenderClerk(Clerk):
 @contextmanager
 def serve(desk):
     """Serve a desk in this process, and yield its address."""
-    server = Server(Config(create_app(desk), log_config=None))
+    # Unlike a browser, `page.request` does not retry when the server closes an idle connection just as it is reused.
+    server = Server(Config(create_app(desk), log_config=None, timeout_keep_alive=3600))
     with create_server(("127.0.0.1", 0)) as door:
         door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)  # as `pbj serve` does; else a body may wait 40 ms
         thread = Thread(target=server.run, args=([door],))
