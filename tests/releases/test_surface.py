@@ -17,6 +17,8 @@ REMOVED = {
     f"pbj_rules.{name}"
     for name in ("documents.context", "documents.proposed", "fields.computed", "fields.shared_formulas")
 }
+# They import durable-rules, so a test of their own covers them where it runs.
+DURABLE = ("pbj_rules.evaluation.durable", "pbj_rules.evaluation.durable_core")
 HERE = Path(__file__).parent
 SURFACES = {file.parent.name: json.loads(file.read_bytes()) for file in sorted(HERE.glob("*/surface.json"))}
 
@@ -100,9 +102,16 @@ def test_modules_import_by_their_released_paths(released):
     """Every path imports. A package keeps its names too; those of other modules are private."""
     modules, lost = released["modules"], []
     for path, names in modules.items():
-        if path in REMOVED:
+        if path in REMOVED or path in DURABLE:
             continue
         module = import_module(path)
         if any(other.startswith(f"{path}.") for other in modules):
             lost += [f"{path}:{name}" for name in names if not hasattr(module, name)]
     assert lost == []
+
+
+@pytest.mark.slow
+@pytest.mark.needs("durable-rules")
+@pytest.mark.parametrize("path", DURABLE)
+def test_the_durable_evaluator_imports_by_its_released_paths(path):
+    import_module(path)
