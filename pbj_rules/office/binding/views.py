@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve, frozen
 
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import locate_paper, write_places
+from pbj_rules.documents.papers.printed_values import find_paper, locate_paper, write_places
 from pbj_rules.documents.papers.sources import merge_typed
 from pbj_rules.engine.case.bids import PASSED_OVER, ScreenedBidder
 from pbj_rules.inputs.places import value_at
@@ -55,7 +55,11 @@ class Overlay:
         entered = write_places(prepared.typed, {place: stated for place, (stated, _) in restored.items()})
         values = {**settled, **{place: issued for place, (_, issued) in restored.items() if issued is not None}}
         fields = prepared.profile.templates.fields
-        values = {place: value for place, value in values.items() if has_record(entered, fields, place)}
+        values = {
+            place: value
+            for place, value in values.items()
+            if has_record(entered, fields, place) or _is_made(prepared, place)
+        }
         return prepared.with_values(
             evolve(write_places(entered, values), screened=screened, turns=self.issued.turns),
             self.name,
@@ -64,6 +68,12 @@ class Overlay:
             confirmed=self.issued.confirmed,
             issued=[paper.letter.place[:2] for paper in self.issued.all],
         )
+
+
+def _is_made(prepared: PreparedCase, place: str) -> bool:
+    """A decision may call for a paper, such as an SPK, for which nothing is typed."""
+    key = find_paper(place)
+    return any((made.id, made.number) == key and not made.is_unasked for made in prepared.productions)
 
 
 def hold_issued(differences: Differences) -> Overlay:
