@@ -754,14 +754,17 @@ pemeriksaan:
     temuan:
       - bila: >-
           paket.jenis != konsultansi dan pemenang.harga < ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali paket.hps
-          dan (tidak ada pemenang_pemilihan.keluar.tanggal atau sppbj.ditunjuk = pemenang.nama)
+          dan tidak ada pemenang_pemilihan.keluar.tanggal
         pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} HPS (penawaran di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali paket.hps}."
         seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali paket.hps}
       - bila: >-
           paket.jenis != konsultansi dan pemenang.harga >= ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali pemenang.harga_akhir
-          dan (tidak ada pemenang_pemilihan.keluar.tanggal atau sppbj.ditunjuk = pemenang.nama)
+          dan tidak ada pemenang_pemilihan.keluar.tanggal
         pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali pemenang.harga_akhir}."
         seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali pemenang.harga_akhir}
+      - bila: ada pemenang_pemilihan.keluar.tanggal dan sppbj.jaminan_nilai + 1 < sppbj.dihitung.jaminan_nilai
+        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari yang diwajibkan bagi penerimanya, {sppbj.dihitung.jaminan_nilai}."
+        seharusnya: {sppbj.jaminan_nilai: sppbj.dihitung.jaminan_nilai}
   - id: jaminan-pelaksanaan-lebih
     tingkat: periksa
     dasar: [pasal-33-3]
@@ -2647,7 +2650,7 @@ pemeriksaan:
     dasar: [hitungan, pasal-53-1]
     setiap: p dalam ba-pembayaran
     temuan:
-      - bila: selisih p.retensi dan p.dihitung.retensi > Rp1.000
+      - bila: ada p.diketik.retensi dan selisih p.retensi dan p.dihitung.retensi > Rp1.000 # selisih yang telanjur terbit diselesaikan berikutnya
         pesan: "Retensi pada pembayaran ke-{p.ke} tertulis {p.retensi}; menurut kontrak {p.dihitung.retensi}."
         seharusnya: {p.retensi: p.dihitung.retensi}
       - bila: selisih p.diterima dan p.dihitung.diterima > Rp1.000
@@ -2661,7 +2664,7 @@ pemeriksaan:
         pesan: "Denda {p.denda} melebihi pembayaran ke-{p.ke} sesudah pajak, {p.sesudah_pajak}. Selisihnya disetor penyedia."
       - bila: p.potongan_uang_muka + p.retensi > p.bruto + p.retensi_dibayarkan
         pesan: "Pengembalian uang muka {p.potongan_uang_muka} dan retensi {p.retensi} melebihi prestasi pada pembayaran ke-{p.ke}, {p.bruto}."
-      - bila: selisih p.lebih_bayar dan p.dihitung.lebih_bayar > Rp1.000
+      - bila: ada p.diketik.lebih_bayar dan selisih p.lebih_bayar dan p.dihitung.lebih_bayar > Rp1.000
         pesan: "Kelebihan pembayaran pada pembayaran ke-{p.ke} tertulis {p.lebih_bayar}; dari prestasinya {p.dihitung.lebih_bayar}."
         seharusnya: {p.lebih_bayar: p.dihitung.lebih_bayar}
       - bertanya: true

@@ -15,7 +15,7 @@ from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.documents.papers.printed_values import locate_paper
 from pbj_rules.errors import InputError
 
-__all__ = ["Corrections", "list_repeating"]
+__all__ = ["Corrections", "list_repeating", "plan_joining"]
 
 
 @frozen
@@ -82,3 +82,22 @@ def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
         for one in binding.differences.find_affected([key, *binding.pending])
         if one != key and one in states
     )
+
+
+def plan_joining(package: Package, papers: Collection[str]) -> dict[str, Any]:
+    """Return the values that add wrong papers to the correction of a paper which they cite.
+
+    A program may begin a correction before its edit. Which other papers go wrong is only known afterwards.
+    """
+    binding, values = package.binding, {}
+    for key in map(paper_named, papers):
+        if key not in binding.in_force or key not in binding.pending or binding.is_begun(key):
+            continue
+        printed = binding.in_force[key].values
+        begun = filter(binding.is_begun, binding.pending)
+        for corrected in (*begun, *binding.differences.issued.list_corrected_since(key)):
+            place = locate_paper(corrected)
+            reason = binding.differences.read_entered(f"{place}.koreksi.sebab")
+            if reason and printed and any(read.startswith(f"{place}.") for read in printed.stated):
+                values |= package.plan_correction(key, reason)
+    return values

@@ -12,7 +12,8 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.fields.declared import Entry, Fields
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import locate_paper, read_place
+from pbj_rules.documents.papers.printed_values import locate_paper, read_place, write_places
+from pbj_rules.engine.case.bids import ScreenedBidder
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import has_terms
 from pbj_rules.engine.result import Pemeriksaan
@@ -26,7 +27,7 @@ from pbj_rules.office.binding.trials import (
     select_printed,
     split_difference,
 )
-from pbj_rules.office.binding.verdicts import find_overturned
+from pbj_rules.office.binding.verdicts import collect_screened, find_overturned, reopen_screened, select_screened
 from pbj_rules.runtime.tracking import Memo, isolate, note_read
 
 if TYPE_CHECKING:
@@ -149,10 +150,42 @@ class Differences:
                 elif latest not in (None, issued):
                     differences[place] = Difference(issued, latest)
         if self.issued.screened:
-            overturned = find_overturned(self.issued.in_force[key], self.issued.all, self.prepared.typed)
+            screened = self._screen(released)
+            overturned = find_overturned(self.issued.in_force[key], self.issued.all, screened, self.prepared.typed)
             for place, passed in overturned.items() if "penyedia" in values.stated else ():
                 differences[place] = Difference(passed, self.read_entered(place))
         return differences
+
+    def find_evaluation(self) -> IssuedPaper | None:
+        """Return the paper in force that records who passed."""
+        kind = self.prepared.evaluation_paper
+        return next((paper for key, paper in reversed(self.issued.in_force.items()) if key[0] == kind), None)
+
+    def get_trials(self, released: Collection[PaperKey]) -> Trials:
+        """Return what renders the case, were these papers corrected."""
+        return self._reopened_trials if self._reopens_list(released) else self.trials
+
+    def _screen(self, released: Collection[PaperKey]) -> tuple[ScreenedBidder, ...]:
+        return self._rescreened if self._reopens_list(released) else self.issued.screened
+
+    def _reopens_list(self, released: Collection[PaperKey]) -> bool:
+        """The list is read anew when the evaluation is corrected, or else the first paper that named the winner."""
+        if not released or not self.issued.screened:
+            return False
+        naming = (paper for paper in self.issued.all if collect_screened([paper]))
+        deciding = self.find_evaluation() or next(naming, None)
+        return deciding is not None and deciding.letter.place[:2] in released
+
+    @cached_property
+    def _reopened_trials(self) -> Trials:
+        case = self.trials.prepared.typed
+        screened = reopen_screened(self.issued.screened, self.prepared.typed)
+        return Trials(evolve(self.prepared, typed=evolve(case, screened=screened)))
+
+    @cached_property
+    def _rescreened(self) -> tuple[ScreenedBidder, ...]:
+        view = self._reopened_trials.prepared
+        return select_screened(evolve(view, typed=write_places(view.typed, self.dates), cache=None).verdicts)
 
     def _is_computed_anew(self, place: str, issued: Any, released: Collection[PaperKey]) -> bool:
         """Return whether the correction of the paper that settled a value may give another. Its date stays."""
@@ -161,7 +194,7 @@ class Differences:
             return False
         if place == f"{locate_paper(origin)}.tanggal" or self.is_in_profile(place, issued):
             return False
-        return bool(isolate(self.trials.read, place, self.dates) != issued)
+        return bool(isolate(self.get_trials(released).read, place, self.dates) != issued)
 
     def _compare_printed(self, key: PaperKey, released: Collection[PaperKey] = ()) -> dict[str, Difference]:
         """Return those of `compare_stored` that change what the paper says."""
@@ -170,10 +203,9 @@ class Differences:
             return {}
         paper, settled = self.issued.in_force[key], self.issued.values[key].settled
         dates = {place: settled.get(place, day) for place, day in self.dates.items()}
-        question = (paper.code, repr(differences), self.issued.screened)
-        printed = isolate(
-            self.prepared.remember, question, select_printed, self.trials, paper.letter, differences, dates
-        )
+        trials = self.get_trials(released)
+        question = (paper.code, repr(differences), self._screen(released))
+        printed = isolate(self.prepared.remember, question, select_printed, trials, paper.letter, differences, dates)
         return {place: differences[place] for place in printed}
 
     def _find_overruling(self, key: PaperKey) -> Pemeriksaan | None:

@@ -9,24 +9,33 @@ from pbj_rules.documents.fields.bid_results import is_passed
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.engine.case.bids import ScreenedBidder, find_failure, find_screened
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import Peserta
 from pbj_rules.engine.sanctions.screening import screen_bidders
 from pbj_rules.office.binding.older_papers import infer_screened
 
 
 def collect_screened(issued: Sequence[IssuedPaper]) -> tuple[ScreenedBidder, ...]:
-    """Return the blacklist's part in the latest verdicts; it fails no sole supplier. ``issued``: oldest first."""
+    """Return the blacklist's part in the latest verdicts. ``issued``: oldest first."""
     for paper in reversed(issued):
-        verdicts = paper.values.verdicts if paper.values else ()
-        bids = [verdict for verdict in verdicts if verdict.hasil != "tidak-menawar"]
-        if bids and len(verdicts) > 1:
-            return tuple(ScreenedBidder(bid.nama, bid.npwp, bid.alasan if bid.daftar_hitam else "") for bid in bids)
+        screened = select_screened(paper.values.verdicts if paper.values else ())
+        if screened:
+            return screened
     return infer_screened(issued)
 
 
-def find_overturned(paper: IssuedPaper, issued: Sequence[IssuedPaper], case: Case) -> dict[str, bool]:
-    """Return, by place, whether a paper passed each firm that a later paper screened otherwise."""
+def select_screened(verdicts: Sequence[Peserta]) -> tuple[ScreenedBidder, ...]:
+    """Return the blacklist's part in some verdicts. It fails no sole supplier."""
+    if len(verdicts) < 2:
+        return ()
+    bids = [verdict for verdict in verdicts if verdict.hasil != "tidak-menawar"]
+    return tuple(ScreenedBidder(bid.nama, bid.npwp, bid.alasan if bid.daftar_hitam else "") for bid in bids)
+
+
+def find_overturned(
+    paper: IssuedPaper, issued: Sequence[IssuedPaper], now: tuple[ScreenedBidder, ...], case: Case
+) -> dict[str, bool]:
+    """Return, by place, whether a paper passed each firm that is ``now`` screened otherwise."""
     then = collect_screened(issued[: issued.index(paper) + 1])
-    now = collect_screened(issued)
     if then == now:
         return {}
     failed_by_hand = {find_screened(then, one) for one in case.penyedia if find_failure(one)}

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import find_paper, locate_paper, write_places
 from pbj_rules.documents.papers.sources import merge_typed
 from pbj_rules.engine.case.bids import PASSED_OVER, ScreenedBidder
@@ -16,7 +15,6 @@ from pbj_rules.office.binding.amounts import keep_amounts
 from pbj_rules.office.binding.differences import Differences, has_record
 from pbj_rules.office.binding.issued import IssuedPapers, PaperKey, find_root, is_own
 from pbj_rules.office.binding.trials import agrees
-from pbj_rules.office.binding.verdicts import collect_screened, reopen_screened
 
 if TYPE_CHECKING:
     from pbj_rules.office.prepared import PreparedCase
@@ -113,7 +111,7 @@ def release_pending(differences: Differences) -> Overlay:
                 cited[place] = values.stated[place], values.get(place)
         elif differences.read_entered(day) is None and values.get(day):
             settled[day] = values.get(day)
-    overlay = Overlay("bebas", issued, cited, settled, _release_screened(differences, released))
+    overlay = Overlay("bebas", issued, cited, settled, differences.get_trials(released).prepared.typed.screened)
     kept = keep_amounts(differences, overlay.apply(differences.prepared), released)
     return evolve(overlay, name="koreksi", settled=kept | settled)
 
@@ -121,23 +119,6 @@ def release_pending(differences: Differences) -> Overlay:
 def _is_released(issued: IssuedPapers, place: str, released: Collection[PaperKey]) -> bool:
     """A paper that stands may have read such a value without printing it. That must not hold up the correction."""
     return issued.is_released(place, released) and not place.endswith(".tanggal")
-
-
-def _release_screened(differences: Differences, released: Collection[PaperKey]) -> tuple[ScreenedBidder, ...]:
-    """The list is read anew when the evaluation is corrected, or else the first paper that named the winner."""
-    issued = differences.issued
-    deciding = find_evaluation(differences)
-    if deciding is None:
-        deciding = next((paper for paper in issued.all if collect_screened([paper])), None)
-    if deciding is not None and deciding.letter.place[:2] in released:
-        return reopen_screened(issued.screened, differences.prepared.typed)
-    return issued.screened
-
-
-def find_evaluation(differences: Differences) -> IssuedPaper | None:
-    """Return the paper in force that records who passed."""
-    kind = differences.prepared.evaluation_paper
-    return next((paper for key, paper in reversed(differences.issued.in_force.items()) if key[0] == kind), None)
 
 
 def _settle(differences: Differences, holders: Mapping[str, PaperKey]) -> dict[str, Any]:

@@ -18,12 +18,11 @@ from pbj_rules.errors import Problem
 from pbj_rules.office.binding.issued import PaperKey, describe_issued
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.older_papers import infer_verdicts
-from pbj_rules.office.binding.views import find_evaluation
 
 
 def find_failed_winner(binding: Binding) -> Problem | None:
     """Return why no new paper may name the bidders, or None if the issued evaluation still has its winner."""
-    evaluation = find_evaluation(binding.differences)
+    evaluation = binding.differences.find_evaluation()
     if evaluation is None:
         return None
     verdicts = _read_verdicts(binding, evaluation)
@@ -152,6 +151,6 @@ def describe_changed_list(binding: Binding) -> str:
     pairs = zip(_score(binding, case), _score(binding, evolve(case, screened=())), strict=True)
     if all(bool(find_failure(issued)) == bool(find_failure(today)) for issued, today in pairs):
         return ""
-    evaluation = find_evaluation(binding.differences)
+    evaluation = binding.differences.find_evaluation()
     paper = describe_issued(evaluation) if evaluation else "naskah"
     return f"Hasil peserta mengikuti {paper} yang sudah terbit, meskipun daftar hitam kini berkata lain"

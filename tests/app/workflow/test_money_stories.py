@@ -436,7 +436,7 @@ def test_a_corrected_price_reaches_the_receipt_and_the_recap(desk):
     assert [one.bruto for one in counted] == [6_660_000]
 
 
-def test_a_corrected_payment_holds_back_the_last_until_the_next_is_corrected(desk):
+def test_a_program_may_still_correct_the_later_payment_too(desk):
     story = Story(desk, contract("Rehabilitasi Atap Puskesmas", 177_600_000, kind="konstruksi", termin=THIRDS))
     story.progress("2026-07-27", 35)
     story.pay("2026-07-28", bruto=35_280_000)
@@ -445,16 +445,14 @@ def test_a_corrected_payment_holds_back_the_last_until_the_next_is_corrected(des
     assert second.gross == 89_040_000
     desk.fill(story.id, WHO, {"isian.ba-pembayaran[1].bruto": 53_280_000})
     affected = [one.id for one in desk.corrections.list_affected(story.id, "ba-pembayaran")]
-    assert "ba-pembayaran.2" in affected
+    assert "ba-pembayaran.2" not in affected
     desk.corrections.begin(story.id, WHO, "ba-pembayaran", "Salah ketik nilai", others=[])
     first = story.issue_payment("ba-pembayaran")
     story.hand_over("2026-09-02", 1)
-    with pytest.raises(InputError, match="yang belum dikoreksi"):
-        story.pay("2026-09-04")
     desk.corrections.begin(story.id, WHO, "ba-pembayaran.2", "Mengikuti pembayaran pertama")
     second = story.issue_payment("ba-pembayaran.2")
-    last = story.issue_payment("ba-pembayaran.3")
-    assert [first.gross, second.gross, last.gross] == [53_280_000, 71_040_000, 53_280_000]
+    last = story.pay("2026-09-04")
+    assert [first.gross, second.gross, last.gross] == [53_280_000, 89_040_000, 35_280_000]
 
 
 # ======== money that is still open

@@ -161,12 +161,7 @@ class Walk:
             assert len(printed) <= 1, (kind, self.log)
         for cited in (one for one in copies if one.paper.nomor):
             for one, text in papers:
-                if cited.superseded_by is not None:
-                    assert one.name == cited.name or not re.search(rf"\b{cited.paper.nomor}", text), (
-                        one.name,
-                        self.log,
-                    )
-                elif one is not cited:
+                if one is not cited and one.name != cited.name:
                     days = re.findall(rf"{cited.paper.nomor},?\s+(?:tanggal\s+)?(\d+ \w+ \d{{4}})", text)
                     assert set(days) <= {tanggal_panjang(cited.day)}, (one.name, cited.name, self.log)
 

@@ -111,6 +111,8 @@ def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_t
 LATER = {("sk-pokja", "permohonan-pemilihan"), ("hasil-periksa-administratif", "sp-pemeriksaan-administratif")}
 # A bond is verified before the contract is signed; its letter cites only the addenda, where there are any.
 LATER |= {("surat-jaminan", "kontrak")}
+# A receipt cites only the addenda before it.
+LATER |= {("kuitansi", "kontrak")}
 # The SPPBJ names only the coming contract's form. Instalments precede the handover; the last has its own check.
 LATER |= {("sppbj", "kontrak"), ("pembayaran-swakelola", "bast-swakelola")}
 # A failure record precedes the negotiation with the next firm; the last record has its own check.

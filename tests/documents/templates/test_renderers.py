@@ -112,7 +112,7 @@ def test_ordinary_constructs_print_pass_the_check_and_verify(folder):
     ]
     office = install(folder, *CONSTRUCTS, *macro, "{{p tanda_tangan(ppk) }}", rows=rows)
     assert read_template("uji", office.templates).problems == []
-    paper = render(office, final=True)
+    paper = render(office, load_case() | {"kasus": "terbit"}, final=True)
     assert dict(zip(CONSTRUCTS, read_lines(paper), strict=False)) == CONSTRUCTS
     document = docx.Document(io.BytesIO(paper.content))
     assert read_lines(paper)[len(CONSTRUCTS)] == "Pasal 2"

@@ -26,6 +26,10 @@ EXCEPTIONS = {
     ("planning.py", "kontrak"): "the meaning of `hitungan: menurut-kontrak`",
     ("beginning.py", "proses-utama"): "the path of the sample that the page opens",
     ("package.py", "nomor-ganda"): "a key of the HTTP API, not the check",
+    ("issuing.py", "nomor-ganda"): "the code of a warning, not the check",
+    ("check_terms.py", "kontrak"): "a key of definisi.yaml, which names the paper",
+    ("names.py", "pemenang-keluar"): "a template variable, not the check",
+    ("case_variables.py", "pemenang-keluar"): "a template variable, not the check",
     ("reports.py", "daftar-paket"): "a table of the periodic report, not the document",
     ("headings.py", "rab"): "a section of impor.yaml, not the paper",
 }

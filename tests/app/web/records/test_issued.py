@@ -105,7 +105,7 @@ def test_the_store_gives_the_verdict(desk, program, issued):
         (forge(renamed | {"kasus": "lain"}), "berubah", "diubah"),
         (forge(renamed | {"isian.hps.nomor": "9/X"}), "berubah", "diubah"),
         (forge({"kasus": "lain", "isian.hps.nomor": "9/X"}), "bukan-naskah", "tidak-pernah-terbit"),
-        (desk.office().render(CASE, only=["hps"])[0].content, "konsep", "tidak-pernah-terbit"),
+        (desk.office().prepare(CASE, issued=()).render(["hps"])[0].content, "konsep", "tidak-pernah-terbit"),
     ):
         found = program.post("/api/verifikasi", content=content).json()
         assert (found["putusan"], found["catatan_kantor"]) == (verdict, status)
