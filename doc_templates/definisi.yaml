@@ -89,6 +89,7 @@ temuan: # arti temuan pemeriksaan bagi penerbitan
   perlu_alasan: [pembayaran-terakhir-sebelum-serah-terima, naskah-pendahulu-tidak-ada, penyedia-terpilih-belum-dicatat,
                  peringkat-tanpa-nilai-teknis, pa-dianggap-setuju-terlalu-dini, sanksi-sesudah-pengecekan, pendaftaran-auditor-tidak-runtut,
                  pembayaran-tidak-mengikuti-adendum]
+  umum: [naskah-mendahului-peristiwanya, satu-fakta-dua-nilai] # diam bila pemeriksaan lain sudah menunjuk tempat yang sama
   hanya_menahan: # naskah lain yang mencetak nilainya tetap benar
     pembayaran-terakhir-sebelum-serah-terima: [ba-pembayaran]
     aset-melebihi-yang-diterima: [penyerahan-ke-pa]
@@ -122,6 +123,27 @@ diketahui: # yang tidak ditanyakan dua kali di halaman
   perangkat_daerah: [kode_rekening, sumber_dana] # diusulkan dari paketnya yang terdahulu dan sejenis
   menurut_barang: [kode_rekening] # pada belanja kecil, hanya dari belanja dengan butir yang sama
   pihak_luar: [auditor, pimpinan_instansi_auditor] # berganti setiap kali, jadi tidak disimpan dalam profil
+
+satu_fakta: # yang dapat diketik di dua tempat. Bila keduanya diketik dan berbeda, masing-masing dicetak, dengan temuan
+  nama_lain: # isian yang kosong mengambil nilai isian lain itu
+    bast-pertama.tanggal: bast.tanggal
+    bast-pertama.tempat: bast.tempat
+    bast-pembelian.tanggal: bast.tanggal
+    bast-swakelola.tanggal: bast.tanggal
+    spmk.tanggal: spp.tanggal
+    spp.tanggal: spmk.tanggal
+  dibandingkan: # yang sudah saling mengisi dengan cara lain, dan tidak mempunyai pemeriksaan sendiri
+    spk.nomor: kontrak.nomor
+    spk.tanggal: kontrak.tanggal
+    surat-pesanan.nomor: kontrak.nomor
+    surat-pesanan.tanggal: kontrak.tanggal
+  lazim_mengikuti: [paket.metode_pemilihan, bapp.pokok_penjelasan] # dalam `lazim` ini, sebutan di bawah diganti dengan yang diketik
+  sebutan:
+    - diketik: [penetapan-metode.metode_evaluasi, paket.metode_pemilihan]
+      kata: [kualitas dan biaya, pagu anggaran, biaya terendah, harga terendah sistem gugur, harga terendah ambang batas, harga terendah,
+             sistem nilai, penilaian biaya selama umur ekonomis, kualitas]
+    - {diketik: [penetapan-metode.metode_penyampaian, paket.metode_pemilihan], kata: [satu file, dua file, dua tahap]}
+    - {diketik: [fakta.metode_kualifikasi], kata: [prakualifikasi, pascakualifikasi]}
 
 peristiwa_luar: # tanggal surat pihak lain dan penyerahan, yang tidak dapat diketahui dari jadwal
   ditanyakan: [ba-pemeriksaan-hasil.permohonan_tanggal] # menentukan uang, jadi tidak pernah diusulkan
@@ -310,6 +332,20 @@ jadwal:
       bast-swakelola.tanggal: [kontrak-swakelola.selesai]
 
   pemeriksaan_urutan: hps-sebelum-persetujuan-rab # menuntut `naskah_berurutan` dalam pemeriksaan.yaml
+  # Selain itu setiap naskah mengikuti naskah baris sebelumnya. Yang dipicu keputusan menyusul naskah baris keputusan itu.
+  penutup: [ba-tender-gagal] # paling akhir di antara yang dipicu bersama
+  bebas_urutan: # boleh mendahului atau menyusul barisnya; yang dirujuknya tetap diperiksa
+    [sk-pokja, sk-pejabat-pengadaan, pakta-integritas, surat-jaminan, penilaian-kinerja-penyedia, ba-persiapan-pelaksanaan, ba-pemeriksaan-bersama,
+     ba-pembayaran, pembayaran-swakelola, kuitansi, sp-pemeriksaan-administratif, surat-tugas-jf, surat-tugas-pendampingan, tembusan-hasil]
+  # Tanggal yang sudah lewat ketika naskahnya ditulis. Tanggal surat, `x_tanggal`, dibaca juga dari teks isian `x`.
+  surat_dirujuk:
+    [hasil-periksa-administratif.perbaikan_tanggal, ba-periksa-administratif.perbaikan_tanggal, ba-pembayaran.tagihan_tanggal,
+     kuitansi.bukti_pembelian_tanggal, sk-tim-swakelola.sk_pelaksana_tanggal, justifikasi-penunjukan.kontrak_sebelumnya_tanggal,
+     ba-pemeriksaan-termin.permohonan_tanggal, ba-uang-muka.permohonan_tanggal, bast-akhir.permohonan_tanggal,
+     ba-pemeriksaan-hasil.laporan_penyedia_tanggal, kontrak-swakelola.kesepakatan_tanggal, ba-keadaan-kahar.pemberitahuan_tanggal,
+     permohonan-pemilihan.rka_dpa_tanggal, spk.undangan_tanggal, spk.bahpl_tanggal, surat-pesanan.penetapan_pa_tanggal]
+  peristiwa_disebut:
+    [jawaban-sanggah.tanggal_sanggah, jawaban-sanggah-banding.tanggal_sanggah_banding]
   # Tenggat yang selalu diusulkan pada hari kerja.
   harus_hari_kerja: [pengumuman-pemenang.sanggah_akhir, pengumuman-kualifikasi.sanggah_akhir, undangan-tender-cepat.batas_akhir]
 
@@ -384,17 +420,21 @@ jadwal:
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [laporan-hasil-pemilihan.tanggal]}
     sppbj-dalam-masa-sanggah:
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [sppbj.tanggal]}
-      - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [sppbj.tanggal], paling_sedikit: 1, kecuali_tutup_jam_kerja: masa-sanggah}
+      - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [sppbj.tanggal], paling_sedikit: 1, kecuali_tutup_jam_kerja: masa-sanggah, bertanya: ya}
     negosiasi-konsultansi-sebelum-sanggah-selesai: # menurut urutan Perbup sendiri, negosiasi mendahului sanggah
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [ba-klarifikasi-negosiasi.tanggal], bila_melalui: tender-seleksi/14b,
          bila: {paket.jenis: [konsultansi]}}
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [ba-klarifikasi-negosiasi.tanggal], bila_melalui: tender-seleksi/14b,
-         bila: {paket.jenis: [konsultansi]}, paling_sedikit: 1, kecuali_tutup_jam_kerja: masa-sanggah}
+         bila: {paket.jenis: [konsultansi]}, paling_sedikit: 1, kecuali_tutup_jam_kerja: masa-sanggah, bertanya: ya}
     pemenang-keluar:
       - {dari: [penyedia.keluar.tanggal], sampai: [sppbj.tanggal, kontrak.tanggal]}
       - {dari: [ba-penetapan-pemenang.tanggal], sampai: [penyedia.keluar.tanggal], pasangan: semua}
-    sppbj-sebelum-jawaban-sanggah:
-      - {dari: [jawaban-sanggah.tanggal], sampai: [sppbj.tanggal]}
+    tender-berjalan-selama-sanggah-banding: # Perbup tidak mempunyai baris untuknya
+      - {dari: [jawaban-sanggah-banding.tanggal], sampai: [laporan-hasil-pemilihan.tanggal, sppbj.tanggal], pasangan: semua}
+    sanggah-banding-tidak-runtut:
+      - {dari: ["jawaban-sanggah[1].tanggal"], sampai: [jawaban-sanggah-banding.tanggal_sanggah_banding], pasangan: semua}
+    serah-terima-sebelum-mulai:
+      - {dari: [kontrak.mulai], sampai: [bast.tanggal]}
     pengumuman-prakualifikasi-kurang-lama:
       - {dari: [pengumuman-prakualifikasi.tanggal], sampai: [pengumuman-prakualifikasi.unduh_selesai, tahap.pengumuman-prakualifikasi.selesai],
          paling_sedikit: 6}
@@ -434,16 +474,6 @@ jadwal:
       - {dari: [tahun_anggaran.mulai], sampai: [ba-pembayaran.tanggal, kuitansi.tanggal], pasangan: semua}
     surat-dirujuk-lebih-baru:
       - {dari: [sp-pemeriksaan-administratif.tanggal], sampai: [hasil-periksa-administratif.tanggal], pasangan: semua}
-      - {dari: [hasil-periksa-administratif.perbaikan_tanggal], sampai: [hasil-periksa-administratif.tanggal], pasangan: senomor}
-      - {dari: [ba-periksa-administratif.perbaikan_tanggal], sampai: [ba-periksa-administratif.tanggal], pasangan: senomor}
-      - {dari: [ba-pembayaran.tagihan_tanggal], sampai: [ba-pembayaran.tanggal], pasangan: senomor}
-      - {dari: [kuitansi.bukti_pembelian_tanggal], sampai: [kuitansi.tanggal]}
-      - {dari: [sk-tim-swakelola.sk_pelaksana_tanggal], sampai: [sk-tim-swakelola.tanggal]}
-      - {dari: [justifikasi-penunjukan.kontrak_sebelumnya_tanggal], sampai: [justifikasi-penunjukan.tanggal]}
-      - {dari: [ba-pemeriksaan-hasil.laporan_penyedia_tanggal], sampai: [ba-pemeriksaan-hasil.tanggal], pasangan: senomor}
-      - {dari: [kontrak-swakelola.kesepakatan_tanggal], sampai: [kontrak-swakelola.tanggal]}
-      - {dari: [permohonan-pemilihan.rka_dpa_tanggal], sampai: [permohonan-pemilihan.tanggal]}
-      - {dari: [spk.undangan_tanggal, spk.bahpl_tanggal, surat-pesanan.penetapan_pa_tanggal], sampai: [kontrak.tanggal]}
     jaminan-berakhir-sebelum-kontrak:
       - {dari: [kontrak.jaminan.mulai], sampai: [kontrak.mulai], pasangan: semua, bila: {jenis: [pelaksanaan]}}
       - {dari: [kontrak.selesai], sampai: [kontrak.jaminan.selesai], pasangan: semua, bila: {jenis: [pelaksanaan, uang muka]}}
@@ -513,6 +543,13 @@ jadwal:
 #   setiap   menelusuri daftar; unsur terakhir yang memenuhi syarat dipakai
 #   tempat   isian yang ditunjuk temuan
 besaran:
+  nilai_kontrak:
+    judul: nilai kontrak, atau sebelum ada kontrak harga akhir pemenangnya
+    tipe: rupiah
+    tempat: isian.kontrak.nilai
+    nilai:
+      - {bila: ada kontrak.nilai, nilai: kontrak.nilai}
+      - {nilai: pemenang.harga_akhir}
   hps_sebelum_ppn:
     judul: jumlah rincian HPS sebelum PPN
     tipe: rupiah

@@ -56,6 +56,7 @@ paket: # SIRUP, SPSE, INAPROC
   Nilai Pagu Paket: pagu
   Pagu Paket: pagu
   Pagu RUP: pagu
+  Nilai Pagu RUP: pagu
   Pagu Dana: pagu
   Nilai HPS Paket: hps
   HPS Paket: hps
@@ -223,6 +224,22 @@ rab: # setiap tabel naskah yang mempunyai harga satuan
   Subtotal: jumlah
   Total Price: jumlah
   Amount: jumlah
+
+masa: # setiap tabel naskah yang mempunyai tanggal mulai dan selesai, seperti jadwal SPSE
+  Tahap: _nama
+  Tahapan: _nama
+  Nama Tahapan: _nama
+  Dari: mulai
+  Awal: mulai
+  Tgl Awal: mulai
+  Tanggal Awal: mulai
+  Sampai: selesai
+  Sampai Dengan: selesai
+  Hingga: selesai
+  Akhir: selesai
+  Berakhir: selesai
+  Tgl Akhir: selesai
+  Tanggal Akhir: selesai
 
 daftar_hitam:
   Penyedia: nama

@@ -22,7 +22,7 @@ kop_menurut:
 kop_sesudah_pemenang_keluar: perangkat-daerah # PA/KPA yang menyatakannya
 mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan, cepat-verifikasi, pernyataan-gagal, jawaban-pa,
           hasil-sanggah, sanggah-banding, negosiasi-biaya, keputusan-pa, tindak-lanjut-gagal, tindak-lanjut-dokumen-salah,
-          tindak-lanjut-penolakan-pa, penawaran-ulang, tender-ulang, penunjukan-langsung]
+          tindak-lanjut-penolakan-pa, penetap-pemenang, penawaran-ulang, tender-ulang, penunjukan-langsung]
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, sebab_gagal_tender_cepat]
 premis: # tanpa pemicu, naskah ini mencatat kegagalan karena sebab yang tidak ditanyakan aturan
   kuorum-penawaran: [kurang, {nilai: terpenuhi, kecuali: tanpa_sebab}]
@@ -59,6 +59,8 @@ isian:
     kolom:
       uraian: {judul: tindak lanjut, tipe: paragraf}
 turunan:
+  ditolak_pa: # menurut Perbup, yang menolak dapat juga KPA
+    tabel: {baris: [{bila: {keputusan.jawaban_pa: ditolak, keputusan.penetap_pemenang: pa}, maka: 1}, {maka: 0}]}
   banyak_sebab: {banyak: {dari: sebab}}
   banyak_langkah: {banyak: {dari: tindak_lanjut}}
   banyak_keluar: {banyak: {dari: pemenang_keluar}}
@@ -68,13 +70,15 @@ turunan:
         - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: "{fakta.sebab_gagal}"}
         - {bila: {keputusan.cepat_verifikasi: gagal, fakta.sebab_gagal_tender_cepat: tidak-ada-yang-lulus}, maka: tidak-lulus-verifikasi}
         - {bila: {keputusan.cepat_verifikasi: [gagal, gagal-oleh-pa-kpa]}, maka: "{fakta.sebab_gagal_tender_cepat}"}
-        - {bila: {keputusan.jawaban_pa: ditolak}, maka: pemenang-ditolak-pa}
+        - {bila: {ditolak_pa: 1}, maka: pemenang-ditolak-pa}
+        - {bila: {keputusan.jawaban_pa: ditolak}, maka: pemenang-ditolak-pa-kpa}
         - {bila: {keputusan.hasil_sanggah: diterima}, maka: sanggah-diterima}
         - {bila: {keputusan.sanggah_banding: diterima}, maka: banding-diterima}
         - {bila: {keputusan.sanggah_banding: dianggap-diterima}, maka: banding-tidak-dijawab}
         - {bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: negosiasi-gagal}
         - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: hasil-ditolak-pa}
         - {bila: {banyak_keluar: {ada: ya, di_atas: 0}, pemenang.nama: {ada: tidak}}, maka: tanpa-cadangan}
+  sebab_diputus: {judul: yang gagal adalah pemilihan ini sendiri, tabel: {baris: [{bila: {kode_sebab: {ada: ya}}, maka: true}, {maka: false}]}}
   bunyi_sebab: {sertakan: sebab_gagal}
   langkah_diputus:
     judul: tindak lanjut yang diputuskan

@@ -13,5 +13,5 @@ isian:
       jam_mulai: {judul: jam mulai, tipe: teks, wajib: false}
       selesai: {judul: tanggal selesai, tipe: tanggal}
       jam_selesai: {judul: jam selesai, tipe: teks, wajib: false}
-      jenis_hari: {judul: jenis hari, tipe: pilihan, pilihan: [kerja, kalender]}
+      jenis_hari: {judul: jenis hari, tipe: pilihan, pilihan: [kerja, kalender], wajib: false}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}

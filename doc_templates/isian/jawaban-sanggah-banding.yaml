@@ -34,6 +34,10 @@ isian:
     tipe: pilihan
     pilihan: [evaluasi ulang, penyampaian penawaran ulang, tender ulang]
 turunan:
+  banyak_jawaban: {banyak: {dari: sebelumnya.jawaban_sanggah}}
+  # Dari beberapa jawaban sanggah, pejabat menyebut yang mana.
+  nomor_jawaban_sanggah: {tabel: {baris: [{bila: {banyak_jawaban: 1}, maka: "{jawaban_sanggah.nomor}"}]}}
+  tanggal_jawaban_sanggah: {tabel: {baris: [{bila: {banyak_jawaban: 1}, maka: "{jawaban_sanggah.tanggal}"}]}}
   benar: # dari beberapa jawaban atas sanggah yang diterima, pejabat menyebut yang mana
     tabel:
       baris:

@@ -1,6 +1,6 @@
 # Isian naskah laporan-hasil-pemilihan: lihat ../isian.yaml untuk arti kuncinya.
 
-mungkin: [sanggah, hasil-sanggah, sanggah-banding]
+mungkin: [masa-sanggah, sanggah, hasil-sanggah, sanggah-banding]
 premis:
   sanggah: [tidak-ada, ada]
   hasil-sanggah: [ditolak]
@@ -73,3 +73,5 @@ turunan:
   berkas_lain: {setiap: {dari: lampiran_lain, turunan: {nama: {judul: dokumen, pakai: {yang_ada: [dokumen]}}}}}
   negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, pakai: {yang_ada: [1]}}
   penetapan: {sertakan: harga-penetapan}
+  tanpa_masa_sanggah:
+    tabel: {baris: [{bila: {keputusan.masa_sanggah: ditiadakan, sebelumnya.pengumuman_pemenang.sanggah_akhir: {ada: tidak}}, maka: 1}, {maka: 0}]}

@@ -1,6 +1,7 @@
 # Isian naskah pengumuman-pemenang: lihat ../isian.yaml untuk arti kuncinya.
 
-mungkin: [cepat-penawaran]
+mungkin: [cepat-penawaran, masa-sanggah]
+premis: {masa-sanggah: [ditiadakan]}
 lanjutan: [negosiasi-biaya]
 isian:
   sanggah_mulai: {judul: awal masa sanggah, tipe: tanggal}
@@ -12,3 +13,5 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
     judul: negosiasi sebelum naskah ini
     tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}
   penetapan: {sertakan: harga-penetapan}
+  tanpa_masa_sanggah: # masa sanggah yang tetap diketik tetap diumumkan
+    tabel: {baris: [{bila: {keputusan.masa_sanggah: ditiadakan, sanggah_mulai: {ada: tidak}, sanggah_akhir: {ada: tidak}}, maka: 1}, {maka: 0}]}

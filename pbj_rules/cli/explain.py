@@ -75,7 +75,7 @@ class _Story:
                     self.paper(next(papers))
                 case "panggil":
                     self.say("»", f"menjalankan SOP {step.kesimpulan['sop']}", "cyan")
-                case "lewati":
+                case "lewati" if "sop" in step.kesimpulan:
                     self.say("»", f"SOP {step.kesimpulan['sop']} tidak dijalankan", "dim")
                 case "kembali":
                     self.console.print(Line(f"kembali ke {step.baris}", align="left", style="dim"))

@@ -193,7 +193,9 @@ class CaseView:
                 f"tidak dijalankan seluruhnya: {', '.join(dropped)}; mutakhirkan folder itu dengan `pbj upgrade`",
             )
         if self.typed.isian:
-            warnings += tuple(self.papers.list_unmet_requests(self.typed, self.regulation.dokumen))
+            from pbj_rules.office.checking.unused_entries import UnusedEntries
+
+            warnings += tuple(UnusedEntries(self).list_warnings())
         added = [one for one in warnings if one not in result.peringatan]
         return evolve(result, peringatan=(*result.peringatan, *added)) if added else result
 

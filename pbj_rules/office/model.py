@@ -524,13 +524,15 @@ class Office:
     def _add_papers(self, case: Case, result: Result) -> Case:
         """Return the case with its entries parsed, and with the papers that a national procedure requires."""
         from pbj_rules.documents.fields.declared import with_entries_read
+        from pbj_rules.documents.fields.twins import apply_aliases
 
+        reached = [paper.id for paper in result.dokumen]
         case = with_entries_read(case, self.templates.fields, self.zone)
         if result.dokumen and case.paket.get("metode") in self.templates.fields.methods:
             from pbj_rules.documents.fields.required_papers import add_required_papers
 
-            case = add_required_papers(case, self.templates.fields, [one.id for one in result.dokumen])
-        return case
+            case = add_required_papers(case, self.templates.fields, reached)
+        return apply_aliases(case, self.templates.definitions.twins.aliases, reached)
 
     def render(
         self,

@@ -89,12 +89,33 @@ def parse_date(raw: object, convention: Convention, today: date | None = None) -
     raise ParseError
 
 
+def find_time(raw: object) -> str:
+    """Return the time that `parse_date` drops; empty if there is none.
+
+    >>> find_time("14 April 2026 9:05"), find_time("14.04.2026")
+    ('09.05', '')
+    """
+    if isinstance(raw, datetime):  # a spreadsheet gives plain dates as midnight
+        return f"{raw:%H.%M}" if raw.hour or raw.minute else ""
+    _, text = _split_weekday(normalize_text(str(raw)))
+    for form in _FORMS:
+        found = re.fullmatch(form + _TIME, text)
+        if found and found["hour"]:
+            zone = f" UTC{found['offset'] or ''}" if found["utc"] or "+" in (found["offset"] or "") else ""
+            return f"{_read_hour(found):02}.{found['minute']}{zone}"
+    return ""
+
+
+def _read_hour(found: re.Match[str]) -> int:
+    return int(found["hour"]) % 12 + 12 * (found["half"] == "p") if found["half"] else int(found["hour"])
+
+
 def _localize(day: date, found: re.Match[str], zone: str) -> date:
     offset = found["offset"] or ""
     is_iso = "gap" in found.re.groupindex
     if not (found["utc"] or offset.startswith("+") or (offset and is_iso)):  # in prose, `10.00-12` is a span
         return day
-    hour = int(found["hour"]) % 12 + 12 * (found["half"] == "p") if found["half"] else int(found["hour"])
+    hour = _read_hour(found)
     try:
         shift = timedelta(hours=int(offset or 0), minutes=int(offset[:1] + (found["minutes"] or "0")))
         midnight = datetime(day.year, day.month, day.day, tzinfo=timezone(shift))

@@ -819,16 +819,10 @@ pengecualian:
           dasar: [waktu-jawaban-pa]
           bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = tidak-menjawab dan hari dari bahp.tanggal sampai ba-penetapan-pemenang.tanggal < 15
           pesan: "PA dianggap setuju pada {ba-penetapan-pemenang.tanggal}, padahal 14 hari sejak hasil pemilihan {bahp.tanggal} belum lewat."
-        - id: penolakan-pa-tanpa-alasan
-          tingkat: periksa
-          dasar: [naskah]
-          bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = menolak dan tidak ada ba-penetapan-pemenang.alasan_penolakan
-          pesan: "PA menolak usulan pemenang, tetapi alasannya belum ditulis dalam naskah penetapan."
+        - {id: pa-belum-menjawab, hapus: semua}
       fakta:
         - id: jawaban_pa
-          judul: Jawaban PA atas usulan pemenang
-          tipe: pilihan
-          nilai: [menetapkan, menolak, tidak-menjawab]
+          wajib: true
           pertanyaan: >-
             Apa jawaban PA atas usulan penetapan pemenang? “Tidak menjawab” hanya bila sudah lewat 14 hari kalender sejak usulan
             diterima.
@@ -841,6 +835,7 @@ pengecualian:
         - sop: tender-seleksi
           baris:
             - label: "11"
+              hapus: [jawaban-pa] # pindah ke baris 11a
               keputusan:
                 - id: penetap-pemenang
                   cabang:
@@ -910,11 +905,31 @@ pengecualian:
       tempat: tender-seleksi/13
       kutipan: Jika tidak ada sanggah maka laporan hasil pemilihan penyedia disampaikan ke PPK
     ubah:
-      fakta:
-        - id: ada_sanggah
-          pertanyaan: >-
-            Sampai masa sanggah berakhir, apakah ada peserta yang menyampaikan sanggah atas hasil pemilihan? Tidak, bila hanya satu
-            peserta yang menawar dan ia menang: masa sanggah ditiadakan.
+      sop:
+        - sop: tender-seleksi
+          baris:
+            - label: "12"
+              keputusan:
+                - id: masa-sanggah
+                  judul: Masa sanggah
+                  tanya_bila_perlu: [jumlah_penawaran_perpanjangan]
+                  cabang:
+                    - aturan: masa-sanggah-diadakan
+                      nilai: diadakan
+                      dicatat: tidak
+                      jika: keputusan.kuorum-penawaran = terpenuhi dan jumlah_penawaran != 1
+                    - aturan: masa-sanggah-diadakan-perpanjangan
+                      nilai: diadakan
+                      dicatat: tidak
+                      jika: keputusan.kuorum-penawaran != terpenuhi dan jumlah_penawaran_perpanjangan != 1
+                    - aturan: masa-sanggah-ditiadakan
+                      nilai: ditiadakan
+                      jika: keputusan.kuorum-penawaran = terpenuhi dan jumlah_penawaran = 1
+                      meniadakan: [ada_sanggah]
+                    - aturan: masa-sanggah-ditiadakan-perpanjangan
+                      nilai: ditiadakan
+                      jika: keputusan.kuorum-penawaran != terpenuhi dan jumlah_penawaran_perpanjangan = 1
+                      meniadakan: [ada_sanggah]
 
   - id: hasil-sanggah
     pokok: Akibat jawaban sanggah

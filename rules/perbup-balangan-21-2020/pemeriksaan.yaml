@@ -61,6 +61,12 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
       - {bila: paket.jenis = konsultansi, nilai: batas_spk_konsultansi}
       - {bila: paket.jenis = konstruksi, nilai: batas_spk_konstruksi}
       - {bila: ada paket.jenis, nilai: batas_spk_barang}
+  - id: batas_usaha_kecil
+    judul: pagu tertinggi yang diperuntukkan bagi usaha kecil
+    tipe: rupiah
+    nilai:
+      - {bila: tanggal < 2021-02-02, nilai: 2500000000}
+      - {nilai: 15000000000}
   # Uang muka: Pasal 29 ayat (2), diubah Perpres 46/2025. Usaha kecil di sini mencakup usaha mikro dan koperasi.
   - id: uang_muka_diberikan
     judul: uang muka
@@ -240,6 +246,12 @@ dasar_pemeriksaan:
   - id: pasal-26-8
     menurut:
       - {tempat: Pasal 26 ayat (8), kutipan: Penetapan HPS paling lama 28 (dua puluh delapan) hari kerja sebelum batas akhir}
+  - {id: pasal-27-jenis, isi: Pasal 27 Perpres 16/2018 menyebut kontrak waktu penugasan hanya bagi jasa konsultansi}
+  - id: pasal-65-usaha-kecil
+    menurut:
+      - {tempat: Pasal 65 ayat (4), kutipan: dicadangkan dan peruntukannya bagi usaha kecil}
+      - {tempat: Pasal 65 ayat (4), kutipan: (lima belas miliar rupiah) diperuntukan bagi usaha kecil}
+      - {tempat: Pasal 65 ayat (3), kutipan: (lima belas miliar rupiah) diperuntukkan bagi Usaha Mikro dan Usaha Kecil serta koperasi}
   - id: pasal-27-9
     menurut:
       - tempat: Pasal 27 ayat (9)
@@ -458,6 +470,9 @@ dasar_pemeriksaan:
         kutipan: >-
           maka surat penunjukan Penyedia barang/jasa disampaikan kepada pemenang cadangan. Dalam hal tidak terdapat pemenang cadangan, maka
           PPK melaporkan kepada PA/KPA untuk selanjutnya PA/KPA menyatakan tender/seleksi gagal
+  - id: pedoman-banding-menghentikan
+    menurut:
+      - {tempat: Lampiran II 4.2.13 huruf g, kutipan: Sanggah banding menghentikan proses tender.}
   - id: pedoman-pembuktian
     menurut:
       - {tempat: Lampiran I 4.1.2, kutipan: Pembuktian pascakualifikasi dilakukan terhadap calon pemenang dan calon pemenang cadangan}
@@ -687,8 +702,11 @@ pemeriksaan:
   - id: harga-pemenang-di-atas-pagu
     tingkat: salah
     dasar: [pasal-52-2]
-    bila: pemenang.harga_akhir > paket.pagu
-    pesan: "Harga {pemenang.nama} sebesar {pemenang.harga_akhir} melebihi pagu anggaran {paket.pagu}."
+    temuan:
+      - bila: pemenang.harga_akhir > paket.pagu dan nilai_kontrak = pemenang.harga_akhir
+        pesan: "Harga {pemenang.nama} sebesar {pemenang.harga_akhir} melebihi pagu anggaran {paket.pagu}."
+      - bila: ada kontrak.nilai dan kontrak.nilai > paket.pagu dan (tidak ada pemenang.harga_akhir atau kontrak.nilai != pemenang.harga_akhir)
+        pesan: "Nilai kontrak {kontrak.nilai} melebihi pagu anggaran {paket.pagu}."
   - id: negosiasi-menaikkan-harga
     tingkat: salah
     dasar: [pedoman-4-2-10]
@@ -758,10 +776,15 @@ pemeriksaan:
         pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} HPS (penawaran di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali paket.hps}."
         seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali paket.hps}
       - bila: >-
-          paket.jenis != konsultansi dan pemenang.harga >= ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali pemenang.harga_akhir
-          dan tidak ada pemenang_pemilihan.keluar.tanggal
-        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali pemenang.harga_akhir}."
-        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali pemenang.harga_akhir}
+          paket.jenis != konsultansi dan pemenang.harga >= ambang_jaminan kali paket.hps dan sppbj.jaminan_nilai + 1 < persen_jaminan kali nilai_kontrak
+          dan tidak ada pemenang_pemilihan.keluar.tanggal dan sppbj.jaminan_nilai + 1 < persen_jaminan kali pemenang.harga_akhir
+        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali nilai_kontrak}."
+        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali nilai_kontrak}
+      - bertanya: true # cukup menurut harga pemilihannya; mungkin nilai kontraknya yang keliru
+        bila: >-
+          paket.jenis != konsultansi dan sppbj.diketik.jaminan_nilai + Rp1.000 < persen_jaminan kali nilai_kontrak
+          dan (tidak ada pemenang.harga_akhir atau sppbj.jaminan_nilai + 1 >= persen_jaminan kali pemenang.harga_akhir)
+        pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali nilai_kontrak}."
       - bila: ada pemenang_pemilihan.keluar.tanggal dan sppbj.jaminan_nilai + 1 < sppbj.dihitung.jaminan_nilai
         pesan: "Jaminan pelaksanaan {sppbj.jaminan_nilai} dalam SPPBJ kurang dari yang diwajibkan bagi penerimanya, {sppbj.dihitung.jaminan_nilai}."
         seharusnya: {sppbj.jaminan_nilai: sppbj.dihitung.jaminan_nilai}
@@ -774,12 +797,12 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-33-1, pasal-33-2]
     temuan:
-      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga < ambang_jaminan kali paket.hps
+      - bila: nilai_kontrak > batas_jaminan_pelaksanaan dan pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga < ambang_jaminan kali paket.hps
         pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: {persen_jaminan} HPS (penawaran di bawah {ambang_jaminan} HPS), yaitu {persen_jaminan kali paket.hps}."
         seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali paket.hps}
-      - bila: pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga >= ambang_jaminan kali paket.hps
-        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali pemenang.harga_akhir}."
-        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali pemenang.harga_akhir}
+      - bila: nilai_kontrak > batas_jaminan_pelaksanaan dan pemenang.harga_akhir > batas_jaminan_pelaksanaan dan paket.jenis != konsultansi dan ada sppbj dan tidak ada sppbj.jaminan_nilai dan (tanggal >= 2025-04-30 atau ada paket.metode dan paket.metode != e-purchasing atau metode_disebut != e-purchasing atau ada paket.metode_pemilihan dan tidak ada metode_disebut) dan pemenang.harga >= ambang_jaminan kali paket.hps
+        pesan: "Nilai kontrak {pemenang.harga_akhir} di atas {batas_jaminan_pelaksanaan}, tetapi SPPBJ tidak meminta jaminan pelaksanaan: {persen_jaminan} nilai kontrak, yaitu {persen_jaminan kali nilai_kontrak}."
+        seharusnya: {sppbj.jaminan_nilai: persen_jaminan kali nilai_kontrak}
   - id: jaminan-pada-konsultansi
     tingkat: salah
     dasar: [pasal-30-5]
@@ -1046,6 +1069,8 @@ pemeriksaan:
           tidak ada batas_penawaran dan ada jumlah_penawaran dan ba-tender-gagal.tanggal < batas_pemasukan
           dan (ba-tender-gagal.kurang_penawaran = ya atau ba-tender-gagal.tanggal >= pengumuman-tender.tanggal atau ada undangan-tender-cepat)
         pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sebelum batas akhir pemasukan penawaran {batas_pemasukan}, padahal penawarannya sudah dihitung."
+      - bila: ba-tender-gagal.sebab_diputus = ya dan ba-tender-gagal.tanggal < pengumuman-tender.tanggal
+        pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sebelum diumumkan {pengumuman-tender.tanggal}."
       - bila: ada jumlah_peserta dan laporan-prakualifikasi-gagal.tanggal < pengumuman-prakualifikasi.unggah_selesai
         pesan: "Prakualifikasi dilaporkan gagal {laporan-prakualifikasi-gagal.tanggal}, sebelum pemasukan dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}, padahal pesertanya sudah dihitung."
   - id: batas-penawaran-tidak-terbaca
@@ -1101,104 +1126,55 @@ pemeriksaan:
     tingkat: salah
     dasar: [urutan]
     temuan:
-      - setiap: n dalam [hasil-periksa-administratif, ba-periksa-administratif]
-        bila: n.perbaikan_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.perbaikan_tanggal}."
+      - setiap: n dalam surat_dirujuk
+        bila: n.tanggal_disebut > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.tanggal_disebut}."
       - bertanya: true
-        setiap: n dalam [hasil-periksa-administratif, ba-periksa-administratif]
-        bila: tidak ada n.perbaikan_tanggal dan hari dari n.tanggal sampai n.perbaikan > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.perbaikan}."
+        setiap: n dalam surat_dirujuk
+        bila: tidak ada n.tanggal_disebut dan hari dari n.tanggal sampai n.teks > 0
+        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.teks}."
       - bertanya: true # baris sesudahnya juga menyebut surat perintah ini, jadi belum pasti keliru
         setiap: n dalam hasil-periksa-administratif
         bila: n.tanggal < sp-pemeriksaan-administratif.tanggal
         pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat perintah yang lebih baru, {sp-pemeriksaan-administratif.tanggal}."
       - setiap: n dalam ba-pembayaran
-        bila: n.tagihan_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.tagihan_tanggal}."
-      - bertanya: true
-        setiap: n dalam ba-pembayaran
-        bila: tidak ada n.tagihan_tanggal dan hari dari n.tanggal sampai n.tagihan > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.tagihan}."
-      - setiap: n dalam kuitansi
-        bila: n.bukti_pembelian_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.bukti_pembelian_tanggal}."
-      - bertanya: true
-        setiap: n dalam kuitansi
-        bila: tidak ada n.bukti_pembelian_tanggal dan hari dari n.tanggal sampai n.bukti_pembelian > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.bukti_pembelian}."
-      - setiap: n dalam sk-tim-swakelola
-        bila: n.sk_pelaksana_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.sk_pelaksana_tanggal}."
-      - bertanya: true
-        setiap: n dalam sk-tim-swakelola
-        bila: tidak ada n.sk_pelaksana_tanggal dan hari dari n.tanggal sampai n.sk_pelaksana > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.sk_pelaksana}."
-      - setiap: n dalam justifikasi-penunjukan
-        bila: n.kontrak_sebelumnya_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.kontrak_sebelumnya_tanggal}."
-      - bertanya: true
-        setiap: n dalam justifikasi-penunjukan
-        bila: tidak ada n.kontrak_sebelumnya_tanggal dan hari dari n.tanggal sampai n.kontrak_sebelumnya > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.kontrak_sebelumnya}."
-      - setiap: n dalam [ba-pemeriksaan-termin, ba-uang-muka, bast-akhir]
-        bila: n.permohonan_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.permohonan_tanggal}."
-      - bertanya: true
-        setiap: n dalam [ba-pemeriksaan-termin, ba-uang-muka, bast-akhir]
-        bila: tidak ada n.permohonan_tanggal dan hari dari n.tanggal sampai n.permohonan > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.permohonan}."
-      - setiap: n dalam ba-pemeriksaan-hasil
-        bila: n.laporan_penyedia_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.laporan_penyedia_tanggal}."
-      - bertanya: true
-        setiap: n dalam ba-pemeriksaan-hasil
-        bila: tidak ada n.laporan_penyedia_tanggal dan hari dari n.tanggal sampai n.laporan_penyedia > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.laporan_penyedia}."
-      - setiap: n dalam kontrak-swakelola
-        bila: n.kesepakatan_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.kesepakatan_tanggal}."
-      - bertanya: true
-        setiap: n dalam kontrak-swakelola
-        bila: tidak ada n.kesepakatan_tanggal dan hari dari n.tanggal sampai n.kesepakatan > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.kesepakatan}."
-      - setiap: n dalam ba-keadaan-kahar
-        bila: n.pemberitahuan_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.pemberitahuan_tanggal}."
-      - bertanya: true
-        setiap: n dalam ba-keadaan-kahar
-        bila: tidak ada n.pemberitahuan_tanggal dan hari dari n.tanggal sampai n.pemberitahuan > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.pemberitahuan}."
-      - setiap: n dalam permohonan-pemilihan
-        bila: n.rka_dpa_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.rka_dpa_tanggal}."
-      - bertanya: true
-        setiap: n dalam permohonan-pemilihan
-        bila: tidak ada n.rka_dpa_tanggal dan hari dari n.tanggal sampai n.rka_dpa > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.rka_dpa}."
-      - setiap: n dalam spk
-        bila: n.undangan_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.undangan_tanggal}."
-      - bertanya: true
-        setiap: n dalam spk
-        bila: tidak ada n.undangan_tanggal dan hari dari n.tanggal sampai n.undangan > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.undangan}."
-      - setiap: n dalam spk
-        bila: n.bahpl_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.bahpl_tanggal}."
-      - bertanya: true
-        setiap: n dalam spk
-        bila: tidak ada n.bahpl_tanggal dan hari dari n.tanggal sampai n.bahpl > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.bahpl}."
-      - setiap: n dalam surat-pesanan
-        bila: n.penetapan_pa_tanggal > n.tanggal
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang lebih baru, {n.penetapan_pa_tanggal}."
-      - bertanya: true
-        setiap: n dalam surat-pesanan
-        bila: tidak ada n.penetapan_pa_tanggal dan hari dari n.tanggal sampai n.penetapan_pa > 0
-        pesan: "{n.judul} bertanggal {n.tanggal} merujuk surat yang tampaknya lebih baru: {n.penetapan_pa}."
-      - setiap: n dalam ba-pembayaran
         bila: n.tanggal < n.pembayaran_lalu_tanggal
         pesan: "Pembayaran ke-{n.ke} bertanggal {n.tanggal}, sebelum pembayaran yang dirujuknya, {n.pembayaran_lalu_tanggal}."
+  - id: naskah-mendahului-peristiwanya
+    tingkat: periksa
+    dasar: [urutan]
+    temuan:
+      - setiap: n dalam menurut_langkah
+        bila: n.tanggal < n.tanggal_terdahulu
+        pesan: "{n.judul} bertanggal {n.tanggal}, padahal menurut alurnya dibuat sesudah {n.judul_terdahulu} {n.tanggal_terdahulu}."
+      - setiap: n dalam peristiwa_disebut
+        bila: n.tanggal_disebut > n.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal} menyebut yang belum terjadi: {n.isian} {n.tanggal_disebut}."
+  - id: sanggah-banding-tidak-runtut
+    tingkat: periksa
+    dasar: [urutan]
+    setiap: b dalam jawaban-sanggah-banding
+    temuan:
+      - bila: b.tanggal_sanggah_banding < b.tanggal_jawaban_sanggah
+        pesan: "Sanggah banding diajukan {b.tanggal_sanggah_banding}, sebelum sanggahnya dijawab {b.tanggal_jawaban_sanggah}."
+      - bila: ada b.tanggal_jawaban_sanggah dan ada jawaban-sanggah.tanggal dan tidak ada s dalam jawaban-sanggah dengan (s.tanggal = b.tanggal_jawaban_sanggah)
+        pesan: "Jawaban sanggah banding merujuk jawaban sanggah tanggal {b.tanggal_jawaban_sanggah}, padahal surat itu bertanggal {jawaban-sanggah.tanggal}."
+      - bila: >-
+          ada b.diketik.nomor_jawaban_sanggah dan ada jawaban-sanggah.nomor
+          dan tidak ada s dalam jawaban-sanggah dengan (s.nomor = b.nomor_jawaban_sanggah atau ada s.koreksi.nomor)
+        pesan: "Jawaban sanggah banding merujuk jawaban sanggah nomor {b.nomor_jawaban_sanggah}, padahal surat itu bernomor {jawaban-sanggah.nomor}."
+  - id: serah-terima-sebelum-mulai
+    tingkat: periksa
+    dasar: [urutan]
+    setiap: b dalam [bast, bast-pertama]
+    bila: b.tanggal < kontrak.mulai dan b.tanggal >= kontrak.tanggal
+    pesan: "{b.judul} bertanggal {b.tanggal}, sebelum pekerjaannya dimulai {kontrak.mulai}."
+  - id: satu-fakta-dua-nilai
+    tingkat: periksa
+    dasar: [naskah]
+    setiap: k dalam isian_kembar
+    bila: k.nilai != k.nilai_lain
+    pesan: "Satu hal diketik dua kali: {k.judul} {k.nilai}, tetapi {k.judul_lain} {k.nilai_lain}. Samakan, atau hapus salah satunya."
   - id: pemeriksaan-sebelum-permohonan
     tingkat: salah
     dasar: [pasal-57]
@@ -1283,7 +1259,13 @@ pemeriksaan:
     temuan:
       - bila: sppbj.tanggal < pengumuman-pemenang.sanggah_akhir
         pesan: "SPPBJ bertanggal {sppbj.tanggal}, padahal masa sanggah baru berakhir {pengumuman-pemenang.sanggah_akhir}."
-      - bila: sppbj.tanggal = pengumuman-pemenang.sanggah_akhir dan tidak ada t dalam tenggat dengan (t.tahap = masa-sanggah dan t.jam_kerja = ya)
+      - bertanya: true # hari itu baru usulan
+        bila: >-
+          sppbj.tanggal = pengumuman-pemenang.sanggah_akhir
+          dan tidak ada t dalam tenggat dengan (t.tahap = masa-sanggah dan (t.jam_kerja = ya atau ada t.selesai))
+        pesan: "SPPBJ bertanggal {sppbj.tanggal}, hari yang diusulkan sebagai akhir masa sanggah. Ketik jam penutupan masa sanggah pada pengumuman pemenang."
+      - bila: >-
+          sppbj.tanggal = pengumuman-pemenang.sanggah_akhir dan ada t dalam tenggat dengan (t.tahap = masa-sanggah dan t.jam_kerja = tidak dan ada t.selesai)
         pesan: "SPPBJ bertanggal {sppbj.tanggal}, padahal masa sanggah baru berakhir {pengumuman-pemenang.sanggah_akhir}. Bila masa sanggah ditutup pada jam kerja, ketik jamnya."
       - bertanya: true
         setiap: t dalam tenggat
@@ -1294,6 +1276,12 @@ pemeriksaan:
     dasar: [pedoman-4-2-13-e]
     bila: sppbj.tanggal < jawaban-sanggah.tanggal
     pesan: "SPPBJ bertanggal {sppbj.tanggal}, sebelum sanggah dijawab {jawaban-sanggah.tanggal}."
+  - id: tender-berjalan-selama-sanggah-banding
+    tingkat: salah
+    dasar: [pedoman-banding-menghentikan]
+    setiap: n dalam [laporan-hasil-pemilihan, sppbj, kontrak], b dalam jawaban-sanggah-banding
+    bila: n.tanggal < b.tanggal
+    pesan: "{n.judul} bertanggal {n.tanggal}, padahal tender berhenti sampai sanggah banding dijawab {b.tanggal}."
   - id: jawaban-sanggah-terlambat
     tingkat: periksa
     dasar: [pedoman-4-2-13-d]
@@ -1700,6 +1688,16 @@ pemeriksaan:
     pesan: >-
       {pemenang_pemilihan.nama} keluar, dan tidak ada pemenang cadangan yang tersisa. PPK melaporkannya kepada PA/KPA, yang menyatakan pemilihan
       gagal (tambahkan berita acara tender/seleksi gagal); sesudah itu pemilihan diulang atau paketnya dibatalkan.
+  - id: penolakan-pa-tanpa-alasan
+    tingkat: periksa
+    dasar: [naskah]
+    bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = menolak dan tidak ada ba-penetapan-pemenang.alasan_penolakan
+    pesan: "PA menolak usulan pemenang, tetapi alasannya belum ditulis dalam naskah penetapan."
+  - id: pa-belum-menjawab
+    tingkat: periksa
+    dasar: [naskah]
+    bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = tidak-menjawab
+    pesan: "PA/KPA tercatat tidak menjawab usulan pemenang. Menurut aturan kasus ini diamnya bukan persetujuan: tunggu jawabannya."
   - id: pemenang-tanpa-pembuktian
     tingkat: periksa
     dasar: [pedoman-pembuktian]
@@ -2033,6 +2031,18 @@ pemeriksaan:
     setiap: a dalam adendum
     bila: ppk_setuju_perubahan = tidak dan tidak perubahan_dokumen memuat lainnya
     pesan: "PPK menolak perubahan dokumen pemilihan, tetapi {a.judul} tetap terbit {a.tanggal}."
+  - id: paket-usaha-kecil-untuk-non-kecil # dapat sah karena pengecualiannya
+    tingkat: periksa
+    dasar: [pasal-65-usaha-kecil]
+    bila: pemenang.skala = "non-kecil" dan paket.jenis != konsultansi dan paket.pagu <= batas_usaha_kecil
+    pesan: >-
+      Skala usaha {pemenang.nama} {pemenang.skala}, padahal pagu {paket.pagu} tidak melebihi {batas_usaha_kecil} dan diperuntukkan bagi usaha kecil.
+      Apakah pekerjaannya menuntut kemampuan teknis yang tidak dimiliki usaha kecil?
+  - id: jenis-kontrak-bukan-untuk-jenis-ini
+    tingkat: periksa
+    dasar: [pasal-27-jenis]
+    bila: kontrak.jenis = "waktu penugasan" dan paket.jenis != konsultansi
+    pesan: "Kontrak {kontrak.jenis} hanya untuk jasa konsultansi, sedangkan paket ini {paket.jenis}."
   - id: spk-di-atas-batas
     tingkat: salah
     dasar: [pasal-28-4]

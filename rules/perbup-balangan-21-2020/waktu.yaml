@@ -105,6 +105,7 @@ tenggat:
     batas: menunggu
     lama: 5
     sejak: [tender-seleksi/12]
+    kecuali: masa-sanggah # keputusan ini hanya ada dalam hukum nasional
     hari_kerja: ya
     dasar: tafsir
     kutipan: 5 hari

@@ -20,6 +20,7 @@ turunan:
         anggaran-tidak-tersedia: anggarannya tidak tersedia dalam dokumen anggaran yang disahkan
         kkn-pokja-ppk: Kelompok Kerja Pemilihan atau Pejabat Pembuat Komitmen terindikasi korupsi, kolusi, dan/atau nepotisme
         pemenang-ditolak-pa: Pengguna Anggaran menolak menetapkan pemenang yang diusulkan
+        pemenang-ditolak-pa-kpa: Pengguna Anggaran/Kuasa Pengguna Anggaran menolak menetapkan pemenang yang diusulkan
         hasil-ditolak-pa: hasil pemilihan ditolak dan tender/seleksi ulang diperintahkan
         negosiasi-gagal: negosiasi biaya tidak mencapai kesepakatan
         sanggah-diterima: sanggah dinyatakan benar dan diterima

@@ -11,8 +11,9 @@ from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
+from pbj_rules.documents.fields.conclusions import find_triggered
 from pbj_rules.documents.fields.declared import OffRow
-from pbj_rules.documents.papers.production import chosen, find_triggered
+from pbj_rules.documents.papers.production import chosen
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.store.package_list.summaries import get_kind

@@ -13,7 +13,7 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.reports import carry_report
 from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.app.workflow.winner_exits import update_appointments
-from pbj_rules.documents.papers.production import find_triggered
+from pbj_rules.documents.fields.conclusions import find_triggered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values

@@ -68,7 +68,8 @@ class Checks:
         if not self.regulation.pemeriksaan:
             return ()
         known = self.collect_values(self._add_timeline(case)) if known is None else known
-        found = (one for finder in self._finders for one in known.run(finder, finder.found_in))
+        found = [one for finder in self._finders for one in known.run(finder, finder.found_in)]
+        found = _drop_repeats(found, self._read.general)
         return tuple(self._result(case, _name_conflict(case, one)) for one in found)
 
     def _add_timeline(self, case: Case) -> Case:
@@ -229,6 +230,16 @@ class Checks:
             alasan=case.alasan.get(found.check),
             seharusnya=found.right,
         )
+
+
+def _drop_repeats(found: list[_Found], general: tuple[str, ...]) -> list[_Found]:
+    """A ``general`` check is silent about places that another check has compared."""
+    compared = [set(finding.places) for finding in found if finding.check not in general]
+    kept = []
+    for finding in found:
+        if finding.check not in general or not any(places.issuperset(finding.places) for places in compared):
+            kept.append(finding)
+    return kept
 
 
 def _name_conflict(case: Case, found: _Found) -> _Found:

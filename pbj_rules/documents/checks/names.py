@@ -11,11 +11,11 @@ from itertools import chain
 from operator import attrgetter, methodcaller
 from typing import Any, Final, TypeAlias
 
-from pbj_rules.documents.checks import values
+from pbj_rules.documents.checks import pairs, values
 from pbj_rules.documents.checks.parameters import list_parameters
 from pbj_rules.documents.checks.sanctions import declare_screening
 from pbj_rules.documents.checks.values import Name
-from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
+from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields, entry_at
 from pbj_rules.documents.fields.definitions import Definitions
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
@@ -54,7 +54,7 @@ def names_of(regulation: Regulation, fields: Fields, definitions: Definitions) -
     """Every name that checks may use under a regulation, for papers with these fields."""
     fields = fields.under(regulation)
     declared = (part(regulation, fields) for part in (_papers, _name_parameters, _case, _answers, _people))
-    defined = (part(regulation, fields, definitions) for part in (_bidders, _followed, _name_stages))
+    defined = (part(regulation, fields, definitions) for part in (_bidders, _followed, _name_entries, _name_stages))
     return dict(chain(*declared, *defined))
 
 
@@ -253,15 +253,42 @@ def _followed(regulation: Regulation, fields: Fields, definitions: Definitions) 
         for paper, earlier in regulation.naskah_berurutan.items()
         if paper in declared
     }
-    pairs = Subject("naskah dan yang dirujuknya", parts={**_DATED, **cited}, many=True)
+    paired = Subject("naskah dan yang dirujuknya", parts={**_DATED, **cited}, many=True)
     in_parts = frozenset(name for name, one in fields.papers.items() if one.off_row and one.off_row.repeats)
-    yield "berurutan", Name(pairs, partial(values.in_order, order, in_parts))
-    yield "menurut_nomor", Name(pairs, partial(values.by_number, definitions.numbers.order))
+    yield "berurutan", Name(paired, partial(pairs.in_order, order, in_parts))
+    yield "menurut_langkah", Name(paired, pairs.list_by_step)
+    yield "menurut_nomor", Name(paired, partial(pairs.by_number, definitions.numbers.order))
     yield "awal_tahun_anggaran", Name(_value("awal tahun anggaran", Kind.DAY), values.find_year_start)
     yield (
         "akhir_tahun_anggaran",
         Name(_value("akhir tahun anggaran", Kind.DAY), values.end_of_year, "paket.tahun_anggaran"),
     )
+
+
+def _name_entries(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:
+    """The entries that the definitions list: past dates, and those that state one fact twice."""
+    texts = {name: _value(name.replace("_", " "), Kind.TEXT) for name in ("isian", "teks")}
+    recited = {**_DATED, **texts, "tanggal_disebut": _value("tanggal yang disebut", Kind.DAY)}
+    terms = definitions.stages
+    for name, entries in (("surat_dirujuk", terms.letters), ("peristiwa_disebut", terms.recited)):
+        find = partial(pairs.list_recited, _find_titles(entries, fields))
+        yield name, _declare_list(name.replace("_", " yang "), recited, find)
+    twins = {**definitions.twins.aliases, **definitions.twins.compared}
+    titles = _find_titles((*twins, *twins.values()), fields)
+    for name, title in titles.items():
+        titles[name] = f"{title} pada {call_paper(name.partition('.')[0], regulation, fields)}"
+    parts = {name: _value(name.replace("_", " "), Kind.TEXT) for name in ("judul", "nilai", "judul_lain", "nilai_lain")}
+    yield "isian_kembar", _declare_list("isian kembar", parts, partial(pairs.list_twins, twins, titles))
+
+
+def _find_titles(names: Iterable[str], fields: Fields) -> dict[str, str]:
+    """An older template folder may lack an entry."""
+    titles = {}
+    for name in names:
+        paper, _, path = name.partition(".")
+        entry = entry_at(fields.entries_of(paper), path)
+        titles[name] = path if entry is None else entry.title
+    return titles
 
 
 def _name_stages(regulation: Regulation, fields: Fields, definitions: Definitions) -> Names:

@@ -83,7 +83,7 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
                 words = re.findall(r"[\w-]+", " ".join((finding.setiap, finding.bila, *finding.nilai.values())))
                 dropped[check.id] = dropped.get(check.id, frozenset()).union(words)
     names = {name: one.found for name, one in reader.names.items()}
-    return ReadChecks(names, quantities, tuple(findings), dropped), reader.problems
+    return ReadChecks(names, quantities, tuple(findings), dropped, definitions.findings.general), reader.problems
 
 
 class _Reader:

@@ -47,3 +47,4 @@ class ReadChecks:
     quantities: Mapping[str, tuple[ReadAmount, ...]]
     findings: tuple[ReadFinding, ...]
     dropped: Mapping[str, frozenset[str]] = field(factory=dict)
+    general: tuple[str, ...] = ()  # those that give way to a more exact finding

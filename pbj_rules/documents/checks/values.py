@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from datetime import date
-from itertools import chain, pairwise
+from itertools import chain
 from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
 from pbj_rules.documents.checks.compiling import Row, elements_of
 from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_letter_number
-from pbj_rules.documents.timeline.statements import count_cited, list_copies
+from pbj_rules.documents.timeline.statements import list_copies
 from pbj_rules.engine.case.bids import ORIGIN, choose_price, find_failure, find_winner, rank_bidders
 from pbj_rules.engine.case.exits import find_succession, has_exits
 from pbj_rules.engine.case.model import Case, PlannedDay
@@ -34,7 +34,6 @@ __all__ = ["DATED", "CaseValues", "Found", "Name", "PaperReader", "TrackedValues
 T = TypeVar("T")
 
 DATED: Final = ("id", "judul", "nomor", "tanggal")  # what every paper has
-_EARLIER: Final = {f"{key}_terdahulu": key for key in DATED}
 
 
 class PaperReader(Protocol):
@@ -49,6 +48,8 @@ class PaperReader(Protocol):
     def find_answer(self, paper: str, number: int, fact: str) -> Any: ...
 
     def list_made(self) -> list[str]: ...
+
+    def list_steps(self) -> list[list[tuple[str, int]]]: ...
 
     def find_cited(self, paper: str, number: int, kind: str, latest: int) -> int: ...
 
@@ -300,14 +301,14 @@ def holders(role: str, title: str, known: CaseValues) -> Any:
 
 
 def officials(roles: tuple[str, ...], known: CaseValues) -> tuple[Row, ...]:
-    return tuple(one for role in roles for one in _made_of(known[role]))
+    return tuple(one for role in roles for one in list_papers(known[role]))
 
 
 def everybody(tables: Mapping[str, tuple[str, ...]], known: CaseValues) -> tuple[Row, ...]:
     """Officials, and people with a NIP in the tables of papers. ``tables``: those with such a column, by paper."""
     people = list(known["pejabat"])
     for paper in (name for name, given in known.case.isian.items() if given is not None and tables.get(name)):
-        for one in _made_of(known[paper]):
+        for one in list_papers(known[paper]):
             for key in tables[paper]:
                 if listed := one[key]:
                     people += _rows(listed if isinstance(listed, list | tuple) else (), f"{one.path}.{key}")
@@ -394,7 +395,7 @@ def numbered(
     """
     made: dict[str, Row] = {}
     visible = [name for name in names if known.known[name].place == f"isian.{name}"]  # another name may hide an id
-    for paper in (one for name in visible for one in _made_of(known[name])):
+    for paper in (one for name in visible for one in list_papers(known[name])):
         made.setdefault(paper.place("nomor"), paper)
     rows = []
     for paper in sorted(made.values(), key=lambda one: one["tanggal"] or date.max):
@@ -415,59 +416,8 @@ def numbered(
     return tuple(rows)
 
 
-def by_number(patterns: tuple[NumberPattern, ...], known: CaseValues) -> tuple[Row, ...]:
-    """Papers of one series, each beside the one whose number comes before its own."""
-    series: dict[str, list[tuple[int, int, date, Row]]] = {}
-    for one in known["naskah"]:
-        if one["mengoreksi"]:  # it keeps its date, and takes a later number
-            continue
-        if one["tanggal"] and (found := parse_letter_number(one["nomor"] or "", patterns)):
-            running, _, inserted = found["urut"].partition(".")
-            place = (int(running), int(inserted or 0), one["tanggal"], one)
-            series.setdefault(f"{found.get('seri')}/{found['tahun']}", []).append(place)
-    ordered = (sorted(papers, key=lambda one: one[:3]) for papers in series.values())
-    return tuple(_Pair(later, old) for papers in ordered for (*_, old), (*_, later) in pairwise(papers))
-
-
-class _Pair(Row):
-    """A paper with what an earlier one says. Most checks read only their dates."""
-
-    __slots__ = ("_earlier", "_later")
-
-    def __init__(self, later: Row, earlier: Row) -> None:
-        super().__init__({"id": later["id"]}, later.path, {})
-        self._later = later
-        self._earlier = earlier
-
-    def place(self, key: str) -> str:
-        paper = {"tanggal": self._later, "tanggal_terdahulu": self._earlier}.get(key)
-        return super().place(key) if paper is None else paper.place("tanggal")
-
-    def __missing__(self, key: str) -> Any:
-        if key in _EARLIER:
-            return self._earlier[_EARLIER[key]]
-        return self._later[key] if key in DATED else None
-
-
-def in_order(order: Mapping[str, tuple[str, ...]], in_parts: frozenset[str], known: CaseValues) -> tuple[Row, ...]:
-    """Papers beside those that they cite or judge: the last of each kind, and of several the first beside the first."""
-    rows = []
-    for name, cited in order.items():
-        later = _made_of(known[name])
-        for other in cited if later else ():
-            before = _made_of(known[other])
-            if len(before) > 1 and known.printed is not None:
-                before = before[: known.printed.find_cited(name, len(later), other, len(before))]
-            if name in in_parts and other in in_parts:  # a further delivery may still wait for its receipt
-                before = before[: len(later)]
-            elif len(before) > len(later) and known.printed is not None:
-                before = before[: count_cited(known.printed.list_made(), name, other)]
-            for at in ((0, -1) if len(later) > 1 else (-1,)) if before else ():
-                rows.append(_Pair(later[at], before[at]))
-    return tuple(rows)
-
-
-def _made_of(papers: Row | tuple[Row, ...] | None) -> tuple[Row, ...]:
+def list_papers(papers: Row | tuple[Row, ...] | None) -> tuple[Row, ...]:
+    """Return the papers of a name, which gives one row for shared entries."""
     return (papers,) if isinstance(papers, Row) else papers or ()
 
 
@@ -521,7 +471,7 @@ def list_changed_stages(changes: StageChanges, names: StageNames, known: CaseVal
     paper, key, stage = changes.stage.split(".")
     new = changes.new.rpartition(".")[2]
     lines = []
-    for one in _made_of(known[paper]) if paper in known.known else ():
+    for one in list_papers(known[paper]) if paper in known.known else ():
         for row in _rows(one[key] or (), f"{one.path}.{key}", judul=one["judul"]):
             line = _build_stage(row, stage, names)
             line.update(menjadi=line[new], selesai=find_last_day(line[new] or ""))

@@ -157,10 +157,10 @@ class Proposer:
     def _verify_name(self, one: Proposal, words: _Words) -> None:
         """Other programs name marks after their own papers, so the place of a number or date must agree."""
         place, label = one.place, context.find_label(one.place)
-        previous, cited = self._found.get(place.previous), set(label) - {"surat", *_OWN}
+        previous, cited = self._found.get(place.previous), set(label) - {"surat", "ba", *_OWN}
         if said := set(label).intersection(load_vocabulary()["ragu"].get(one.chosen, ())):
             one.ask(f"kata “{min(said)}” sebelumnya menunjuk isian yang lain daripada nama tanda ini")
-        is_titled = label[:1] in (["surat"], ["ba"]) and label[-1] == "nomor"
+        is_titled = not {"surat", "ba"}.isdisjoint(label) and label[-1] == "nomor"
         is_own = context.is_heading_number(place) if "nomor" in words else context.is_dateline(place)
         if len(own := words.intersection(_OWN)) != 1 or one.chosen in _OWN:
             return

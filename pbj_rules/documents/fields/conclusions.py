@@ -10,6 +10,7 @@ from typing import Any
 
 from attrs import define, field
 
+from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.engine.regulation.citations import Setting
 from pbj_rules.engine.result import Keputusan, Result
 
@@ -93,9 +94,9 @@ class Walk:
         return next(again, len(self.path))
 
     def find_next(self, name: str, here: int) -> Keputusan | None:
-        """Return the first decision of an id after a position, within the same round."""
+        """Return the first decision of an id from a position on, within the same round."""
         end = self.find_round_end(here)
-        return next((one for at, one in self.decided if one.id == name and here < at <= end), None)
+        return next((one for at, one in self.decided if one.id == name and here <= at <= end), None)
 
     def conclusions(self, here: int) -> Conclusions:
         """What had been concluded there: a paper of the first round of a loop must not cite a later round."""
@@ -113,3 +114,13 @@ def _day_or_itself(value: Any) -> Any:
     if isinstance(value, str) and re.fullmatch(r"[0-9]{4}-[0-9]{2}-[0-9]{2}", value):
         return date.fromisoformat(value)
     return value
+
+
+def find_triggered(result: Result, fields: Fields) -> dict[str, list[int]]:
+    """Return the supplementary papers that the decisions call for, each with the positions of those decisions."""
+    found: dict[str, list[int]] = {}
+    for at, decision in Walk(result).decided:
+        for paper, extra in fields.triggered_by.get((decision.id, decision.nilai), ()):
+            if not extra.status or extra.status == result.status:
+                found.setdefault(paper, []).append(at)
+    return found

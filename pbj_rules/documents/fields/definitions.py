@@ -15,6 +15,7 @@ from pbj_rules.documents.fields.check_terms import PAPER, OfferCounts, Prices, R
 from pbj_rules.documents.fields.number_patterns import NumberPattern, PatternShape
 from pbj_rules.documents.fields.payments import Payments
 from pbj_rules.documents.fields.schedule_terms import ExecutionPapers, Stages
+from pbj_rules.documents.fields.twins import Phrases
 from pbj_rules.engine.regulation.checks import Formula
 from pbj_rules.engine.regulation.deadlines import Stage
 from pbj_rules.engine.regulation.known import ID
@@ -187,9 +188,20 @@ class FindingTerms:
 
     need_reason: tuple[str, ...] = key(TupleOf(ID), name="perlu_alasan")
     hold_only: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), name="hanya_menahan")
+    general: tuple[str, ...] = key(TupleOf(ID), name="umum")
     sanctions: tuple[str, ...] = key(TupleOf(ID), name="sanksi")
     decree_words: tuple[str, ...] = key(_PHRASES, name="sebutan_keputusan")
     unpinned: tuple[str, ...] = key(_PHRASES, name="ikut_templat")
+
+
+@frozen(kw_only=True)
+class Twins:
+    """The facts that can be stated in two places. Entries are named as `paper.name`."""
+
+    aliases: Mapping[str, str] = key(MapOf(Text()), name="nama_lain")
+    compared: Mapping[str, str] = key(MapOf(Text()), name="dibandingkan")
+    wordings: tuple[str, ...] = key(_PHRASES, name="lazim_mengikuti")
+    phrases: tuple[Phrases, ...] = key(TupleOf(Made(Phrases)), name="sebutan")
 
 
 @frozen(kw_only=True)
@@ -207,6 +219,7 @@ class Definitions:
     offer_counts: OfferCounts = key(Made(OfferCounts), name="penawaran_disebut")
     stages: Stages = key(Made(Stages), name="jadwal")
     findings: FindingTerms = key(Made(FindingTerms), name="temuan")
+    twins: Twins = key(Made(Twins), name="satu_fakta")
     known: Known = key(Made(Known), default=Known(), name="diketahui")
     method_order: tuple[str, ...] = key(TupleOf(ID), default=(), name="urutan_metode")
     events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")

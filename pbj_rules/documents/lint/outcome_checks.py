@@ -26,7 +26,7 @@ def find_undeclared(regulations: Iterable[Regulation], fields: Fields) -> list[P
     found: dict[tuple[str, str], Problem] = {}
     for regulation in regulations:
         for row in regulation.rows():
-            outcomes = [(one.id, branch.nilai) for one in row.keputusan for branch in one.cabang]
+            outcomes = [(one.id, branch.nilai) for one in row.keputusan for branch in one.cabang if branch.dicatat]
             for decision, value in outcomes:
                 if (decision, value) not in fields.declared_outcomes:
                     message = (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from copy import copy
 from datetime import date
 from functools import cached_property
@@ -17,6 +17,7 @@ from pbj_rules.documents.fields.formulas.operands import Sparse
 from pbj_rules.documents.fields.names import DEADLINES, package_name
 from pbj_rules.documents.fields.scoring import Scored
 from pbj_rules.documents.fields.supplier import Appointments, DetailChange, list_detail_changes
+from pbj_rules.documents.fields.twins import read_typed
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.ooxml.seal import VerificationCode
 from pbj_rules.documents.papers.parties import (
@@ -85,7 +86,11 @@ class CaseVariables:
 
     def get_usual(self, part: str) -> Mapping[str, Any]:
         """Return what the office usually writes in a paper, or in another part of such a case."""
-        return self.memo.get(("lazim", part), self.profile.defaults.select_usual, self._wordings, part, self.case.paket)
+        return self.memo.get(("lazim", part), self._select_usual, part)
+
+    def _select_usual(self, part: str) -> Mapping[str, Any]:
+        defaults = self.profile.defaults
+        return defaults.follow_typed(part, defaults.select_usual(self._wordings, part, self.case.paket), self.case)
 
     @cached_property
     def _wordings(self) -> dict[str, Any]:
@@ -175,7 +180,7 @@ class CaseVariables:
         """Return the values of the case that a variable stands for."""
         case, name = self.case, _ALIASES.get(name, name)
         if name in self._package:
-            return [self.memo.get(("sumber", name), self._describe_package, name)]
+            return [self.memo.get(("sumber", name), self._describe_package, name), *self._list_followed(name)]
         if name in _OF_BIDDERS:
             is_printed = name == "penilaian"
             terms = self.memo.get(("sumber", is_printed), lambda: self._list_terms(is_printed=is_printed))
@@ -224,6 +229,17 @@ class CaseVariables:
     def _describe_package(self, name: str) -> ValueSource:
         entry = self._package[name]
         return ValueSource(f"paket.{entry.name}", self.case.paket.get(entry.name), self._get_common()[name], entry)
+
+    def _list_followed(self, name: str) -> Iterator[ValueSource]:
+        """Yield the typed entries that a usual wording of the package follows."""
+        defaults = self.profile.defaults
+        if f"paket.{name}" not in defaults.following or self.case.paket.get(name):
+            return
+        for phrases in defaults.phrases:
+            paper, _, entry = phrases.places[0].partition(".")
+            value = read_typed(self.case, phrases.places[0]) if paper in self.fields.papers else None
+            if value is not None:
+                yield ValueSource(self.typed.locate_entry(paper, self.typed.count(paper), entry), value, value)
 
     def _list_bidders(self) -> list[ValueSource]:
         found, usual = [ValueSource("penyedia", self.case.penyedia, self.case.penyedia)], self.get_usual("penyedia")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from attrs import define, evolve
+from attrs import Factory, define, evolve
 
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.nodes import Node
@@ -23,10 +23,12 @@ class CheckedGraph:
     """A `checks.values.PaperReader`. ``number`` is 0 for shared entries.
 
     ``events``: entries, as `paper.name`, that are unknown while only the schedule gives them.
+    ``steps``: each paper's place in time.
     """
 
     graph: ValueGraph
     events: Collection[str] = ()
+    steps: Mapping[tuple[str, int], tuple[int, int]] = Factory(dict)
 
     def hide_proposed_events(self) -> CheckedGraph | None:
         """Return a reader that does not know the proposed dates of outside events; None if the case has none."""
@@ -34,7 +36,7 @@ class CheckedGraph:
         for paper, _, name in (one.partition(".") for one in events):
             given = self.graph.case.isian.get(paper) or ()
             if any(isinstance(one.get(name), PlannedDay) for one in ([given] if isinstance(given, Mapping) else given)):
-                return CheckedGraph(self.graph, events)
+                return evolve(self, events=events)
         return None
 
     def read(self, paper: str, number: int, name: str) -> Any:
@@ -69,6 +71,15 @@ class CheckedGraph:
     def list_made(self) -> list[str]:
         """Return the id of each paper that the case makes, in the order of its path."""
         return [paper for paper, _ in self.graph.produced]
+
+    def list_steps(self) -> list[list[tuple[str, int]]]:
+        """Return the papers of each step in order, by id and number."""
+        papers: dict[tuple[int, int], list[tuple[str, int]]] = {}
+        for (paper, number), step in self.steps.items():
+            key = self.graph.typed.holder(paper), number
+            if key in self.graph.produced and (key[0] == paper or key not in self.steps):
+                papers.setdefault(step, []).append(key)
+        return [papers[step] for step in sorted(papers)]
 
     def find_cited(self, paper: str, number: int, kind: str, latest: int) -> int:
         """As `ValueGraph.find_cited`."""

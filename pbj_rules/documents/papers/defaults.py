@@ -11,6 +11,7 @@ from typing import Any
 
 from attrs import evolve
 
+from pbj_rules.documents.fields.twins import Phrases
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.case.terms import Post, has_terms
@@ -27,6 +28,7 @@ class Defaults:
     ``dated_by_case``: the papers that bear the day of their case. ``units``: by name, folded name and alias.
     ``foreign_words``: by method, the words that mark a wording as written for another.
     ``dated_roles``: those that have terms of office anywhere in the profile.
+    ``following``: the wordings, as `part.name`, in which ``phrases`` give way to what a case types.
     """
 
     roles: tuple[str, ...]
@@ -37,6 +39,8 @@ class Defaults:
     units: Mapping[str, str]
     foreign_words: Mapping[str, tuple[str, ...]]
     dated_roles: Collection[str]
+    following: tuple[str, ...] = ()
+    phrases: tuple[Phrases, ...] = ()
 
     def find_unit(self, package: Mapping[str, Any]) -> str:
         """Return the package's unit as the profile spells it, else as given. Exports write units in capitals."""
@@ -134,11 +138,19 @@ class Defaults:
             usual.update(entries)
         return usual
 
+    def follow_typed(self, part: str, usual: Mapping[str, Any], case: Case) -> dict[str, Any]:
+        """Return the `lazim` of a part, reworded where it would contradict the case."""
+        reworded = dict(usual)
+        for name in usual:
+            for phrases in self.phrases if f"{part}.{name}" in self.following else ():
+                reworded[name] = phrases.follow(reworded[name], case)
+        return reworded
+
     def complete_case(self, case: Case) -> Case:
         """Return the case with the proposed officials and package fields written in."""
         officials = {role: holder for role in self.roles if (holder := self.resolve_official(case, role))}
         typed = {name: value for name, value in case.paket.items() if value is not None}
-        package = {**self.find_usual("paket", case.paket), **typed}
+        package = {**self.follow_typed("paket", self.find_usual("paket", case.paket), case), **typed}
         return evolve(case, paket=package, pejabat={**case.pejabat, **officials})
 
     def list_usual_entries(self, case: Case, wanted: Mapping[str, Iterable[str]]) -> dict[str, dict[str, Any]]:

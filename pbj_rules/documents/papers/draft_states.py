@@ -79,6 +79,7 @@ class DraftInputs:
             (case.tanggal, case.paket.get("metode"), list(defaults.find_wordings(case.paket))),
             [one.place for one in find_assumptions("paket", case.paket)],
             list(graph.variables.problems),
+            case.timeline and case.timeline.unasked,
         )
         return common, inputs
 

@@ -263,7 +263,10 @@ class PaperNode(Node):
         return number
 
     def _find_stated(self, name: str) -> Mapping[str, Any]:
-        return self.graph.typed.given(self.paper, self.number, name)[0] or {}
+        given, timeline = self.graph.typed.given(self.paper, self.number, name)[0], self.graph.case.timeline
+        if given is None and timeline is not None:
+            return {"tanggal": timeline.unasked.get((self.paper, self.number))}
+        return given or {}
 
     def _locate(self, name: str) -> str:
         return self.graph.typed.locate_entry(self.paper, self.number, name)

@@ -9,7 +9,7 @@ from typing import Any, Final, TypeAlias
 
 from attrs import evolve, field, frozen
 
-from pbj_rules.documents.fields.conclusions import Conclusions, Walk
+from pbj_rules.documents.fields.conclusions import Conclusions, Walk, find_triggered
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
@@ -20,7 +20,7 @@ from pbj_rules.inputs.places import values_at_places
 from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.runtime.tracking import Recall
 
-__all__ = ["Production", "chosen", "find_triggered", "productions"]
+__all__ = ["Production", "chosen", "productions"]
 
 Triggered: TypeAlias = Mapping[str, Sequence[int]]
 
@@ -208,16 +208,6 @@ def _name_extra(paper: PaperFields, decisions: Mapping[str, str]) -> str | None:
     if paper.off_row is not None and paper.off_row.is_open(decisions):
         return paper.off_row.title
     return None
-
-
-def find_triggered(result: Result, fields: Fields) -> Triggered:
-    """Return the supplementary papers that the decisions call for, each with the positions of those decisions."""
-    found: dict[str, list[int]] = {}
-    for at, decision in Walk(result).decided:
-        for paper, extra in fields.triggered_by.get((decision.id, decision.nilai), ()):
-            if not extra.status or extra.status == result.status:
-                found.setdefault(paper, []).append(at)
-    return found
 
 
 def _conclude(paper: PaperFields, walk: Walk, here: int) -> Conclusions:

@@ -310,7 +310,10 @@ class Profile:
         posts = (self.pejabat, *(unit.pejabat for unit in self.perangkat_daerah.values()))
         holders = (*(one for of in posts for one in of.items()), *((TEAM, one) for one in self.kelompok_kerja.values()))
         with_terms = tuple(role for role, holder in holders if has_terms(role, holder))
-        return Defaults(roles, officials, wordings, EVERY, dated, self._index_units(), methods, with_terms)
+        units, twins = self._index_units(), self.templates.definitions.twins
+        return Defaults(
+            roles, officials, wordings, EVERY, dated, units, methods, with_terms, twins.wordings, twins.phrases
+        )
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
         """Return the profile path and holder of a role: from the package's team, its unit, or the office."""
@@ -320,7 +323,8 @@ class Profile:
         """Score a case's bids by what its papers print. ``with_terms``: it makes the paper that sets the method."""
         fields = self.templates.fields
         usual = self.usual(fields.scoring.paper, case.paket) if fields.scoring and with_terms else {}
-        printed = evolve(case, paket={**self.usual("paket", case.paket), **case.paket})
+        package = self.defaults.follow_typed("paket", self.usual("paket", case.paket), case)
+        printed = evolve(case, paket={**package, **case.paket})
         found = score_with_usual(printed, fields, usual)
         return evolve(found, case=evolve(case, penyedia=found.case.penyedia))
 

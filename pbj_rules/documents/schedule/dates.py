@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.single_sheet import is_single_sheet
 from pbj_rules.documents.schedule.execution import list_interim_payments, read_execution
 from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing
 from pbj_rules.documents.schedule.stages import Tahap, Tenggat
+from pbj_rules.documents.schedule.steps import Step, list_triggered
 from pbj_rules.documents.timeline.fitting import Key
 from pbj_rules.documents.timeline.statements import EDGES, END, SCHEDULE, START, Statements, list_copies
 from pbj_rules.engine.case.exits import EXIT, get_exit_day
@@ -42,12 +43,14 @@ class Wish(NamedTuple):
         position: Of its row in the schedule.
         is_event: It says when that row took place, so later wishes move along with it.
         is_printed: False for a paper that the case has not reached.
+        turn: Its order among the papers of that row, as in `Step`.
     """
 
     day: date | None
     position: int
     is_event: bool
     is_printed: bool
+    turn: int = 0
 
 
 def name_edge(stage: str, round_: int, edge: str) -> Key:
@@ -109,6 +112,7 @@ class Dates:
         for key, day in list_decision_days(case, result, regulation):
             self._state(key, day)
         self._wish_for_papers()
+        self._wish_for_triggered(list_triggered(result, templates))
         self._wish_for_followers()
         self._read_stages()
         self._forget_leftovers()
@@ -258,6 +262,19 @@ class Dates:
             if paper.id == self.definitions.winner.appointment:  # the reserve's is due on the same row
                 for later, _, _ in list(list_copies(self.case.isian, paper.id))[number:]:
                     self._wish(Key(paper.id, later, DATE), wish)
+
+    def _wish_for_triggered(self, papers: Iterable[tuple[tuple[str, int], Step]]) -> None:
+        """Further copies, such as the answers to several objections, share the last decision's step."""
+        steps = dict(papers)
+        for (paper, number), step in list(steps.items()):
+            for later, _, _ in list_copies(self.case.isian, paper) if (paper, number + 1) not in steps else ():
+                steps.setdefault((paper, later), step)
+        for (paper, number), step in steps.items():
+            key = Key(paper, number, DATE)
+            self.wishes.pop(key, None)
+            day = self._find_last_open(self.planned.preferred[step.position])
+            is_typed = number <= len(list(list_copies(self.case.isian, paper)))
+            self._wish(key, Wish(day, step.position, True, is_typed, step.turn))
 
     def _wish_for_followers(self) -> None:
         for follower, step in self.definitions.papers.on_route.items():

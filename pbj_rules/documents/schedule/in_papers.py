@@ -158,7 +158,11 @@ def _build_timeline(proposals: Proposals, result: Result) -> Timeline:
                 closings[stage] = closing._replace(
                     day=day, place=f"isian.{name}", is_proposed=True, is_stretched=key in proposals.stretched
                 )
-    return Timeline(closings, stated.revised, tuple(_list_conflicts(proposals)))
+    unasked = {}
+    for key, wish in dates.wishes.items():
+        if wish.turn and not wish.is_printed:
+            unasked[key.owner, key.number] = propose_day(proposals.days[key])
+    return Timeline(closings, stated.revised, tuple(_list_conflicts(proposals)), unasked)
 
 
 def _list_conflicts(proposals: Proposals) -> Iterator[Conflict]:

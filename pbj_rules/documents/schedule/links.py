@@ -9,6 +9,7 @@ from itertools import pairwise, product
 
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import DATE, STAGE, Dates, name_edge
+from pbj_rules.documents.schedule.steps import Step
 from pbj_rules.documents.timeline.fitting import Key, Link
 from pbj_rules.documents.timeline.statements import END, SCHEDULE, START, count_cited
 from pbj_rules.engine.case.timeline import Timeline
@@ -26,10 +27,16 @@ def link_checks(dates: Dates, timeline: Timeline, level: Severity) -> Iterator[L
     terms, checks = dates.statements.terms, dates.regulation.pemeriksaan
     if terms.order_check in checks and checks[terms.order_check].tingkat is level:
         yield from _link_citations(dates, terms.order_check)
+    for name in terms.letters if level is Severity.WRONG else terms.recited:
+        for earlier, later in _pair(dates.select(name), dates.select(f"{name.partition('.')[0]}.{DATE}"), "senomor"):
+            yield Link(earlier, later)
+    if level is Severity.WRONG:
+        yield from _link_halts(dates)
     for check, spacings in terms.spacings.items():
         for spacing in spacings if check in checks else ():
             if level is (Severity.ASKED if spacing.asks else checks[check].tingkat):
-                yield from link_spacing(dates, timeline, spacing, check)
+                # An hour can still settle it, so it is no conflict between dates.
+                yield from link_spacing(dates, timeline, spacing, "" if spacing.closing else check)
 
 
 def link_spacing(dates: Dates, timeline: Timeline, spacing: Spacing, check: str = "") -> Iterator[Link]:
@@ -111,21 +118,29 @@ def link_stages(dates: Dates) -> Iterator[Link]:
 
 def link_order(dates: Dates) -> Iterator[Link]:
     """Papers follow those of the row before theirs, and stages start in the order of their table."""
-    rows: dict[int, list[Key]] = {}
+    rows: dict[Step, list[Key]] = {}
     for key, wish in dates.wishes.items():
         if key.entry == DATE and wish.is_event:
-            rows.setdefault(wish.position, []).append(key)
+            rows.setdefault(Step(wish.position, wish.turn), []).append(key)
     for before, after in pairwise(sorted(rows)):
         for earlier, later in product(rows[before], rows[after]):
             yield Link(earlier, later)
     for key, wish in dates.wishes.items():  # a paper that only accompanies a row is not dated after the next one
         if key.entry == DATE and not wish.is_event and key not in dates.stated and key.number == 1:
-            following = min((position for position in rows if position > wish.position), default=-1)
+            following = min((step for step in rows if step.position > wish.position), default=Step(-1))
             for later in rows.get(following, ()):
                 yield Link(key, later)
     starts = [name_edge(stage, 1, START) for stage in dates.regulation.tahapan]
     for earlier, later in pairwise(start for start in starts if start in dates.wishes):
         yield Link(earlier, later)
+
+
+def _link_halts(dates: Dates) -> Iterator[Link]:
+    """Nothing goes on before the paper that a decision calls for, such as the answer to an appeal."""
+    for key, wish in dates.wishes.items():
+        for later, other in dates.wishes.items() if wish.turn and wish.is_printed else ():
+            if later.entry == DATE and other.position > wish.position:
+                yield Link(key, later)
 
 
 def _link_citations(dates: Dates, check: str) -> Iterator[Link]:

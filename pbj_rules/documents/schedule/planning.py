@@ -57,6 +57,7 @@ class Givens(NamedTuple):
         changes: The spans that addenda and edits put in their place.
         held: The spans that fitting chose. They stand, but do not count as recorded.
         start: The first day, where an earlier plan has chosen it.
+        waived: The legal periods that a decision has abolished.
     """
 
     tables: tuple[tuple[Visit, Span], ...] = ()
@@ -64,6 +65,7 @@ class Givens(NamedTuple):
     execution: Execution = AS_SIGNED
     held: tuple[tuple[Visit, Span], ...] = ()
     start: date | None = None
+    waived: tuple[str, ...] = ()
 
 
 class Planned(NamedTuple):
@@ -128,7 +130,7 @@ def _scheduled(
         begun, walked, waits = evolve(case, tanggal=start), len(done.jalur), bool(done.menunggu)
         before = start - _ONE_DAY
         plan = _Plan(regulation, calendar, begun, walked, waits, known, before, tables, changes, execution, start)
-        plan.held = dict(givens.held)
+        plan.held, plan.waived = dict(givens.held), givens.waived
         return plan.laid(result, until_anchor=until_anchor)
 
     @cache
@@ -298,6 +300,7 @@ class _Plan:
     contracted: date | None = None
     anchor: Anchor | None = None
     held: Mapping[Visit, Span] = field(factory=dict)
+    waived: tuple[str, ...] = ()
     after_work: list[Tahap] = field(factory=list)
     overtaken: set[Visit] = field(factory=set)
 
@@ -557,7 +560,7 @@ class _Plan:
         """The days of a limit; none where what it is counted from is not known. ``start``: stated for its row."""
         known = [day for name in limit.sejak if (day := self.ends.get(name)) is not None]
         since = max(known, default=None) if limit.sejak else self.before
-        if since is None or limit.batas is Limit.BESIDE:
+        if since is None or limit.batas is Limit.BESIDE or limit.id in self.waived:
             return None
         key = limit.id, self.visits[limit.baris]
         stated = self.held.get(key) or self.find_span(key, since + _ONE_DAY)

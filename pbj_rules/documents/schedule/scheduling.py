@@ -21,7 +21,7 @@ from pbj_rules.documents.timeline.statements import END, SCHEDULE, START, Origin
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
-from pbj_rules.engine.regulation.deadlines import Edge
+from pbj_rules.engine.regulation.deadlines import Edge, Limit
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 from pbj_rules.runtime.tracking import Recall
@@ -135,7 +135,7 @@ class Scheduling:
                 turns += [position for position, _ in dates.list_periods(one.stage)]
         if dates.list_periods(terms.extension):
             turns += [position for position, _ in dates.list_periods(terms.bids)]
-        if self.result.status not in ("selesai", "menunggu"):
+        if self.result.status not in ("selesai", "menunggu") or self._waived:
             walked = [wish.position for key, wish in dates.wishes.items() if key.owner == STAGE]
             turns += sorted(walked)[-1:]
         return min(turns, default=None)
@@ -180,7 +180,24 @@ class Scheduling:
 
     def _plan(self, case: Case, givens: Givens) -> Planned:
         case = evolve(case, isian=drop_interim_payments(case, self.statements.terms.execution))
+        givens = givens._replace(waived=self._waived)
         return plan_rows(self.engine, self.calendar, case, self.result, givens, self.recall)
+
+    @cached_property
+    def _waived(self) -> tuple[str, ...]:
+        decided = {decision.id for decision in self.result.keputusan}
+        abolished = (limit.id for limit in self.regulation.tenggat.values() if limit.kecuali in decided)
+        return tuple(period for period in abolished if not self._is_held(period))
+
+    def _is_held(self, period: str) -> bool:
+        """An abolished period still runs if a paper announces it, or somebody has used it. Tables only forecast."""
+        if any(said.stage == period and said.day and said.origin >= Origin.ENTRY for said in self.statements.days):
+            return True
+        for limit in self.regulation.tenggat.values():
+            if limit.batas is Limit.BESIDE and period in limit.sejak and limit.baris in self.result.jalur:
+                return True
+        announcement = self.statements.terms.awaited.get(period, "").partition(".")[0]
+        return announcement in self.templates.files and self.templates.is_replacement(announcement)
 
 
 def _collect_givens(case: Case, statements: Statements) -> Givens:

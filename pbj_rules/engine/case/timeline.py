@@ -38,8 +38,12 @@ class Conflict(NamedTuple):
 
 
 class Timeline(NamedTuple):
-    """``closings``: by stage. ``revised``: the stages for which the master schedule no longer holds."""
+    """``closings``: by stage. ``revised``: the stages for which the master schedule no longer holds.
+
+    ``unasked``: the proposed dates of triggered papers, by id and number. Writing them in would ask for those papers.
+    """
 
     closings: Mapping[str, Closing]
     revised: tuple[str, ...] = ()
     conflicts: tuple[Conflict, ...] = ()
+    unasked: Mapping[tuple[str, int], date] = {}

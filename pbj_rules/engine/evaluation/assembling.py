@@ -17,6 +17,7 @@ from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.engine.evaluation.trace import PARTS_KEPT, Firing, Leg, Trace, said
 from pbj_rules.engine.language.tree import Symbol
 from pbj_rules.engine.regulation.citations import Basis, Citation
+from pbj_rules.engine.regulation.flow import list_rows_ahead
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Menunggu, Result, Status, Sumber, Versi
@@ -58,7 +59,9 @@ def assemble(
         jejak=tuple([step for leg in told for step in leg.steps]),
         peringatan=(
             *warnings,
-            *_left_over(regulation, case, [name for leg in told for name in leg.asked], trace, finished),
+            *_left_over(
+                regulation, case, [name for leg in told for name in leg.asked], trace, () if finished else path
+            ),
             *_overruled([firing for leg in told for firing in leg.derived], memory, trace),
             *_early_end(case, decisions),
             *(_blacklist_warnings(regulation, case, path, told, questions) if has_list else ()),
@@ -95,14 +98,16 @@ def awaited(program: Program, trace: Trace) -> tuple[Question, ...]:
 def passed_over(program: Program, memory: Memory, trace: Trace) -> tuple[Question, ...]:
     """What the decisions so far could have read and went on without: optional facts, each at its next visit."""
     reached = [(str(one.rule.stage), one.visit) for one in trace.firings if one.rule.asks]
+    presumed = {name for firing in trace.firings if firing.rule.branch for name in firing.rule.branch.meniadakan}
     found: dict[Symbol, Question] = {}
     for stage, visit in (*reached, (trace.stage, trace.visit)):
         decision = program.decision_at.get(stage)
         for symbol in program.regulation.list_answers(decision) if decision is not None else ():
             number = trace.get_number(stage, visit, symbol.name)
-            if not symbol.wajib and number == len(memory.answers.get(symbol.name, ())) + 1:
+            is_optional = not symbol.wajib or symbol.name in presumed
+            if is_optional and number == len(memory.answers.get(symbol.name, ())) + 1:
                 fact = program.regulation.fakta[symbol.name]
-                found.setdefault(symbol, Question.of(fact, program.get_row(stage).id, number))
+                found.setdefault(symbol, evolve(Question.of(fact, program.get_row(stage).id, number), wajib=False))
     return tuple(found.values())
 
 
@@ -127,7 +132,7 @@ class _Told:
 @cache_with_rules(PARTS_KEPT)
 def _told(regulation: Regulation, templates: frozenset[str], settings: frozenset[str], start: int, leg: Leg) -> _Told:
     """``settings``: the parameters that the case sets. ``start``: the number of the first step."""
-    decided = [firing for firing in leg if firing.rule.branch is not None]
+    decided = [firing for firing in leg if firing.rule.branch is not None and firing.rule.branch.dicatat]
     return _Told(
         tuple(row for firing in leg if (row := _row(firing))),
         tuple(_decision(regulation, firing, not settings.isdisjoint(firing.premises)) for firing in decided),
@@ -213,22 +218,43 @@ def _document(regulation: Regulation, firing: Firing, templates: frozenset[str])
 def _step(number: int, firing: Firing) -> Jejak:
     rule = firing.rule
     premises, conclusions = firing.said
-    return Jejak(number, rule.kind.value, rule.id, rule.row.id, firing.visit, premises, conclusions, rule.row.anomali)
+    kind = RuleKind.SKIP if rule.branch is not None and not rule.branch.dicatat else rule.kind
+    return Jejak(number, kind.value, rule.id, rule.row.id, firing.visit, premises, conclusions, rule.row.anomali)
 
 
-def _left_over(regulation: Regulation, case: Case, asked: list[str], trace: Trace, finished: bool) -> Iterator[str]:
-    """Answers of which there are more than visits, or that were never asked for."""
+def _left_over(
+    regulation: Regulation, case: Case, asked: list[str], trace: Trace, waiting: tuple[str, ...]
+) -> Iterator[str]:
+    """Yield a warning for the answers that the case can no longer use. ``waiting``: its path, unless it has ended."""
     asked += [point.peralihan.fakta for point in regulation.pengecualian.values() if point.peralihan]
     latest = next(reversed([*trace.numbers.values()]), {})
+    unused: dict[str, list[str]] = {}
     for name, answers in case.fakta.items():
         left = len(answers) - min(asked.count(name), latest.get(name, len(answers)))
-        if left > 0 and name in regulation.fakta:  # else it may serve the comparison with national law
-            rows = regulation.fakta[name].baris
-            why = "kasus selesai tanpa menanyakannya lagi" if finished else "kasus menunggu sebelum menanyakannya"
-            place = f" ({', '.join(rows)}): {why}" if rows else f": {regulation.id} tidak menanyakannya"
-            yield f"{left} jawaban `{name}` tidak terpakai{place}"
-        elif left > 0 and case.regulasi == IN_FORCE and not isinstance(answers[0], date):  # a day may choose the law
-            yield f"{left} jawaban `{name}` tidak terpakai: hukum yang berlaku pada hari kasus tidak menanyakannya"
+        reason = _explain_unused(regulation, case, name, waiting) if left > 0 else ""
+        if reason:
+            rows = regulation.fakta[name].baris if name in regulation.fakta else ()
+            place = f" ({', '.join(rows)})" if rows else ""
+            unused.setdefault(reason, []).append(f"{left} jawaban `{name}` tidak terpakai{place}")
+    if unused:
+        hint = f"; yang ditunggu `{trace.awaited[0].name}`" if waiting else ""
+        yield "; ".join(f"{', '.join(names)}: {reason}" for reason, names in unused.items()) + hint
+
+
+def _explain_unused(regulation: Regulation, case: Case, name: str, waiting: tuple[str, ...]) -> str:
+    """Return why no decision will read a further answer to a fact; empty if one still may."""
+    fact = regulation.fakta.get(name)
+    if fact is None and isinstance(case.fakta[name][0], date):  # a day may choose the law
+        return ""
+    if fact is None and case.regulasi == IN_FORCE:
+        return "hukum yang berlaku pada hari kasus tidak menanyakannya"
+    if fact is None:
+        return f"{regulation.id} tidak menanyakannya, kecuali untuk perbandingan; mungkin perlu `regulasi: {IN_FORCE}`"
+    if not fact.baris:
+        return f"{regulation.id} tidak menanyakannya"
+    if not waiting:
+        return "kasus selesai tanpa menanyakannya lagi"
+    return "kasus tidak akan menanyakannya lagi" if list_rows_ahead(regulation, waiting).isdisjoint(fact.baris) else ""
 
 
 def _overruled(derived: Iterable[Firing], memory: Memory, trace: Trace) -> Iterable[str]:

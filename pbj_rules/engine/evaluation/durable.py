@@ -199,7 +199,7 @@ class _Group:
         assert isinstance(term, Symbol)  # sums stand only in `hasil`
         name = term.name
         if name not in self._derived:
-            return Reference(_INPUT, self._declare(name, lambda values: _encode(values[name])))
+            return Reference(_INPUT, self._declare(name, lambda values: _encode(values.get(name, ""))))
         kind = f"turunan:{name}"
         alias = next((alias for alias, one in self._patterns.items() if one[0] == kind), f"f{len(self._patterns)}")
         self._patterns.setdefault(alias, (kind, [], False))

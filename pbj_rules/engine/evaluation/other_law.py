@@ -55,10 +55,12 @@ class _Reading:
     def visited(self, row: Row, visit: int, made: Mapping[str, str]) -> Iterator[Perbedaan]:
         """What differs at a visited row, where these decisions were made, and at the new rows that it leads to."""
         law = self.other.regulation
-        asked = [decision.id for decision in row.keputusan]
+        asked = [decision.id for decision in row.keputusan if not decision.is_occasional]
         there = law.find_row(row.id)
         kept = [decision.id for decision in there.keputusan] if there is not None else []
         gone: list[Decision | None] = [one for one in row.keputusan if one.id in made and one.id not in kept]
+        moved = {decision.id for decision in self.other.decision_at.values()} if gone else ()
+        gone = [decision for decision in gone if decision and not (decision.is_occasional and decision.id in moved)]
         for one in gone or ([None] if there is None else []):
             name = one.id if one is not None else ""
             if (point := law.ditiadakan.get(name) or law.ditiadakan.get(row.id)) is not None:
@@ -72,7 +74,8 @@ class _Reading:
                 before = made.get(decision.id)
                 awaited = decision.id in asked and before is None  # the case itself has not decided it yet
                 article = _article(decision, branch)
-                if value != before and not awaited and article is not None:
+                is_silent = decision.is_occasional and before is None and not (branch and branch.dicatat)
+                if value != before and not awaited and not is_silent and article is not None:
                     yield self.told(decision, there.id, visit, before, value, article)
                 if before or value:
                     self.decided[decision.id] = before or value

@@ -180,10 +180,17 @@ def program_for(regulation: Regulation, sop_id: str, goes_on: bool = False) -> P
         asks = tuple(one for one in regulation.with_inputs(decision.fakta) if one.source in CASE_FACTS)
         required = tuple(one for one in decision.fakta if one.wajib)
         rules += (
-            evolve(rule, needs=rule.needs if rule.decision else required, asks=() if rule.document else asks)
+            evolve(rule, needs=rule.needs if rule.decision else required, asks=_select_asked(rule, asks))
             for rule in own
         )
     return Program(regulation, start, sops, tuple(rules), decision_at)
+
+
+def _select_asked(rule: Rule, facts: tuple[Symbol, ...]) -> tuple[Symbol, ...]:
+    """A branch that decides nothing has no use for an optional answer that it does not name."""
+    if rule.branch is not None and not rule.branch.dicatat:
+        return tuple(fact for fact in facts if fact in rule.names)
+    return () if rule.document else facts
 
 
 def _enter_main_process(regulation: Regulation, sop_id: str) -> Sop:

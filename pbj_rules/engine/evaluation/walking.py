@@ -64,6 +64,7 @@ class Walker:
         stage, visit, status, caller, following = steps.first, 1, FINISHED, _NO_CALLER, ""
         visits = {stage: 1}
         decided: dict[str, str] = {}
+        presumed: dict[str, bool] = {}
         legs: list[Leg] = []
         counter = AnswerCounter() if program.shared else None
         numbers: dict[tuple[str, int], Mapping[str, int]] = {}
@@ -83,7 +84,7 @@ class Walker:
             for name in step.asked:
                 each = facts.answers.get(name, ())
                 number = visit if counter is None else counter.latest.get(name, visit)
-                given.append(each[number - 1] if number <= len(each) else None)
+                given.append(each[number - 1] if number <= len(each) else presumed.get(name))
             for name in step.constants:
                 given.append(facts.constants.get(name))  # faster than a generator for one or two
             for name in step.decisions:
@@ -96,9 +97,11 @@ class Walker:
                 legs.append(outcome.leg)
             if not outcome.stage:
                 return Trace(tuple(legs), stage, visit, status, outcome.missing, numbers)
-            _, _, stage, visit, status, caller, following, stretch, _, made = outcome
-            if made:
+            _, _, stage, visit, status, caller, following, stretch, branch, made = outcome
+            if branch is not None:
                 decided |= made
+                for name in branch.meniadakan:
+                    presumed[name] = False
             if stage[:3] == "di:":
                 visit = visits[stage] = visits.get(stage, 0) + 1
         raise looping(stage)

@@ -267,7 +267,7 @@ class _RuleParser(Parser[Condition]):
         if isinstance(left, AddDays) or isinstance(right, AddDays):
             raise self.error("penjumlahan hanya dipakai dalam `hasil`", start)
         for side in (left, right):
-            if isinstance(side, Symbol) and not side.wajib:
+            if isinstance(side, Symbol) and not side.wajib and side.type.kind is not Kind.CHOICE:
                 raise self.error(
                     f"`{side.name}` boleh tidak ada, jadi tidak dapat dibandingkan",
                     start,

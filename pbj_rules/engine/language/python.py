@@ -20,6 +20,7 @@ from pbj_rules.engine.language.tree import (
     Contains,
     Exists,
     IsEmpty,
+    Kind,
     Literal,
     Not,
     OneOf,
@@ -121,6 +122,8 @@ class Writer:
             case Symbol(name, Source.ELEMENT):
                 element, _, column = name.partition(".")
                 return item_of(name_of(element), column)
+            case Symbol(name, wajib=False) if term.type.kind is Kind.CHOICE:  # unanswered, it equals no word
+                return ast.Call(ast.Attribute(name_of("values"), "get", ast.Load()), [ast.Constant(name)], [])
             case Symbol(name):
                 return item_of(name_of("values"), name)
             case Literal(date() as day):

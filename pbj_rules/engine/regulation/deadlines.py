@@ -75,6 +75,7 @@ class Deadline:
         (),
     )
     hari_kerja: bool = key(Flag(), "ya bila harus berakhir pada hari kerja", False)
+    kecuali: str = key(ID, "keputusan yang, bila tercatat, meniadakannya selama naskah tidak menyebut harinya", "")
     bila_lewat: str = key(WORDS, "akibat hukumnya bila lewat tanpa jawaban", "")
     citation: Citation = inline(Citation)
 

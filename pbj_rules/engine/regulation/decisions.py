@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from operator import attrgetter
 from typing import Final
 
 from attrs import evolve, field
 
 from pbj_rules.engine.language.normal import requires
-from pbj_rules.engine.language.tree import Condition, Kind, Present, Source, Symbol, Term, symbols_of
+from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Term, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
 from pbj_rules.engine.regulation.known import CONDITION, ID, NAME, TARGET, TERM, Named, Single
 from pbj_rules.inputs.declarations import Made, beside, inline, key
-from pbj_rules.inputs.shapes import Choice, MapOf, Place, TupleOf, nearest
+from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
 from pbj_rules.runtime.records import frozen
 
 STATUSES: Final = ("gagal", "dibatalkan", "kembali", "ditolak")
@@ -30,10 +31,14 @@ class Branch:
     aturan: str = key(Single("aturan"), "id aturan, tunggal dalam peraturan")
     nilai: str = key(ID, "nilai keputusan")
     jika: Condition = key(CONDITION, "kondisi cabang")
-    lanjut: str = key(TARGET, "label baris tujuan, atau `selesai` di tabel yang tidak mencetak baris Selesai")
+    lanjut: str = key(TARGET, "label baris tujuan, atau `selesai`; tanpa ini seperti tanpa keputusan ini", "")
     citation: Citation = inline(Citation)
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
     hasil: Mapping[str, Term] = key(MapOf(TERM, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir", {})
+    dicatat: bool = key(Flag(), "tidak, bila cabang ini berarti tidak ada yang diputuskan", True)
+    meniadakan: tuple[str, ...] = key(
+        TupleOf(Named("fakta", NAME)), "fakta ya-tidak yang sesudahnya bernilai tidak, kecuali dijawab", ()
+    )
     teks: str = beside(lambda node, _: str(node.value["jika"].value))
     citations: Mapping[str, Citation] = field(factory=dict)
 
@@ -135,6 +140,11 @@ class Decision:
         read = [symbol for tree in trees for symbol in symbols_of(tree) if symbol.source in CASE_FACTS]
         return tuple(dict.fromkeys(read))
 
+    @property
+    def is_occasional(self) -> bool:
+        """Whether most cases pass it without a decision in their result."""
+        return not all(branch.dicatat for branch in self.cabang)
+
     def check(self, at: Place) -> None:
         """The letter of the text gives a value of the decision, from the facts that the decision asks for."""
         values = [branch.nilai for branch in self.cabang]
@@ -146,3 +156,29 @@ class Decision:
             if literal.nilai not in values:
                 remedy = nearest(literal.nilai, values) or "periksa daftar nilai"
                 here.note(f"nilai `{literal.nilai}` tidak dikenal", "", remedy)
+
+
+def direct_branches(decisions: Iterable[Decision], onward: str) -> tuple[Decision, ...]:
+    """Return a row's decisions with a target for every branch: that of the decision before it, else ``onward``."""
+    directed: list[Decision] = []
+    for decision in sorted(decisions, key=attrgetter("is_occasional")):
+        if all(branch.lanjut for branch in decision.cabang):
+            directed.append(decision)
+            continue
+        ways: dict[str, list[Condition]] = {}
+        for earlier in directed[-1].cabang if directed else ():
+            ways.setdefault(earlier.lanjut, []).append(earlier.jika)
+        branches: list[Branch] = []
+        for branch in decision.cabang:
+            branches += _direct_branch(branch, ways or {onward: []})
+        directed.append(evolve(decision, cabang=tuple(branches)))
+    return tuple(directed)
+
+
+def _direct_branch(branch: Branch, ways: Mapping[str, list[Condition]]) -> Iterator[Branch]:
+    if branch.lanjut or len(ways) == 1:
+        yield evolve(branch, lanjut=branch.lanjut or next(iter(ways)))
+        return
+    for target, conditions in ways.items():
+        name = f"{branch.aturan}-ke-{target.rpartition('/')[2]}"
+        yield evolve(branch, aturan=name, lanjut=target, jika=And((branch.jika, Or(tuple(conditions)))))

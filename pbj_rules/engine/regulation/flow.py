@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from typing import TypeVar
 
 from pbj_rules.engine.language.tree import Condition, Source, symbols_of
@@ -11,7 +11,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.errors import Problem
 
-__all__ = ["find_reachable", "flow_problems", "in_loop", "successors"]
+__all__ = ["find_reachable", "flow_problems", "in_loop", "list_rows_ahead", "successors"]
 
 _T = TypeVar("_T")
 
@@ -33,6 +33,18 @@ def successors(row: Row) -> tuple[str, ...]:
     if row.keputusan:
         return tuple(dict.fromkeys(branch.lanjut for branch in row.keputusan[-1].cabang if branch.lanjut != END))
     return (row.lanjut.baris,) if row.lanjut is not None else ()
+
+
+def list_rows_ahead(regulation: Regulation, path: Sequence[str]) -> set[str]:
+    """Return the ids of the rows that a waiting case may still come to, with the one at which it stands."""
+
+    def list_following(row_id: str) -> list[str]:
+        row = regulation.row(row_id)
+        entries = (regulation.get_entry(call).id for call in row.panggil)
+        return [*successors(row), *(entry for entry in entries if entry not in path)]
+
+    callers = [row_id for row_id in path if regulation.row(row_id).panggil]
+    return find_reachable([*path[-1:], *callers[-1:]], list_following)
 
 
 def _successors_without_status(row: Row) -> tuple[str, ...]:
@@ -136,8 +148,9 @@ def _asks(regulation: Regulation, row: Row) -> bool:
 def _disagreeing_decisions(sop: Sop) -> Iterator[Problem]:
     """All but the last decision of a row only decide; the row goes on by the last one alone."""
     for row in sop.baris.values():
-        targets = {branch.lanjut for decision in row.keputusan for branch in decision.cabang}
-        if len(row.keputusan) > 1 and len(targets) > 1:
+        regular = [decision for decision in row.keputusan if not decision.is_occasional]
+        targets = {branch.lanjut for decision in regular for branch in decision.cabang}
+        if len(regular) > 1 and len(targets) > 1:
             yield _problem(
                 row,
                 "beberapa keputusan dalam satu baris harus berlanjut ke baris yang sama",

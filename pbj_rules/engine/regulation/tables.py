@@ -10,7 +10,7 @@ from attrs import Factory, evolve, field
 
 from pbj_rules.engine.language.tree import Condition, Symbol, Term, symbols_of
 from pbj_rules.engine.regulation.citations import WORDS, Basis, Citation
-from pbj_rules.engine.regulation.decisions import STATUSES, Decision
+from pbj_rules.engine.regulation.decisions import STATUSES, Decision, direct_branches
 from pbj_rules.engine.regulation.known import CONDITION, END, LABEL, ROW, SHORT, TARGET, Named, Single, note_rows
 from pbj_rules.engine.regulation.referrals import Procedure
 from pbj_rules.inputs import Node
@@ -137,7 +137,7 @@ class Row:
     def check(self, at: Place) -> Row:
         if self.keputusan and self.jenis != "kegiatan":
             at.at("keputusan").note(f"baris `{self.jenis}` tidak memutuskan apa pun", "", "hapus `jenis:`")
-        if self.keputusan and self.lanjut:
+        if self.lanjut and not all(decision.is_occasional for decision in self.keputusan):
             at.at("lanjut").note("baris keputusan berlanjut menurut cabangnya", "", "hapus `lanjut:`")
         if self.keputusan and self.panggil:
             at.at("panggil").note("baris keputusan tidak memanggil SOP lain", "", "pisahkan barisnya")
@@ -223,12 +223,16 @@ class Sop:
             if row.lanjut is None and not row.keputusan and row.jenis != "selesai":
                 onward = Transition(baris=following.id, dasar=Basis.ORDER)
                 rows[row.label] = evolve(row, lanjut=onward)
+        below = [*(row.id for row in self.baris.values()), END][1:]
         for number, row in enumerate(self.baris.values()):
             if row.ends and self.closing is not None:
                 remedy = f"lanjutkan ke baris {self.closing.label}"
                 at.at("baris", number).note("alur SOP ini berakhir pada baris Selesai yang tercetak", "", remedy)
             if row.lanjut is not None and row.lanjut.baris == END:
                 rows[row.label] = evolve(row, lanjut=None)
+            if row.keputusan:
+                target = row.lanjut.baris if row.lanjut is not None else below[number]
+                rows[row.label] = evolve(row, lanjut=None, keputusan=direct_branches(row.keputusan, target))
         noted = at.has("kolom_keterangan") or not any(row.keterangan for row in rows.values())
         return evolve(self, baris=rows, kolom_keterangan=self.kolom_keterangan if noted else True)
 

@@ -130,7 +130,10 @@ class Differences:
         if part == "pejabat":
             holder = defaults.resolve_official(case, name)
             return has_terms(name, holder) or read_place(evolve(case, pejabat={name: holder}), place) == issued
-        return part == "paket" and bool(defaults.find_usual(part, case.paket).get(name) == issued)
+        if part != "paket":
+            return False
+        usual = defaults.follow_typed(part, defaults.find_usual(part, case.paket), case)
+        return bool(usual.get(name) == defaults.follow_typed(part, {name: issued}, case)[name])
 
     def compare_stored(self, key: PaperKey, released: Collection[PaperKey] = ()) -> dict[str, Difference]:
         """Return where a paper's values differ from its case, printed or not, were ``released`` corrected."""

@@ -226,10 +226,10 @@ class CaseChecks:
         """For checks and validation. Rendering has a graph of its own, as it counts the blanks that it meets."""
         from pbj_rules.documents.papers.checked_values import CheckedGraph
         from pbj_rules.documents.papers.graph import ValueGraph
+        from pbj_rules.documents.schedule.steps import find_steps
 
-        return CheckedGraph(
-            ValueGraph(self.case, self.drafting.profile, None, self.drafting.productions, memo=self._parties)
-        )
+        graph = ValueGraph(self.case, self.drafting.profile, None, self.drafting.productions, memo=self._parties)
+        return CheckedGraph(graph, steps=find_steps(self.drafting.evaluated, self.regulation, self.office.templates))
 
     @cached_property
     def _parties(self) -> Memo:

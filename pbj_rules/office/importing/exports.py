@@ -122,12 +122,13 @@ def complete_portal_columns(
 
 
 def excuse_mixed_kind(record: Record, fields: Iterable[Field | None], place: str = "jenis") -> Record:
-    """A package of several known kinds is taken without one, to be chosen later."""
+    """A package of several known kinds, or with its type of swakelola in that column, is taken without a kind."""
     if not any(problem.path == place for problem in record.problems):
         return record
     choices = next(field.choices for field in fields if field and field.place == place)
     parts = [part for part in re.split("[;,]", str(record.cells[place])) if part.strip()]
-    if not parts or not all(normalize_heading(part) in choices for part in parts):
+    methods = tuple(map(normalize_heading, get_implied_methods().values()))
+    if not parts or not all(name in choices or name.startswith(methods) for name in map(normalize_heading, parts)):
         return record
     return evolve(record, problems=tuple(problem for problem in record.problems if problem.path != place))
 

@@ -44,7 +44,11 @@ class Headings:
         columns = self.target.columns
         names = {normalize_heading(name): one.place for one in columns for name in (one.place, one.title)}
         bill = bill_aliases(columns, load_aliases("rab", self.folder))
-        return bill | names | load_aliases(self.target.place, self.folder)
+        places = {column.place for column in columns} if self.target.in_paper else ()
+        periods = {name: place for name, place in load_aliases("masa", self.folder).items() if place in places}
+        if periods and columns[0].kind == "teks":  # the column of the stage has another key in each paper
+            periods |= {name: columns[0].place for name, place in load_aliases("masa").items() if place == "_nama"}
+        return bill | periods | names | load_aliases(self.target.place, self.folder)
 
     @use_own_arithmetic
     def find_tables(self, source: Source, account: Account) -> list[Table]:

@@ -33,6 +33,7 @@ from pbj_rules.office.importing.exports import (
     excuse_mixed_kind,
     is_cancelled,
 )
+from pbj_rules.office.importing.hours import add_hours
 from pbj_rules.office.importing.package_rows import read_package_rows
 from pbj_rules.office.importing.row_doubts import find_doubt, list_remark_columns
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
@@ -159,7 +160,9 @@ def read_rows(
             values = values and titled[row.sheet] | values
             values = {AGENCY: answers.agency} | values if values and answers.agency else values
         elif target.place == BIDDERS_PLACE:
-            values, reason = adjust_bidder(values), _check_tender(row, tender, len(tenders))
+            values, reason = adjust_bidder(add_hours(target, row, account)), _check_tender(row, tender, len(tenders))
+        else:
+            values = add_hours(target, row, account)
         if (reason and not is_ticked) or not (values or row.problems):
             account.skip(row.line, reason or "tidak ada isi di kolom yang dipakai", row.sheet)
             continue
@@ -273,7 +276,7 @@ def _read_packages(table: Table, account: Account) -> Iterator[tuple[reader.Reco
     for row in read_package_rows(table, table.converter, account, window=MAX_ROWS):
         record = table.converter.convert(row)
         if (excused := excuse_mixed_kind(record, table.fields)) is not record:
-            account.note("Paket berjenis campuran diambil tanpa jenis. Pilih jenisnya di halaman paket itu.")
+            account.note("Paket berjenis campuran diambil tanpa jenis, begitu pula swakelola. Pilih di halamannya.")
         yield excused, row.doubt
 
 

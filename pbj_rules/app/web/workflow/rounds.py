@@ -26,7 +26,7 @@ from pbj_rules.app.web.schema_parts import (
     describe_object,
 )
 from pbj_rules.app.workflow.closing import REOPENED, list_payments
-from pbj_rules.documents.papers.production import find_triggered
+from pbj_rules.documents.fields.conclusions import find_triggered
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Either, Field, Flag, MapOf, Record, Text, parse_shape

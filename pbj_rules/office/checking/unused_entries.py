@@ -1,0 +1,168 @@
+"""Finds what is typed for papers that the case does not make, and can no longer make."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from difflib import SequenceMatcher
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.declared import Extra, Fields, key_of
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.production import is_stated
+from pbj_rules.documents.papers.rendering import make_loader
+from pbj_rules.documents.timeline.statements import list_copies
+from pbj_rules.engine.regulation.flow import list_rows_ahead, successors
+from pbj_rules.errors import Refusal
+
+if TYPE_CHECKING:
+    from pbj_rules.office.case_view import CaseView
+
+
+_LIKELY: Final = 0.55  # `spp` for `spmk` is just above it
+
+
+@frozen(eq=False)
+class UnusedEntries:
+    """Compares the entries of a case with its papers."""
+
+    view: CaseView
+
+    def list_warnings(self) -> Iterator[str]:
+        """Yield a warning for each paper that no case can get, and one for all other unused entries."""
+        unused: list[str] = []
+        for paper, given in self.view.entered.isian.items():
+            if given in (None, []):
+                continue
+            if cause := self._explain_refusal(paper):
+                yield f"naskah `{paper}` diminta, tetapi tidak dibuat: {cause}"
+            elif paper in self._fields.papers and paper not in self._fields.shared:
+                unused += self._describe_copies(paper)
+        if unused:
+            yield f"isian berikut tidak terpakai, karena kasus ini tidak membuat naskahnya: {'; '.join(unused)}"
+
+    @property
+    def _fields(self) -> Fields:
+        return self.view.office.templates.fields
+
+    def _explain_refusal(self, paper: str) -> str:
+        """Return what is wrong with the declaration of an office's own paper."""
+        if paper in self._made or paper not in self.view.office.templates.files or paper not in self._fields.papers:
+            return ""
+        extra, is_of_row = self._fields.papers[paper].extra, paper in self.view.regulation.dokumen
+        if paper in self._fields.shared and (not is_of_row or _has_own_occasion(paper, extra)):
+            return "id itu nama isian bersama; beri naskahnya id lain"
+        if extra is None and not is_of_row and paper not in SHIPPED.files:
+            return f"tidak ada baris yang membuatnya; tulis `pelengkap` dalam isian/{paper}.yaml"
+        return ""
+
+    def _describe_copies(self, paper: str) -> Iterator[str]:
+        extra = self._fields.papers[paper].extra
+        for number, place, entries in list_copies(self.view.entered.isian, paper):
+            if number <= self._made[paper] or paper in self._ahead:
+                continue
+            if extra is not None:
+                yield f"`{place}` (dibuat {extra.when})"
+                continue
+            typed = [name for name in entries if is_stated({name: entries[name]})]
+            if paper in self._missed and "tanggal" not in typed and "nomor" not in typed:
+                continue
+            names = [name for name in typed if self._made[paper] or not self._is_read(paper, name)]
+            if names:
+                places = [place] if names == typed and len(names) > 2 else [f"{place}.{name}" for name in names]
+                yield ", ".join(f"`{place}`" for place in places) + self._suggest(paper, names)
+
+    @cached_property
+    def _made(self) -> Counter[str]:
+        return Counter(paper.id for paper in self.view.productions)
+
+    @cached_property
+    def _ahead(self) -> set[str]:
+        """The papers that a waiting case may still come to."""
+        result, regulation = self.view.evaluated, self.view.regulation
+        if not result.menunggu:
+            return set()
+        if not result.jalur:
+            return set(self._fields.papers)
+        rows = map(regulation.row, list_rows_ahead(regulation, result.jalur))
+        papers = {paper.id for row in rows for paper in row.dokumen}
+        return papers | {paper.id for paper in self._fields.papers.values() if paper.extra or paper.off_row}
+
+    @cached_property
+    def _missed(self) -> set[str]:
+        """The papers of the step before which the case failed. Their words were prepared, and record no act."""
+        result, regulation = self.view.evaluated, self.view.regulation
+        if result.status != "gagal" or not result.keputusan:
+            return set()
+        rows = successors(regulation.row(result.keputusan[-1].baris))
+        return {paper.id for row in rows for paper in regulation.row(row).dokumen}
+
+    def _is_read(self, paper: str, name: str) -> bool:
+        """Return whether another paper takes over an entry, cites it, or computes from it."""
+        readers = self._made.keys() | self._ahead
+        for own, other in self.view.office.templates.definitions.twins.aliases.items():
+            if other == f"{paper}.{name}" and own.partition(".")[0] in readers:
+                return True
+        if self._fields.standing_for(paper, self.view.case.isian) != paper:
+            return False
+        if self._fields.scoring is not None and paper == self._fields.scoring.paper and self.view.case.penyedia:
+            return True
+        if {f"{key_of(paper)}.{name}", key_of(paper)} & self._formula_inputs or self._is_scheduled(paper, name):
+            return True
+        if all(entry.name != name for entry in self._fields.common):
+            return False
+        cited = self.view.regulation.naskah_berurutan
+        return any(paper in cited.get(reader, ()) for reader in readers) or key_of(paper) in self._template_names
+
+    def _is_scheduled(self, paper: str, name: str) -> bool:
+        """A schedule from an earlier procedure dates the stages of this one."""
+        master = self.view.office.templates.definitions.stages.master
+        stages = {stage.selama.partition("/")[0] for stage in self.view.regulation.tahapan.values()}
+        return (
+            paper == master
+            and name != "nomor"
+            and any(row.partition("/")[0] in stages for row in self.view.evaluated.jalur)
+        )
+
+    @cached_property
+    def _formula_inputs(self) -> set[str]:
+        """What formulas read of earlier papers: `paper.entry`, or `paper` for the whole."""
+        readers = [
+            self._fields.papers[paper] for paper in (self._made.keys() | self._ahead) & self._fields.papers.keys()
+        ]
+        formulas = [formula for paper in readers for formula in paper.derived]
+        formulas += [formula for shared in self._fields.shared.values() for formula in shared.derived]
+        paths = (name.split(".") for formula in formulas for name in formula.looks_at)
+        return {".".join(path[1:3]) for path in paths if path[0] == "sebelumnya"}
+
+    @cached_property
+    def _template_names(self) -> set[str]:
+        load, names = make_loader(self.view.profile), set[str]()
+        for paper in self.view.productions:
+            names |= self._fields.papers[paper.id].variables
+            with Refusal():  # rendering reports a broken template
+                names |= load(paper).variables
+        return names
+
+    def _suggest(self, paper: str, names: list[str]) -> str:
+        """Name the paper that was probably meant: one of a similar id that has these entries."""
+        if self._made[paper]:
+            return f" (hanya {self._made[paper]} yang dibuat)"
+        scores = {}
+        for other in self._made:
+            shared = {entry.name for entry in self._fields.entries_of(other)}.intersection(names)
+            own = shared - {entry.name for entry in self._fields.common}
+            scores[other] = (
+                SequenceMatcher(None, paper, other).ratio() + other.startswith(paper) + len(own) / len(names) / 2
+            )
+        likely = max(scores, key=scores.__getitem__, default="")
+        return f" (mungkin maksudnya `isian.{likely}`)" if likely and scores[likely] > _LIKELY else ""
+
+
+def _has_own_occasion(paper: str, extra: Extra | None) -> bool:
+    """Shared entries are also typed for other papers. They ask for one only where an office declared its own."""
+    shipped = SHIPPED.fields.papers[paper].extra if paper in SHIPPED.fields.papers else None
+    return extra is not None and (shipped is None or extra.when != shipped.when)
