@@ -92,6 +92,7 @@ temuan: # arti temuan pemeriksaan bagi penerbitan
   umum: [naskah-mendahului-peristiwanya, satu-fakta-dua-nilai] # diam bila pemeriksaan lain sudah menunjuk tempat yang sama
   hanya_menahan: # naskah lain yang mencetak nilainya tetap benar
     pembayaran-terakhir-sebelum-serah-terima: [ba-pembayaran]
+    kontrak-melewati-tahun-anggaran: [sppbj, kontrak, spk, surat-pesanan, spmk, spp]
     aset-melebihi-yang-diterima: [penyerahan-ke-pa]
   # Di halaman, alasannya harus menyebut keputusan yang mencabut sanksi itu: salah satu kata ini, dan nomornya.
   sanksi: [pemenang-dalam-daftar-hitam, peserta-dalam-daftar-hitam-tidak-gugur, pesanan-kepada-daftar-hitam]
@@ -336,7 +337,8 @@ jadwal:
   penutup: [ba-tender-gagal] # paling akhir di antara yang dipicu bersama
   bebas_urutan: # boleh mendahului atau menyusul barisnya; yang dirujuknya tetap diperiksa
     [sk-pokja, sk-pejabat-pengadaan, pakta-integritas, surat-jaminan, penilaian-kinerja-penyedia, ba-persiapan-pelaksanaan, ba-pemeriksaan-bersama,
-     ba-pembayaran, pembayaran-swakelola, kuitansi, sp-pemeriksaan-administratif, surat-tugas-jf, surat-tugas-pendampingan, tembusan-hasil]
+     ba-pembayaran, pembayaran-swakelola, kuitansi, sp-pemeriksaan-administratif, surat-tugas-pendampingan, tembusan-hasil, penilaian-katalog,
+     survei-harga, justifikasi-penunjukan]
   # Tanggal yang sudah lewat ketika naskahnya ditulis. Tanggal surat, `x_tanggal`, dibaca juga dari teks isian `x`.
   surat_dirujuk:
     [hasil-periksa-administratif.perbaikan_tanggal, ba-periksa-administratif.perbaikan_tanggal, ba-pembayaran.tagihan_tanggal,
@@ -345,7 +347,11 @@ jadwal:
      ba-pemeriksaan-hasil.laporan_penyedia_tanggal, kontrak-swakelola.kesepakatan_tanggal, ba-keadaan-kahar.pemberitahuan_tanggal,
      permohonan-pemilihan.rka_dpa_tanggal, spk.undangan_tanggal, spk.bahpl_tanggal, surat-pesanan.penetapan_pa_tanggal]
   peristiwa_disebut:
-    [jawaban-sanggah.tanggal_sanggah, jawaban-sanggah-banding.tanggal_sanggah_banding]
+    [jawaban-sanggah.tanggal_sanggah, jawaban-sanggah-banding.tanggal_sanggah_banding, jawaban-sanggah-banding.tanggal_jawaban_sanggah,
+     jawaban-sanggah-kualifikasi.tanggal_sanggah, ba-keadaan-kahar.berakhir, bahp.ringkasan.tanggal, laporan-analisa-penyedia.sumber.tanggal,
+     laporan-hasil-pemilihan.kronologi.tanggal, laporan-prakualifikasi-gagal.kronologi.tanggal, laporan-kinerja.tanggal_rapat,
+     laporan-swakelola.selesai, penilaian-katalog.ditelusuri, surat-peringatan.rapat, survei-harga.harga.dilihat,
+     usulan-daftar-hitam.tanggal_pemutusan]
   # Tenggat yang selalu diusulkan pada hari kerja.
   harus_hari_kerja: [pengumuman-pemenang.sanggah_akhir, pengumuman-kualifikasi.sanggah_akhir, undangan-tender-cepat.batas_akhir]
 
@@ -431,6 +437,8 @@ jadwal:
       - {dari: [ba-penetapan-pemenang.tanggal], sampai: [penyedia.keluar.tanggal], pasangan: semua}
     tender-berjalan-selama-sanggah-banding: # Perbup tidak mempunyai baris untuknya
       - {dari: [jawaban-sanggah-banding.tanggal], sampai: [laporan-hasil-pemilihan.tanggal, sppbj.tanggal], pasangan: semua}
+    naskah-mendahului-peristiwanya: # naskah pelengkap yang tidak mempunyai baris sendiri
+      - {dari: [spmk.tanggal], sampai: [ba-persiapan-pelaksanaan.tanggal]}
     sanggah-banding-tidak-runtut:
       - {dari: ["jawaban-sanggah[1].tanggal"], sampai: [jawaban-sanggah-banding.tanggal_sanggah_banding], pasangan: semua}
     serah-terima-sebelum-mulai:
@@ -535,7 +543,6 @@ jadwal:
     - {dari: [kak-swakelola.tanggal], sampai: [kak-swakelola.mulai]}
     - {dari: [kontrak-swakelola.tanggal], sampai: [kontrak-swakelola.mulai]}
     - {dari: [kontrak-swakelola.tanggal], sampai: [kak-swakelola.mulai], kecuali_diketik: [kontrak-swakelola.mulai]}
-    - {dari: [laporan-swakelola.selesai], sampai: [laporan-swakelola.tanggal], pasangan: senomor}
 
 # Ditulis seperti `besaran` dalam pemeriksaan.yaml, tetapi menurut namanya. Yang senama dalam aturan/pemeriksaan.yaml didahulukan.
 #   bila     butir pertama yang syaratnya benar dipakai; tanpa `bila`, selalu benar

@@ -78,7 +78,7 @@ turunan:
         - {bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: negosiasi-gagal}
         - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: hasil-ditolak-pa}
         - {bila: {banyak_keluar: {ada: ya, di_atas: 0}, pemenang.nama: {ada: tidak}}, maka: tanpa-cadangan}
-  sebab_diputus: {judul: yang gagal adalah pemilihan ini sendiri, tabel: {baris: [{bila: {kode_sebab: {ada: ya}}, maka: true}, {maka: false}]}}
+  gagal_sendiri: {judul: yang gagal adalah pemilihan ini sendiri, tabel: {baris: [{bila: {kode_sebab: {ada: ya}}, maka: true}, {maka: false}]}}
   bunyi_sebab: {sertakan: sebab_gagal}
   langkah_diputus:
     judul: tindak lanjut yang diputuskan

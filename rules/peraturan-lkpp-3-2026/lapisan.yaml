@@ -1032,6 +1032,21 @@ pengecualian:
           hari_kerja: ya
           bila_lewat: KPA dianggap menerima sanggah banding
           kutipan: Dalam hal KPA tidak memberikan jawaban sanggah banding maka KPA dianggap menerima sanggah banding.
+      dasar_pemeriksaan:
+        - id: waktu-sanggah-banding
+          menurut:
+            - {tempat: Lampiran II 4.2.13 huruf a, kutipan: selambat-lambatnya 5 (lima) hari kalender setelah jawaban sanggah dimuat}
+            - {tempat: Lampiran II 4.2.13 huruf d, kutipan: paling lambat 14 (empat belas) hari kalender}
+      pemeriksaan:
+        - id: sanggah-banding-di-luar-waktunya
+          tingkat: periksa
+          dasar: [waktu-sanggah-banding]
+          temuan:
+            - setiap: b dalam jawaban-sanggah-banding
+              bila: hari dari b.tanggal_jawaban_sanggah sampai b.tanggal_sanggah_banding > 5
+              pesan: "Sanggah banding diajukan {b.tanggal_sanggah_banding}, lebih dari 5 hari sesudah jawaban sanggah {b.tanggal_jawaban_sanggah}. Kecuali hari terakhirnya libur, itu pengaduan."
+            - bila: sanggah_banding = tidak-dijawab dan hari dari jawaban-sanggah.tanggal sampai ba-tender-gagal.diketik.tanggal <= 14
+              pesan: "KPA dianggap menerima sanggah banding pada {ba-tender-gagal.tanggal}, padahal 14 hari sejak jawaban sanggah {jawaban-sanggah.tanggal} belum lewat."
       fakta:
         - id: sanggah_banding
           nilai: [tidak-ada, jaminan-tidak-benar, ditolak, diterima, tidak-dijawab]
@@ -1093,6 +1108,15 @@ pengecualian:
         - id: negosiasi_tercapai
           pertanyaan: >-
             Apakah negosiasi biaya mencapai kesepakatan dengan pemenang atau, bila tidak, dengan salah satu pemenang cadangan?
+      dasar_pemeriksaan:
+        - {id: pedoman-negosiasi-cadangan, menurut: [{tempat: Lampiran I 4.2.10 huruf a, kutipan: *tanpa-kesepakatan}]}
+      pemeriksaan:
+        - id: seleksi-gagal-sebelum-cadangan
+          tingkat: periksa
+          dasar: [pedoman-negosiasi-cadangan]
+          setiap: p dalam urut_peringkat
+          bila: ada negosiasi_tercapai dan negosiasi_tercapai = tidak dan p.ke = 2 dan ada p.nama
+          pesan: "Negosiasi dijawab tidak tercapai, padahal masih ada {p.nama}. Seleksi baru gagal setelah semua cadangan diajak bernegosiasi."
       sop:
         - sop: tender-seleksi
           baris:
@@ -1140,6 +1164,21 @@ pengecualian:
           bila_lewat: PA/KPA yang merangkap PPK dianggap menyetujui hasil pemilihan
           kutipan: >-
             Dalam hal PA/KPA tidak menyampaikan jawaban sampai waktu yang ditentukan, maka dianggap menyetujui hasil pemilihan.
+      dasar_pemeriksaan:
+        - id: waktu-penolakan-hasil
+          menurut:
+            - {tempat: Lampiran I 6.1, kutipan: disertai dengan alasan dan bukti dalam waktu 5 (lima) hari kerja}
+            - {tempat: Lampiran I 6.1, kutipan: atau tender/seleksi ulang paling lambat 6 (enam) hari kerja}
+      pemeriksaan:
+        - id: penolakan-hasil-terlambat
+          tingkat: periksa
+          dasar: [waktu-penolakan-hasil]
+          nilai: {lama: hari kerja dari laporan-hasil-pemilihan.tanggal sampai keputusan-reviu-hasil.tanggal}
+          temuan:
+            - bila: hasil_disetujui = tidak dan pa_merangkap_ppk = tidak dan lama > 5
+              pesan: "Hasil pemilihan ditolak {lama} hari kerja sesudah dilaporkan; paling lama 5 hari kerja."
+            - bila: hasil_disetujui = tidak dan pa_merangkap_ppk = ya dan lama > 6
+              pesan: "Hasil pemilihan ditolak {lama} hari kerja sesudah dilaporkan; sesudah 6 hari kerja PA/KPA dianggap menyetujuinya."
       fakta:
         - id: hasil_disetujui
           pertanyaan: >-

@@ -1069,7 +1069,7 @@ pemeriksaan:
           tidak ada batas_penawaran dan ada jumlah_penawaran dan ba-tender-gagal.tanggal < batas_pemasukan
           dan (ba-tender-gagal.kurang_penawaran = ya atau ba-tender-gagal.tanggal >= pengumuman-tender.tanggal atau ada undangan-tender-cepat)
         pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sebelum batas akhir pemasukan penawaran {batas_pemasukan}, padahal penawarannya sudah dihitung."
-      - bila: ba-tender-gagal.sebab_diputus = ya dan ba-tender-gagal.tanggal < pengumuman-tender.tanggal
+      - bila: ba-tender-gagal.gagal_sendiri = ya dan ba-tender-gagal.tanggal < pengumuman-tender.tanggal
         pesan: "Pemilihan dinyatakan gagal {ba-tender-gagal.tanggal}, sebelum diumumkan {pengumuman-tender.tanggal}."
       - bila: ada jumlah_peserta dan laporan-prakualifikasi-gagal.tanggal < pengumuman-prakualifikasi.unggah_selesai
         pesan: "Prakualifikasi dilaporkan gagal {laporan-prakualifikasi-gagal.tanggal}, sebelum pemasukan dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}, padahal pesertanya sudah dihitung."
@@ -1150,6 +1150,15 @@ pemeriksaan:
       - setiap: n dalam peristiwa_disebut
         bila: n.tanggal_disebut > n.tanggal
         pesan: "{n.judul} bertanggal {n.tanggal} menyebut yang belum terjadi: {n.isian} {n.tanggal_disebut}."
+      - setiap: n dalam penyerahan-ke-pa
+        bila: n.tanggal < bast-pertama.tanggal
+        pesan: "{n.judul} bertanggal {n.tanggal}, sebelum serah terima dari penyedia {bast-pertama.tanggal}."
+      - bila: ba-evaluasi.tanggal < pengumuman-hasil-teknis.tanggal
+        pesan: "Evaluasi selesai {ba-evaluasi.tanggal}, sebelum hasil teknisnya diumumkan {pengumuman-hasil-teknis.tanggal}."
+      - bila: ba-persiapan-pelaksanaan.tanggal < spmk.tanggal
+        pesan: "Rapat persiapan pelaksanaan {ba-persiapan-pelaksanaan.tanggal} mendahului SPMK {spmk.tanggal}."
+      - bila: usulan-daftar-hitam.tanggal < pemutusan-kontrak.tanggal
+        pesan: "Sanksi diusulkan {usulan-daftar-hitam.tanggal}, sebelum kontraknya diputus {pemutusan-kontrak.tanggal}."
   - id: sanggah-banding-tidak-runtut
     tingkat: periksa
     dasar: [urutan]

@@ -456,6 +456,11 @@ class Package:
         return (*(one.pesan for one in self.pending if one.perubahan), *self.moved, *self.doubts)
 
     @property
+    def unused(self) -> tuple[str, ...]:
+        """The warnings of its result about answers and entries that it can no longer use."""
+        return tuple(warning for warning in self.result.peringatan if "tidak terpakai" in warning)
+
+    @property
     def doubts(self) -> tuple[str, ...]:
         """A warning for each value that has another reading."""
         return self.typed.doubts

@@ -105,7 +105,7 @@ def _list_cells(paper: Row, entry: str) -> Iterator[tuple[Row, str]]:
     if not table:
         yield paper, entry
         return
-    for number, row in enumerate(paper[table] or (), 1):
+    for number, row in enumerate(paper["diketik"].get(table) or (), 1):  # composed rows repeat other papers
         yield Row(row, f"{paper.path}.{table}[{number}]"), column
 
 

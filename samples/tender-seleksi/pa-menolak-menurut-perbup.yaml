@@ -1,0 +1,6 @@
+# Perbup tidak mengatur penolakan PA/KPA; ditafsirkan bahwa tender gagal.
+kasus: pa-menolak-menurut-perbup
+sop: tender-seleksi
+tanggal: 2020-04-01
+paket: {jenis: konstruksi, pagu: 120000000000}
+fakta: {perubahan_dokumen: [], jumlah_penawaran: 3, jawaban_pa: menolak}

@@ -1,0 +1,15 @@
+# Dua penawaran masuk dalam perpanjangan: masa sanggah tetap diadakan.
+kasus: pedoman-dua-penawar-setelah-perpanjangan
+sop: tender-seleksi
+regulasi: peraturan-lkpp-3-2026
+tanggal: 2026-12-02
+paket: {jenis: barang, pagu: 900000000}
+fakta:
+  perubahan_dokumen: []
+  jumlah_penawaran: 0
+  jumlah_penawaran_perpanjangan: 2
+  tanggal_pengumuman: 2026-11-16
+  pemilik_manfaat_sama: tidak
+  sebab_gagal: tidak-ada
+  penawaran_lulus: lainnya
+  ada_sanggah: tidak
