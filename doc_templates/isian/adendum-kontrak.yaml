@@ -32,8 +32,8 @@ isian:
       satuan: {judul: satuan, tipe: teks}
       semula: {judul: volume semula, tipe: bilangan}
       menjadi: {judul: volume menjadi, tipe: bilangan}
-      harga_satuan: {judul: harga satuan, tipe: rupiah}
-  nilai_baru: {judul: nilai kontrak setelah adendum, tipe: rupiah, utama: true}
+      harga_satuan: {judul: harga satuan (sebelum PPN hanya bila butir kontrak demikian), tipe: rupiah}
+  nilai_baru: {judul: nilai kontrak setelah adendum (termasuk PPN), tipe: rupiah, utama: true}
   selesai_baru: {judul: tanggal selesai setelah adendum, tipe: tanggal, utama: true}
   tanpa_denda_sampai: {judul: hari terakhir tanpa denda keterlambatan, tipe: tanggal}
   jaminan_baru: {judul: jaminan pelaksanaan berlaku sampai, tipe: tanggal}

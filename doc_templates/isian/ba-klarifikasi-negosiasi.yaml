@@ -24,8 +24,8 @@ isian:
     tipe: daftar
     kolom:
       uraian: {judul: butir pekerjaan, tipe: paragraf}
-      semula: {judul: harga semula, tipe: rupiah}
-      menjadi: {judul: harga hasil negosiasi, tipe: rupiah}
+      semula: {judul: harga semula (termasuk PPN), tipe: rupiah}
+      menjadi: {judul: harga hasil negosiasi (termasuk PPN), tipe: rupiah}
   alasan_tanpa_negosiasi: {judul: alasan tidak ada negosiasi, tipe: teks}
   kesepakatan:
     judul: kesepakatan

@@ -17,8 +17,8 @@ isian:
   ke: {judul: pembayaran ke-, tipe: jumlah}
   kemajuan: {judul: kemajuan pekerjaan yang diterima dalam persen, tipe: bilangan}
   persen: {judul: persen nilai kontrak yang dibayar, tipe: bilangan}
-  dibayar_sebelumnya: {judul: prestasi yang telah dibayar sebelumnya, tipe: rupiah}
-  bruto: {judul: nilai prestasi, tipe: rupiah}
+  dibayar_sebelumnya: {judul: prestasi yang telah dibayar sebelumnya (termasuk PPN), tipe: rupiah}
+  bruto: {judul: nilai prestasi (termasuk PPN), tipe: rupiah}
   potongan_uang_muka: {judul: pengembalian uang muka, tipe: rupiah}
   retensi: {judul: retensi yang ditahan, tipe: rupiah}
   retensi_dibayarkan: {judul: retensi yang dibayarkan kembali, tipe: rupiah}

@@ -25,8 +25,8 @@ isian:
       lapangan: {judul: volume lapangan, tipe: bilangan, dinilai: true}
       selisih: {judul: selisih volume, tipe: bilangan, wajib: false}
       perubahan: {judul: tetap atau berubah, tipe: teks, wajib: false}
-      harga_satuan: {judul: harga satuan, tipe: rupiah}
-      nilai: {judul: nilai perubahan, tipe: rupiah, wajib: false}
+      harga_satuan: {judul: harga satuan (sebelum PPN hanya bila butir kontrak demikian), tipe: rupiah}
+      nilai: {judul: nilai perubahan (sebelum PPN hanya bila butir kontrak demikian), tipe: rupiah, wajib: false}
 turunan:
   pengukuran:
     setiap:

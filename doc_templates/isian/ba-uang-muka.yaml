@@ -19,7 +19,7 @@ isian:
     kolom:
       uraian: {judul: penggunaan, tipe: paragraf}
       jumlah: {judul: jumlah penggunaan, tipe: rupiah}
-  nilai: {judul: nilai uang muka, tipe: rupiah}
+  nilai: {judul: nilai uang muka (termasuk PPN), tipe: rupiah}
   diterima: {judul: jumlah yang diterima penyedia, tipe: rupiah}
   pengembalian: {judul: cara pengembalian uang muka, tipe: paragraf, wajib: false}
 turunan:

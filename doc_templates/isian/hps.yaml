@@ -18,9 +18,9 @@ isian:
     kolom:
       uraian: {judul: uraian, tipe: paragraf}
       volume: {judul: volume dan satuan, tipe: ukuran}
-      harga_satuan: {judul: harga satuan, tipe: rupiah}
-      jumlah: {judul: jumlah harga, tipe: rupiah}
-  keuntungan_overhead: {judul: keuntungan dan biaya tidak langsung, tipe: rupiah, wajib: false}
+      harga_satuan: {judul: harga satuan (sebelum PPN), tipe: rupiah}
+      jumlah: {judul: jumlah harga (sebelum PPN), tipe: rupiah}
+  keuntungan_overhead: {judul: keuntungan dan biaya tidak langsung (sebelum PPN), tipe: rupiah, wajib: false}
   diskon: {judul: diskon sebelum PPN, tipe: rupiah, wajib: false}
   ppn: {judul: Pajak Pertambahan Nilai, tipe: rupiah}
   batas_akhir: {judul: batas akhir pemasukan, tipe: tanggal, wajib: false}

@@ -23,7 +23,7 @@ isian:
       uraian: {judul: uraian, tipe: paragraf}
       volume: {judul: volume dan satuan, tipe: ukuran}
       harga_satuan: {judul: harga satuan termasuk pajak, tipe: rupiah}
-  jumlah_rab: {judul: jumlah RAB, tipe: rupiah}
+  jumlah_rab: {judul: jumlah RAB (termasuk pajak), tipe: rupiah}
   tenaga_ahli: # satu baris setiap orang
     judul: tenaga ahli
     tipe: daftar

@@ -7,7 +7,7 @@ premis: {swakelola-kesepakatan: [disepakati, tanpa-kesepakatan]}
 isian:
   kesepakatan: {judul: nomor dan tanggal kesepakatan kerja sama, tipe: teks}
   kesepakatan_tanggal: {judul: tanggal kesepakatan kerja sama, tipe: tanggal, wajib: false}
-  nilai: {judul: nilai kontrak swakelola, tipe: rupiah}
+  nilai: {judul: nilai kontrak swakelola (termasuk pajak), tipe: rupiah}
   mulai: {judul: tanggal mulai, tipe: tanggal}
   selesai: {judul: tanggal selesai, tipe: tanggal}
   termin: # tanpa ini dibayar sekaligus

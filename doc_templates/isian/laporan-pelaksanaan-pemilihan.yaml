@@ -21,9 +21,9 @@ isian:
         tipe: pilihan
         pilihan: [Barang, Pekerjaan Konstruksi, Jasa Lainnya, Jasa Konsultansi]
       pagu: {judul: pagu anggaran, tipe: rupiah}
-      hps: {judul: HPS, tipe: rupiah}
+      hps: {judul: HPS (termasuk PPN), tipe: rupiah}
       penyedia: {judul: nama penyedia, tipe: teks, wajib: false}
-      hasil: {judul: nilai hasil pemilihan, tipe: rupiah, wajib: false}
+      hasil: {judul: nilai hasil pemilihan (termasuk PPN), tipe: rupiah, wajib: false}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
   masalah:
     judul: masalah # daftar kosong bila tidak ada

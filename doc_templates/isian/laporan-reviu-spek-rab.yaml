@@ -5,7 +5,7 @@ kop: perangkat-daerah
 mungkin: [persetujuan-spek-rab]
 premis: {persetujuan-spek-rab: [ditolak]}
 isian:
-  nilai_rab: {judul: nilai perkiraan biaya/RAB, tipe: rupiah}
+  nilai_rab: {judul: nilai perkiraan biaya/RAB (termasuk PPN), tipe: rupiah}
   dibantu_jf: {judul: dibantu Jabfung PPBJ, tipe: ya-tidak, wajib: false}
   butir_reviu:
     judul: butir reviu

@@ -15,8 +15,8 @@ isian:
     kolom:
       uraian: {judul: uraian belanja, tipe: paragraf}
       bukti: {judul: bukti belanja, tipe: teks}
-      jumlah: {judul: jumlah belanja, tipe: rupiah}
-  belanja_periode: {judul: jumlah belanja periode ini, tipe: rupiah}
+      jumlah: {judul: jumlah belanja (termasuk pajak), tipe: rupiah}
+  belanja_periode: {judul: jumlah belanja periode ini (termasuk pajak), tipe: rupiah}
   temuan: {judul: hasil pengawasan, tipe: paragraf, dinilai: true}
 turunan:
   anggaran: {judul: anggaran swakelola, pakai: {yang_ada: [sebelumnya.kontrak_swakelola.nilai, sebelumnya.kak_swakelola.jumlah_rab]}}

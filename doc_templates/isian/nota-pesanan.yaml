@@ -10,8 +10,8 @@ isian:
       uraian: {judul: uraian dan spesifikasi, tipe: paragraf}
       volume: {judul: volume dan satuan, tipe: ukuran}
       harga_satuan: {judul: harga satuan termasuk pajak, tipe: rupiah}
-      jumlah: {judul: jumlah harga, tipe: rupiah}
-  nilai: {judul: nilai pesanan, tipe: rupiah}
+      jumlah: {judul: jumlah harga (termasuk pajak), tipe: rupiah}
+  nilai: {judul: nilai pesanan (termasuk pajak), tipe: rupiah}
   alamat_penyedia: {judul: alamat penyedia, tipe: teks, wajib: false}
   tempat: {judul: tempat penyerahan, tipe: teks, wajib: false}
   batas_penyerahan: {judul: batas penyerahan, tipe: tanggal, wajib: false}

@@ -6,7 +6,7 @@ mungkin: [swakelola-hasil]
 premis: {swakelola-dana: [dibayarkan, kemudian]}
 isian:
   jumlah: {judul: dana tahap ini, tipe: rupiah} # sebelum serah terima
-  biaya_diakui: {judul: biaya seluruhnya yang diakui, tipe: rupiah} # setelah serah terima
+  biaya_diakui: {judul: biaya seluruhnya yang diakui (termasuk pajak), tipe: rupiah} # setelah serah terima
   pajak: {judul: pajak yang dipotong menurut bendahara, tipe: rupiah} # 0 bila tidak ada
   tahun_beban: {judul: tahun anggaran yang dibebani, tipe: jumlah, wajib: false}
 turunan:

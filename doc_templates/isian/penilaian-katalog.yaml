@@ -17,7 +17,7 @@ isian:
     kolom:
       nama: {judul: nama produk, tipe: teks}
       penyedia: {judul: penyedia dalam katalog, tipe: teks}
-      harga: {judul: harga tayang, tipe: rupiah}
+      harga: {judul: harga tayang (termasuk PPN), tipe: rupiah}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
   pengecualian:
     judul: dasar pengecualian

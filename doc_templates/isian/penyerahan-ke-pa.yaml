@@ -15,8 +15,8 @@ isian:
     kolom:
       uraian: {judul: uraian hasil pekerjaan, tipe: paragraf}
       volume: {judul: volume, tipe: teks}
-      nilai: {judul: nilai perolehan, tipe: rupiah}
-  nilai_perolehan: {judul: nilai perolehan untuk pencatatan aset, tipe: rupiah}
+      nilai: {judul: nilai perolehan (sebelum PPN hanya bila butir kontrak demikian), tipe: rupiah}
+  nilai_perolehan: {judul: nilai perolehan untuk pencatatan aset (termasuk PPN), tipe: rupiah}
 turunan:
   hasil_bast: {judul: hasil pekerjaan dalam BAST, ambil: {dari: sebelumnya.bast, kolom: hasil_pekerjaan}}
   hasil: {sertakan: diterima}

@@ -31,7 +31,7 @@ isian:
       asal: {judul: asal produk, tipe: pilihan, pilihan: [dalam negeri, impor]}
       tkdn: {judul: TKDN dalam persen, tipe: bilangan, wajib: false}
       alasan_impor: {judul: alasan memakai produk impor, tipe: paragraf}
-  ongkos_kirim: {judul: biaya pengiriman dalam nilai pesanan, tipe: rupiah, wajib: false}
+  ongkos_kirim: {judul: biaya pengiriman dalam nilai pesanan (termasuk PPN), tipe: rupiah, wajib: false}
   jaminan_nomor: {judul: nomor jaminan pelaksanaan, tipe: teks}
   jaminan_penerbit: {judul: penerbit jaminan pelaksanaan, tipe: teks}
   jaminan_nilai: {judul: nilai jaminan pelaksanaan, tipe: rupiah}

@@ -304,7 +304,9 @@ def test_an_estimate_with_a_missing_amount_has_no_total(render: Render) -> None:
     del case["isian"]["hps"]["rincian"][0]["jumlah"], case["isian"]["hps"]["rincian"][0]["harga_satuan"]
     estimate = paper(render(case), "hps")
     assert estimate.kosong == ("isian.hps.rincian[1].harga_satuan",)
-    assert whole_text(estimate.content).count("[harga satuan ............]") == 4  # also the row, its sum, the total
+    assert (
+        whole_text(estimate.content).count("[harga satuan (sebelum PPN) ............]") == 4
+    )  # also the row, its sum, the total
 
 
 def test_an_amount_is_its_quantity_times_its_price_unless_it_is_typed(render: Render) -> None:
