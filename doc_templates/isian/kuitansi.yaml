@@ -33,7 +33,23 @@ turunan:
   belum_lunas: {saring: {dari: serah_terima, kolom: terutang, ada: true}}
   sisa_pertama: {ambil: {dari: belum_lunas, kolom: sisa, ke: 1}}
   seluruh_pesanan: {pakai: {yang_ada: [sebelumnya.nota_pesanan.nilai, kontrak.nilai]}}
-  pesanan_sekaligus: {tabel: {baris: [{bila: {naskah_ke: 1}, maka: "{seluruh_pesanan}"}]}}
+  butir_datang:
+    setiap:
+      dari: sebelumnya.bast_pembelian.rincian
+      turunan:
+        jumlah: {pakai: {yang_ada: [0]}} # dihitung bast-pembelian.yaml
+        dalam_pesanan: {saring: {dari: sebelumnya.nota_pesanan.rincian, kolom: uraian, seperti: uraian}}
+        asing: {tabel: {baris: [{bila: {dalam_pesanan.uraian: {ada: ya}}, maka: 0}, {maka: 1}]}}
+  butir_asing: {jumlah: {dari: butir_datang, kolom: asing}} # harganya tidak diketahui; pemeriksaan meminta uraiannya dicocokkan
+  nilai_datang: {judul: nilai yang diserahterimakan, jumlah: {dari: butir_datang, kolom: jumlah}}
+  harga_dipesan: {jumlah: {dari: sebelumnya.nota_pesanan.rincian, kolom: jumlah}}
+  belum_datang: {hitung: {tambah: [harga_dipesan], kurang: [nilai_datang]}}
+  pesanan_sekaligus: # kuitansi pertama: yang sudah datang. Selisih Rp1 hanya pembulatan.
+    tabel:
+      baris:
+        - bila: {naskah_ke: 1, nilai_datang: {ada: ya, di_atas: 0, sampai: seluruh_pesanan}, belum_datang: {ada: ya, di_atas: 1}, butir_asing: 0}
+          maka: "{nilai_datang}"
+        - {bila: {naskah_ke: 1}, maka: "{seluruh_pesanan}"}
   jumlah_pembayaran: {pakai: {yang_ada: [sisa_pertama, pesanan_sekaligus]}}
   dibayar_seluruhnya: {judul: jumlah sampai kuitansi ini, hitung: {tambah: [jumlah_pembayaran, dibayar_sebelumnya]}}
   serah_terima_diuji:

@@ -46,9 +46,10 @@ def test_a_shop_that_delivers_six_of_ten_is_paid_for_six(desk):
     story.issue("nota-pesanan")
     story.fill({"isian.bast-pembelian.rincian[1].volume": "6 unit"})
     story.issue("bast-pembelian")  # it is true; the error is the receipt's
+    story.fill({"isian.kuitansi.jumlah_pembayaran": 11_100_000})
     with pytest.raises(InputError, match=r"tercatat diterima, Rp6\.660\.000"):
         story.issue("kuitansi")
-    story.fill({"isian.kuitansi.jumlah_pembayaran": 6_660_000})
+    story.fill({"isian.kuitansi.jumlah_pembayaran": None})
     receipt = story.issue_purchase()
     assert (receipt.ppn, receipt.pph) == (660_000, 90_000)
 

@@ -125,7 +125,6 @@ BLACKLIST = [
         (SHOP, "isian.nota-pesanan.nilai", 1_600_000, "berjumlah Rp1.665.000"),
         (SHOP, "isian.kuitansi.jumlah_pembayaran", 1_665_001, "melebihi nilai pesanan"),
         (SHOP, "isian.kuitansi.jumlah_pembayaran", 1_600_000, "potongan harga"),
-        (SHOP, "isian.bast-pembelian.rincian", [{"volume": "20 rim"}], "diterima, Rp1.110.000"),
         (SHOP, "isian.kuitansi.tanggal", "2026-12-01", "mendahului"),
         (RECEIPT, "isian.hps.tanggal", "2026-10-07", "mendahului"),
         (RECEIPT, "isian.nota-pesanan.rincian", [{"harga_satuan": 2_400_000}], "melebihi HPS"),
@@ -141,3 +140,8 @@ BLACKLIST = [
 )
 def test_mistakes_are_found(name, place, value, words):
     assert words in " ".join(one.pesan for one in OFFICE.prepare(load_sample(name, {place: value})).findings)
+
+
+def test_paying_a_whole_order_for_a_part_is_found():
+    values = {"isian.bast-pembelian.rincian": [{"volume": "20 rim"}], "isian.kuitansi.jumlah_pembayaran": 1_665_000}
+    assert "diterima, Rp1.110.000" in " ".join(one.pesan for one in OFFICE.prepare(load_sample(SHOP, values)).findings)
