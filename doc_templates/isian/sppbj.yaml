@@ -38,3 +38,4 @@ turunan:
         - maka: 0
   jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
   jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}
+  tanpa_nilai: {sertakan: jaminan-persen}
