@@ -88,7 +88,7 @@ temuan: # arti temuan pemeriksaan bagi penerbitan
   # Meskipun hanya `periksa`, di halaman naskah yang pertama ditunjuknya memerlukan alasan; program diperingatkan.
   perlu_alasan: [pembayaran-terakhir-sebelum-serah-terima, naskah-pendahulu-tidak-ada, penyedia-terpilih-belum-dicatat,
                  peringkat-tanpa-nilai-teknis, pa-dianggap-setuju-terlalu-dini, sanksi-sesudah-pengecekan, pendaftaran-auditor-tidak-runtut,
-                 pembayaran-tidak-mengikuti-adendum]
+                 pembayaran-tidak-mengikuti-adendum, nilai-bulanan-belum-pasti, ppn-adendum-belum-pasti]
   hanya_menahan: # naskah lain yang mencetak nilainya tetap benar
     pembayaran-terakhir-sebelum-serah-terima: [ba-pembayaran]
     aset-melebihi-yang-diterima: [penyerahan-ke-pa]

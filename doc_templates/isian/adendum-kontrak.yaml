@@ -134,11 +134,30 @@ turunan:
   nilai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.nilai_baru, kontrak.nilai]}}
   permil_butir: {hitung: {tambah: [kontrak.jumlah_barang], kali: [1000], bagi: [kontrak.nilai_sebelum_ppn], desimal: 0}}
   ppn_atas_selisih: {hitung: {tambah: [selisih_nilai], kali: [kontrak.ppn], bagi: [kontrak.nilai_sebelum_ppn]}}
-  ppn_selisih: # harga satuan belum termasuk PPN bila jumlahnya, dalam satu persen, sama dengan nilai sebelum PPN
+  permil_dengan_ppn: {hitung: {tambah: [kontrak.jumlah_barang], kali: [1000], bagi: [kontrak.nilai], desimal: 0}}
+  harga_semula: {jumlah: {dari: perubahan_volume, kolom: jumlah_semula}}
+  # Dibagi 2000, supaya selisih di bawah Rp1.000 ke arah mana pun menjadi 0.
+  sisa_sebelum_ppn: {hitung: {tambah: [kontrak.nilai_sebelum_ppn], kurang: [harga_semula], bagi: [2000], desimal: 0}}
+  sisa_dengan_ppn: {hitung: {tambah: [kontrak.nilai], kurang: [harga_semula], bagi: [2000], desimal: 0}}
+  dasar_harga: # menurut jumlah daftar harga, dalam satu persen; lalu menurut volume semula, bila mencakup seluruh kontrak
+    judul: termasuk tidaknya PPN dalam harga satuan
+    tabel:
+      baris:
+        - {bila: {permil_butir: {ada: ya, di_atas: 989, sampai: 1010}}, maka: sebelum PPN}
+        - {bila: {permil_dengan_ppn: {ada: ya, di_atas: 989, sampai: 1010}}, maka: termasuk PPN}
+        - {bila: {sisa_sebelum_ppn: {ada: ya, sama: [0]}}, maka: sebelum PPN}
+        - {bila: {sisa_dengan_ppn: {ada: ya, sama: [0]}}, maka: termasuk PPN}
+        - maka: tidak diketahui
+  nilai_ditambah_ppn: {judul: nilai baru bila PPN ditambahkan, hitung: {tambah: [nilai_semula, selisih_nilai, ppn_atas_selisih]}}
+  # Di atas rumusnya sendiri, `nilai_baru` adalah yang diketik.
+  beda_diketik: {hitung: {tambah: [nilai_baru], kurang: [nilai_ditambah_ppn], bagi: [2000], desimal: 0}}
+  ppn_selisih:
     judul: PPN atas perubahan volume
     tabel:
       baris:
-        - {bila: {selisih_nilai: {ada: ya, selain: [0]}, permil_butir: {ada: ya, di_atas: 989, sampai: 1010}}, maka: "{ppn_atas_selisih}"}
+        - {bila: {selisih_nilai: {ada: ya, selain: [0]}, dasar_harga: sebelum PPN}, maka: "{ppn_atas_selisih}"}
+        - bila: {selisih_nilai: {ada: ya, selain: [0]}, dasar_harga: tidak diketahui, beda_diketik: {ada: ya, sama: [0]}}
+          maka: "{ppn_atas_selisih}"
         - maka: 0
   selisih_dengan_ppn: {hitung: {tambah: [selisih_nilai, ppn_selisih]}}
   nilai_baru: {hitung: {tambah: [nilai_semula, selisih_dengan_ppn]}}

@@ -103,7 +103,8 @@ turunan:
   persen_sampai_kini: {hitung: {tambah: [persen_sebelumnya, persen], paling_banyak: prestasi_diputus}}
   # Dihitung dari awal setiap kali, supaya pembulatan tidak menyisakan satu rupiah pun pada pembayaran terakhir.
   # Pada kontrak 12 bulan, 8,33% adalah tepat satu bulan.
-  bulan_terdekat: {hitung: {tambah: [persen_sampai_kini], kali: [banyak_bulan], bagi: [100], desimal: 0}}
+  bulan_terdekat:
+    hitung: {tambah: [persen_sampai_kini], kali: [banyak_bulan], bagi: [100], desimal: 0, paling_banyak: bulan_tertinggi, paling_sedikit: bulan_terendah}
   persen_bulan: {hitung: {tambah: [bulan_terdekat], kali: [100], bagi: [banyak_bulan], desimal: 2}}
   persen_bulat: {hitung: {tambah: [persen_sampai_kini], kali: [1], desimal: 2}}
   genap_bulan:
@@ -113,8 +114,20 @@ turunan:
         - {bila: {prestasi_diputus: {ada: ya}}, maka: 0}
         - {bila: {persen_bulat: {bukan: persen_bulan}}, maka: 0}
         - maka: 1
-  bagian_dibayar: {tabel: {baris: [{bila: {genap_bulan: 1}, maka: "{bulan_terdekat}"}, {maka: "{persen_sampai_kini}"}]}}
-  bagian_seluruhnya: {tabel: {baris: [{bila: {genap_bulan: 1}, maka: "{banyak_bulan}"}, {maka: 100}]}}
+  menurut_butir_rutin: # persennya dibulatkan, jadi yang dipakai rupiahnya
+    tabel:
+      baris:
+        - {bila: {bulan_diduga: 0}, maka: 0}
+        - {bila: {persen_bulat: {bukan: persen_rutin}}, maka: 0}
+        - {bila: {persen_rutin: {ada: ya, selain: [100]}}, maka: 1}
+        - maka: 0
+  bagian_dibayar:
+    tabel:
+      baris:
+        - {bila: {menurut_butir_rutin: 1}, maka: "{prestasi_rutin}"}
+        - {bila: {genap_bulan: 1}, maka: "{bulan_terdekat}"}
+        - maka: "{persen_sampai_kini}"
+  bagian_seluruhnya: {tabel: {baris: [{bila: {menurut_butir_rutin: 1}, maka: "{nilai_kontrak}"}, {bila: {genap_bulan: 1}, maka: "{banyak_bulan}"}, {maka: 100}]}}
   prestasi_sampai_kini: {hitung: {tambah: [nilai_hak], kali: [bagian_dibayar], bagi: [bagian_seluruhnya]}}
   bruto: {hitung: {tambah: [prestasi_sampai_kini], kurang: [dibayar_sebelumnya], paling_sedikit: 0}}
   # Adendum pengurangan atau pemutusan dapat menjadikan hak penyedia kurang dari yang sudah dibayar.

@@ -2316,7 +2316,7 @@ pemeriksaan:
         pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, tetapi menurut volume yang berubah {a.dihitung.nilai_baru}; tulis volumenya selengkapnya supaya daftar barang ikut berubah, atau hapus nilai yang diketik."
       - setiap: a dalam adendum-kontrak
         nilai: {total: jumlah b.kuantitas kali b.harga_satuan untuk setiap b dalam kontrak.barang}
-        bila: ada kontrak.barang dan selisih total dan kontrak.nilai > 1% dari kontrak.nilai dan a.nilai_baru != a.nilai_semula dan a.nilai_baru = a.dihitung.nilai_baru dan a.ppn_selisih = 0
+        bila: ada kontrak.barang dan selisih total dan kontrak.nilai > 1% dari kontrak.nilai dan a.nilai_baru != a.nilai_semula dan a.nilai_baru = a.dihitung.nilai_baru dan a.ppn_selisih = 0 dan tidak ada a.diketik.nilai_baru
         pesan: "Butir kontrak berjumlah {total}, bukan nilai kontraknya, jadi nilai {a.nilai_baru} dalam adendum ke-{a.ke} mungkin keliru; ketik nilai barunya."
       - setiap: a dalam adendum-kontrak, v dalam a.volume
         bila: v.semula > 0 dan (ada b dalam kontrak.barang dengan b.uraian = v.uraian) dan (tidak ada b dalam kontrak.barang dengan (b.uraian = v.uraian dan b.harga_satuan = v.harga_satuan))
@@ -2336,6 +2336,28 @@ pemeriksaan:
       - setiap: u dalam ba-uang-muka, j dalam kontrak.jaminan
         bila: ada adendum-kontrak dan j.jenis = "uang muka" dan j.nilai + 1 < u.nilai
         pesan: "Jaminan uang muka {j.nomor} bernilai {j.nilai}, kurang dari uang muka yang dibayarkan, {u.nilai}."
+  - id: ppn-adendum-belum-pasti
+    tingkat: periksa
+    dasar: [hitungan]
+    setiap: a dalam adendum-kontrak
+    bila: ada a.nilai_baru dan a.selisih_nilai != 0 dan a.ppn_atas_selisih != 0 dan a.dasar_harga = "tidak diketahui" dan tidak ada a.diketik.nilai_baru
+    pesan: >-
+      Nilai {a.nilai_baru} dalam adendum ke-{a.ke} menganggap harga satuannya termasuk PPN, tetapi daftar harga kontrak tidak menunjukkannya.
+      Bila belum termasuk PPN, nilainya {a.nilai_ditambah_ppn}. Ketik nilai kontrak setelah adendum.
+  - id: pesanan-kurang-sebesar-ppn
+    tingkat: periksa
+    dasar: [hitungan]
+    temuan:
+      - bila: >-
+          ada surat-pesanan dan kontrak.nilai <= surat-pesanan.butir_dan_ongkos dan kontrak.ppn > 0 dan hps.ppn > Rp1.000
+          dan (selisih surat-pesanan.jumlah_butir dan hps.jumlah_rincian < Rp1.000 atau selisih kontrak.nilai dan hps.sebelum_ppn < Rp1.000)
+        pesan: >-
+          Pesanan {kontrak.nilai} memakai harga HPS sebelum PPN, sehingga mungkin kurang sebesar PPN-nya, {hps.ppn}.
+          Harga satuan dalam surat pesanan diketik termasuk PPN.
+      - bila: selisih nota-pesanan.nilai dan hps.sebelum_ppn < Rp1.000 dan hps.ppn > Rp1.000 dan (tidak ada pemenang.pkp atau pemenang.pkp = ya)
+        pesan: >-
+          Pesanan {nota-pesanan.nilai} memakai harga HPS sebelum PPN, sehingga mungkin kurang sebesar PPN-nya, {hps.ppn}.
+          Harga satuan dalam nota pesanan diketik termasuk pajak.
   - id: adendum-bukan-butir-kontrak
     tingkat: salah
     dasar: [naskah]
@@ -2548,6 +2570,14 @@ pemeriksaan:
           b.tagihan = a.tagihan dan b.ke = a.ke + 1 dan b.banyak_bulan > 0
           dan tidak ada b.bulan_ke dan tidak ada b.diketik.kemajuan dan tidak ada b.diketik.bruto
         pesan: "Pembayaran ke-{b.ke} mengusulkan bulan berikutnya, padahal tagihannya sama dengan pembayaran sebelumnya: {b.tagihan}."
+  - id: nilai-bulanan-belum-pasti
+    tingkat: periksa
+    dasar: [prestasi, hitungan]
+    setiap: p dalam ba-pembayaran
+    bila: p.bruto >= 0 dan p.bulan_diduga = 1 dan tidak ada p.diketik.bruto dan tidak ada p.diketik.kemajuan dan tidak ada p.diketik.persen
+    pesan: >-
+      Nilai prestasi {p.bruto} pada pembayaran ke-{p.ke} hanya usulan, karena kontraknya memuat {p.sebab_tak_rata}.
+      Ketik nilai prestasi menurut tagihan penyedia, termasuk PPN.
   - id: pembayaran-melebihi-yang-diterima
     tingkat: salah
     dasar: [pedoman-6-13, prestasi]

@@ -1,4 +1,4 @@
-# Kontrak bulanan yang setiap bulannya sama nilainya, untuk ba-pembayaran. Konstruksi tetap dibayar menurut kemajuan fisiknya.
+# Kontrak bulanan, untuk ba-pembayaran. Konstruksi tetap dibayar menurut kemajuan fisiknya.
 
 isian:
   bulan_ke: {judul: kontrak bulanan dibayar sampai dengan bulan ke-, tipe: jumlah, wajib: false}
@@ -39,13 +39,83 @@ turunan:
         - {bila: {bulanan: {ada: ya}, butir_menyimpang: {ada: ya, sampai: 0}, bulan_dalam_butir: {ada: ya, di_atas: 0, sampai: bulan_terbanyak}}, maka: "{bulan_dalam_butir}"}
         - {bila: {bulanan: {ada: ya}, masa_terbagi: 1, bulan_dalam_masa: {ada: ya, di_atas: 0}}, maka: "{bulan_dalam_masa}"}
         - maka: 0
+
+  # ======== bulan yang tidak sama nilainya: yang diusulkan hanya butir rutin, dan pemeriksaan meminta nilai tagihannya
+  berbulan: {tabel: {baris: [{bila: {banyak_bulan: {ada: ya, di_atas: 0}}, maka: 1}]}}
+  banyak_butir_bulanan: {banyak: {dari: butir_bulanan}}
+  butir_dipilah:
+    setiap:
+      dari: kontrak.barang
+      bila_ada: berbulan
+      turunan:
+        tiap_bulan: {hitung: {tambah: [kuantitas], bagi: [banyak_bulan], desimal: 0}}
+        kuantitas_genap: {hitung: {tambah: [tiap_bulan], kali: [banyak_bulan], desimal: 12}}
+        rutin:
+          tabel:
+            baris:
+              - {bila: {kuantitas: {ada: tidak}}, maka: 1}
+              - {bila: {satuan: {ada: ya, kata: [bulan, bln, OB, kali, triwulan, semester]}, kuantitas: {bukan: kuantitas_genap}}, maka: 0}
+              - {bila: {satuan: {ada: ya, kata: [bulan, bln, OB, kali]}}, maka: 1}
+              - {bila: {banyak_butir_bulanan: 1}, maka: 1} # satu harga untuk seluruh masa
+              - maka: 0
+        harga_rutin: {hitung: {tambah: [kuantitas], kali: [harga_satuan, rutin]}}
+  banyak_rutin: {jumlah: {dari: butir_dipilah, kolom: rutin}}
+  jumlah_rutin: {jumlah: {dari: butir_dipilah, kolom: harga_rutin}}
+  bulan_utuh: {hitung: {tambah: [banyak_bulan, banyak_bulan], kurang: [1], bagi: [2], desimal: 0, paling_sedikit: 0}} # dibulatkan ke bawah
+  pecahan_bulan: {hitung: {tambah: [banyak_bulan], kurang: [bulan_utuh]}}
+  hari_ditagih: {hari: {dari: kontrak.mulai, sampai: tanggal}}
+  sebab_tak_rata:
+    judul: sebab nilai setiap bulan tidak sama
+    tabel:
+      baris:
+        - {bila: {berbulan: {ada: ya}, banyak_rutin: {bukan: banyak_butir_bulanan}}, maka: butir yang belum tentu ditagih setiap bulan}
+        - {bila: {berbulan: {ada: ya}, pecahan_bulan: {di_atas: 0}}, maka: bulan yang tidak penuh}
+        - bila: {berbulan: {ada: ya}, ke: 1, kontrak.masa_hari: {bukan: hari_bulan_penuh, toleransi: 5}, hari_ditagih: {ada: ya, sampai: 24}}
+          maka: bulan yang tidak penuh
+  bulan_ditagih:
+    tabel:
+      baris:
+        - {bila: {bulan_ke: {ada: ya, bukan: ke}}, maka: "{bulan_ke}"}
+        - {bila: {ke: 1, pecahan_bulan: {di_atas: 0}, hari_ditagih: {ada: ya, sampai: 27}}, maka: "{pecahan_bulan}"}
+        - maka: 1
+  awal_tagihan: {tabel: {baris: [{bila: {bulan_ke: {ada: ya, bukan: ke}}, maka: 0}, {maka: "{dibayar_sebelumnya}"}]}}
+  # Sebanding dengan nilai kontrak, karena harga butirnya mungkin belum termasuk PPN.
+  nilai_rutin: {hitung: {tambah: [nilai_kontrak], kali: [jumlah_rutin], bagi: [kontrak.jumlah_barang]}}
+  tagihan_rutin: {hitung: {tambah: [nilai_rutin], kali: [bulan_ditagih], bagi: [banyak_bulan]}}
+  prestasi_rutin: {hitung: {tambah: [awal_tagihan, tagihan_rutin], paling_banyak: nilai_kontrak, paling_sedikit: dibayar_sebelumnya}}
+  persen_rutin: {hitung: {tambah: [prestasi_rutin], kali: [100], bagi: [nilai_kontrak], desimal: 2}}
+  kemajuan_tak_rata:
+    tabel:
+      baris:
+        - {bila: {sebab_tak_rata: {ada: ya}, bruto: {ada: ya}}, maka: "{persen_menurut_bruto}"}
+        - {bila: {sebab_tak_rata: {ada: ya}, nilai_rutin: {ada: ya, di_atas: 0}}, maka: "{persen_rutin}"}
+  # Di sini jumlah yang sudah dibayar tidak menunjukkan bulannya.
+  bulan_terendah: {tabel: {baris: [{bila: {sebab_tak_rata: {ada: ya}, bulan_ke: {ada: ya}}, maka: "{bulan_ke}"}]}}
+  bulan_tertinggi: {tabel: {baris: [{bila: {sebab_tak_rata: {ada: ya}}, maka: "{ke}"}]}}
+  bulan_diduga:
+    judul: nilai prestasi hanya diduga dari bulannya
+    tabel:
+      baris:
+        - {bila: {sebab_tak_rata: {ada: tidak}}, maka: 0}
+        - {bila: {diputus: sebelum selesai}, maka: 0}
+        - {bila: {bulan_ke: {ada: ya}}, maka: 1}
+        - {bila: {banyak_bast: 0, banyak_pemeriksaan: 0}, maka: 1}
+        - maka: 0
+
+  # ======== kemajuan yang diusulkan
   persen_bulan_diketik: {hitung: {tambah: [bulan_ke], kali: [100], bagi: [banyak_bulan], desimal: 2, paling_banyak: 100}}
-  kemajuan_bulan_diketik: {tabel: {baris: [{bila: {bulan_ke: {ada: ya}, banyak_bulan: {di_atas: 0}}, maka: "{persen_bulan_diketik}"}]}}
+  kemajuan_bulan_diketik:
+    tabel:
+      baris:
+        - {bila: {bulan_ke: {ada: ya}, berbulan: {ada: ya}, banyak_bulan: {sampai: bulan_ke}, bruto: {ada: tidak}}, maka: 100}
+        - {bila: {bulan_ke: {ada: ya}, kemajuan_tak_rata: {ada: ya}}, maka: "{kemajuan_tak_rata}"}
+        - {bila: {bulan_ke: {ada: ya}, banyak_bulan: {di_atas: 0}}, maka: "{persen_bulan_diketik}"}
   bulan_lalu: {hitung: {tambah: [dibayar_sebelumnya], kali: [banyak_bulan], bagi: [nilai_kontrak], desimal: 0}}
   nilai_bulan_lalu: {hitung: {tambah: [nilai_kontrak], kali: [bulan_lalu], bagi: [banyak_bulan]}}
   persen_bulan_berikut: {hitung: {tambah: [bulan_lalu, 1], kali: [100], bagi: [banyak_bulan], desimal: 2, paling_banyak: 100}}
   kemajuan_bulan_diusulkan:
     tabel:
       baris:
+        - {bila: {kemajuan_tak_rata: {ada: ya}}, maka: "{kemajuan_tak_rata}"}
         - {bila: {banyak_bulan: {di_atas: 0}, bruto: {ada: ya}}, maka: "{persen_menurut_bruto}"}
         - {bila: {banyak_bulan: {di_atas: 0}}, maka: "{persen_bulan_berikut}"}

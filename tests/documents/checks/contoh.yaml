@@ -764,6 +764,15 @@
 - pemeriksaan: pembayaran-bulanan-tidak-cocok
   salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[1].bulan_ke': 1}}
   boleh: {kasus: jalan, ubah: {isian.kontrak.cara_bayar: bulanan}, karena: konstruksi dibayar menurut kemajuan fisiknya}
+- pemeriksaan: nilai-bulanan-belum-pasti
+  salah: {kasus: barang, ubah: {paket.jenis: jasa-lainnya, isian.kontrak.cara_bayar: bulanan, isian.kontrak.barang: [{uraian: Jasa, kuantitas: 1.5, satuan: bulan, harga_satuan: 8325000}], isian.ba-pembayaran: {bulan_ke: 1}}}
+  boleh: {kasus: barang, ubah: {paket.jenis: jasa-lainnya, isian.kontrak.cara_bayar: bulanan, isian.kontrak.barang: [{uraian: Jasa, kuantitas: 1.5, satuan: bulan, harga_satuan: 8325000}], isian.ba-pembayaran: {bulan_ke: 1, bruto: 4162500}}, karena: nilai tagihannya diketik}
+- pemeriksaan: ppn-adendum-belum-pasti
+  salah: {kasus: jalan, hapus: [isian.kontrak.barang], ubah: {isian.adendum-kontrak: {tanggal: 2020-08-03, sebab: kondisi lapangan, volume: [{uraian: Beton, satuan: m3, semula: 0, menjadi: 5, harga_satuan: 760000}]}}}
+  boleh: {kasus: jalan, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-03, sebab: kondisi lapangan, volume: [{uraian: Beton, satuan: m3, semula: 0, menjadi: 5, harga_satuan: 760000}]}}, karena: daftar harganya lengkap}
+- pemeriksaan: pesanan-kurang-sebesar-ppn
+  salah: {kasus: barang, ubah: {isian.surat-pesanan: {}, isian.hps.rincian: [{uraian: Laptop, volume: 1 unit, harga_satuan: 10200000}], isian.kontrak.nilai: 10200000, isian.kontrak.barang: [{harga_satuan: 10200000}]}}
+  boleh: {kasus: barang, ubah: {isian.surat-pesanan: {}, isian.hps.rincian: [{uraian: Laptop, volume: 1 unit, harga_satuan: 10200000}], isian.kontrak.nilai: 11322000, isian.kontrak.barang: [{harga_satuan: 11322000}]}, karena: harganya termasuk PPN}
 - pemeriksaan: nilai-kontrak-memuat-ppn-tak-terutang
   salah: {kasus: barang, ubah: {isian.kontrak.ppn: 0, isian.kontrak.nilai: 1100000, isian.kontrak.barang: [{uraian: Buku, kuantitas: 1, harga_satuan: 1000000}]}}
   boleh: {kasus: barang, ubah: {isian.kontrak.nilai: 1100000, isian.kontrak.barang: [{uraian: Meja, kuantitas: 1, harga_satuan: 1000000}]}, karena: harga satuan sebelum PPN}
