@@ -122,7 +122,7 @@ PACKAGE: Final = Given(
         "jenis": _line("jenis pengadaan"),  # one of the regulation's own words, where it has any
         "metode": _line("metode pengadaan"),  # likewise
         "pagu": Field(AMOUNT, False, "pagu anggaran"),
-        "hps": Field(AMOUNT, False, "HPS"),
+        "hps": Field(AMOUNT, False, "HPS (termasuk PPN)"),
         "perangkat_daerah": _line("perangkat daerah"),
         "alamat_perangkat_daerah": _line("alamat perangkat daerah"),  # in the letterhead of one that no profile knows
         "metode_pemilihan": _line("metode pemilihan"),
@@ -172,9 +172,9 @@ BID: Final = Given(
     {
         "nomor": _line("nomor penawaran"),
         "tanggal": Field(Day(), False, "tanggal penawaran"),
-        "harga": Field(AMOUNT, False, "harga penawaran"),
-        "harga_terkoreksi": Field(AMOUNT, False, "harga terkoreksi"),
-        "harga_negosiasi": Field(AMOUNT, False, "harga negosiasi"),
+        "harga": Field(AMOUNT, False, "harga penawaran (termasuk PPN)"),
+        "harga_terkoreksi": Field(AMOUNT, False, "harga terkoreksi (termasuk PPN)"),
+        "harga_negosiasi": Field(AMOUNT, False, "harga negosiasi (termasuk PPN)"),
         "nilai_teknis": Field(SCORE, False, "nilai teknis"),
         "nilai_harga": Field(SCORE, False, "nilai harga"),
         "nilai_akhir": Field(SCORE, False, "nilai akhir"),
