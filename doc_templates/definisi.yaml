@@ -355,10 +355,13 @@ jadwal:
   # Tenggat yang selalu diusulkan pada hari kerja.
   harus_hari_kerja: [pengumuman-pemenang.sanggah_akhir, pengumuman-kualifikasi.sanggah_akhir, undangan-tender-cepat.batas_akhir]
 
-  # Yang dituntut setiap pemeriksaan, menurut id-nya, dari tanggal usulan.
-  # Bila tidak semuanya dapat dipenuhi, yang ditulis lebih dahulu menang.
+  tanggal_besaran: {batas_pemasukan: tahap.pemasukan-penawaran.selesai, batas_penawaran: tahap.batas-penawaran.selesai}
+
+  # Tanggal usulan dengan sendirinya memenuhi pemeriksaan yang hanya membandingkan dua tanggal. Tuntutan yang lain ditulis di sini,
+  # menurut id pemeriksaannya. Bila tidak semuanya dapat dipenuhi, pemeriksaan yang ditulis lebih dahulu dalam aturan menang.
   #   dari, sampai                    tanggal yang lebih dahulu, dan yang kemudian
-  #   paling_sedikit, paling_banyak   jaraknya dalam hari; tanpa keduanya, `sampai` tidak mendahului `dari`
+  #   paling_sedikit, paling_banyak   jaraknya dalam hari, atau parameternya; tanpa keduanya, `sampai` tidak mendahului `dari`
+  #   ditambah                        hari yang ditambahkan pada jarak itu
   #   hari_kerja                      yang dihitung hanya hari kerja
   #   pasangan                        pada naskah yang berulang: `terakhir` (bawaan), `senomor`, atau `semua`
   #   bila                            hanya untuk nilai ini pada `paket.x`, `fakta.x`, atau kolom tabel
@@ -415,8 +418,6 @@ jadwal:
     penawaran-sebelum-undangan:
       - {dari: [undangan-langsung.tanggal], sampai: [penyedia.penawaran.tanggal], pasangan: senomor}
       - {dari: [undangan-tender-cepat.tanggal], sampai: [penyedia.penawaran.tanggal], pasangan: semua}
-    masa-sanggah-kurang:
-      - {dari: [pengumuman-pemenang.tanggal], sampai: [pengumuman-pemenang.sanggah_akhir], paling_sedikit: 5}
     masa-sanggah-kualifikasi-kurang:
       - {dari: [pengumuman-kualifikasi.tanggal], sampai: [pengumuman-kualifikasi.sanggah_akhir], paling_sedikit: 5}
     sanggah-di-luar-masa-sanggah:

@@ -497,7 +497,8 @@ class Office:
         if read.isian.get("jadwal") is not None:
             result = self.engine.evaluate(read)
             read = self._add_papers(read, result)
-            return Scheduling(self.engine, self.calendar, self.templates, read, result).build_schedule()
+            spacings = self.checks(self.engine.ruling(read).regulation).list_spacings(read)
+            return Scheduling(self.engine, self.calendar, self.templates, read, result, call, spacings).build_schedule()
         definitions = self.templates.definitions if read.isian else None
         return schedule_of(self.engine, self.calendar, read, definitions=definitions)
 
@@ -509,6 +510,12 @@ class Office:
         return self._plan(case, result, call).note_typed(case)
 
     def _plan(self, case: Case, result: Result | None, recall: Recall) -> Case:
+        from pbj_rules.documents.checks.parameters import list_changed_limits
+
+        regulation = self.engine.ruling(case).regulation
+        limits = tuple(list_changed_limits(regulation, self.library, case).items())
+        if limits != case.limits:
+            case = evolve(case, limits=limits)
         if not case.isian and not case.paket.get("metode"):
             return case
         result = result or self.engine.evaluate(case)
@@ -519,7 +526,8 @@ class Office:
         case = self._add_papers(case, result)
         if case.isian.get("jadwal") is None:
             return with_stated_days(self.engine, case, self.templates, result)
-        return with_planned_days(self.engine, self.calendar, case, self.templates, result, recall)
+        spacings = self.checks(regulation).list_spacings(case)
+        return with_planned_days(self.engine, self.calendar, case, self.templates, result, recall, spacings)
 
     def _add_papers(self, case: Case, result: Result) -> Case:
         """Return the case with its entries parsed, and with the papers that a national procedure requires."""

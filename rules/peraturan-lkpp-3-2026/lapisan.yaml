@@ -1514,8 +1514,10 @@ pengecualian:
     teks: {tempat: tender-seleksi/14, kutipan: 5 hari}
     keterangan: SOP tidak menyebut waktu menjawabnya.
     ubah:
+      parameter:
+        - {id: masa_sanggah_hari, nilai: 5}
       tenggat:
-        - {id: masa-sanggah, lama: 5}
+        - {id: masa-sanggah, parameter: masa_sanggah_hari}
         - id: jawaban-sanggah
           judul: Jawaban sanggah
           baris: tender-seleksi/14

@@ -1243,8 +1243,8 @@ pemeriksaan:
     tingkat: salah
     dasar: [waktu-sanggah, pedoman-4-2-13]
     nilai: {lama: hari dari pengumuman-pemenang.tanggal sampai pengumuman-pemenang.sanggah_akhir}
-    bila: lama < 5 dan banyaknya p dalam penawar != 1
-    pesan: "Masa sanggah berakhir {pengumuman-pemenang.sanggah_akhir}, hanya {lama} hari setelah pengumuman pemenang {pengumuman-pemenang.tanggal}; paling kurang 5 hari."
+    bila: lama < masa_sanggah_hari dan banyaknya p dalam penawar != 1
+    pesan: "Masa sanggah berakhir {pengumuman-pemenang.sanggah_akhir}, hanya {lama} hari setelah pengumuman pemenang {pengumuman-pemenang.tanggal}; paling kurang {masa_sanggah_hari} hari."
   - id: masa-sanggah-kualifikasi-kurang
     tingkat: salah
     dasar: [pedoman-4-2-13]

@@ -103,7 +103,7 @@ tenggat:
     judul: Masa sanggah
     baris: tender-seleksi/13
     batas: menunggu
-    lama: 5
+    parameter: masa_sanggah_hari
     sejak: [tender-seleksi/12]
     kecuali: masa-sanggah # keputusan ini hanya ada dalam hukum nasional
     hari_kerja: ya

@@ -6,4 +6,4 @@ turunan:
     judul: besar jaminan pelaksanaan
     tabel:
       baris:
-        - maka: {persen: 5, ambang: 80} # Pasal 33 ayat (3) Perpres 16/2018
+        - maka: {persen: "{menurut_aturan.jaminan_pelaksanaan_persen}", ambang: 80} # Pasal 33 ayat (3) Perpres 16/2018

@@ -144,7 +144,7 @@ def _list_laws(office: Office, day: date) -> list[Regulation]:
 def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
     names, called = ShortNames(law, office.templates.fields.words), name_law(office, law)
     for one in law.parameter.values():
-        where = "; ".join(map(names.place, one.baris))
+        where = "; ".join(map(names.place, one.baris)) or one.menurut
         yield Target(PARAMETER, one.id, one.judul, where, one.nilai, {called: (one.amount,)}, one.baris)
     for check in law.pemeriksaan.values():
         message, level = re.sub(r"\{[^}]*\}", "…", check.temuan[0].pesan), check.tingkat.value

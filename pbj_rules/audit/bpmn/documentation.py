@@ -31,8 +31,12 @@ class Telling:
 
     def sop(self, sop: Sop) -> str:
         lines = [sop.judul, ", ".join(filter(None, (self.regulation.judul, sop.pasal))) + "."]
-        lines += [f"Parameter {item.id} = {item.nilai}: {item.judul}." for item in self.regulation.parameter.values()]
-        lines += [item.citation.penjelasan for item in self.regulation.parameter.values() if item.citation.setelan]
+        lines += [
+            f"Parameter {item.id} = {item.nilai}: {item.judul}." for item in self.regulation.list_deciding_parameters()
+        ]
+        lines += [
+            item.citation.penjelasan for item in self.regulation.list_deciding_parameters() if item.citation.setelan
+        ]
         return "\n".join(filter(None, (*lines, describe_period(self.regulation))))
 
     def row(self, sop: Sop, row: Row) -> str:

@@ -66,7 +66,7 @@ class _Writer:
         sop = self.process.sop
         _add(process, "bpmn:documentation").text = Telling(self.regulation).sop(sop)
         extensions = _add(process, "bpmn:extensionElements")
-        for parameter in self.regulation.parameter.values():  # a process starts with these or with a case's own
+        for parameter in self.regulation.list_deciding_parameters():  # a process starts with these or with a case's own
             _add(extensions, "pbj:parameter", nama=parameter.id, nilai=str(parameter.nilai), judul=parameter.judul)
         lanes = _add(process, "bpmn:laneSet", id=f"lajur-{sop.id}")
         for number, (title, role) in enumerate(sop.kolom):

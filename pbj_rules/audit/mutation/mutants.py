@@ -59,7 +59,7 @@ def mutants(regulation: Regulation) -> Iterator[Mutant]:
     """Every mutant, in the order of the regulation."""
     for row in regulation.rows():
         yield from _RowMutants(regulation, row).all()
-    for parameter in regulation.parameter.values():
+    for parameter in regulation.list_deciding_parameters():
         yield from _parameter_mutants(regulation, parameter)
     for fact in regulation.fakta.values():
         yield from _fact_mutants(regulation, fact)

@@ -170,6 +170,8 @@ def _parameter(parameter: Parameter, teller: RuleTeller) -> TableRow:
     value = say_value(parameter.nilai, parameter.type.kind)
     unit = "" if parameter.satuan == "rupiah" else f" {parameter.satuan}"
     basis = Paragraph(tuple(teller.basis(parameter.citation)))
+    if parameter.menurut and parameter.citation.setelan is None:
+        basis = plain(parameter.menurut)
     name = (Paragraph((Span(parameter.judul, Look.STRONG),)), plain(parameter.id, Style.NOTE))
     cells = (
         name,

@@ -29,6 +29,7 @@ from pbj_rules.values.number_words import find_numbers
 if TYPE_CHECKING:
     from pbj_rules.documents.checks.telling import ToldCheck
     from pbj_rules.documents.checks.undecided import Undecided
+    from pbj_rules.documents.fields.schedule_terms import Spacing
     from pbj_rules.documents.fields.template_folder import TemplateFolder
     from pbj_rules.engine.regulation.calendar import Calendar
     from pbj_rules.engine.regulation.checks import Source
@@ -69,8 +70,38 @@ class Checks:
             return ()
         known = self.collect_values(self._add_timeline(case)) if known is None else known
         found = [one for finder in self._finders for one in known.run(finder, finder.found_in)]
+        found += self._find_stricter(known, found)
         found = _drop_repeats(found, self._read.general)
         return tuple(self._result(case, _name_conflict(case, one)) for one in found)
+
+    def _find_stricter(self, known: CaseValues, found: list[_Found]) -> list[_Found]:
+        """Return, as warnings, what only the office's stricter deadlines find."""
+        if not self._stricter:
+            return []
+        case = evolve(known.case, parameter={**self._stricter, **known.case.parameter})
+        values = self.collect_values(case, known.printed, known.typed)
+        told = {(finding.check, finding.places) for finding in found}
+        more = (finding for finder in self._finders for finding in finder.found_in(values))
+        return [
+            evolve(finding, asks=True, told=f"{finding.told} Itu menurut tenggat kantor ini.")
+            for finding in more
+            if (finding.check, finding.places) not in told
+        ]
+
+    @cached_property
+    def _stricter(self) -> dict[str, int]:
+        parameters = self.regulation.parameter.items()
+        return {name: parameter.diketatkan for name, parameter in parameters if parameter.diketatkan is not None}
+
+    def list_spacings(self, case: Case) -> list[tuple[str, Spacing]]:
+        """Return what each check demands of a case's proposed dates, in days. Customs have no check's id."""
+        spacings = []
+        for check, listed in self._read.spacings.items():
+            for spacing in listed:
+                spacings.append((check, spacing.count(partial(find_parameter, self.regulation, self._laws, case))))
+                if (self._stricter.keys() - case.parameter.keys()) & {spacing.least, spacing.most}:
+                    spacings.append((check, evolve(spacing.count(self._stricter.get), asks=True)))
+        return spacings
 
     def _add_timeline(self, case: Case) -> Case:
         """A case that no office has prepared still has its stated deadlines."""

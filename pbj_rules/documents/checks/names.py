@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import chain
-from operator import attrgetter, methodcaller
+from operator import attrgetter
 from typing import Any, Final, TypeAlias
 
 from pbj_rules.documents.checks import pairs, values
@@ -78,7 +78,7 @@ def _declare_list(title: str, parts: Mapping[str, Subject], tell: Tell, place: s
 
 def _name_parameters(regulation: Regulation, _: Fields) -> Names:
     for name, parameter in list_parameters(regulation).items():
-        yield name, Name(Subject(parameter.judul, parameter.type), methodcaller("find_parameter", name))
+        yield name, Name(Subject(parameter.judul, parameter.type), partial(values.read_parameter, name, parameter.tipe))
 
 
 def _case(regulation: Regulation, fields: Fields) -> Names:

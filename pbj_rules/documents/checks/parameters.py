@@ -1,10 +1,11 @@
-"""The parameters that checks read: the regulation's own, and those of the national law on the case's date."""
+"""The parameters that checks, proposals and papers read: the regulation's own, and those of national law."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from datetime import date
+from functools import cache
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.library import Library, in_force, shipped_regulations
@@ -13,7 +14,7 @@ from pbj_rules.engine.regulation.vocabulary import Parameter
 from pbj_rules.errors import RuleError
 from pbj_rules.values.money import Money
 
-__all__ = ["find_parameter", "find_settings", "list_parameters"]
+__all__ = ["find_parameter", "find_settings", "list_changed_limits", "list_limits", "list_parameters"]
 
 
 def list_parameters(regulation: Regulation) -> dict[str, Parameter]:
@@ -28,6 +29,34 @@ def find_parameter(regulation: Regulation, laws: Mapping[str, Regulation], case:
         return case.parameter[name]
     found = _find(_list_owners(regulation, laws, case.tanggal), name)
     return found.nilai if found is not None else None
+
+
+def list_changed_limits(regulation: Regulation, laws: Mapping[str, Regulation], case: Case) -> dict[str, Money]:
+    """Return the numbers of a case's papers that are not the shipped ones of its day, for `Case.limits`."""
+    changed: dict[str, Money] = {}
+    shipped = shipped_regulations()
+    if regulation.id not in shipped or regulation.versi != shipped[regulation.id].versi:
+        names = (*regulation.parameter, *(name for sort, name in regulation.setelan if sort == "parameter"))
+        enacted = _list_enacted(in_force(shipped, case.tanggal)[0])
+        for name in names:
+            parameter = _find(_list_owners(regulation, laws, case.tanggal), name)
+            if parameter is not None and (parameter.diketatkan or parameter.nilai) != enacted.get(name):
+                changed[name] = parameter.diketatkan or parameter.nilai
+    return changed | dict(case.parameter)
+
+
+def list_limits(case: Case) -> dict[str, Money]:
+    """Return every parameter as the papers of a prepared case read it."""
+    return _list_enacted(in_force(shipped_regulations(), case.tanggal)[0]) | dict(case.limits)
+
+
+@cache
+def _list_enacted(law: str) -> dict[str, Money]:
+    """Before any national law, the numbers of the first stand in."""
+    shipped = shipped_regulations()
+    first = in_force(shipped, date.max)[-2]
+    parameters = shipped[first if law == next(iter(shipped)) else law].parameter
+    return {name: parameter.nilai for name, parameter in parameters.items()}
 
 
 def find_settings(
@@ -53,3 +82,4 @@ def _list_owners(regulation: Regulation, laws: Mapping[str, Regulation], day: da
         for name in in_force(library, day)[:1]:
             with suppress(RuleError):  # an office's overlay need not fit every layer
                 yield library[name]
+    yield next(iter(shipped_regulations().values()))  # rules from before a parameter had its number in their text

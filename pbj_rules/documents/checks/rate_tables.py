@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from datetime import date
 from typing import Any
@@ -38,12 +39,19 @@ def expand_rate_tables(
             since = (f"{amount.pada} >= {one.since}" for one in row.conditions.values())
             condition = " dan ".join(f"({part})" for part in (amount.bila, f"ada {amount.pada}", *since) if part)
             cell = row.cells[column]
-            number: Any = quantity_amount(cell) if isinstance(cell, str) else cell
+            number: Any = cell
+            if isinstance(cell, str):
+                number = _find_parameter(cell) or quantity_amount(cell)
             yield evolve(amount, bila=condition, nilai=number, pada="")
 
 
 def _is_dated_number(row: TableRow, column: str) -> bool:
     cell = row.cells.get(column)
-    is_number = Number.is_one(cell) if isinstance(cell, str) else cell is not None
+    is_number = bool(Number.is_one(cell) or _find_parameter(cell)) if isinstance(cell, str) else cell is not None
     dated = (isinstance(one.since, date) and one == Condition(since=one.since) for one in row.conditions.values())
     return is_number and all(dated)
+
+
+def _find_parameter(cell: str) -> str:
+    found = re.fullmatch(r"\{menurut_aturan\.(\w+)\}", cell)
+    return found[1] if found else ""

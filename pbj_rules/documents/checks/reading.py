@@ -12,12 +12,14 @@ import attrs
 
 from pbj_rules.documents.checks.names import names_of
 from pbj_rules.documents.checks.rate_tables import expand_rate_tables
+from pbj_rules.documents.checks.spacings import derive_spacing
 from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.documents.checks.values import Name
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.definitions import Definitions
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.loading import read_part_values
+from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.engine.language.check_parser import parse_elements, parse_expression, parse_statement
 from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.statements import Elements, Expression, Subject
@@ -26,6 +28,7 @@ from pbj_rules.engine.regulation.checks import Amount, Check, Finding, Formula
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem, RuleError
 from pbj_rules.inputs.shapes import nearest
+from pbj_rules.runtime.lazy_mapping import LazyMapping
 
 __all__ = ["list_read_names", "read_checks"]
 
@@ -83,7 +86,29 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
                 words = re.findall(r"[\w-]+", " ".join((finding.setiap, finding.bila, *finding.nilai.values())))
                 dropped[check.id] = dropped.get(check.id, frozenset()).union(words)
     names = {name: one.found for name, one in reader.names.items()}
-    return ReadChecks(names, quantities, tuple(findings), dropped, definitions.findings.general), reader.problems
+    spacings = LazyMapping(_collect_spacings(findings, definitions, reader))
+    checks = ReadChecks(names, quantities, tuple(findings), dropped, definitions.findings.general, spacings)
+    return checks, reader.problems
+
+
+def _collect_spacings(
+    findings: list[ReadFinding], definitions: Definitions, reader: _Reader
+) -> dict[str, tuple[Spacing, ...]]:
+    """Return each check's spacings: those that follow from its conditions, then the declared ones."""
+    terms = definitions.stages
+    spacings: dict[str, tuple[Spacing, ...]] = {}
+    for finding in findings:
+        spacing = derive_spacing(finding, terms.date_names)
+        spacings[finding.check] = (*spacings.get(finding.check, ()), *filter(None, [spacing]))
+    for check in spacings:
+        spacings[check] += terms.spacings.get(check, ())
+    spacings[""] = terms.customs
+    for check, spacing in ((check, spacing) for check, listed in spacings.items() for spacing in listed):
+        for name in (spacing.least, spacing.most):
+            if isinstance(name, str) and name not in reader.names:
+                message, remedy = f"parameter `{name}` tidak dikenal", nearest(name, reader.names)
+                reader.problems.append(Problem(message, "definisi.yaml", path=f"jadwal.jarak.{check}", remedy=remedy))
+    return {check: listed for check, listed in spacings.items() if listed}
 
 
 class _Reader:

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import TYPE_CHECKING
 
 from attrs import field
 
 from pbj_rules.documents.checks.values import Found
 from pbj_rules.engine.language.statements import Elements, Expression, Statement
 from pbj_rules.runtime.records import frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.fields.schedule_terms import Spacing
 
 __all__ = ["ReadAmount", "ReadChecks", "ReadFinding"]
 
@@ -48,3 +52,4 @@ class ReadChecks:
     findings: tuple[ReadFinding, ...]
     dropped: Mapping[str, frozenset[str]] = field(factory=dict)
     general: tuple[str, ...] = ()  # those that give way to a more exact finding
+    spacings: Mapping[str, tuple[Spacing, ...]] = field(factory=dict)  # what each demands of proposed dates

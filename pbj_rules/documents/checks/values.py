@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Hashable, Iterable, Mapping
 from datetime import date
+from decimal import Decimal
 from itertools import chain
 from typing import TYPE_CHECKING, Any, Final, Protocol, TypeVar
 
@@ -17,6 +18,7 @@ from pbj_rules.engine.case.model import Case, PlannedDay
 from pbj_rules.engine.case.terms import PLACE
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.language.statements import Subject
+from pbj_rules.engine.language.tree import Kind
 from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.tracking import Memo, note_read
 from pbj_rules.values.formatting import bulan_romawi, hari
@@ -147,6 +149,12 @@ class Found:
 
     tell: Callable[[CaseValues], Any]
     place: str
+
+
+def read_parameter(name: str, kind: Kind, known: CaseValues) -> Any:
+    """Return a parameter; a percentage as its fraction."""
+    value = known.find_parameter(name)
+    return Decimal(value) / 100 if kind is Kind.SHARE and value is not None else value
 
 
 def part_of(part: str, known: CaseValues) -> Row:

@@ -2,32 +2,43 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Final
+from collections.abc import Callable, Mapping
+from typing import Any, Final
+
+from attrs import evolve
 
 from pbj_rules.documents.fields.check_terms import PAPER, StageChanges
-from pbj_rules.engine.regulation.known import ID
+from pbj_rules.engine.regulation.known import ID, NAME
+from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made, key
-from pbj_rules.inputs.shapes import Choice, Flag, Integer, MapOf, Text, TupleOf
+from pbj_rules.inputs.shapes import Choice, Either, Flag, Integer, MapOf, Shape, Text, TupleOf
 from pbj_rules.runtime.records import frozen
 
 _PHRASES: Final = TupleOf(Text(longest=300))
 _NAME: Final = r"[a-z][a-z0-9_-]*(\[[1-9]\])?(\.[a-z][a-z0-9_-]*)+"
 _DATE: Final = Text(pattern=_NAME, meaning="nama tanggal, mis. `sppbj.tanggal`")
 _DATES: Final = TupleOf(_DATE)
-_DAYS: Final = Integer(-3650, 3650)
+_NUMBER: Final = Integer(-3650, 3650)
+
+
+def _choose_days(node: Node) -> Shape:
+    return NAME if str(node.value)[:1].isalpha() else _NUMBER
+
+
+_DAYS: Final = Either(_choose_days, (_NUMBER, NAME))
 _STAGES: Final = MapOf(TupleOf(ID, 1), _NAME)
 _EDGES: Final = TupleOf(Text(pattern=r"[a-z0-9-]+\.(mulai|selesai)", meaning="mis. `masa-sanggah.selesai`"), 1)
 
 
 @frozen(kw_only=True)
 class Spacing:
-    """How many days lie between two dates, and in which cases."""
+    """How many days lie between two dates, and in which cases. A parameter's name may stand for the days."""
 
     earlier: tuple[str, ...] = key(_DATES, name="dari")
     later: tuple[str, ...] = key(_DATES, name="sampai")
-    least: int | None = key(_DAYS, default=None, name="paling_sedikit")
-    most: int | None = key(_DAYS, default=None, name="paling_banyak")
+    least: int | str | None = key(_DAYS, default=None, name="paling_sedikit")
+    most: int | str | None = key(_DAYS, default=None, name="paling_banyak")
+    shift: int = key(_NUMBER, default=0, name="ditambah")
     working: bool = key(Flag(), default=False, name="hari_kerja")
     pairing: str = key(Choice(("terakhir", "senomor", "semua")), default="terakhir", name="pasangan")
     values: Mapping[str, tuple[str, ...]] = key(MapOf(_PHRASES), default={}, name="bila")
@@ -37,6 +48,13 @@ class Spacing:
     untyped: tuple[str, ...] = key(_PHRASES, default=(), name="kecuali_diketik")
     closing: str = key(ID, default="", name="kecuali_tutup_jam_kerja")
     asks: bool = key(Flag(), default=False, name="bertanya")
+
+    def count(self, find_parameter: Callable[[str], Any]) -> Spacing:
+        """Return it with a number for each parameter."""
+        if not isinstance(self.least, str) and not isinstance(self.most, str):
+            return self
+        least, most = (find_parameter(days) if isinstance(days, str) else days for days in (self.least, self.most))
+        return evolve(self, least=least, most=most)
 
 
 @frozen(kw_only=True)
@@ -90,5 +108,6 @@ class Stages:
     unordered: tuple[str, ...] = key(TupleOf(PAPER), name="bebas_urutan")
     letters: tuple[str, ...] = key(_DATES, name="surat_dirujuk")
     recited: tuple[str, ...] = key(_DATES, name="peristiwa_disebut")
+    date_names: Mapping[str, str] = key(MapOf(_DATE), name="tanggal_besaran")
     spacings: Mapping[str, tuple[Spacing, ...]] = key(MapOf(TupleOf(Made(Spacing)), ID.pattern), name="jarak")
     customs: tuple[Spacing, ...] = key(TupleOf(Made(Spacing)), name="jarak_lazim")

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from attrs import evolve
 
 from pbj_rules.documents.fields.declared import entry_at
+from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE, Dates, list_decision_days
 from pbj_rules.documents.schedule.proposals import Proposals
 from pbj_rules.documents.schedule.scheduling import Scheduling
@@ -54,9 +55,10 @@ def with_planned_days(
     templates: TemplateFolder,
     result: Result | None = None,
     recall: Recall = call,
+    spacings: Sequence[tuple[str, Spacing]] = (),
 ) -> Case:
     """Return the case with the days of its schedule in its ``isian``; what is typed there stays."""
-    scheduling = Scheduling(engine, calendar, templates, case, result or engine.evaluate(case), recall)
+    scheduling = Scheduling(engine, calendar, templates, case, result or engine.evaluate(case), recall, spacings)
     proposals = scheduling.proposals
     dates = proposals.dates
     isian = copy_values({**case.isian, SCHEDULE: None})  # what is given once is not asked for again

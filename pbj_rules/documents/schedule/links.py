@@ -22,7 +22,9 @@ def link_same_day(one: Key, other: Key) -> list[Link]:
     return [Link(one, other), Link(other, one)]
 
 
-def link_checks(dates: Dates, timeline: Timeline, level: Severity) -> Iterator[Link]:
+def link_checks(
+    dates: Dates, timeline: Timeline, spacings: Sequence[tuple[str, Spacing]], level: Severity
+) -> Iterator[Link]:
     """Yield what the checks of one level demand. A check that the rules lack demands nothing."""
     terms, checks = dates.statements.terms, dates.regulation.pemeriksaan
     if terms.order_check in checks and checks[terms.order_check].tingkat is level:
@@ -32,11 +34,10 @@ def link_checks(dates: Dates, timeline: Timeline, level: Severity) -> Iterator[L
             yield Link(earlier, later)
     if level is Severity.WRONG:
         yield from _link_halts(dates)
-    for check, spacings in terms.spacings.items():
-        for spacing in spacings if check in checks else ():
-            if level is (Severity.ASKED if spacing.asks else checks[check].tingkat):
-                # An hour can still settle it, so it is no conflict between dates.
-                yield from link_spacing(dates, timeline, spacing, "" if spacing.closing else check)
+    for check, spacing in spacings:
+        if check in checks and level is (Severity.ASKED if spacing.asks else checks[check].tingkat):
+            # An hour can still settle it, so it is no conflict between dates.
+            yield from link_spacing(dates, timeline, spacing, "" if spacing.closing else check)
 
 
 def link_spacing(dates: Dates, timeline: Timeline, spacing: Spacing, check: str = "") -> Iterator[Link]:
@@ -49,9 +50,9 @@ def link_spacing(dates: Dates, timeline: Timeline, spacing: Spacing, check: str 
             if not _applies(dates, timeline, spacing, dates.get_row(earlier) or dates.get_row(later)):
                 continue
             if spacing.least is not None or spacing.most is None:
-                yield Link(earlier, later, spacing.least or 0, spacing.working, check)
+                yield Link(earlier, later, int(spacing.least or 0) + spacing.shift, spacing.working, check)
             if spacing.most is not None:
-                yield Link(later, earlier, -spacing.most, spacing.working, check)
+                yield Link(later, earlier, -int(spacing.most) - spacing.shift, spacing.working, check)
 
 
 def link_term(dates: Dates) -> Iterator[Link]:

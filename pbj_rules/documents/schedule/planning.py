@@ -566,11 +566,12 @@ class _Plan:
         stated = self.held.get(key) or self.find_span(key, since + _ONE_DAY)
         if first := stated.first or (start if limit.batas is Limit.LEAST and not limit.sejak else None):
             since = first - _ONE_DAY
-        last = self.calendar.after(since, limit.lama, working=limit.hitungan is Count.WORKING)
+        days = int(self.case.parameter.get(limit.parameter, limit.lama))
+        last = self.calendar.after(since, days, working=limit.hitungan is Count.WORKING)
         if limit.hari_kerja:
             last = self.calendar.open_from(last)
         if stated.last is not None:
-            warning = f"{limit.judul} lebih singkat daripada {limit.lama} hari, atau berakhir pada hari libur"
+            warning = f"{limit.judul} lebih singkat daripada {days} hari, atau berakhir pada hari libur"
             if stated.last < last and warning not in self.warnings:
                 self.warnings.append(warning)
             since, last = min(since, stated.last - _ONE_DAY), stated.last

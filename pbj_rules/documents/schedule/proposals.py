@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from typing import Final
 
+from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule import links
 from pbj_rules.documents.schedule.dates import DATE, STAGE, Dates, Wish, name_edge
 from pbj_rules.documents.timeline.fitting import Fitting, Key, Link
@@ -26,11 +27,11 @@ class Proposals:
         lapsed: The stated edges of stages that a late announcement has moved.
     """
 
-    def __init__(self, dates: Dates, timeline: Timeline) -> None:
+    def __init__(self, dates: Dates, timeline: Timeline, spacings: Sequence[tuple[str, Spacing]]) -> None:
         self.dates = dates
         self.broken: list[tuple[Link, tuple[Key, ...]]] = []
         self.stretched: set[Key] = set()
-        blocking = list(links.link_checks(dates, timeline, Severity.WRONG))
+        blocking = list(links.link_checks(dates, timeline, spacings, Severity.WRONG))
         self.lapsed = set(_find_lapsed(dates, blocking))
         self.days = {key: day for key, day in dates.stated.items() if key not in self.lapsed}
         self._fitting = Fitting(dates.calendar, {**self.days, _FIRST_DAY: dates.planned.start})
@@ -38,8 +39,8 @@ class Proposals:
         self._add(blocking)
         self._require_working_days(key for name in dates.statements.terms.working for key in dates.select(name))
         self._add_windows()
-        self._add(links.link_checks(dates, timeline, Severity.ASKED))
-        self._add_preferences(timeline)
+        self._add(links.link_checks(dates, timeline, spacings, Severity.ASKED))
+        self._add_preferences(timeline, [spacing for check, spacing in spacings if not check])
         self._settle()
 
     def _add(self, wanted: Iterable[Link]) -> None:
@@ -71,7 +72,7 @@ class Proposals:
         for key, start, _ in first_days:
             self._add([Link(key, start)])
 
-    def _add_preferences(self, timeline: Timeline) -> None:
+    def _add_preferences(self, timeline: Timeline, customs: Iterable[Spacing]) -> None:
         dates, terms = self.dates, self.dates.statements.terms
         papers = [key for key in dates.wishes if key.entry == DATE]
         self._add(links.link_order(dates))
@@ -82,7 +83,7 @@ class Proposals:
         self._require_working_days(key for key in (*papers, *usual) if key not in ends)
         for key, start, end in links.list_windows(dates, terms.forecasts):
             self._add([Link(start, key), Link(key, end)])
-        for spacing in terms.customs:
+        for spacing in customs:
             self._add(links.link_spacing(dates, timeline, spacing))
 
     def _settle(self) -> None:

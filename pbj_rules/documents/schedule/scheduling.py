@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cached_property
 from operator import call
@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import DATE, STAGE, Dates, index_periods, name_edge
 from pbj_rules.documents.schedule.execution import AS_SIGNED, drop_interim_payments, read_execution
 from pbj_rules.documents.schedule.planning import Givens, Planned, Span, Visit, plan_rows
@@ -64,6 +65,7 @@ class Scheduling:
     case: Case
     result: Result
     recall: Recall = call
+    spacings: Sequence[tuple[str, Spacing]] = ()  # as `Checks.list_spacings` gives them
 
     @cached_property
     def regulation(self) -> Regulation:
@@ -81,7 +83,7 @@ class Scheduling:
         if any(one.origin is Origin.EDIT for one in statements.days):
             statements.drop_tables(planned.overtaken)
         dates = Dates(case, self.result, planned, statements, self.regulation, self.calendar, self.templates)
-        return Proposals(dates, read_timeline(statements, self.result.jalur))
+        return Proposals(dates, read_timeline(statements, self.result.jalur), self.spacings)
 
     def build_schedule(self) -> Schedule:
         """Return the rows, laid out again around the proposals that had to move."""

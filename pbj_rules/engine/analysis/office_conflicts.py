@@ -77,7 +77,8 @@ def _compare_parameter(setting: Setting, own: Regulation, law: Regulation) -> It
     if ours is not None and lawful is not None and ours.nilai != lawful.nilai:
         branches = (one for row in lawful.baris for decision in law.row(row).keputusan for one in decision.cabang)
         readers = [one.citation for one in branches if any(name.name == ours.id for name in symbols_of(one.jika))]
-        if cited := _cite(lawful.citation, *readers):
+        cited = _cite(lawful.citation, *readers) or (lawful.menurut, "")
+        if cited[0]:
             yield OfficeConflict(setting, lawful.judul, ours.amount, lawful.amount, law.nama, *cited)
 
 

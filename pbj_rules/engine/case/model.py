@@ -54,6 +54,7 @@ class Case:
         timeline: The deadlines that follow from its dates. `Office.prepare` adds it; a file never holds it.
         screened: What issued papers took from the blacklist, which counts before today's list. Not in a file either.
         turns: The id and position of issued papers, and how many winners had left before each. Nor is this.
+        limits: The parameters that its rules or its own settings change, for its papers. Added like ``timeline``.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -77,6 +78,7 @@ class Case:
     timeline: Timeline | None = field(default=None, eq=False)
     screened: tuple[ScreenedBidder, ...] = ()
     turns: tuple[tuple[tuple[str, int], int], ...] = ()
+    limits: tuple[tuple[str, Money], ...] = field(default=(), eq=False)
 
     from_file = OldMember("model.from_file")
     from_mapping = OldMember("model.from_mapping")
@@ -87,7 +89,7 @@ class Case:
     def to_dict(self) -> dict[str, Any]:
         """Return the case as JSON values; `Engine.read` reverses this."""
         parts = asdict(self, recurse=False, filter=lambda item, part: part not in (item.default, {}))
-        for name in ("doubts", "timeline", "screened", "turns"):
+        for name in ("doubts", "timeline", "screened", "turns", "limits"):
             parts.pop(name, None)
         parts |= parts.pop("bagian", {})
         if self.fakta:
@@ -106,12 +108,12 @@ class Case:
         typed, planned = vars(self).get("_planning", (None, None))
         if typed is None or planned != self.isian:
             return self
-        return evolve(self, isian=copy_nested(typed), timeline=None)
+        return evolve(self, isian=copy_nested(typed), timeline=None, limits=())
 
     def copy(self) -> Case:
         """Return an equal case that shares no mapping with this one."""
         parts = asdict(self, recurse=False)
-        del parts["timeline"], parts["screened"], parts["turns"]  # they never change
+        del parts["timeline"], parts["screened"], parts["turns"], parts["limits"]  # they never change
         return evolve(self, **copy_nested(parts))
 
     @property

@@ -5,8 +5,10 @@ from __future__ import annotations
 import enum
 from typing import Any, Final
 
+from attrs import evolve
+
 from pbj_rules.engine.regulation.citations import WORDS, Citation
-from pbj_rules.engine.regulation.known import ID, ROW, Single, note_rows
+from pbj_rules.engine.regulation.known import ID, NAME, ROW, Named, Single, note_rows
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import declare_list, inline, key
 from pbj_rules.inputs.shapes import INVALID, Choice, Field, Flag, Integer, MapOf, Place, Record, Text, TupleOf, nearest
@@ -68,6 +70,7 @@ class Deadline:
     baris: str = key(ROW, "baris yang dibatasi, sop/label")
     batas: Limit = key(Choice(tuple(Limit), Limit))
     lama: int = key(Integer(0, 3650), "", 0)
+    parameter: str = key(Named("parameter", NAME), "parameter yang memberi lamanya, bila `lama` tidak ditulis", "")
     hitungan: Count = key(COUNTED, "", Count.CALENDAR)
     sejak: tuple[str, ...] = key(
         TupleOf(WORDS),
@@ -79,10 +82,19 @@ class Deadline:
     bila_lewat: str = key(WORDS, "akibat hukumnya bila lewat tanpa jawaban", "")
     citation: Citation = inline(Citation)
 
-    def check(self, at: Place) -> None:
+    def check(self, at: Place) -> Deadline:
         note_rows((self.baris,), at.at("baris"))
         for number, name in enumerate(self.sejak):
             _note_unknown(name, at.at("sejak", number))
+        parameter = at.known.names["parameter"].get(self.parameter)
+        days = self.lama if parameter is None or at.has("lama") else parameter.nilai
+        setting = at.known.settings.get(("tenggat", self.id)) or at.known.settings.get(("parameter", self.parameter))
+        citation = self.citation if setting is None else setting.cite(self.citation, f"{self.judul} {days} hari")
+        return evolve(self, lama=days, citation=citation)
+
+    def is_stricter(self, days: int) -> bool:
+        """Return whether keeping this deadline also keeps one of so many days, and not the other way round."""
+        return self.lama < days if self.batas is Limit.MOST else self.lama > days
 
 
 def _note_unknown(name: str, at: Place) -> None:

@@ -112,6 +112,10 @@ class Regulation:
         for sop in self.sop.values():
             yield from sop.baris.values()
 
+    def list_deciding_parameters(self) -> list[Parameter]:
+        """Return the parameters that rows read. The others reach only deadlines, checks and papers."""
+        return [parameter for parameter in self.parameter.values() if parameter.baris]
+
     def grounds(self, row: Row) -> tuple[Citation, ...]:
         """What the rules of a row rest on, themselves or through the names that they use."""
         cited = list(row.citations)

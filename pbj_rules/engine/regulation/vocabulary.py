@@ -45,7 +45,7 @@ from pbj_rules.values.number_words import find_numbers
 AMOUNT: Final = Integer(-(10**15), 10**15)
 FIELD_NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*\.[a-z][a-z0-9_]*", meaning="nama `bagian.isian`, huruf kecil")
 _SOURCE: Final = Text(pattern=r"(isian\.[a-z0-9-]+|[a-z][a-z0-9_]*)\.[a-z][a-z0-9_]*", meaning="tempat dalam kasus")
-NUMBERS: Final = Choice(("jumlah", "rupiah", "hari"), Kind)
+NUMBERS: Final = Choice(("jumlah", "rupiah", "hari", "persen"), Kind)
 _RUPIAH: Final = shape_of(Kind.RUPIAH, (), "")
 
 
@@ -58,7 +58,10 @@ def _choose_amount_shape(node: Node) -> Shape:
 
 @frozen(kw_only=True)
 class Parameter:
-    """A number that the rules use and a case may set for itself. ``baris``: the rows whose rules read it."""
+    """A number that the rules use and a case may set for itself. ``baris``: the rows whose rules read it.
+
+    ``diketatkan``: a stricter number that an office gave its deadline. Papers follow it, and checks warn by it.
+    """
 
     id: str = key(Single("parameter", NAME, "id"))
     judul: str = key(WORDS)
@@ -66,8 +69,10 @@ class Parameter:
     tipe: Kind = key(NUMBERS)
     satuan: str = key(WORDS, "", "")
     minimum: int = key(AMOUNT, "", 0)
-    citation: Citation = inline(Citation)
+    menurut: str = key(WORDS, "pasal hukum nasional yang menetapkannya, sebagai ganti `kutipan`", "")
+    citation: Citation = inline(Citation, kutipan="")
     baris: tuple[str, ...] = field(default=())
+    diketatkan: int | None = None
 
     @property
     def type(self) -> Type:
@@ -81,10 +86,13 @@ class Parameter:
     def check(self, at: Place) -> Parameter:
         if not 0 <= self.minimum <= self.nilai <= largest(self.tipe):
             at.at("nilai").note(f"nilai `{self.id}` di luar batas", f"{self.minimum} sampai {largest(self.tipe)}")
-        if self.citation.dasar is Basis.TEXT:
+        setting = at.known.settings.get(("parameter", self.id))
+        if not (self.citation.kutipan or self.menurut or setting):
+            at.note("kunci wajib `kutipan` tidak ada", "teks", "atau tulis `menurut:`", kode="kunci-wajib-tidak-ada")
+        elif self.citation.dasar is Basis.TEXT and self.citation.kutipan:
             self.check_number(at.at("nilai"))
         note_reserved(self.id, at.at("id"))
-        if (setting := at.known.settings.get(("parameter", self.id))) is None:
+        if setting is None:
             return self
         return evolve(self, citation=setting.replace(self.citation, f"{self.judul} {self.amount}"))
 
