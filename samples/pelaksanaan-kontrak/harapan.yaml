@@ -196,7 +196,6 @@ keputusan-pa-ditunggu:
   keputusan:
     reviu-hasil-pemilihan: ditolak
     pembahasan-perselisihan: tidak-sepakat
-  peringatan: anggaran_tersedia
 
 pengecekan-dpa-ditunggu:
   status: menunggu

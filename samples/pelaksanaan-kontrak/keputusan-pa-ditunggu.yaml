@@ -1,5 +1,5 @@
 # Pembahasan tidak mencapai kesepakatan; PA/KPA belum memberi keputusan (baris 5).
-# Jawaban tentang anggaran terlanjur diisi dan diperingatkan sebagai belum terpakai.
+# Jawaban tentang anggaran sudah diisi untuk langkah di depan, tanpa peringatan.
 kasus: keputusan-pa-ditunggu
 sop: pelaksanaan-kontrak
 tanggal: 2020-04-01

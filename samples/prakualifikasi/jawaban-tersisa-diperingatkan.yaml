@@ -1,4 +1,4 @@
-# Baris 6 dikunjungi sekali dan baris 7 tidak sama sekali: dua jawaban tersisa, masing-masing diperingatkan.
+# Baris 6 dikunjungi sekali dan baris 7 tidak sama sekali: dua jawaban tersisa, keduanya diperingatkan.
 kasus: jawaban-tersisa-diperingatkan
 sop: prakualifikasi
 tanggal: 2020-04-01

@@ -127,7 +127,6 @@ pemeriksaan-kedua-daftar-hitam-ditunggu:
   keputusan:
     daftar-hitam: tidak-masuk
     verifikasi-berkas: tidak-sesuai
-  peringatan: berkas_sesuai
 
 sudah-terdaftar-di-lpse-lain:
   peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
@@ -144,7 +143,6 @@ daftar-hitam-belum-diperiksa:
   status: menunggu
   menunggu: masuk_daftar_hitam
   jalur: 1-8
-  peringatan: [berkas_sesuai, terdaftar_lpse_lain]
 
 pemohon-tanpa-npwp-menunggu:
   status: menunggu

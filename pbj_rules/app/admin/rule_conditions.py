@@ -191,7 +191,7 @@ def _parse_amount(text: str, path: str) -> int:
 
 def _list_comparisons(fact: Symbol) -> tuple[str, ...]:
     if not fact.wajib:
-        return _FILLED
+        return (*_EQUALITY, *_FILLED) if fact.type.kind is Kind.CHOICE else _FILLED
     if fact.type.kind is Kind.CHOICES:
         return (*_HAS, *_FILLED)
     return (*_EQUALITY, *_ORDER) if fact.type.kind in _ORDERED else (*_EQUALITY,)

@@ -55,7 +55,7 @@ def unshown(regulation: Regulation, wanted: Iterable[Effect], scenarios: Scenari
         memory = memory_of(scenarios.cases[name], regulation)
         for step in result.jejak:
             for decided in step.kesimpulan:
-                if step.jenis == "keputusan" and decided in names:
+                if step.jenis in ("keputusan", "lewati") and decided in names:
                     trees = [branch.jika for branch in names[decided].cabang]
                     seen.setdefault((step.baris, decided), []).append(_values(trees, memory, step))
     return [

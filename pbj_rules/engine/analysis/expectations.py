@@ -229,13 +229,13 @@ def described(result: Result) -> dict[str, Any]:
         "dasar": {one.id: _basis(one.dasar, one.anomali) for one in result.keputusan},
         "hasil": {name: date.fromisoformat(value) for one in result.keputusan for name, value in one.hasil.items()},
         "dokumen": dict(Counter(paper.id for paper in result.dokumen)),
-        "peringatan": tuple(_subject(warning) for warning in result.peringatan),
+        "peringatan": tuple(subject for warning in result.peringatan for subject in _list_subjects(warning)),
     }
 
 
-def _subject(warning: str) -> str:
-    named = re.search("`(.+?)`", warning)
-    return named[1] if named else warning
+def _list_subjects(warning: str) -> list[str]:
+    unused = re.findall("`([^`]+)` tidak terpakai", warning)
+    return unused or re.findall("`(.+?)`", warning)[:1] or [warning]
 
 
 def _differences(result: Result, expected: Mapping[str, Any], node: Node) -> tuple[Difference, ...]:

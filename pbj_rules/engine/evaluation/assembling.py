@@ -229,7 +229,7 @@ def _left_over(
     asked += [point.peralihan.fakta for point in regulation.pengecualian.values() if point.peralihan]
     latest = next(reversed([*trace.numbers.values()]), {})
     unused: dict[str, list[str]] = {}
-    for name, answers in case.fakta.items():
+    for name, answers in sorted(case.fakta.items()):
         left = len(answers) - min(asked.count(name), latest.get(name, len(answers)))
         reason = _explain_unused(regulation, case, name, waiting) if left > 0 else ""
         if reason:

@@ -45,7 +45,8 @@ def test_a_start_stands_over_what_it_leads_to_and_an_end_below_what_came_last(re
         ("prakualifikasi/12", Sign.CAPSULE),
         ("laporan-pemilihan/1", Sign.CAPSULE),  # no Mulai is printed: the first activity opens the flow
         ("pengelolaan-risiko/14", Sign.CAPSULE),
-        ("tender-seleksi/11", Sign.BOX),  # decides who sets the winner, but goes on to one row
+        ("tender-seleksi/11", Sign.DIAMOND),  # the PA/KPA may refuse
+        ("pelaksanaan-kontrak/10", Sign.BOX),  # decides which order is given, but goes on to one row
     ],
 )
 def test_the_sign_of_a_row(regulation: Regulation, row: str, sign: Sign) -> None:

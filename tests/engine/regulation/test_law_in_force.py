@@ -281,14 +281,17 @@ def test_where_a_case_takes_the_same_way_only_other_decisions_are_differences(en
 def test_what_only_the_law_asks_is_told_among_what_a_case_may_add(future: Engine) -> None:
     given = future.read(case("tender-seleksi", "2030-02-01", {"perubahan_dokumen": []}))
     assert [(one.fakta.id, one.baris) for one in missing(future, given).boleh] == [
-        ("ada_di_katalog", ("tender-seleksi/2a",))
+        ("jawaban_pa", ("tender-seleksi/11",)),
+        ("ada_di_katalog", ("tender-seleksi/2a",)),
     ]
 
 
 def test_a_case_under_the_perbup_may_answer_what_only_the_law_asks(future: Engine) -> None:
     result = future.evaluate(case("tender-seleksi", "2030-02-01", {"ada_di_katalog": False, "diumumkan": "2030-02-01"}))
     assert result.regulasi == DEFAULT_REGULATION
-    assert not result.peringatan
+    (warning,) = result.peringatan
+    assert "`ada_di_katalog` tidak terpakai" in warning
+    assert "diumumkan" not in warning
 
 
 def test_such_an_answer_is_checked_and_its_misspelt_name_is_refused_with_the_nearest(future: Engine) -> None:
