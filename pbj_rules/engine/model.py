@@ -35,8 +35,7 @@ from pbj_rules.inputs.blank_schemas import admit_blanks
 from pbj_rules.inputs.formats import allow_version, strip_version
 from pbj_rules.inputs.shapes import Anything, Day, Host, MapOf, Shape, nearest, parse_shape, read_shape, shown
 from pbj_rules.runtime.resources import (
-    HEAD_NAME,
-    is_file,
+    holds_whole_regulation,
     list_files,
     regulation_directories,
     require_folder,
@@ -121,7 +120,7 @@ class Engine:
     zone: str | None = field(default=None, repr=False)
     office_law: str | None = field(default=None, repr=False)
     _programs: dict[tuple[Regulation, str], Program] = field(factory=dict, init=False, repr=False)
-    _case_files: dict[str, CaseFile] = field(factory=dict, init=False, repr=False)
+    _case_files: dict[tuple[str, date | None], CaseFile] = field(factory=dict, init=False, repr=False)
 
     def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
         """Keep pretty printers, which ignore ``repr=False``, from listing every rule."""
@@ -149,7 +148,7 @@ class Engine:
             require_folder(Path(own), RuleError)
         if own is None or not list_files(Path(own), "*.y*ml"):
             return cls.with_regulations(*shipped, evaluator=evaluator)
-        if is_file(Path(own) / HEAD_NAME):
+        if holds_whole_regulation(Path(own)):
             return cls.with_regulations(own, *shipped, evaluator=evaluator)
         return cls.with_regulations(*shipped, over=(own,), evaluator=evaluator)
 
@@ -193,6 +192,8 @@ class Engine:
 
     def under(self, regulation: str) -> Engine:
         """Return this engine with another default regulation. Raises InputError for an unknown id."""
+        if self.regulation.daerah is not None and regulation == self.regulation.daerah.id:
+            regulation = next(iter(self.regulations))
         if regulation == self.regulation.id:
             return self
         if regulation not in self.regulations:
@@ -402,14 +403,22 @@ class Engine:
                 f"{type(case).__name__} bukan kasus", expected="Case, mapping, atau nama berkas", kode="bukan-kasus"
             )
         node = strip_version(node, "kasus", file)
-        chosen = self._chosen_in(node)
-        shape = self._case_file(self._find_referred(node, chosen) or chosen)
+        dated = self._choose_period(node)
+        chosen = dated._chosen_in(node)
+        shape = self._case_file(dated._find_referred(node, chosen) or chosen)
         read, problems = read_shape(shape, node, file, host=Host(self.zone))
         if problems:
             raise InputError(sorted(problems, key=lambda problem: problem.line or 0))
         if self.office_law not in (None, self.regulation.id) and node.value.get("regulasi", Node(None)).is_blank():
             read = evolve(read, regulasi_bawaan=True)  # so that a saved case does not seem to have chosen the default
         return cast(Case, read)
+
+    def _choose_period(self, node: Node) -> Engine:
+        """An amendment may add answers and checks that a case of its time names."""
+        if not self.regulation.perubahan or not isinstance(node.value, dict):
+            return self
+        day, wrong = read_shape(Day(), node.value.get("tanggal", Node(None)), None, host=Host(self.zone))
+        return self if wrong else self.on(day)
 
     def _chosen_in(self, node: Node) -> Regulation:
         """The regulation whose names a case file may use: that which it names, else the default."""
@@ -430,11 +439,12 @@ class Engine:
 
     def _case_file(self, regulation: Regulation) -> CaseFile:
         """The shape of case files under a regulation, made once."""
-        if regulation.id not in self._case_files:
-            self._case_files[regulation.id] = CaseFile.under(
+        key = (regulation.id, regulation.sejak)
+        if key not in self._case_files:
+            self._case_files[key] = CaseFile.under(
                 regulation, self.isian, self.regulations, self.blacklist, self.regulation.id
             )
-        return self._case_files[regulation.id]
+        return self._case_files[key]
 
     def program(self, sop: str) -> Program:
         """Return the compiled rules for cases that start in ``sop``. Cached."""

@@ -12,7 +12,9 @@ from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import INVALID, Field, Listed, Place, Record, Shape
 from pbj_rules.runtime.records import cached_property, frozen
 
-__all__ = ["Made", "beside", "declare_list", "inline", "key"]
+Position = tuple[str | None, int | None]  # file and line
+
+__all__ = ["Made", "Position", "beside", "declare_list", "inline", "key", "locate"]
 
 T = TypeVar("T", bound=attrs.AttrsInstance)
 
@@ -31,6 +33,16 @@ def key(shape: Shape, title: str = "", default: Any = attrs.NOTHING, *, name: st
 def inline(of: type, **defaults: Any) -> Any:
     """An attribute whose own keys stand among those of its holder; those with a default may be left out there."""
     return attrs.field(metadata={"inline": of, "defaults": defaults})
+
+
+def locate(name: str) -> Any:
+    """An attribute for the `Position` of a key; that of the whole part where the key is missing."""
+
+    def find_position(node: Node, place: Place) -> Position:
+        child = node.value.get(name, node)
+        return child.file or node.file or place.file, child.line
+
+    return attrs.field(default=(None, None), eq=False, repr=False, metadata={"beside": find_position})
 
 
 def beside(tell: Callable[[Node, Place], Any]) -> Any:

@@ -39,9 +39,9 @@ from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.credentials import redact
 from pbj_rules.runtime.logs import log
 from pbj_rules.runtime.resources import (
-    HEAD_NAME,
     JOURNAL,
     default_profile,
+    holds_whole_regulation,
     is_absent,
     list_files,
     regulation_directories,
@@ -160,7 +160,7 @@ class Office:
             return self._given_profile.templates
         if self._home is None:
             return SHIPPED
-        rules = self._asked.regulation if self.own_rule_files else None
+        rules = self._asked.on(date.max).regulation if self.own_rule_files else None
         return TemplateFolder(templates_directory(), self.folder, rules)
 
     @cached_property
@@ -354,7 +354,7 @@ class Office:
     @property
     def stands_alone(self) -> bool:
         """Whether the office's rules are a whole regulation rather than an overlay."""
-        return self.rules is not None and (self.rules / HEAD_NAME).is_file()
+        return self.rules is not None and holds_whole_regulation(self.rules)
 
     @property
     def regulations(self) -> tuple[tuple[Path, ...], ...]:

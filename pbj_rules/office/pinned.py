@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
+from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
@@ -99,7 +100,7 @@ class PinnedOffice(Office):
             base = self.home.templates
         except InputError:
             base = TemplateFolder(templates_directory(), self.folder)
-        rules = self._asked.regulation
+        rules = self._asked.on(date.max).regulation
         is_extended = self.pinned.has_own or base.rules is not None or rules.isian_kasus
         fields = base.fields.under(rules) if is_extended else base.fields
         adapted = _adapt_fields(fields, self.library, self._today)

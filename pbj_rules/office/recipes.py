@@ -76,7 +76,7 @@ class CaseReference(by_case.CaseReference):
     compare = accept_old_calls("documents.compare_paper")(by_case.CaseReference.compare)
 
     def __attrs_post_init__(self) -> None:
-        decides = self.regulation.id == self.result.regulasi  # callers pass the engine's default for any case
+        decides = self.result.regulasi == (self.regulation.daerah or self.regulation).id  # callers pass any default
         prepared = _prepare_case(self.case, self.result, self.profile, self.regulation if decides else None)
         self.case, self.result = prepared.case, prepared.result
         self.regulation = self.regulation if decides else prepared.regulation

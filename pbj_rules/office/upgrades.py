@@ -16,7 +16,7 @@ from pbj_rules.runtime.resources import (
     BLOCKS,
     DEFAULT_REGULATION,
     DEFINITIONS,
-    HEAD_NAME,
+    holds_whole_regulation,
     rules_directory,
     sort_paths,
     templates_directory,
@@ -54,7 +54,7 @@ def _pairs(folder: Path) -> Iterator[tuple[str, Path]]:
                 yield f"{part}/{file.name}", home / file.name
     if (folder / DEFINITIONS).is_file():
         yield DEFINITIONS, templates / DEFINITIONS
-    if (folder / "aturan" / HEAD_NAME).is_file():  # a regulation of its own lies over nothing
+    if holds_whole_regulation(folder / "aturan"):  # a regulation of its own lies over nothing
         return
     tables = {_rules_in(file): file for file in sort_paths(rules.glob("*.yaml"))}
     for file in sort_paths((folder / "aturan").glob("*.yaml")):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import fnmatch
 import os
+import re
 from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
@@ -27,12 +28,15 @@ __all__ = [
     "OWN_RULES",
     "OWN_TEMPLATES",
     "PACKAGE",
+    "ROLES_NAME",
     "SHEETS",
     "cases_in",
     "default_profile",
     "describe_unreadable",
+    "holds_whole_regulation",
     "is_absent",
     "is_file",
+    "is_whole_regulation",
     "list_files",
     "list_word_files",
     "regulation_directories",
@@ -58,6 +62,7 @@ DEFINITIONS: Final = "definisi.yaml"
 EXPECTATIONS: Final = "harapan.yaml"
 # The file that says which regulation a folder holds, or which layer over another.
 HEAD_NAME: Final = "regulasi.yaml"
+ROLES_NAME: Final = "peran.yaml"
 LAYER_NAME: Final = "lapisan.yaml"
 DEFAULT_REGULATION: Final = "perbup-balangan-21-2020"
 
@@ -111,6 +116,21 @@ def list_files(directory: Path, pattern: str) -> list[Path]:
     else:
         paths = [directory / first for name, _, _ in entries if name == first]
     return [file for path in paths for file in list_files(path, rest)]
+
+
+def is_whole_regulation(head: bytes, *, has_roles: bool) -> bool:
+    """Return whether rules with this ``regulasi.yaml`` stand alone, and do not merely say what differs."""
+    return has_roles and re.search(rb"""(?m)(?:^(?:\xef\xbb\xbf)?|[{,] *)["']?dasar["']? *:""", head) is None
+
+
+def holds_whole_regulation(folder: Path) -> bool:
+    """Return whether an office's rule folder stands alone."""
+    if not is_file(folder / HEAD_NAME):
+        return False
+    try:
+        return is_whole_regulation((folder / HEAD_NAME).read_bytes(), has_roles=is_file(folder / ROLES_NAME))
+    except OSError:  # loading says why
+        return True
 
 
 def is_file(path: Path) -> bool:

@@ -8,3 +8,4 @@ judul: >-
   Barang dan Jasa Sekretariat Daerah
 berlaku_sejak: "2020-03-18"
 berlaku_menurut: Pasal 5 dan tanggal pengundangannya
+sisipan_di_setiap_jalan: ya

@@ -174,10 +174,11 @@ def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
 
 
 def _list_shared_symbols(law: Regulation) -> list[Symbol]:
-    """Any decision may compare what the rules know of the package, with any parameter."""
+    """Any decision may compare what the rules know of the package, with any parameter but the limits of checks."""
     branches = (branch for row in law.rows() for decision in row.keputusan for branch in decision.cabang)
     used = {symbol.name: symbol for branch in branches for symbol in symbols_of(branch.jika)}
-    parameters = (Symbol(one.id, Source.PARAMETER, Type(one.tipe), one.judul) for one in law.parameter.values())
+    deciding = (parameter for parameter in law.parameter.values() if not parameter.menurut)
+    parameters = (Symbol(one.id, Source.PARAMETER, Type(one.tipe), one.judul) for one in deciding)
     return [*(one for one in used.values() if one.source is Source.PACKAGE), *parameters]
 
 

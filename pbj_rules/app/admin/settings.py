@@ -209,7 +209,7 @@ def _find_mistakes(office: Office, profile: Profile) -> list[Problem]:
     found = []
     if profile.belum_disiapkan:
         found.append(Problem("kantor ini sudah disiapkan", path="belum_disiapkan"))
-    if profile.regulasi not in (None, *(laws := (IN_FORCE, *office.engine.regulations))):
+    if profile.regulasi not in (None, office.engine.regulation.nama, *(laws := (IN_FORCE, *office.engine.regulations))):
         expected = f"salah satu dari {', '.join(laws)}"
         found.append(Problem("peraturan tidak dikenal", path="regulasi", expected=expected, kode="nilai-tidak-dikenal"))
     if profile.logo and (

@@ -59,6 +59,8 @@ def name_law(office: Office, law: str) -> str:
     if law == IN_FORCE:
         return "Hukum yang berlaku pada tanggal paket"
     known = office.engine.regulations
+    if (district := office.engine.regulation.daerah) and law in (district.id, office.engine.regulation.id):
+        return f"{district.judul} apa adanya"
     short = office.templates.definitions.short_titles.get(law)
     return f"{short} apa adanya" if short else known[law].judul if law in known else law
 

@@ -32,7 +32,7 @@ def prove_periods(
     """
     proofs = []
     for start, name in library.list_versions(since):
-        if sops is None and not any(one.is_formal for one in next(iter(library.on(start).values())).setelan.values()):
+        if sops is None and not _list_changed_sops(next(iter(library.on(start).values()))):
             continue
         regulation = library.on(start)[name]
         wanted = _list_changed_sops(regulation) if sops is None else sops
@@ -45,4 +45,6 @@ def prove_periods(
 def _list_changed_sops(regulation: Regulation) -> set[str]:
     settings = [one for one in regulation.setelan.values() if one.is_formal]
     numbers = (regulation.parameter.get(one.id) for one in settings if one.jenis == "parameter")
-    return {one.sop for one in settings} | {row.partition("/")[0] for one in numbers if one for row in one.baris}
+    rows = [row for number in numbers if number for row in number.baris]
+    rows += [row for act in regulation.list_acts() for row in act.baris]
+    return {setting.sop for setting in settings} | {row.partition("/")[0] for row in rows}

@@ -107,7 +107,7 @@ def _front(national: Departures) -> Iterator[Block]:
     branches = sum(len(decision.cabang) for decision in decisions)
     since = "".join(f"{when_in_force(period)} " for period in regulation.keberlakuan[:1])
     yield plain("BUKU ATURAN", Style.TITLE)
-    yield plain(regulation.judul, Style.SUBTITLE)
+    yield plain(regulation.amended_title, Style.SUBTITLE)
     if period := describe_period(regulation):
         yield plain(period)
     yield plain(

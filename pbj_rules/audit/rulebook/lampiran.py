@@ -43,7 +43,6 @@ _ROOM: Final = _PAPER[1] - _MARGINS[0] - _MARGINS[2] - _SPARE
 _TITLE_LINE, _TITLE_AFTER, _AGAIN, _ANCHOR = 5.6, 3.0, 6.0, 0.7
 _ENCLOSURE_LINE, _ENCLOSURE_AFTER, _ENCLOSURE_LEFT = 4.4, 5.0, 196.0
 
-_MARGIN_HEAD: Final = paragraph("Tepi", run=words("Hukum nasional", element("w:b")))
 _TITLE: Final = re.compile(r"(.*?) (Nomor .*?) tentang (.*)", re.DOTALL)
 
 
@@ -63,7 +62,7 @@ class Lampiran:
 def lampiran(national: Departures, naskah: Sequence[str]) -> Lampiran:
     """Every table of the regulation, laid out on pages, with what national law says of its rows in the margin."""
     regulation = national.regulation
-    asides = {row.id: tuple(_asides(national, row.id)) for row in regulation.rows()}
+    asides = {row.id: (*_list_amendments(regulation, row.id), *_asides(national, row.id)) for row in regulation.rows()}
     sheets: list[Sheet] = []
     for sop in regulation.sop.values():
         used = len(_titles(sop.judul)) * _TITLE_LINE + _TITLE_AFTER + _ANCHOR
@@ -71,6 +70,21 @@ def lampiran(national: Departures, naskah: Sequence[str]) -> Lampiran:
         rooms = (_ROOM - used, _ROOM - _AGAIN - _ANCHOR)
         sheets.append(laid_out(printed_table(regulation, sop, naskah, asides), _WIDTH, rooms))
     return Lampiran(national, tuple(sheets))
+
+
+def _list_amendments(regulation: Regulation, row: str) -> Iterator[Aside]:
+    """The table keeps its enacted words, so the margin says what an amendment made of them."""
+    cited = [*regulation.grounds(regulation.row(row))]
+    cited += [deadline.citation for deadline in regulation.tenggat.values() if deadline.baris == row]
+    notes = [
+        f"Diubah dengan {setting.sumber}: “{setting.kutipan}”" if setting.kutipan else citation.kutipan
+        for citation in cited
+        if (setting := citation.setelan) is not None and setting.dasar_hukum
+    ]
+    for act in regulation.list_acts():
+        if row in act.baris and act.dasar_hukum not in " ".join(notes):
+            notes.append(f"Diubah dengan {act.dasar_hukum}" + (f": “{act.kutipan}”" if act.kutipan else ""))
+    return (Aside(note, "") for note in dict.fromkeys(notes))
 
 
 def _asides(national: Departures, row: str) -> Iterator[Aside]:
@@ -134,7 +148,9 @@ def _size(points: float, *, bold: bool = False, italic: bool = False, struck: bo
 
 def _footer(regulation: Regulation) -> str:
     tab = element("w:tabs", element("w:tab", {"w:val": "right", "w:pos": twips(_WIDTH)}))
-    note = words(f"Bagan alur digambar kembali dari aturan {regulation.id}; bukan salinan resmi.")
+    note = words(
+        f"Bagan alur digambar kembali dari aturan {(regulation.daerah or regulation).id}; bukan salinan resmi."
+    )
     page = words("Halaman ") + field_run("PAGE", "1") + words(" dari ") + field_run("NUMPAGES", "1")
     return paragraph("Kaki", run=note + TAB + page, look=tab)
 
@@ -169,9 +185,9 @@ def _opening(of: Lampiran, sheet: Sheet, position: int, *, first: bool) -> Itera
 
 def _enclosure(regulation: Regulation) -> list[str]:
     """The lines at the head of the Lampiran, from the regulation's title."""
-    parts = _TITLE.fullmatch(regulation.judul)
+    parts = _TITLE.fullmatch(regulation.amended_title)
     if parts is None:
-        return ["LAMPIRAN", regulation.judul.upper()]
+        return ["LAMPIRAN", *wrapped(regulation.amended_title.upper(), (_WIDTH - _ENCLOSURE_LEFT) * 0.96, 10)]
     about = wrapped(parts[3].upper(), (_WIDTH - _ENCLOSURE_LEFT) * 0.96, 10)
     return ["LAMPIRAN", parts[1].upper(), parts[2].upper(), "TENTANG", *about]
 
@@ -199,7 +215,7 @@ def _head(sheet: Sheet) -> Iterator[str]:
         if number:
             empty = paragraph("Kepala")
             cells |= {column: cell(widths[column], empty, merge="continue", fill=GREY) for column in tall}
-        margin = _margin(sheet, _MARGIN_HEAD if not number else "")
+        margin = _margin(sheet, _head_margin(sheet) if not number else "")
         yield table_row(sheet.head[number], [*(cells[column] for column in sorted(cells)), *margin], head=True)
     if head.numbers:
         cells = {n: cell(widths[n], paragraph("Nomor", text), fill=GREY) for n, text in enumerate(head.numbers)}
@@ -223,13 +239,19 @@ def _rows(sheet: Sheet, rows: Sequence[PlacedRow]) -> Iterator[str]:
             style = "SelTengah" if column == columns[1] else "Sel"
             content = paragraph("Sel") if merge == "continue" else _lines(lines, f"{style}{struck}")
             cells.append(cell(widths[column], content, merge=merge, fill=_fill(printed, lines)))
-        notes = (paragraph("Tepi", run=linked(words(aside.text), aside.link)) for aside in printed.asides)
+        runs = (linked(words(aside.text), aside.link) if aside.link else words(aside.text) for aside in printed.asides)
+        notes = (paragraph("Tepi", run=run) for run in runs)
         yield table_row(placed.height, [*cells, *_margin(sheet, "".join(notes))])
 
 
 def _fill(row: PrintedRow, lines: Sequence[Line]) -> str:
     """The shade of a cell whose row another law has ended, or from whose words it departs."""
     return ENDED if row.ended else DEPARTED if row.departed(lines) else ""
+
+
+def _head_margin(sheet: Sheet) -> str:
+    is_amended = any(not aside.link for row in sheet.table.rows for aside in row.asides)
+    return paragraph("Tepi", run=words("Catatan" if is_amended else "Hukum nasional", element("w:b")))
 
 
 def _margin(sheet: Sheet, content: str = "") -> Iterator[str]:

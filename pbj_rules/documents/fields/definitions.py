@@ -239,6 +239,8 @@ class Definitions:
 
     def shorten_title(self, regulation: Regulation) -> str:
         """Return the short title of a regulation; for a national layer, that of the regulation beneath it."""
+        if regulation.daerah is not None:
+            return regulation.judul
         base = regulation.keberlakuan[-1].regulasi if regulation.keberlakuan else regulation.id
         return self.short_titles.get(base, regulation.judul)
 

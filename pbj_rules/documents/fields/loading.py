@@ -25,9 +25,9 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.resources import (
     FIELDS,
-    HEAD_NAME,
     OWN_RULES,
     OWN_TEMPLATES,
+    holds_whole_regulation,
     is_file,
     list_files,
     template_paths,
@@ -55,7 +55,7 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     for file in (file for home in homes for file in list_files(home / "isian", "*.yaml")):
         papers[file.stem] = (*papers.get(file.stem, ()), file)
     own_files = {} if own is None else template_paths(own / OWN_TEMPLATES)
-    if own is not None and is_file(own / OWN_RULES / HEAD_NAME):  # its papers only share their names with ours
+    if own is not None and holds_whole_regulation(own / OWN_RULES):  # its papers only share their names with ours
         papers |= {name: files[-1:] for name, files in papers.items() if name in own_files}
     bare = tuple(file for name, file in own_files.items() if name not in papers)
     # An office's paper may include a part that its older template folder lacks.

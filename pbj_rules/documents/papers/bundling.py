@@ -59,7 +59,7 @@ def index_page(
         kasus=case.kasus,
         status=result.status,
         sop=sop.sebutan,
-        regulasi=regulation.judul,
+        regulasi=regulation.amended_title,
         tanggal=tanggal_panjang(case.tanggal),
         paket=_package(case),
         setelan=teller.settings(case),

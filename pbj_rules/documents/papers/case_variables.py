@@ -182,6 +182,7 @@ class CaseVariables:
         case, name = self.case, _ALIASES.get(name, name)
         if name in self._package:
             return [self.memo.get(("sumber", name), self._describe_package, name), *self._list_followed(name)]
+        own = [ValueSource(name, case.part(name), case.part(name))] if name in self.fields.case_parts else []
         if name in _OF_BIDDERS:
             is_printed = name == "penilaian"
             terms = self.memo.get(("sumber", is_printed), lambda: self._list_terms(is_printed=is_printed))
@@ -190,7 +191,7 @@ class CaseVariables:
             )
             changes = self._list_detail_changes(production) if name == "pemenang" else ()
             amended = [ValueSource(change.place, change.value, change.value) for change in changes]
-            return self.memo.get("sumber", self._list_bidders) + terms + ranking + amended
+            return self.memo.get("sumber", self._list_bidders) + terms + ranking + amended + own
         if name in self.fields.roles or name in _SIGNERS:
             role = self._find_role(name, production)
             return [
@@ -200,9 +201,7 @@ class CaseVariables:
             ]
         if name in DEADLINES:
             return self._list_deadline(self._closings[name])
-        if name in self.fields.case_parts:
-            return [ValueSource(name, case.part(name), case.part(name))]
-        return [ValueSource("tanggal", case.tanggal, case.tanggal)] if name == "hari_akun" else []
+        return [ValueSource("tanggal", case.tanggal, case.tanggal)] if name == "hari_akun" else own
 
     @cached_property
     def _closings(self) -> dict[str, Closing]:
@@ -321,8 +320,8 @@ class CaseVariables:
         package = filler.completed(self.fields.package, package, self.case.paket, self.get_usual("paket"), "paket")
         bids = self.score_bids()
         parts = {part: entries for part, entries in self.fields.case_parts.items() if part != "paket"}
-        return {
-            **{part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()},
+        own = {part: filler.record(entries, self.case.part(part), part) for part, entries in parts.items()}
+        variables = {
             **officials(self.case, self.profile, filler, self.case.tanggal),
             **{package_name(key): value for key, value in package.items()},
             **bidders(bids.case, filler, self.get_usual("penyedia"), self.profile.templates.definitions),
@@ -338,6 +337,10 @@ class CaseVariables:
             "kantor": asdict(self.profile.kantor),
             "kode_verifikasi": VerificationCode(),
         }
+        for part in own.keys() & {"pemohon", "pemenang"}:  # the regulation's fields stand beside a supplier's
+            stated = {name: value for name, value in own[part].items() if self.case.part(part).get(name) is not None}
+            variables[part] = {**own[part], **variables[part], **(stated if self.case.penyedia else own[part])}
+        return own | variables
 
     def _has_shipped_terms(self) -> bool:
         """Return whether the case makes its contract, and from the shipped template and terms."""

@@ -54,7 +54,7 @@ class SheetPages:
             "koreksi": {"nomor": None, "sebab": None},
             "kasus": case.kasus,
             "sop": regulation.sop[case.sop].sebutan,
-            "peraturan": regulation.judul,
+            "peraturan": regulation.amended_title,
             "tanggal": case.tanggal,
             "paket": case.paket.get("nama"),
             "segel": VerificationCode(),

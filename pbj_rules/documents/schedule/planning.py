@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from calendar import monthrange
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Mapping
@@ -22,7 +23,7 @@ from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.explanation.rules import activity_in_short
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
-from pbj_rules.engine.regulation.deadlines import Count, Deadline, Edge, Limit, Moment, TimeWord
+from pbj_rules.engine.regulation.deadlines import ORDINARY_TIME_WORDS, Count, Deadline, Edge, Limit, Moment, TimeWord
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Dokumen, Result
@@ -237,12 +238,13 @@ class Time:
     @classmethod
     def of(cls, row: Row, words: Mapping[str, TimeWord]) -> Time:
         number, _, unit = row.waktu.casefold().partition(" ")
+        unit = re.sub(r"^\([a-z ]+\) ", "", unit)  # 2 (dua) hari
         if not number.isdigit():
             number, unit = "1", row.waktu.casefold()
         fitting = (
             word for word in words.values() if word.tertulis == unit and (not word.baris or row.id in word.baris)
         )
-        return cls(int(number), next(fitting, None))
+        return cls(int(number), next(fitting, ORDINARY_TIME_WORDS.get(unit)))
 
 
 @frozen

@@ -62,6 +62,8 @@ def find_office_conflicts(library: Library, since: date = date.min) -> tuple[Off
             continue
         own, law = library.on(start)[name], library.national[name]
         for setting in own.setelan.values() if law.pengecualian else ():
+            if setting.is_enacted or setting.jenis not in _COMPARERS:  # a deadline is compared by its parameter
+                continue
             compare = _COMPARERS[setting.jenis]
             for one in compare(setting, own, law):
                 beneath = compare(setting, own, library.national[law.nama]) if law.nama != law.id else ()

@@ -63,11 +63,21 @@ def assemble(
                 regulation, case, [name for leg in told for name in leg.asked], trace, () if finished else path
             ),
             *_overruled([firing for leg in told for firing in leg.derived], memory, trace),
+            *(_list_bypasses(regulation, trace, path) if regulation.bypasses else ()),
             *_early_end(case, decisions),
             *(_blacklist_warnings(regulation, case, path, told, questions) if has_list else ()),
         ),
         versi=_version(regulation),
     )
+
+
+def _list_bypasses(regulation: Regulation, trace: Trace, path: tuple[str, ...]) -> Iterator[str]:
+    taken = {"", *(firing.rule.id for firing in trace.firings)}
+    for bypass in regulation.bypasses:
+        sop = regulation.row(bypass.baris[0]).sop
+        walked = " ".join(row for row in path if row.startswith(f"{sop}/"))
+        if bypass.aturan in taken and f" {' '.join(bypass.baris)} " in f" {walked} ":
+            yield bypass.message
 
 
 def _add_days(decisions: Iterable[Keputusan], memory: Memory) -> Iterator[Keputusan]:

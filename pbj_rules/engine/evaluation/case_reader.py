@@ -86,9 +86,11 @@ class CaseFile(Record):
                 declare(regulation), regulation=regulation, regulations=regulations, declare=declare, **more
             )
 
+        aliases = {regulation.daerah.id: next(iter(regulations))} if regulation.daerah else {}
+        laws = {name: name for name in (*regulations, IN_FORCE)} | aliases
         told: dict[str, Shape] = {
             "sop": Choice(tuple(regulation.sop), what="SOP", unknown="sop-tidak-dikenal"),
-            "regulasi": Choice((*regulations, IN_FORCE), unknown="peraturan-tidak-dikenal"),
+            "regulasi": Choice(tuple(laws), laws.__getitem__, unknown="peraturan-tidak-dikenal"),
             "parameter": _settings(regulation),
             "paket": _package(regulation),
             "pejabat": widen(_officials, title="Pejabat"),

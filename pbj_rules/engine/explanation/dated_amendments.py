@@ -55,4 +55,5 @@ def _list_foreign(regulation: Regulation) -> set[tuple[str, str]]:
     """Return the settings whose target a regulation lacks."""
     branches = {one.aturan for row in regulation.rows() for decision in row.keputusan for one in decision.cabang}
     own = {"parameter": {*regulation.parameter}, "pemeriksaan": {*regulation.pemeriksaan}, "aturan": branches}
+    own["tenggat"] = {*regulation.tenggat}
     return {(sort, name) for sort, name in regulation.setelan if name not in own[sort]}

@@ -41,7 +41,7 @@ class ShortNames:
 
     def sop(self, sop: str) -> str:
         of = self.regulation.sop[sop]
-        return of.singkat or short_title(of.judul)
+        return of.singkat or short_title(of.judul).removeprefix("SOP ")
 
     def row(self, row: Row) -> str:
         return row.singkat or activity_in_short(row)

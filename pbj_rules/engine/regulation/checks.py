@@ -139,7 +139,7 @@ class Check:
 
     id: str = key(Single("pemeriksaan"))
     tingkat: Severity = key(Choice(("salah", "periksa"), Severity), "salah menahan naskah final, periksa bertanya")
-    dasar: tuple[str, ...] = key(TupleOf(Named("dasar_pemeriksaan"), 1), "id dalam `dasar_pemeriksaan`")
+    dasar: tuple[str, ...] = key(TupleOf(Named("dasar_pemeriksaan"), 1), "id dalam `dasar_pemeriksaan`", ())
     own: Finding = inline(Finding, bila="")
     several: tuple[Finding, ...] = key(TupleOf(Made(Finding), 2), "dua kalimat atau lebih", (), name="temuan")
 
@@ -159,6 +159,8 @@ class Check:
         ) or (own,)
 
     def check(self, at: Place) -> None:
+        if not self.dasar and ("pemeriksaan", self.id) not in at.known.settings:
+            at.note("kunci wajib `dasar` tidak ada", "id dalam `dasar_pemeriksaan`", kode="kunci-wajib-tidak-ada")
         if bool(self.several) is bool(self.own.bila):
             at.note("pemeriksaan ini tidak mengatakan apa yang dicarinya", "`bila:`, atau beberapa di bawah `temuan:`")
         elif not all(one.pesan for one in self.temuan):

@@ -9,8 +9,8 @@ from typing import Final
 from attrs import evolve, field
 
 from pbj_rules.engine.regulation.known import ID, NAME, Named
-from pbj_rules.inputs.declarations import Made, key
-from pbj_rules.inputs.shapes import Choice, Place, Text, TupleOf
+from pbj_rules.inputs.declarations import Made, Position, beside, key, locate
+from pbj_rules.inputs.shapes import Choice, Day, Place, Text, TupleOf
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.number_words import find_numbers
@@ -115,11 +115,28 @@ class Ended:
     isi: str = key(WORDS, "mengapa pokok itu berakhir, dengan kata-kata sendiri")
 
 
+@frozen(kw_only=True)
+class AmendingAct:
+    """The heading of an amendment's file.
+
+    ``texts``: all that the file says. ``baris``: the rows that it writes. ``is_enacted``: it stands in the folder of
+    the regulation itself, and not among an office's changes to it.
+    """
+
+    sejak: date = key(Day(), "hari pertama; kasus yang lebih awal tetap mengikuti aturan lama")
+    dasar_hukum: str = key(Text(longest=1000), "pasal dan peraturan yang mengubah")
+    kutipan: str = key(WORDS, "kata-katanya, untuk butir yang tidak mengutip sendiri", "")
+    file: str | None = beside(lambda _, place: place.file)
+    texts: tuple[str, ...] = field(default=())
+    baris: tuple[str, ...] = field(default=())
+    is_enacted: bool = field(default=False)
+
+
 @frozen
 class Setting:
-    """An office's change to a ``parameter``, a ``pemeriksaan`` or a branch (``aturan``).
+    """A change to a ``parameter``, a ``tenggat``, a ``pemeriksaan`` or a branch (``aturan``).
 
-    ``is_quoted``: it brings its own ``kutipan``. ``sop``: that of a branch.
+    ``is_quoted``: its entry has a quotation. ``kutipan``: the words of its legal basis. ``sop``: that of a branch.
     """
 
     jenis: str
@@ -131,6 +148,8 @@ class Setting:
     sop: str = ""
     file: str | None = field(default=None, eq=False)
     line: int | None = field(default=None, eq=False)
+    kutipan: str = ""
+    is_enacted: bool = False
 
     @property
     def is_formal(self) -> bool:
@@ -140,15 +159,24 @@ class Setting:
     @property
     def sumber(self) -> str:
         """How it is cited in place of an article."""
+        return self.dasar_hukum or self.signature
+
+    @property
+    def signature(self) -> str:
+        """Its basis and date, as the digests of stored packages have them."""
         since = f" sejak {tanggal_panjang(self.sejak)}" if self.sejak else ""
         return f"{self.dasar_hukum} (setelan kantor{since})" if self.dasar_hukum else f"setelan kantor{since}"
 
     def cite(self, before: Citation | None = None, content: str = "") -> Citation:
         """Return the citation of a rule under this setting. The quotation ``before`` stays unless it may contradict."""
         words = f"{content or 'Ditetapkan'} menurut {self.sumber}."
-        if before is None or before.sumber or (not self.is_quoted and find_numbers(before.kutipan)):
+        basis = Basis.TEXT if self.is_enacted else Basis.LOCAL_SETTING
+        if self.kutipan:
+            position = (self.file, self.line)
+            return Citation(dasar=basis, kutipan=self.kutipan, penjelasan=words, setelan=self, written_at=position)
+        if before is None or before.sumber or self.dasar_hukum or (not self.is_quoted and find_numbers(before.kutipan)):
             quote = before.kutipan if before else ""
-            return Citation(dasar=Basis.LOCAL_SETTING, kutipan=words, penjelasan=words, setelan=self, displaced=quote)
+            return Citation(dasar=basis, kutipan=words, penjelasan=words, setelan=self, displaced=quote)
         return evolve(before, dasar=Basis.LOCAL_SETTING, penjelasan=words, setelan=self)
 
     def replace(self, before: Citation, content: str = "") -> Citation:
@@ -156,6 +184,8 @@ class Setting:
         if self.is_quoted and not self.is_formal:
             return before
         cited = self.cite(before, content)
+        if self.kutipan and before.anomali:
+            cited = evolve(cited, anomali=before.anomali, dasar=before.dasar if self.is_enacted else cited.dasar)
         return evolve(cited, penjelasan=f"{cited.penjelasan} {before.penjelasan}".strip())
 
 
@@ -178,12 +208,13 @@ class Citation:
     penjelasan: str = key(WORDS, "alasan tafsir, satu kalimat", "")
     sumber: Override | None = key(OVERRIDE, "pengecualian yang menetapkannya; hanya ditulis oleh lapisan", None)
     setelan: Setting | None = field(default=None)
+    written_at: Position = locate("kutipan")
     displaced: str = field(default="")  # the regulation's words, where `kutipan` states a setting
 
     @property
     def is_verbatim(self) -> bool:
         """Whether ``kutipan`` comes from a text, rather than stating an office's setting."""
-        return self.setelan is None or self.setelan.sumber not in self.kutipan
+        return self.setelan is None or bool(self.setelan.kutipan) or self.setelan.sumber not in self.kutipan
 
     def check(self, at: Place) -> None:
         if self.dasar is Basis.INTERPRETATION and not (self.anomali and self.penjelasan):

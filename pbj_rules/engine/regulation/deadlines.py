@@ -58,6 +58,20 @@ class TimeWord:
         note_rows(tuple(row for row in self.baris if not at.known.without(row)), at.at("baris") if self.baris else at)
 
 
+# What these words mean where a regulation does not say. A bare day has two readings, and a schedule shows both.
+ORDINARY_TIME_WORDS: Final = {
+    word: TimeWord(id=word, tertulis=word, hitungan=count, lain=other, citation=Citation(kutipan=word))
+    for word, count, other in (
+        ("hari", Count.WORKING, Count.CALENDAR),
+        ("hari kerja", Count.WORKING, None),
+        ("hari kalender", Count.CALENDAR, None),
+        ("bulan", Count.MONTHS, None),
+        ("jam", Count.SAME_DAY, None),
+        ("menit", Count.SAME_DAY, None),
+    )
+}
+
+
 @frozen(kw_only=True)
 class Deadline:
     """A limit of a row: so many days since the end of other rows or limits, whichever of those came last.
@@ -87,8 +101,10 @@ class Deadline:
         for number, name in enumerate(self.sejak):
             _note_unknown(name, at.at("sejak", number))
         parameter = at.known.names["parameter"].get(self.parameter)
-        days = self.lama if parameter is None or at.has("lama") else parameter.nilai
-        setting = at.known.settings.get(("tenggat", self.id)) or at.known.settings.get(("parameter", self.parameter))
+        amended = at.known.settings.get(("parameter", self.parameter))
+        is_own = at.has("lama") and not (amended and amended.sejak and not amended.is_enacted)
+        days = self.lama if parameter is None or is_own else parameter.nilai
+        setting = (None if is_own else amended) or at.known.settings.get(("tenggat", self.id))
         citation = self.citation if setting is None else setting.cite(self.citation, f"{self.judul} {days} hari")
         return evolve(self, lama=days, citation=citation)
 

@@ -12,7 +12,7 @@ from pbj_rules.engine.language.normal import requires
 from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Term, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
 from pbj_rules.engine.regulation.known import CONDITION, ID, NAME, TARGET, TERM, Named, Single
-from pbj_rules.inputs.declarations import Made, beside, inline, key
+from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
 from pbj_rules.runtime.records import frozen
 
@@ -40,6 +40,7 @@ class Branch:
         TupleOf(Named("fakta", NAME)), "fakta ya-tidak yang sesudahnya bernilai tidak, kecuali dijawab", ()
     )
     teks: str = beside(lambda node, _: str(node.value["jika"].value))
+    written_at: Position = locate("jika")
     citations: Mapping[str, Citation] = field(factory=dict)
 
     def check(self, at: Place) -> Branch:

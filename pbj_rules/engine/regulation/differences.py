@@ -17,7 +17,7 @@ from pbj_rules.engine.regulation.files import FILES, SOP_FILE
 from pbj_rules.engine.regulation.known import Single
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made
-from pbj_rules.inputs.shapes import Field, ListOf, Place, Record, Shape, nearest
+from pbj_rules.inputs.shapes import Either, Field, ListOf, Place, Record, Shape, nearest
 
 __all__ = ["GONE", "NEIGHBOURS", "RULES", "Differences", "Entries", "changes_in", "entries_in", "fields_of", "goes"]
 
@@ -52,6 +52,8 @@ class Entries:
 
 def fields_of(shape: Shape) -> Mapping[str, Field]:
     """The keys of a record; none for any other shape."""
+    if isinstance(shape, Either):  # a record with a short form
+        shape = shape.options[-1]
     record = shape.record if isinstance(shape, Made) else shape
     return record.fields if isinstance(record, Record) else {}
 

@@ -57,12 +57,12 @@ def _successors_without_status(row: Row) -> tuple[str, ...]:
     return successors(row)
 
 
-def flow_problems(regulation: Regulation) -> list[Problem]:
+def flow_problems(regulation: Regulation, idle: Container[str] = ()) -> list[Problem]:
     """Every row that nothing leads to, every end that is none, every endless loop, every call that calls itself,
-    every use of a decision that may not have been made."""
+    every use of a decision that may not have been made. ``idle``: rows that only another law leads to."""
     problems: list[Problem] = []
     for sop in regulation.sop.values():
-        problems.extend(_unreachable(sop))
+        problems.extend(_unreachable(sop, idle))
         problems.extend(_misplaced_ends(sop))
         problems.extend(_endless(sop))
         problems.extend(_loops_without_question(regulation, sop))
@@ -88,8 +88,10 @@ def _reached(
     return find_reachable([start], lambda row_id: following(sop.baris[row_id.partition("/")[2]]), (without,))
 
 
-def _unreachable(sop: Sop) -> Iterator[Problem]:
-    reached = _reached(sop, sop.first.id)
+def _unreachable(sop: Sop, idle: Container[str]) -> Iterator[Problem]:
+    reached = _reached(sop, sop.first.id).union(
+        *(_reached(sop, row.id) for row in sop.baris.values() if row.id in idle)
+    )
     for row in sop.baris.values():
         if row.id not in reached:
             yield _problem(

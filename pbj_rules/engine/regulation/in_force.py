@@ -12,8 +12,9 @@ from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME
 
-__all__ = ["IN_FORCE", "Ruling", "law_in_force", "out_of_force"]
+__all__ = ["IN_FORCE", "Ruling", "describe_discarded", "law_in_force", "out_of_force"]
 
 # What a case names in place of a regulation.
 IN_FORCE: Final = "berlaku"
@@ -41,6 +42,8 @@ def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Reg
     names = in_force(regulations, case.tanggal)
     base = regulations[names[-1]] if names else default
     warnings = list(out_of_force(base, case.tanggal))
+    if names and case.sop in default.sop and default.id not in in_force(regulations, date.max):
+        warnings.append(describe_discarded(default))
     if not names[:-1]:
         warnings.append(f"pada hari kasus belum ada hukum nasional yang dimuat; `{base.id}` saja yang memutuskan")
     for law in (regulations[name] for name in names[:-1]):  # each is built when it is its turn
@@ -51,6 +54,15 @@ def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Reg
             return Ruling(law, tuple(warnings), next(asked, None))
         warnings += kept
     return Ruling(base, tuple(warnings))
+
+
+def describe_discarded(own: Regulation) -> str:
+    """Return the warning that the law in force knows nothing of an office's whole regulation."""
+    return (
+        f"aturan kantor `{own.id}` tidak dipakai: `regulasi: {IN_FORCE}` melapiskan hukum nasional pada peraturan "
+        f"bawaan. Tulis `regulasi: {own.id}`; atau tulis `dasar: {DEFAULT_REGULATION}` dalam aturan/{HEAD_NAME}, dan "
+        "sisakan hanya yang berbeda"
+    )
 
 
 def out_of_force(regulation: Regulation, day: date) -> Iterator[str]:

@@ -12,7 +12,7 @@ from typing import Any, Final
 from attrs import field, frozen
 
 from pbj_rules.engine.regulation.citations import WORDS, Basis, Ended, Override, Passage, Validity
-from pbj_rules.engine.regulation.differences import RULES, Differences, entries_in, fields_of
+from pbj_rules.engine.regulation.differences import RULES, Differences, fields_of
 from pbj_rules.engine.regulation.files import TEXT_NAME, unread_files
 from pbj_rules.engine.regulation.known import ID
 from pbj_rules.engine.regulation.laws import Law, read_law
@@ -31,7 +31,6 @@ __all__ = [
     "Layers",
     "base_of",
     "list_layer_changes",
-    "list_layer_entries",
     "read_layer",
     "read_layers",
     "succession",
@@ -207,16 +206,6 @@ def succession(folders: Mapping[str, Path]) -> Iterator[tuple[str, str]]:
         chain.append(over[chain[-1]])
     for name in reversed(chain):
         yield (layers[name].berlaku.sejak if name in layers else date.min).isoformat(), name
-
-
-def list_layer_entries(base: Path) -> set[tuple[str, str]]:
-    """Return the sort and name of each SOP, parameter or other entry that the layers beside a regulation write."""
-    found: set[tuple[str, str]] = set()
-    sorts = entries_in(RULES)
-    for name, listed in (item for change in list_layer_changes(base) for item in change.value.items()):
-        if name in sorts and isinstance(listed.value, list):
-            found |= {(sorts[name].sort, sorts[name].name(entry) or "") for entry in listed.value}
-    return found
 
 
 def list_layer_changes(base: Path) -> Iterator[Node]:

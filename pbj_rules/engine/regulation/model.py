@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Final
 from attrs import field
 
 from pbj_rules.engine.language.tree import Condition, Source, Symbol, symbols_of
-from pbj_rules.engine.regulation.citations import WORDS, Citation, Ended, Override, Setting, Validity
+from pbj_rules.engine.regulation.citations import WORDS, AmendingAct, Citation, Ended, Override, Setting, Validity
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
 from pbj_rules.engine.regulation.derivations import list_derived, with_inputs
 from pbj_rules.engine.regulation.known import ID
@@ -22,7 +22,7 @@ from pbj_rules.engine.regulation.referrals import Procedure, Referral
 from pbj_rules.engine.regulation.tables import Call, Row, Sop
 from pbj_rules.engine.regulation.vocabulary import Anomaly, CaseField, Collection, DocumentType, Fact, Parameter, Role
 from pbj_rules.inputs.declarations import key
-from pbj_rules.inputs.shapes import Day
+from pbj_rules.inputs.shapes import Day, Flag
 from pbj_rules.runtime.records import frozen
 
 if TYPE_CHECKING:
@@ -38,6 +38,10 @@ class Head:
     judul: str = key(WORDS)
     berlaku_sejak: date | None = key(Day(), "hari pertama; tanpa ini berlaku pada hari apa pun", None)
     berlaku_menurut: str = key(WORDS, "pasal yang menetapkan mulai berlakunya", "")
+    dasar: str = key(ID, "peraturan bawaan, bila folder ini hanya memuat bedanya dari peraturan itu", "")
+    sisipan_di_setiap_jalan: bool = key(
+        Flag(), "ya: baris sisipan kantor mengambil semua jalan ke baris di bawahnya", False
+    )
 
     @property
     def keberlakuan(self) -> tuple[Validity, ...]:
@@ -45,6 +49,17 @@ class Head:
         if self.berlaku_sejak is None:
             return ()
         return (Validity(regulasi=self.id, sejak=self.berlaku_sejak, menurut=self.berlaku_menurut),)
+
+
+@frozen
+class Bypass:
+    """A path on which an amendment and national law miss each other. ``aturan``: the branch that starts it, if any."""
+
+    aturan: str
+    baris: tuple[str, ...]
+    message: str
+    file: str | None
+    line: int | None
 
 
 _ANY_DAY: Final = date(2000, 1, 1)  # stands for the first day of a regulation that has none
@@ -60,6 +75,7 @@ class Regulation:
     ``ditiadakan``: the point that took out a row, or another name that is gone. ``versi``: a digest of all that its
     files say, an office's included, but for comments and layout. ``setelan``: the office's changes in force, by sort
     and id. ``periode``: the days on which its dated changes start, and ``sejak`` the one of these rules.
+    ``perubahan``: its amendments, also later ones. ``daerah``: the regulation of another district that adopts it.
     """
 
     id: str
@@ -90,6 +106,9 @@ class Regulation:
     setelan: Mapping[tuple[str, str], Setting] = field(factory=dict)
     periode: tuple[date, ...] = ()
     sejak: date | None = None
+    perubahan: tuple[AmendingAct, ...] = field(default=(), kw_only=True)
+    bypasses: tuple[Bypass, ...] = field(default=(), kw_only=True)
+    daerah: Head | None = field(default=None, kw_only=True)
     prosedur: Mapping[str, Procedure] = field(init=False, eq=False)
 
     @prosedur.default
@@ -106,6 +125,22 @@ class Regulation:
     def berlaku_sejak(self) -> date:
         """The first day on which it is in force itself."""
         return self.keberlakuan[0].sejak if self.keberlakuan else _ANY_DAY
+
+    @property
+    def amended_title(self) -> str:
+        """Its title with the amendments in force."""
+        bases = [act.dasar_hukum for act in self.list_acts()]
+        bases += [setting.dasar_hukum for setting in self.setelan.values() if setting.dasar_hukum not in self.judul]
+        return f"{self.judul}, sebagaimana diubah dengan {'; '.join(dict.fromkeys(bases))}" if bases else self.judul
+
+    @property
+    def is_procurement(self) -> bool:
+        """Whether its cases have a budget. An office's own regulation may be about anything."""
+        return "paket.pagu" in self.fakta
+
+    def list_acts(self) -> list[AmendingAct]:
+        """Return the amendments in force."""
+        return [act for act in self.perubahan if act.sejak <= (self.sejak or date.min)]
 
     def rows(self) -> Iterator[Row]:
         """Every row of every SOP, in the order of the regulation."""

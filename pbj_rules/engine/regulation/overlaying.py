@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Container, Iterable, Mapping
+from datetime import date
 from typing import Any, Final
 
 from attrs import evolve
@@ -15,6 +16,7 @@ from attrs import evolve
 from pbj_rules.engine.regulation.citations import Basis
 from pbj_rules.engine.regulation.differences import GONE, NEIGHBOURS, RULES, Entries, entries_in, goes
 from pbj_rules.engine.regulation.files import FILES
+from pbj_rules.engine.regulation.known import END
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Place, nearest
@@ -32,8 +34,9 @@ class Overlay:
     """The rule files of a regulation while what differs is laid over them; what cannot be is noted.
 
     ``parts``: the files of the vocabulary, by name; ``tables``: those of the SOPs. ``gone``: where each name that
-    is no longer there was taken out. ``list_foreign`` gives the entries that other layers have, by sort and name;
-    a change to one of those is ``deferred`` to them rather than refused.
+    is no longer there was taken out. ``list_foreign`` gives the entries that any law has, by holder and name; a
+    change to one that this law lacks is ``deferred`` rather than refused. ``repealed``: what its layers took out.
+    ``inserted`` and ``heirs``: as `Wiring` has them.
     """
 
     def __init__(self, parts: Mapping[str, Node], tables: Iterable[Node], problems: list[Problem]) -> None:
@@ -44,15 +47,25 @@ class Overlay:
         self.changed: set[tuple[str, str]] = set()
         self.list_foreign: Callable[[], Container[tuple[str, str]]] = tuple
         self.deferred: list[Node] = []
+        self.repealed: Container[str] = ()
+        self.inserted: dict[str, bool] = {}
+        self.heirs: dict[str, str] = {}
+        self._day = date.min
 
-    def lay_files(self, parts: Mapping[str, Node], tables: Iterable[Node]) -> None:
+    def lay_files(self, parts: Mapping[str, Node], tables: Iterable[Node], day: date | None = None) -> None:
         """Lays the files of a folder over these: each over the one of its name, a table over that of its SOP."""
-        self.changed.clear()
+        self.begin_day(day)
         for name, node in parts.items():
             self.lay_part(name, Place(node.file, self.problems, line=node.line, node=node))
         for node in tables:
             alone = Node([node], node.line, file=node.file)
             self.lay_tables(Place(node.file, self.problems, line=node.line, node=alone))
+
+    def begin_day(self, day: date | None) -> None:
+        """Let a later day, or with None another folder, change again what was changed."""
+        if day != self._day:
+            self.changed.clear()
+        self._day = day or date.min
 
     def lay(self, at: Place) -> None:
         """Lays changes over these files, each sort under its key."""
@@ -84,8 +97,10 @@ class Overlay:
             if name is None:
                 found.append(entry.in_file(here.file))  # whoever reads it says what is missing
             elif name not in names:
-                if self.is_new(here, entries, full, names):
-                    found.insert(self.slot(here, entries, names), _without(entry, NEIGHBOURS).in_file(here.file))
+                if self.is_new(here, entries, owner, names):
+                    found.insert(self.slot(here, entries, owner, names), _without(entry, NEIGHBOURS).in_file(here.file))
+                    self.heirs.pop(full, None)
+                    self.inserted[full] = "sebelum" in entry.value
             elif goes(entry):
                 self.take_out(found, names.index(name), full, here)
             else:
@@ -101,6 +116,8 @@ class Overlay:
             return change.in_file(at.file)
         record = Node(dict(under.value), under.line, dict(under.key_lines), under.file)
         given = {key: child for key, child in change.value.items() if key not in (named, GONE, *NEIGHBOURS)}
+        if named == "label":  # a doubt about the row points to the last file that changed it
+            record.value[named] = Node(under.value[named].value, at.line, file=at.file)
         if "sumber" in fields and given.keys() - NAMING:
             _rest_anew(record.value, given)
         if "cabang" in given:  # the letter of the text beneath decides nothing where its branches do not
@@ -109,6 +126,9 @@ class Overlay:
         for key, child in given.items():
             if key in inner and key in under.value:
                 record.value[key] = self.listed(under.value[key], at.at(key), inner[key], name)
+            elif key == "keputusan" and key in inner:  # only another law may decide here
+                if (decisions := self.listed(Node([]), at.at(key), inner[key], name)).value:
+                    record.value[key] = decisions
             elif key == "hari_naskah" and key in under.value:  # each procedure dates its own papers
                 record.value[key] = self.record(under.value[key], at.at(key), {}, key)
             else:
@@ -133,7 +153,7 @@ class Overlay:
                     record.value[key] = evolve(record.value[key], value=listed)
                     break
             else:
-                if gone not in record.value:
+                if gone not in record.value and (name, gone) not in self.list_foreign():
                     remedy = nearest(gone, known) or _UPGRADED
                     message = f"`{gone}` tidak ada di `{name}`, jadi tidak dapat dihapus"
                     self.problems.append(here.problem(message, remedy=remedy))
@@ -141,23 +161,39 @@ class Overlay:
         return record
 
     def take_out(self, listed: list[Node], position: int, name: str, at: Place) -> None:
-        del listed[position]
+        if "label" in listed.pop(position).value:
+            below = (row.value.get("label", row).value for row in listed[position:] if isinstance(row.value, dict))
+            self._pass_on(name, str(next(below, END)))
         self.gone[name] = f"{at.file}, baris {at.line}"
 
-    def is_new(self, at: Place, entries: Entries, name: str, names: Iterable[str | None]) -> bool:
+    def _pass_on(self, row: str, heir: str) -> None:
+        """Give the paths of a removed row, and those that it had taken over, to the row below."""
+        sop, _, label = row.partition("/")
+        for earlier, target in self.heirs.items():
+            if target == label and earlier.startswith(f"{sop}/"):
+                self.heirs[earlier] = heir
+        self.heirs[row] = heir
+
+    def is_new(self, at: Place, entries: Entries, owner: str, names: Iterable[str | None]) -> bool:
         """Whether an entry that is not beneath can be a new one; else it changes something that does not exist."""
         given = at.written.value
         missing = [f"`{key}`" for key, item in entries.fields.items() if item.required and key not in given]
-        if (missing or GONE in given) and (entries.sort, name) in self.list_foreign():
+        if entries.sort == "pemeriksaan" and given.keys().isdisjoint({"bila", "temuan"}):
+            missing.append("`bila`")
+        short = entries.name(at.written) or ""
+        name = entries.full_name(owner, short)
+        is_repealed = entries.key == "label" and name in self.repealed
+        if is_repealed or ((missing or GONE in given) and (owner, short) in self.list_foreign()):
             self.deferred.append(at.written)
-        elif missing or GONE in given:
+            return False
+        if missing or GONE in given:
             expected = f"nama yang ada di sana, atau butir baru yang lengkap: kurang {', '.join(missing)}"
-            remedy = nearest(name.rpartition("/")[2], filter(None, names)) or _UPGRADED
+            remedy = nearest(short, filter(None, names)) or _UPGRADED
             message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"
             self.problems.append(at.problem(message, expected if missing else "", remedy))
         return not missing and GONE not in given
 
-    def slot(self, at: Place, entries: Entries, names: list[str | None]) -> int:
+    def slot(self, at: Place, entries: Entries, owner: str, names: list[str | None]) -> int:
         """Where a new entry goes: beside the neighbour that it names; else a row by its label, others at the end."""
         given = at.written.value
         for after, word in enumerate(NEIGHBOURS):
@@ -165,12 +201,11 @@ class Overlay:
                 neighbour = str(given[word].value)
                 if neighbour in names:
                     return names.index(neighbour) + after
+                if (owner, neighbour) in self.list_foreign():
+                    return _place_label(neighbour, names) if entries.key == "label" else len(names)
                 remedy = nearest(neighbour, filter(None, names)) or _UPGRADED
                 self.problems.append(at.at(word).problem(f"`{neighbour}` tidak ada di daftar ini", remedy=remedy))
-        if entries.key != "label":
-            return len(names)
-        own = _order(entries.name(at.written))
-        return max((number for number, name in enumerate(names, 1) if _order(name) < own), default=0)
+        return _place_label(entries.name(at.written), names) if entries.key == "label" else len(names)
 
     def once(self, name: str, key: str, at: Place) -> None:
         """Of several changes to one thing the last would win unseen."""
@@ -185,6 +220,10 @@ def _rest_anew(record: dict[str, Any], given: Mapping[str, Node]) -> None:
         record.pop(key, None)
     if "kutipan" not in given:
         record["dasar"] = Node(Basis.LOCAL_SETTING.value)
+
+
+def _place_label(label: str | None, names: list[str | None]) -> int:
+    return max((number for number, name in enumerate(names, 1) if _order(name) < _order(label)), default=0)
 
 
 def _order(label: str | None) -> tuple[int, str]:

@@ -31,6 +31,7 @@ def quote_problems(regulation: Regulation, directory: Path, *over: Path) -> list
     texts = [text_in(folder / TEXT_NAME) for folder in folders if (folder / TEXT_NAME).is_file()]
     if len(texts) < len(folders):
         texts += [cell for row in regulation.rows() for cell in list_cells(row)]
+    texts += [words for act in regulation.perubahan for words in act.texts]  # an amendment's file is its own text
     text = normal_text("\n".join(texts))
     unfounded = [
         Problem(
@@ -39,12 +40,19 @@ def quote_problems(regulation: Regulation, directory: Path, *over: Path) -> list
             line,
             place,
             "kata-kata peraturan, persis",
-            f"salin dari {folders[0] / TEXT_NAME}" + (", atau dari `menurut:` pokoknya" if law else ""),
+            _name_source(file, folders) + (", atau dari `menurut:` pokoknya" if law else ""),
         )
         for quote, law, file, line, place in _quotations(regulation, folders)
         if not any(normal_text(quote) in there for there in (text, *law))
     ]
     return [*unfounded, *ground_problems(regulation), *find_missing_texts(regulation, directory)]
+
+
+def _name_source(file: str | None, folders: Sequence[Path]) -> str:
+    folder = next((folder for folder in folders if Path(file or "").parent == folder), folders[0])
+    if (folder / TEXT_NAME).is_file():
+        return f"salin dari {folder / TEXT_NAME}"
+    return f"salin dari `kegiatan` atau `keterangan` suatu baris, atau simpan naskahnya sebagai {folder / TEXT_NAME}"
 
 
 def normal_text(text: str) -> str:
@@ -76,17 +84,19 @@ def _quotations(
     for row in regulation.rows():
         if Path(row.file or "").parent in folders:
             yield from ((cell, (), row.file, row.line, f"baris {row.id}") for cell in list_cells(row))
-        literal = [(branch.kutipan, ()) for one in row.keputusan if one.harfiah for branch in one.harfiah.cabang]
-        quoted = [(one.kutipan, law_of(one)) for one in row.citations if one.kutipan and one.is_verbatim]
-        for quote, law in (*literal, *quoted):
-            yield quote, law, row.file, row.line, f"baris {row.id}"
+        literal = [branch.kutipan for one in row.keputusan if one.harfiah for branch in one.harfiah.cabang]
+        yield from ((quote, (), row.file, row.line, f"baris {row.id}") for quote in literal)
+        for citation in row.citations:
+            if citation.kutipan and citation.is_verbatim:
+                position = (row.file, row.line) if citation.written_at[0] in (None, row.file) else citation.written_at
+                yield citation.kutipan, law_of(citation), *position, f"baris {row.id}"
     cited = {f"parameter {name}": one.citation for name, one in regulation.parameter.items()}
     cited |= {f"waktu {name}": one.citation for name, one in regulation.satuan_waktu.items()}
     cited |= {f"waktu {name}": one.citation for name, one in regulation.tenggat.items()}
     cited |= {f"fakta {name}": one.derivation.citation for name, one in regulation.fakta.items() if one.derivation}
     for place, citation in cited.items():
         if citation.is_verbatim:
-            yield citation.kutipan, law_of(citation), None, None, place
+            yield citation.kutipan, law_of(citation), *citation.written_at, place
     for name, override in regulation.pengecualian.items():
         if override.teks is not None:
             yield override.teks.kutipan, (), None, None, f"pengecualian {name}, `teks`"

@@ -1,18 +1,20 @@
 """Applies an office's rule files as they stand on one day.
 
-An entry with ``sejak`` or ``dasar_hukum`` is taken out of its file and overlaid by itself, in date order. Each period
+Amendments, and single entries with ``sejak`` or ``dasar_hukum``, are overlaid in date order. Each period
 thus becomes an ordinary regulation, and nothing that reads one needs to know about dates.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.engine.regulation.citations import BASIS, Setting
+from pbj_rules.engine.regulation.amending.entries import AmendedEntries, Trail, list_entries
+from pbj_rules.engine.regulation.citations import BASIS, AmendingAct, Setting
 from pbj_rules.engine.regulation.differences import GONE, RULES, entries_in
 from pbj_rules.engine.regulation.files import FILES, Files
 from pbj_rules.engine.regulation.overlaying import NAMING, Overlay
@@ -26,7 +28,7 @@ __all__ = ["Settings"]
 
 _TERMS: Final[Mapping[str, Shape]] = {"sejak": Day(), "dasar_hukum": Text(longest=1000), "hanya_daerah": Flag()}
 _SETTABLE: Final = ("parameter", "pemeriksaan", "cabang")
-_Trail = tuple[tuple[str, str, str], ...]  # down to an entry: the key of each list, the naming key, the name
+_DATE_THE_FILE: Final = "tulis `sejak:` dan `dasar_hukum:` sekali, di awal berkas perubahan tersendiri"
 
 
 @frozen
@@ -34,7 +36,7 @@ class _Change:
     """An entry without its date and basis, and what holds it."""
 
     setting: Setting
-    trail: _Trail
+    trail: Trail
     nodes: tuple[Node, ...]
 
     @property
@@ -60,6 +62,8 @@ class Settings:
     def __init__(self, day: date, list_others: Callable[[], Iterable[Node]], problems: list[Problem]) -> None:
         self._day, self._list_others, self._problems = day, list_others, problems
         self._found: list[_Change] = []
+        self._waiting: list[AmendedEntries] = []
+        self.acts: list[AmendingAct] = []
         self.starts: set[date] = set()
         self.in_force: dict[tuple[str, str], Setting] = {}
 
@@ -76,10 +80,11 @@ class Settings:
         return Files(
             {name: node for name, node in parts.items() if node is not None},
             tuple(node.value["sop"].value[0] for node in tables if node is not None),
+            files.amendments,
         )
 
-    def lay(self, overlay: Overlay, files: Files) -> None:
-        """Overlay the undated part of an office's folder."""
+    def lay(self, overlay: Overlay, files: Files, basis: str = "") -> None:
+        """Overlay the undated part of an office's folder. ``basis``: the regulation that the folder is, if any."""
         before = _index_overlay(overlay)
 
         def is_parameter(name: str) -> bool:
@@ -95,49 +100,99 @@ class Settings:
         overlay.lay_files(files.parts, files.tables)
         for change in self._found[first:]:
             if not change.setting.is_formal and (change.trail in before or self._is_deferred(change, overlay)):
-                self._record(change)
+                self._record(change, basis)
+        self._waiting += self._declare(overlay, [(act, groups.expand(changes)) for act, changes in files.amendments])
+
+    def enact(self, overlay: Overlay, files: Files, national: Sequence[Node]) -> None:
+        """Overlay a regulation's own amendments, except where ``national`` rules set or read the same thing."""
+        reserved = {trail for rules in national for trail, _ in list_entries(rules)}
+        tables = Node([rules.value["sop"] for rules in national if "sop" in rules.value])
+        reserved |= {(("parameter", "id", name),) for name in re.findall(r"\w+", " ".join(tables.texts()))}
+        amendments = [(evolve(act, is_enacted=True), changes) for act, changes in files.amendments]
+        for entries in self._declare(overlay, amendments):
+            self._amend(overlay, entries.omit(reserved))
+
+    def list_foreign(self) -> set[tuple[str, str]]:
+        """Return the entries of every law, each after the name that the overlay has for its holder."""
+        parts = {key: name for name, file in FILES.items() for key in file.fields}
+        found = set()
+        for *holders, (key, _, name) in self._others:
+            names = [holder[2] for holder in holders]
+            owner = "/".join(names) if len(names) <= 2 else names[-1]
+            found.add((owner or parts.get(key, ""), name))
+        return found
+
+    def _declare(self, overlay: Overlay, amendments: Sequence[tuple[AmendingAct, Files]]) -> list[AmendedEntries]:
+        """Overlay the new names of amendments, and return those amendments that are in force."""
+        known = self._others | _index_overlay(overlay) if amendments else {}
+        due = []
+        for act, files in sorted(amendments, key=lambda amendment: amendment[0].sejak):
+            entries = AmendedEntries(act, files, known).move_durations()
+            names = entries.build_files(declaring=True)
+            overlay.lay_files(names.parts, names.tables)
+            known = dict(list_entries(files.merge())) | known
+            self.acts.append(evolve(act, baris=entries.list_rows()))
+            self.starts.add(act.sejak)
+            if act.sejak <= self._day:
+                due.append(entries)
+        return due
+
+    def _amend(self, overlay: Overlay, entries: AmendedEntries) -> None:
+        changes = entries.build_files(declaring=False)
+        overlay.lay_files(changes.parts, changes.tables, entries.amendment.sejak)
+        self.in_force |= {(setting.jenis, setting.id): setting for setting in entries.list_settings()}
 
     def apply(self, overlay: Overlay, *, is_national: bool = False) -> None:
-        """Overlay the entries with a date or basis that are in force on the day."""
+        """Overlay the amendments, and the entries with a date or basis, that are in force on the day."""
         due = [one for one in self._found if one.setting.is_formal and one.start <= self._day]
         due = [one for one in due if not (is_national and one.setting.hanya_daerah)]
-        present, start = _index_overlay(overlay) if due else {}, date.min
+        present = _index_overlay(overlay) if due else {}
         for change in sorted(due, key=lambda one: one.start):
-            if change.start != start:
-                overlay.changed.clear()
-                start = change.start
+            while self._waiting and self._waiting[0].amendment.sejak <= change.start:
+                self._amend(overlay, self._waiting.pop(0))
+            overlay.begin_day(change.start)
             tree = change.build_tree()
             if change.trail not in present and change.trail in self._others:
                 overlay.deferred.append(tree)
             else:
                 overlay.lay(self._locate(tree.in_file(change.setting.file)))
             self._record(change)
+        for entries in self._waiting:
+            self._amend(overlay, entries)
 
     @cached_property
-    def _others(self) -> set[_Trail]:
-        return {trail for rules in self._list_others() for trail, _ in _list_entries(rules, RULES)}
+    def _others(self) -> dict[Trail, Node]:
+        """The entries of every law, each with all the keys that any gives it."""
+        found: dict[Trail, Node] = {}
+        for trail, entry in (pair for rules in self._list_others() for pair in list_entries(rules)):
+            if isinstance(entry.value, dict):
+                found[trail] = Node(found.get(trail, entry).value | entry.value)
+        return found
 
     def _is_deferred(self, change: _Change, overlay: Overlay) -> bool:
         return bool(overlay.deferred) and change.trail in self._others
 
-    def _record(self, change: _Change) -> None:
+    def _record(self, change: _Change, basis: str = "") -> None:
         setting, given = change.setting, change.nodes[-1].value.keys() - {change.trail[-1][1]}
         if setting.is_formal or (given & {"tingkat", GONE} if setting.jenis == "pemeriksaan" else given - NAMING):
+            setting = evolve(setting, dasar_hukum=setting.dasar_hukum or basis)
+            if setting.is_quoted and setting.is_formal:
+                setting = evolve(setting, kutipan=str(change.nodes[-1].value["kutipan"].value))
             self.in_force[setting.jenis, setting.id] = setting
 
     def _locate(self, node: Node) -> Place:
         return Place(node.file, self._problems, line=node.line, node=node)
 
     def _strip(
-        self, at: Place, fields: Mapping[str, Field], trail: _Trail = (), holders: tuple[Node, ...] = ()
+        self, at: Place, fields: Mapping[str, Field], trail: Trail = (), holders: tuple[Node, ...] = ()
     ) -> Node | None:
         """Return a record without its dated entries; None if it held nothing else."""
         node = at.written
         if not isinstance(node.value, dict):
             return node
-        for key in (key for key in _TERMS if key in node.value and key not in fields):
-            remedy = "pindahkan ke setiap butir `parameter`, `pemeriksaan`, atau `cabang` yang diubah"
-            self._problems.append(at.at(key).problem(f"`{key}` tidak dapat dipakai di sini", remedy=remedy))
+        for key in _TERMS:
+            if key in node.value and (key not in fields or _is_date(node.value[key])):
+                self._problems.append(at.at(key).problem(f"`{key}` tidak dapat dipakai di sini", remedy=_DATE_THE_FILE))
         kept = dict(node.value)
         for key, entries in entries_in(fields).items():
             if key not in kept or not isinstance(kept[key].value, list) or not kept[key].value:
@@ -160,7 +215,7 @@ class Settings:
         return None if is_emptied else evolve(node, value=kept)
 
     def _read_change(
-        self, at: Place, sort: str, fields: Mapping[str, Field], trail: _Trail, holders: tuple[Node, ...]
+        self, at: Place, sort: str, fields: Mapping[str, Field], trail: Trail, holders: tuple[Node, ...]
     ) -> _Change:
         given = at.written.value
         read = {key: shape.read(given[key], at.at(key)) for key, shape in _TERMS.items() if key in given}
@@ -186,10 +241,9 @@ class Settings:
                 remedy = f'tulis `dasar_hukum: "{text:.80}"`'
                 self._problems.append(at.at(key).problem("`dasar` bukan tempat dasar hukum", remedy=remedy))
             elif key not in fields and key not in _TERMS:
-                is_date = Day().read(child, Place(None, [])) is not INVALID
                 dated = "tulis hari pertamanya sebagai `sejak:`; perubahan berakhir dengan butir baru sesudahnya"
                 comma = "di dalam { } koma memisahkan isian; tulis teks yang memuat koma dalam tanda kutip"
-                if remedy := dated if is_date else comma if child.value is None else nearest(key, _TERMS):
+                if remedy := dated if _is_date(child) else comma if child.value is None else nearest(key, _TERMS):
                     message = f"kunci `{key}` tidak dikenal"
                     self._problems.append(at.at(key).problem(message, remedy=remedy, kode="kunci-tidak-dikenal"))
 
@@ -198,7 +252,7 @@ class Settings:
 class _Groups:
     """A quantity that only chooses among parameters can be set like one, which sets them all."""
 
-    entries: Mapping[_Trail, Node]
+    entries: Mapping[Trail, Node]
     is_parameter: Callable[[str], bool]
 
     def find(self, name: str) -> list[str]:
@@ -222,19 +276,14 @@ class _Groups:
         return evolve(files, parts={**files.parts, "parameter": part})
 
 
+def _is_date(node: Node) -> bool:
+    return Day().read(node, Place(None, [])) is not INVALID
+
+
 def _identify(entry: Node) -> tuple[str, Any]:
     given = entry.plain() if isinstance(entry.value, dict) else {}
     return str(given.get("id", "")), given.get("sejak")
 
 
-def _index_overlay(overlay: Overlay) -> dict[_Trail, Node]:
-    return dict(_list_entries(Files(overlay.parts, tuple(overlay.tables.value)).merge(), RULES))
-
-
-def _list_entries(node: Node, fields: Mapping[str, Field], trail: _Trail = ()) -> Iterator[tuple[_Trail, Node]]:
-    for key, entries in entries_in(fields).items() if isinstance(node.value, dict) else ():
-        listed = node.value.get(key, Node(None)).value
-        for entry in listed if isinstance(listed, list) else ():
-            path = (*trail, (key, entries.key, entries.name(entry) or ""))
-            yield path, entry
-            yield from _list_entries(entry, entries.fields, path)
+def _index_overlay(overlay: Overlay) -> dict[Trail, Node]:
+    return dict(list_entries(Files(overlay.parts, tuple(overlay.tables.value)).merge()))

@@ -19,7 +19,14 @@ from pbj_rules.inputs.formats import current_tag, parse_version
 from pbj_rules.runtime.cache import Key, make_key
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.records import cached_property
-from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME, list_files, regulation_directories
+from pbj_rules.runtime.resources import (
+    DEFAULT_REGULATION,
+    HEAD_NAME,
+    ROLES_NAME,
+    is_whole_regulation,
+    list_files,
+    regulation_directories,
+)
 
 __all__ = ["SHIPPED_FOLDER", "RuleSnapshot", "SnapshotLibrary", "read_rule_files", "read_shipped_rules"]
 
@@ -100,7 +107,8 @@ class SnapshotLibrary(Library):
         self._snapshot = snapshot
         folders, own = {Path(name).parent for name in snapshot.files}, Path(_OWN)
         shipped = sorted(folders - {own}, key=lambda folder: (folder.name != DEFAULT_REGULATION, folder))
-        if f"{_OWN}/{HEAD_NAME}" in snapshot.files:
+        head = snapshot.files.get(f"{_OWN}/{HEAD_NAME}")
+        if head is not None and is_whole_regulation(head, has_roles=f"{_OWN}/{ROLES_NAME}" in snapshot.files):
             super().__init__([own, *shipped])
         else:
             super().__init__(shipped, folders & {own})

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from itertools import pairwise
-from typing import Final
+from typing import Any, Final
 
 from attrs import Factory, evolve, field
 
@@ -14,8 +14,8 @@ from pbj_rules.engine.regulation.decisions import STATUSES, Decision, direct_bra
 from pbj_rules.engine.regulation.known import CONDITION, END, LABEL, ROW, SHORT, TARGET, Named, Single, note_rows
 from pbj_rules.engine.regulation.referrals import Procedure
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.declarations import Made, beside, inline, key
-from pbj_rules.inputs.shapes import Choice, Flag, Listed, Place, Text, TupleOf
+from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
+from pbj_rules.inputs.shapes import INVALID, Choice, Either, Flag, Listed, Place, Shape, Text, TupleOf, Wrapper
 from pbj_rules.runtime.records import frozen
 
 PERAN: Final = Named("peran")
@@ -33,6 +33,21 @@ class Transition(Citation):
         super().check(at)
         if self.dasar is Basis.TEXT and not self.kutipan:
             at.note("lanjutan tersurat tanpa kutipan", "", "kutip kata-kata peraturan")
+
+
+@frozen
+class _BareTarget(Wrapper):
+    """A row's `lanjut` written as a branch writes it: the label alone."""
+
+    shape: Shape = TARGET
+
+    def read(self, node: Node, place: Place) -> Any:
+        target = self.shape.read(node, place)
+        return target if target is INVALID else Transition(baris=target, dasar=Basis.ORDER)
+
+
+_TRANSITIONS: Final = (_BareTarget(), Made(Transition))
+_ONWARD: Final = Either(lambda node: _TRANSITIONS[isinstance(node.value, dict)], _TRANSITIONS)
 
 
 @frozen(kw_only=True)
@@ -125,7 +140,7 @@ class Row:
     keterangan: str = key(WORDS, "kolom Keterangan", "")
     anomali: tuple[str, ...] = field(default=())
     keputusan: tuple[Decision, ...] = key(TupleOf(Made(Decision), 1), "keputusan baris ini", ())
-    lanjut: Transition | None = key(Made(Transition), "baris berikut, bila bukan baris di bawahnya", None)
+    lanjut: Transition | None = key(_ONWARD, "baris berikut, bila bukan baris di bawahnya", None)
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan baris", None)
     panggil: tuple[Call, ...] = key(TupleOf(Made(Call)), "SOP rinci yang dijalankan", ())
     dokumen: tuple[RowDocument, ...] = key(
@@ -133,6 +148,10 @@ class Row:
     )
     file: str = beside(lambda node, place: node.file or place.file)
     line: int = beside(lambda node, _: node.line)
+    written_at: Position = locate("label")  # by the last file that changed anything in it
+    duration_at: Position = locate("waktu")
+    output_at: Position = locate("output")
+    papers_at: Position = locate("dokumen")
 
     def check(self, at: Place) -> Row:
         if self.keputusan and self.jenis != "kegiatan":

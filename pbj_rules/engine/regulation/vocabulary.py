@@ -23,7 +23,7 @@ from pbj_rules.engine.language.tree import FACT_KINDS, Condition, Exists, Kind, 
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Basis, Citation
 from pbj_rules.engine.regulation.known import ID, JOIN, NAME, ROW, SHORT, Single, note_reserved, note_rows
 from pbj_rules.inputs import Node
-from pbj_rules.inputs.declarations import Made, inline, key
+from pbj_rules.inputs.declarations import Made, Position, inline, key, locate
 from pbj_rules.inputs.shapes import (
     Anything,
     Choice,
@@ -165,6 +165,7 @@ class Fact:
     ejaan: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(WORDS, 1), ID.pattern), "sebutan setiap nilai", {})
     disebut_dalam: str = key(FIELD_NAME, "isian teks bebas yang dapat memuat `ejaan` itu", "")
     baris: tuple[str, ...] = field(default=())
+    written_at: Position = locate("nilai")
     asal: Source = field(init=False)
     symbol: Symbol = field(init=False)
     condition: Condition | None = field(init=False)

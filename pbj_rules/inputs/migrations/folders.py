@@ -22,7 +22,7 @@ from pbj_rules.inputs.migrations.templates import migrate_overlay, migrate_templ
 from pbj_rules.runtime.file_names import SERVER_STATE, is_litter
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, require_closed
-from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, rules_directory, sort_paths
+from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, holds_whole_regulation, rules_directory, sort_paths
 from pbj_rules.runtime.sqlite_files import copy_file
 from pbj_rules.version import VERSION
 
@@ -79,7 +79,7 @@ def _holds_rules(folder: Path) -> bool:
 
 def _plan_office(plan: Plan, office: Path) -> None:
     migrate_overlay(plan, office)
-    if (office / "aturan" / HEAD_NAME).is_file():
+    if holds_whole_regulation(office / "aturan"):
         migrate_regulation(plan, office / "aturan")
     else:
         migrate_checks(plan, office / "aturan", overlay=True)

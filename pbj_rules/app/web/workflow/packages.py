@@ -232,6 +232,7 @@ def _new(request: Request, given: dict[str, str], wrong: dict[str, str], subject
         "unit": office.profile.perangkat_daerah,
         "sop": {sop: names.sop(sop) for sop in regulation.sop if get_kind(sop) == subject},
         "perihal": subject,
+        "pengadaan": subject == "paket" and regulation.is_procurement,
     }
     known["jenis"] = {value: names.value(value) for value in (kind.nilai if kind is not None else ())}
     return page(request, "baru.html", 422 if wrong else 200, isi=given, salah=wrong, terdahulu=earlier, **known)

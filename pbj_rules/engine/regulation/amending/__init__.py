@@ -1,0 +1,1 @@
+"""Amendments: their files, the rows that they insert, and where they pass national law by."""
