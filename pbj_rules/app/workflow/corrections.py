@@ -89,7 +89,8 @@ def plan_joining(package: Package, papers: Collection[str]) -> dict[str, Any]:
 
     A program may begin a correction before its edit. Which other papers go wrong is only known afterwards.
     """
-    binding, values = package.binding, {}
+    binding = package.binding
+    values: dict[str, Any] = {}
     for key in map(paper_named, papers):
         if key not in binding.in_force or key not in binding.pending or binding.is_begun(key):
             continue
