@@ -390,9 +390,6 @@ jadwal:
         pasangan: semua
         bila: {dokumen: [Harga Perkiraan Sendiri, HPS]}
     batas-waktu-sebelum-naskahnya:
-      - {dari: [hps.tanggal], sampai: [hps.batas_akhir]}
-      - {dari: [sppbj.tanggal], sampai: [sppbj.batas_tanda_tangan]}
-      - {dari: [ba-rapat-persiapan-kontrak.tanggal], sampai: [ba-rapat-persiapan-kontrak.rencana_tanda_tangan]}
       - {dari: [pengumuman-pemenang.tanggal], sampai: [pengumuman-pemenang.sanggah_mulai]}
       - {dari: [pengumuman-kualifikasi.tanggal], sampai: [pengumuman-kualifikasi.sanggah_mulai]}
       - {dari: [pengumuman-tender.tanggal], sampai: [tahap.pemasukan-penawaran.selesai]}
@@ -400,11 +397,6 @@ jadwal:
       - {dari: [surat-tugas-jf.mulai], sampai: [surat-tugas-jf.selesai]}
       - {dari: [surat-tugas-pendampingan.mulai], sampai: [surat-tugas-pendampingan.selesai]}
       - {dari: [bast-pertama.tanggal], sampai: [bast-pertama.cacat_kecil.batas], pasangan: senomor}
-    evaluasi-sebelum-pembukaan:
-      - {dari: [ba-evaluasi.tanggal_pembukaan], sampai: [ba-evaluasi.tanggal]}
-    tender-cepat-tanggal-tidak-urut:
-      - {dari: [undangan-tender-cepat.tanggal], sampai: [undangan-tender-cepat.batas_akhir]}
-      - {dari: [undangan-tender-cepat.batas_akhir], sampai: [ba-pembukaan-penawaran.tanggal]}
     pembukaan-sebelum-batas-akhir:
       - {dari: [tahap.pemasukan-penawaran.selesai], sampai: [ba-evaluasi.tanggal_pembukaan, ba-pembukaan-penawaran.tanggal], pasangan: semua}
       - {dari: [tahap.perpanjangan-penawaran.selesai], sampai: [ba-evaluasi.tanggal_pembukaan]}
@@ -412,21 +404,15 @@ jadwal:
     harga-dibuka-sebelum-diumumkan:
       - {dari: [pengumuman-hasil-teknis.tanggal], sampai: ["ba-pembukaan-penawaran[2].tanggal"]}
     urutan-pemilihan-langsung:
-      - {dari: [ba-klarifikasi-negosiasi.tanggal], sampai: [ba-hasil-langsung.tanggal]}
       - {dari: [undangan-langsung.tanggal], sampai: [undangan-langsung.batas_penawaran], pasangan: senomor}
       - {dari: [undangan-langsung.batas_penawaran], sampai: [undangan-langsung.tanggal_negosiasi], pasangan: senomor}
     penawaran-sebelum-undangan:
       - {dari: [undangan-langsung.tanggal], sampai: [penyedia.penawaran.tanggal], pasangan: senomor}
       - {dari: [undangan-tender-cepat.tanggal], sampai: [penyedia.penawaran.tanggal], pasangan: semua}
-    masa-sanggah-kualifikasi-kurang:
-      - {dari: [pengumuman-kualifikasi.tanggal], sampai: [pengumuman-kualifikasi.sanggah_akhir], paling_sedikit: 5}
     sanggah-di-luar-masa-sanggah:
       - {dari: [pengumuman-pemenang.tanggal], sampai: [jawaban-sanggah.tanggal_sanggah], pasangan: semua}
       - {dari: [jawaban-sanggah.tanggal_sanggah], sampai: [pengumuman-pemenang.sanggah_akhir], pasangan: semua}
-    laporan-hasil-sebelum-sanggah-selesai:
-      - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [laporan-hasil-pemilihan.tanggal]}
     sppbj-dalam-masa-sanggah:
-      - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [sppbj.tanggal]}
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [sppbj.tanggal], paling_sedikit: 1, kecuali_tutup_jam_kerja: masa-sanggah, bertanya: ya}
     negosiasi-konsultansi-sebelum-sanggah-selesai: # menurut urutan Perbup sendiri, negosiasi mendahului sanggah
       - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [ba-klarifikasi-negosiasi.tanggal], bila_melalui: tender-seleksi/14b,
@@ -438,39 +424,27 @@ jadwal:
       - {dari: [ba-penetapan-pemenang.tanggal], sampai: [penyedia.keluar.tanggal], pasangan: semua}
     tender-berjalan-selama-sanggah-banding: # Perbup tidak mempunyai baris untuknya
       - {dari: [jawaban-sanggah-banding.tanggal], sampai: [laporan-hasil-pemilihan.tanggal, sppbj.tanggal], pasangan: semua}
-    naskah-mendahului-peristiwanya: # naskah pelengkap yang tidak mempunyai baris sendiri
-      - {dari: [spmk.tanggal], sampai: [ba-persiapan-pelaksanaan.tanggal]}
     sanggah-banding-tidak-runtut:
       - {dari: ["jawaban-sanggah[1].tanggal"], sampai: [jawaban-sanggah-banding.tanggal_sanggah_banding], pasangan: semua}
     serah-terima-sebelum-mulai:
       - {dari: [kontrak.mulai], sampai: [bast.tanggal]}
     pengumuman-prakualifikasi-kurang-lama:
       - {dari: [pengumuman-prakualifikasi.tanggal], sampai: [pengumuman-prakualifikasi.unduh_selesai, tahap.pengumuman-prakualifikasi.selesai],
-         paling_sedikit: 6}
+         paling_sedikit: pengumuman_prakualifikasi_hari, ditambah: -1}
     pengumuman-tender-kurang-lama:
-      - {dari: [pengumuman-tender.tanggal], sampai: [tahap.pemasukan-penawaran.selesai], paling_sedikit: 5,
+      - {dari: [pengumuman-tender.tanggal], sampai: [tahap.pemasukan-penawaran.selesai], paling_sedikit: pengumuman_tender_hari,
          bila: {fakta.metode_kualifikasi: [pascakualifikasi]}}
-    adendum-terlalu-dekat-batas-akhir:
-      - {dari: [adendum.tanggal], sampai: [tahap.pemasukan-penawaran.selesai], paling_sedikit: 3}
-    tender-cepat-waktu-tidak-sesuai:
-      - {dari: [undangan-tender-cepat.tanggal], sampai: [pengumuman-pemenang.tanggal], paling_sedikit: 3}
     tender-cepat-penawaran-terlalu-lama:
-      - {dari: [undangan-tender-cepat.tanggal], sampai: [undangan-tender-cepat.batas_akhir], paling_banyak: 3, hari_kerja: ya,
+      - {dari: [undangan-tender-cepat.tanggal], sampai: [undangan-tender-cepat.batas_akhir], paling_banyak: penawaran_tender_cepat_hari, hari_kerja: ya,
          bila: {paket.jenis: [konstruksi]}}
     penawaran-setelah-batas-akhir:
       - {dari: [penyedia.penawaran.tanggal], sampai: [tahap.batas-penawaran.selesai], pasangan: semua, kecuali_diketik: [gugur]}
       - {dari: [penyedia.penawaran.tanggal], sampai: [undangan-langsung.batas_penawaran], pasangan: senomor, bertanya: ya}
     hps-kedaluwarsa:
-      - {dari: [hps.tanggal], sampai: [pengumuman-prakualifikasi.unggah_selesai], paling_banyak: 28, hari_kerja: ya,
+      - {dari: [hps.tanggal], sampai: [pengumuman-prakualifikasi.unggah_selesai], paling_banyak: umur_hps_hari, hari_kerja: ya,
          bila_sebelum: {hps.tanggal: "2025-04-30"}}
-      - {dari: [hps.tanggal], sampai: [tahap.pemasukan-penawaran.selesai], paling_banyak: 28, hari_kerja: ya,
+      - {dari: [hps.tanggal], sampai: [tahap.pemasukan-penawaran.selesai], paling_banyak: umur_hps_hari, hari_kerja: ya,
          bila_sebelum: {hps.tanggal: "2025-04-30"}, bila: {fakta.metode_kualifikasi: [pascakualifikasi]}}
-    kontrak-lewat-batas-tanda-tangan:
-      - {dari: [kontrak.tanggal], sampai: [sppbj.batas_tanda_tangan]}
-    mulai-kerja-sebelum-kontrak:
-      - {dari: [kontrak.tanggal], sampai: [kontrak.mulai]}
-    masa-kontrak-tidak-cocok:
-      - {dari: [kontrak.mulai], sampai: [kontrak.selesai]}
     serah-terima-diajukan-sebelum-kontrak:
       - {dari: [kontrak.tanggal], sampai: [ba-pemeriksaan-hasil.permohonan_tanggal], pasangan: semua}
     pemeriksaan-sebelum-permohonan:
@@ -494,33 +468,25 @@ jadwal:
       - {dari: [kontrak-swakelola.mulai], sampai: [kak-swakelola.selesai], kecuali_diketik: [kontrak-swakelola.selesai]}
       - {dari: [laporan-swakelola.mulai], sampai: [laporan-swakelola.selesai], pasangan: senomor}
     pa-dianggap-setuju-terlalu-dini:
-      - {dari: [bahp.tanggal], sampai: [ba-penetapan-pemenang.tanggal], paling_sedikit: 15, bila: {fakta.jawaban_pa: [tidak-menjawab]}}
-    pokja-ditetapkan-sebelum-permohonan:
-      - {dari: [permohonan-pemilihan.tanggal], sampai: [sk-pokja.tanggal]}
+      - {dari: [bahp.tanggal], sampai: [ba-penetapan-pemenang.tanggal], paling_sedikit: penetapan_pa_hari, ditambah: 1,
+         bila: {fakta.jawaban_pa: [tidak-menjawab]}}
     gagal-sebelum-batas-akhir:
       - {dari: [tahap.batas-penawaran.selesai], sampai: [ba-tender-gagal.tanggal], bila_sejak: {ba-tender-gagal.tanggal: tahap.pemasukan-penawaran.mulai}}
-      - {dari: [pengumuman-prakualifikasi.unggah_selesai], sampai: [laporan-prakualifikasi-gagal.tanggal]}
     penawaran-sebelum-pengumuman:
       - {dari: [pengumuman-tender.tanggal], sampai: [penyedia.penawaran.tanggal], pasangan: semua}
     waktu-dokumen-kualifikasi-kurang:
-      - {dari: [pengumuman-prakualifikasi.unduh_selesai], sampai: [pengumuman-prakualifikasi.unggah_selesai], paling_sedikit: 3}
-    penjelasan-terlalu-cepat:
-      - {dari: [pengumuman-tender.tanggal], sampai: [bapp.tanggal], paling_sedikit: 3}
-    waktu-penawaran-setelah-penjelasan-kurang:
-      - {dari: [bapp.tanggal], sampai: [tahap.pemasukan-penawaran.selesai], paling_sedikit: 3}
-    jawaban-sanggah-terlambat:
-      - {dari: [pengumuman-pemenang.sanggah_akhir], sampai: [jawaban-sanggah.tanggal], paling_banyak: 3, hari_kerja: ya}
+      - {dari: [pengumuman-prakualifikasi.unduh_selesai], sampai: [pengumuman-prakualifikasi.unggah_selesai], paling_sedikit: dokumen_kualifikasi_hari}
     sppbj-lebih-dari-lima-hari-kerja:
-      - {dari: [laporan-hasil-pemilihan.tanggal], sampai: [sppbj.tanggal], paling_banyak: 5, hari_kerja: ya, kecuali_diketik: [keputusan-pa]}
+      - {dari: [laporan-hasil-pemilihan.tanggal], sampai: [sppbj.tanggal], paling_banyak: penerbitan_sppbj_hari, hari_kerja: ya, kecuali_diketik: [keputusan-pa]}
     kontrak-lebih-dari-empat-belas-hari-kerja:
-      - {dari: [sppbj.tanggal], sampai: [kontrak.tanggal, sppbj.batas_tanda_tangan], paling_banyak: 14, hari_kerja: ya,
+      - {dari: [sppbj.tanggal], sampai: [kontrak.tanggal, sppbj.batas_tanda_tangan], paling_banyak: tanda_tangan_kontrak_hari, hari_kerja: ya,
          bila_sejak: {sppbj.tanggal: tahun_anggaran.mulai}}
     perintah-kerja-lebih-dari-empat-belas-hari:
-      - {dari: [kontrak.tanggal], sampai: [spmk.tanggal, spp.tanggal], paling_banyak: 14, bila_sejak: {kontrak.tanggal: tahun_anggaran.mulai}}
+      - {dari: [kontrak.tanggal], sampai: [spmk.tanggal, spp.tanggal], paling_banyak: perintah_kerja_hari, bila_sejak: {kontrak.tanggal: tahun_anggaran.mulai}}
   jarak_lazim: # dipenuhi sesudah semua yang di atas
     - dari: [tahun_anggaran.mulai]
       sampai: [kontrak.tanggal, kontrak.mulai, spmk.tanggal, spp.tanggal, nota-pesanan.tanggal, kontrak-swakelola.tanggal, kak-swakelola.mulai]
-    - {dari: [tahun_anggaran.mulai], sampai: [sppbj.batas_tanda_tangan], paling_sedikit: 14, hari_kerja: ya,
+    - {dari: [tahun_anggaran.mulai], sampai: [sppbj.batas_tanda_tangan], paling_sedikit: tanda_tangan_kontrak_hari, hari_kerja: ya,
        bila_sebelum: {sppbj.tanggal: tahun_anggaran.mulai}} # tender dini menunggu DPA
     - {dari: [tahap.penandatanganan-kontrak.selesai], sampai: [sppbj.batas_tanda_tangan]}
     - {dari: [kontrak.mulai], sampai: [spmk.tanggal, spp.tanggal], paling_sedikit: 0, paling_banyak: 0}

@@ -2,7 +2,7 @@
 
 pelengkap:
   judul: Berita acara keadaan kahar
-  kapan: "paling lambat 14 hari setelah kejadian, selama pelaksanaan-kontrak/11"
+  kapan: "segera setelah kejadian, selama pelaksanaan-kontrak/11"
   dasar: Pasal 55 Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
 tahap: kontrak

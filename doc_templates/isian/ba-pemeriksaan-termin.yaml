@@ -50,8 +50,11 @@ turunan:
         tertimbang: {hitung: {tambah: [berat_kini], bagi: [berat_seluruhnya], desimal: 2}}
   selisih: {hitung: {tambah: [kemajuan], kurang: [rencana]}}
   tertinggal: {hitung: {tambah: [rencana], kurang: [kemajuan]}}
-  # Kontrak kritis: tertinggal 10% selama rencana sampai 70%, dan 5% sesudahnya.
-  batas_kritis: {menurut: {nilai: rencana, sejak: {"0": 10, "70,01": 5}}}
+  batas_kritis:
+    tabel:
+      baris:
+        - {bila: {rencana: {ada: ya, di_atas: menurut_aturan.kritis_batas_periode_persen}}, maka: "{menurut_aturan.kritis_periode_kedua_persen}"}
+        - maka: "{menurut_aturan.kritis_periode_pertama_persen}"
   lewat_batas: {hitung: {tambah: [tertinggal], kurang: [batas_kritis]}}
   kritis: {menurut: {nilai: lewat_batas, sejak: {"0": kritis}}}
   jumlah_butir: {judul: jumlah kemajuan tertimbang, jumlah: {dari: tabel_kemajuan, kolom: tertimbang}}

@@ -39,7 +39,7 @@ turunan:
         - {bila: {pemenang.skala: {ada: ya}}, maka: 1}
         - {bila: {hari_akun: {sejak: 2025-04-30}}, maka: 1}
         - {bila: {kontrak.uang_muka_persen: {ada: tidak}}, maka: 0}
-        - {bila: {kontrak.uang_muka_persen: {sampai: 20}}, maka: 0}
+        - {bila: {kontrak.uang_muka_persen: {sampai: menurut_aturan.uang_muka_non_kecil_persen}}, maka: 0}
         - maka: 1
   macam_pembayaran: {kalimat: {bunyi: uang muka}}
   lintas_tahun: {pakai: {yang_ada: [0]}}

@@ -3,7 +3,7 @@
 
 pelengkap:
   judul: Pemberitahuan rencana dan surat pemutusan kontrak
-  kapan: "setelah peringatan ketiga atau sebab lain; pemutusannya paling cepat 14 hari setelah pemberitahuan"
+  kapan: "setelah peringatan ketiga atau sebab lain; pemutusannya didahului pemberitahuan"
   dasar: Pasal 52 ayat (1) huruf h Peraturan Presiden Nomor 16 Tahun 2018
 kop: perangkat-daerah
 tahap: kontrak
@@ -46,7 +46,7 @@ turunan:
         tidak mampu menyelesaikan: "Penyedia tidak akan mampu menyelesaikan seluruh pekerjaan, walaupun diberi kesempatan"
         menghentikan pekerjaan: Penyedia menghentikan pekerjaan tanpa persetujuan melewati batas waktu dalam kontrak
   peringatan: {saring: {dari: sebelumnya.surat_peringatan, kolom: ke, ada: true}}
-  paling_cepat: {tanggal: {sesudah: tanggal, hari: 14}}
+  paling_cepat: {tanggal: {sesudah: tanggal, hari: menurut_aturan.jeda_pemutusan_hari}}
   prestasi: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}
   nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
   nilai_prestasi: {hitung: {tambah: [nilai_kontrak], kali: [prestasi], bagi: [100]}}

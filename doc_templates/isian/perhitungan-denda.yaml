@@ -32,4 +32,4 @@ turunan:
   nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
   nilai_sebelum_ppn: {hitung: {tambah: [nilai_kontrak], kali: [kontrak.nilai_sebelum_ppn], bagi: [kontrak.nilai]}}
   dasar_denda: {tabel: {baris: [{bila: {atas_bagian: 1}, maka: "{nilai_bagian}"}, {maka: "{nilai_sebelum_ppn}"}]}}
-  jumlah: {hitung: {tambah: [dasar_denda], kali: [hari], bagi: [1000]}}
+  jumlah: {hitung: {tambah: [dasar_denda], kali: [hari, menurut_aturan.denda_harian_permil], bagi: [1000]}}

@@ -17,9 +17,9 @@ turunan:
   banyak_keluar: {judul: banyaknya pemenang yang keluar sebelum surat ini, banyak: {dari: pemenang_keluar}}
   ditunjuk: {judul: penyedia yang ditunjuk, pakai: {yang_ada: [pemenang.nama]}}
   jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
-  # 14 hari kerja (Lampiran I 6.3.2 Peraturan LKPP 3/2026). Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat;
+  # Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat;
   # usulan jadwal mengikat begitu SPPBJ terbit.
-  batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: 14, tanpa_akhir_pekan: true}}
+  batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: menurut_aturan.tanda_tangan_kontrak_hari, tanpa_akhir_pekan: true}}
   aturan: {sertakan: jaminan}
   harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
   persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}
@@ -34,7 +34,7 @@ turunan:
         - {bila: {keputusan.kewajiban_jaminan_pelaksanaan: tidak-wajib}, maka: 0}
         - {bila: {pemeriksaan_beralasan: {ada: ya, kata: [jaminan-pelaksanaan-tidak-diminta]}}, maka: 0}
         - {bila: {metode_pemilihan: {ada: ya, kata: [purchasing, katalog]}, hari_akun: {sebelum: 2025-04-30}}, maka: 0}
-        - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, pemenang.harga: {ada: ya, di_atas: 200000000}}, maka: 1}
+        - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, pemenang.harga: {ada: ya, di_atas: menurut_aturan.batas_jaminan_pelaksanaan}}, maka: 1}
         - maka: 0
   jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
   jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}

@@ -15,10 +15,17 @@ pengecualian:
         kutipan: Pokja Pemilihan melakukan verifikasi terhadap calon pemenang
       - tempat: Lampiran I 5.4.4 huruf f dan Lampiran II 5.4.4 huruf f
         kutipan: Pengumuman Pemenang
+      - {tempat: Lampiran I 5.4.3 huruf a dan Lampiran II 5.4.3 huruf a, kutipan: paling cepat 3 (tiga) hari kalender}
+      - {tempat: Lampiran II 3.7.3, kutipan: paling lama 3 (tiga) hari kerja}
     isi: >-
       Perpanjangan waktu tidak wajib; dengan atau tanpa perpanjangan, kurang dari dua penawaran menggagalkan tender
       cepat.
     ubah:
+      parameter:
+        - {id: proses_tender_cepat_hari, judul: Lama tersingkat tender cepat,
+           nilai: 3, tipe: hari, satuan: hari kalender, minimum: 1, kutipan: paling cepat 3 (tiga) hari kalender}
+        - {id: penawaran_tender_cepat_hari, judul: Waktu penawaran terlama pada tender cepat konstruksi,
+           nilai: 3, tipe: hari, satuan: hari kerja, minimum: 1, kutipan: paling lama 3 (tiga) hari kerja}
       fakta:
         - id: penawaran_diperpanjang
           judul: Waktu penawaran diperpanjang
@@ -72,9 +79,9 @@ pengecualian:
           tingkat: salah
           dasar: [cepat-waktu]
           temuan:
-            - bila: hari dari undangan-tender-cepat.tanggal sampai pengumuman-pemenang.tanggal < 3
+            - bila: hari dari undangan-tender-cepat.tanggal sampai pengumuman-pemenang.tanggal < proses_tender_cepat_hari
               pesan: >-
-                Pemenang diumumkan {pengumuman-pemenang.tanggal}, kurang dari 3 hari kalender setelah undangan {undangan-tender-cepat.tanggal}.
+                Pemenang diumumkan {pengumuman-pemenang.tanggal}, kurang dari {proses_tender_cepat_hari} hari kalender setelah undangan {undangan-tender-cepat.tanggal}.
             - bila: undangan-tender-cepat.batas_akhir hari libur
               pesan: Batas akhir penawaran {undangan-tender-cepat.batas_akhir} bukan hari kerja.
         - id: tender-cepat-penawaran-terlalu-lama
@@ -82,6 +89,6 @@ pengecualian:
           dasar: [cepat-waktu-konstruksi]
           bila: >-
             paket.jenis = konstruksi dan hari kerja dari undangan-tender-cepat.tanggal sampai undangan-tender-cepat.batas_akhir
-            > 3
+            > penawaran_tender_cepat_hari
           pesan: >-
-            Batas akhir penawaran {undangan-tender-cepat.batas_akhir} lebih dari 3 hari kerja setelah undangan.
+            Batas akhir penawaran {undangan-tender-cepat.batas_akhir} lebih dari {penawaran_tender_cepat_hari} hari kerja setelah undangan.

@@ -454,19 +454,23 @@ pengecualian:
       kualifikasi ulang atau prakualifikasi ulang.
     teks: {tempat: prakualifikasi/11, kutipan: Proses sanggah diatur dalam SOP lain (Jika ada sanggah)}
     ubah:
+      parameter:
+        - {id: masa_sanggah_kualifikasi_hari, nilai: 5}
+        - {id: jawaban_sanggah_kualifikasi_hari, judul: Batas waktu menjawab sanggah kualifikasi,
+           nilai: 3, tipe: hari, satuan: hari kalender, minimum: 1, kutipan: paling lambat 3 (tiga) hari kalender}
       tenggat:
         - id: masa-sanggah-kualifikasi
           judul: Masa sanggah kualifikasi
           baris: prakualifikasi/11a
           batas: paling-kurang
-          lama: 5
+          parameter: masa_sanggah_kualifikasi_hari
           sejak: [prakualifikasi/11]
           hari_kerja: ya
         - id: jawaban-sanggah-kualifikasi
           judul: Jawaban sanggah kualifikasi
           baris: prakualifikasi/11a
           batas: paling-lambat
-          lama: 3
+          parameter: jawaban_sanggah_kualifikasi_hari
           sejak: [masa-sanggah-kualifikasi]
           hari_kerja: ya
           kutipan: >-
@@ -478,7 +482,7 @@ pengecualian:
           tipe: pilihan
           nilai: [tidak-ada, ditolak, diterima]
           pertanyaan: >-
-            Apakah ada sanggah dalam lima hari kalender setelah pengumuman hasil kualifikasi, dan bila ada, apa jawaban Pokja
+            Apakah ada sanggah dalam masa sanggah setelah pengumuman hasil kualifikasi, dan bila ada, apa jawaban Pokja
             Pemilihan?
       sop:
         - sop: prakualifikasi
@@ -798,12 +802,15 @@ pengecualian:
       tempat: tender-seleksi/11
       kutipan: Paket barang / Konstruksi / Jasa lainnya diatas 100 M dan konsultasi di atas 10 M ditetapkan PA / KPA
     ubah:
+      parameter:
+        - {id: penetapan_pa_hari, judul: Batas waktu PA menjawab usulan pemenang,
+           nilai: 14, tipe: hari, satuan: hari kalender, minimum: 1, kutipan: paling lambat 14 (empat belas) hari kalender}
       tenggat:
         - id: penetapan-pa
           judul: Penetapan atau penolakan pemenang oleh PA
           baris: tender-seleksi/11a
           batas: paling-lambat
-          lama: 14
+          parameter: penetapan_pa_hari
           sejak: [tender-seleksi/11]
           hari_kerja: ya
           bila_lewat: PA dianggap menyetujui usulan Pokja Pemilihan
@@ -817,14 +824,14 @@ pengecualian:
         - id: pa-dianggap-setuju-terlalu-dini
           tingkat: periksa
           dasar: [waktu-jawaban-pa]
-          bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = tidak-menjawab dan hari dari bahp.tanggal sampai ba-penetapan-pemenang.tanggal < 15
-          pesan: "PA dianggap setuju pada {ba-penetapan-pemenang.tanggal}, padahal 14 hari sejak hasil pemilihan {bahp.tanggal} belum lewat."
+          bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = tidak-menjawab dan hari dari bahp.tanggal sampai ba-penetapan-pemenang.tanggal <= penetapan_pa_hari
+          pesan: "PA dianggap setuju pada {ba-penetapan-pemenang.tanggal}, padahal {penetapan_pa_hari} hari sejak hasil pemilihan {bahp.tanggal} belum lewat."
         - {id: pa-belum-menjawab, hapus: semua}
       fakta:
         - id: jawaban_pa
           wajib: true
           pertanyaan: >-
-            Apa jawaban PA atas usulan penetapan pemenang? “Tidak menjawab” hanya bila sudah lewat 14 hari kalender sejak usulan
+            Apa jawaban PA atas usulan penetapan pemenang? “Tidak menjawab” hanya bila tenggatnya sudah lewat, dihitung sejak usulan
             diterima.
         - id: tindak_lanjut_penolakan_pa
           judul: Tindak lanjut penolakan PA
@@ -1012,12 +1019,16 @@ pengecualian:
       KPA menjawab dalam 14 hari kalender setelah jaminannya diklarifikasi; tidak menjawab berarti menerima.
     anomali: [AN-69, AN-72]
     ubah:
+      parameter:
+        - {id: masa_sanggah_banding_hari, nilai: 5, kutipan: selambat-lambatnya 5 (lima) hari kalender}
+        - {id: jawaban_sanggah_banding_hari, judul: Batas waktu menjawab sanggah banding,
+           nilai: 14, tipe: hari, satuan: hari kalender, minimum: 1, kutipan: 14 (empat belas) hari kalender}
       tenggat:
         - id: masa-sanggah-banding
           judul: Masa sanggah banding
           baris: tender-seleksi/14a
           batas: paling-kurang
-          lama: 5
+          parameter: masa_sanggah_banding_hari
           sejak: [tender-seleksi/14]
           hari_kerja: ya
           kutipan: >-
@@ -1027,7 +1038,7 @@ pengecualian:
           judul: Jawaban KPA atas sanggah banding
           baris: tender-seleksi/14a
           batas: paling-lambat
-          lama: 14
+          parameter: jawaban_sanggah_banding_hari
           sejak: [masa-sanggah-banding]
           hari_kerja: ya
           bila_lewat: KPA dianggap menerima sanggah banding
@@ -1043,16 +1054,16 @@ pengecualian:
           dasar: [waktu-sanggah-banding]
           temuan:
             - setiap: b dalam jawaban-sanggah-banding
-              bila: hari dari b.tanggal_jawaban_sanggah sampai b.tanggal_sanggah_banding > 5
-              pesan: "Sanggah banding diajukan {b.tanggal_sanggah_banding}, lebih dari 5 hari sesudah jawaban sanggah {b.tanggal_jawaban_sanggah}. Kecuali hari terakhirnya libur, itu pengaduan."
-            - bila: sanggah_banding = tidak-dijawab dan hari dari jawaban-sanggah.tanggal sampai ba-tender-gagal.diketik.tanggal <= 14
-              pesan: "KPA dianggap menerima sanggah banding pada {ba-tender-gagal.tanggal}, padahal 14 hari sejak jawaban sanggah {jawaban-sanggah.tanggal} belum lewat."
+              bila: hari dari b.tanggal_jawaban_sanggah sampai b.tanggal_sanggah_banding > masa_sanggah_banding_hari
+              pesan: "Sanggah banding diajukan {b.tanggal_sanggah_banding}, lebih dari {masa_sanggah_banding_hari} hari sesudah jawaban sanggah {b.tanggal_jawaban_sanggah}. Kecuali hari terakhirnya libur, itu pengaduan."
+            - bila: sanggah_banding = tidak-dijawab dan hari dari jawaban-sanggah.tanggal sampai ba-tender-gagal.diketik.tanggal <= jawaban_sanggah_banding_hari
+              pesan: "KPA dianggap menerima sanggah banding pada {ba-tender-gagal.tanggal}, padahal {jawaban_sanggah_banding_hari} hari sejak jawaban sanggah {jawaban-sanggah.tanggal} belum lewat."
       fakta:
         - id: sanggah_banding
           nilai: [tidak-ada, jaminan-tidak-benar, ditolak, diterima, tidak-dijawab]
           pertanyaan: >-
-            Apakah sanggah banding sampai kepada KPA (atau PA, bila tidak ada KPA) dalam lima hari kalender, dan bila ya, apa
-            jawabannya? “Tidak dijawab” hanya bila sudah lewat 14 hari kalender sejak jaminannya diklarifikasi.
+            Apakah sanggah banding sampai kepada KPA (atau PA, bila tidak ada KPA) dalam masa sanggah banding, dan bila ya, apa
+            jawabannya? “Tidak dijawab” hanya bila tenggatnya sudah lewat, dihitung sejak jaminannya diklarifikasi.
       sop:
         - sop: tender-seleksi
           baris:
@@ -1153,12 +1164,17 @@ pengecualian:
       dalam 6 hari kerja; bila ia tidak menjawab, ia dianggap menyetujui.
     teks: {tempat: pelaksanaan-kontrak/3, kutipan: "Jika tidak disetujui, menyampaikan penolakan kepada pokja"}
     ubah:
+      parameter:
+        - {id: jawaban_pa_merangkap_hari, judul: Batas waktu PA/KPA yang merangkap PPK menolak hasil pemilihan,
+           nilai: 6, tipe: hari, satuan: hari kerja, minimum: 1, kutipan: 6 (enam) hari kerja}
+        - {id: penolakan_hasil_hari, judul: Batas waktu PPK menolak hasil pemilihan,
+           nilai: 5, tipe: hari, satuan: hari kerja, minimum: 1, kutipan: 5 (lima) hari kerja}
       tenggat:
         - id: keputusan-pa-merangkap-ppk
           judul: Jawaban PA/KPA yang merangkap PPK
           baris: pelaksanaan-kontrak/3
           batas: paling-lambat
-          lama: 6
+          parameter: jawaban_pa_merangkap_hari
           hitungan: hari-kerja
           sejak: [pelaksanaan-kontrak/1]
           bila_lewat: PA/KPA yang merangkap PPK dianggap menyetujui hasil pemilihan
@@ -1175,15 +1191,15 @@ pengecualian:
           dasar: [waktu-penolakan-hasil]
           nilai: {lama: hari kerja dari laporan-hasil-pemilihan.tanggal sampai keputusan-reviu-hasil.tanggal}
           temuan:
-            - bila: hasil_disetujui = tidak dan pa_merangkap_ppk = tidak dan lama > 5
-              pesan: "Hasil pemilihan ditolak {lama} hari kerja sesudah dilaporkan; paling lama 5 hari kerja."
-            - bila: hasil_disetujui = tidak dan pa_merangkap_ppk = ya dan lama > 6
-              pesan: "Hasil pemilihan ditolak {lama} hari kerja sesudah dilaporkan; sesudah 6 hari kerja PA/KPA dianggap menyetujuinya."
+            - bila: hasil_disetujui = tidak dan pa_merangkap_ppk = tidak dan lama > penolakan_hasil_hari
+              pesan: "Hasil pemilihan ditolak {lama} hari kerja sesudah dilaporkan; paling lama {penolakan_hasil_hari} hari kerja."
+            - bila: hasil_disetujui = tidak dan pa_merangkap_ppk = ya dan lama > jawaban_pa_merangkap_hari
+              pesan: "Hasil pemilihan ditolak {lama} hari kerja sesudah dilaporkan; sesudah {jawaban_pa_merangkap_hari} hari kerja PA/KPA dianggap menyetujuinya."
       fakta:
         - id: hasil_disetujui
           pertanyaan: >-
             Apakah pejabat penandatangan kontrak menyetujui hasil pemilihan penyedia? Penolakan harus disertai alasan dan
-            bukti. PA/KPA yang merangkap PPK dan tidak menjawab dalam 6 hari kerja dianggap menyetujui.
+            bukti. PA/KPA yang merangkap PPK dan tidak menjawab sampai tenggatnya dianggap menyetujui.
         - id: pa_merangkap_ppk
           judul: PA/KPA merangkap PPK
           tipe: ya-tidak
@@ -1412,8 +1428,10 @@ pengecualian:
     teks: {tempat: prakualifikasi/2, kutipan: 7 hari}
     keterangan: Sama dengan SOP, yang tidak menyebut jenis harinya.
     ubah:
+      parameter:
+        - {id: pengumuman_prakualifikasi_hari, nilai: 7}
       tenggat:
-        - {id: pengumuman-prakualifikasi, judul: Pengumuman prakualifikasi, baris: prakualifikasi/2, batas: paling-kurang, lama: 7}
+        - {id: pengumuman-prakualifikasi, judul: Pengumuman prakualifikasi, baris: prakualifikasi/2, batas: paling-kurang, parameter: pengumuman_prakualifikasi_hari}
 
   - id: waktu-penyampaian-kualifikasi
     pokok: Batas akhir penyampaian dokumen kualifikasi
@@ -1426,12 +1444,14 @@ pengecualian:
     teks: {tempat: prakualifikasi/5, kutipan: 4 hari}
     keterangan: SOP memberi 4 hari, tanpa menyebut sejak kapan.
     ubah:
+      parameter:
+        - {id: dokumen_kualifikasi_hari, nilai: 3}
       tenggat:
         - id: dokumen-kualifikasi
           judul: Penyampaian dokumen kualifikasi
           baris: prakualifikasi/5
           batas: paling-kurang
-          lama: 3
+          parameter: dokumen_kualifikasi_hari
           sejak: [prakualifikasi/2]
           hari_kerja: ya
 
@@ -1445,8 +1465,11 @@ pengecualian:
     teks: {tempat: prakualifikasi/11, kutipan: 1 hari}
     keterangan: Sama dengan SOP, yang tidak menyebut jenis harinya.
     ubah:
+      parameter:
+        - {id: hasil_kualifikasi_hari, judul: Batas waktu mengumumkan hasil kualifikasi,
+           nilai: 1, tipe: hari, satuan: hari kalender, minimum: 1}
       tenggat:
-        - {id: hasil-kualifikasi, judul: Pengumuman hasil kualifikasi, baris: prakualifikasi/11, batas: paling-lambat, lama: 1}
+        - {id: hasil-kualifikasi, judul: Pengumuman hasil kualifikasi, baris: prakualifikasi/11, batas: paling-lambat, parameter: hasil_kualifikasi_hari}
 
   - id: waktu-pengumuman-tender
     pokok: Lama pengumuman tender dengan pascakualifikasi
@@ -1457,8 +1480,10 @@ pengecualian:
     teks: {tempat: tender-seleksi/2, kutipan: 7 hari}
     keterangan: SOP memberi waktu lebih lama, dan itu boleh.
     ubah:
+      parameter:
+        - {id: pengumuman_tender_hari, nilai: 5}
       tenggat:
-        - {id: pengumuman-tender, judul: Pengumuman tender/seleksi, baris: tender-seleksi/2, batas: paling-kurang, lama: 5}
+        - {id: pengumuman-tender, judul: Pengumuman tender/seleksi, baris: tender-seleksi/2, batas: paling-kurang, parameter: pengumuman_tender_hari}
       satuan_waktu:
         - {id: hari-pengumuman, hapus: [lain]}
 
@@ -1490,12 +1515,14 @@ pengecualian:
     teks: {tempat: tender-seleksi/7, kutipan: 3 hari}
     keterangan: Sama dengan SOP, yang tidak menyebut jenis harinya dan sejak kapan.
     ubah:
+      parameter:
+        - {id: dokumen_penawaran_hari, nilai: 3}
       tenggat:
         - id: dokumen-penawaran
           judul: Penyampaian dokumen penawaran
           baris: tender-seleksi/7
           batas: paling-kurang
-          lama: 3
+          parameter: dokumen_penawaran_hari
           sejak: [tender-seleksi/4]
           hari_kerja: ya
       satuan_waktu:
@@ -1516,13 +1543,14 @@ pengecualian:
     ubah:
       parameter:
         - {id: masa_sanggah_hari, nilai: 5}
+        - {id: jawaban_sanggah_hari, nilai: 3, kutipan: paling lambat 3 (tiga) hari kalender setelah akhir masa sanggah}
       tenggat:
         - {id: masa-sanggah, parameter: masa_sanggah_hari}
         - id: jawaban-sanggah
           judul: Jawaban sanggah
           baris: tender-seleksi/14
           batas: paling-lambat
-          lama: 3
+          parameter: jawaban_sanggah_hari
           sejak: [masa-sanggah]
           hari_kerja: ya
           kutipan: paling lambat 3 (tiga) hari kalender setelah akhir masa sanggah
@@ -1537,12 +1565,15 @@ pengecualian:
     teks: {tempat: pelaksanaan-kontrak/4, kutipan: 6 hari}
     keterangan: Dalam SOP 6 hari itu untuk pembahasannya; di sini untuk menyerahkannya sesudah itu.
     ubah:
+      parameter:
+        - {id: penyerahan_perselisihan_hari, judul: Batas waktu menyerahkan perselisihan kepada PA/KPA,
+           nilai: 6, tipe: hari, satuan: hari kerja, minimum: 1}
       tenggat:
         - id: penyerahan-perselisihan
           judul: Penyerahan perselisihan kepada PA/KPA
           baris: pelaksanaan-kontrak/5
           batas: paling-lambat
-          lama: 6
+          parameter: penyerahan_perselisihan_hari
           hitungan: hari-kerja
           sejak: [pelaksanaan-kontrak/4]
 
@@ -1562,12 +1593,14 @@ pengecualian:
     teks: {tempat: pelaksanaan-kontrak/6, kutipan: 1 hari}
     keterangan: SOP lebih cepat, dan itu boleh.
     ubah:
+      parameter:
+        - {id: penerbitan_sppbj_hari, nilai: 5}
       tenggat:
         - id: sppbj
           judul: Penerbitan SPPBJ
           baris: pelaksanaan-kontrak/6
           batas: paling-lambat
-          lama: 5
+          parameter: penerbitan_sppbj_hari
           hitungan: hari-kerja
           sejak: [pelaksanaan-kontrak/1, pelaksanaan-kontrak/4, pelaksanaan-kontrak/5]
 
@@ -1581,12 +1614,14 @@ pengecualian:
     teks: {tempat: pelaksanaan-kontrak/9, kutipan: 3 hari}
     keterangan: SOP lebih cepat, dan itu boleh.
     ubah:
+      parameter:
+        - {id: tanda_tangan_kontrak_hari, nilai: 14}
       tenggat:
         - id: kontrak
           judul: Penandatanganan kontrak
           baris: pelaksanaan-kontrak/9
           batas: paling-lambat
-          lama: 14
+          parameter: tanda_tangan_kontrak_hari
           hitungan: hari-kerja
           sejak: [pelaksanaan-kontrak/6]
 
@@ -1606,10 +1641,12 @@ pengecualian:
     teks: {tempat: pelaksanaan-kontrak/10, kutipan: 14 hari}
     keterangan: Sama dengan SOP, yang tidak menyebut jenis harinya.
     ubah:
+      parameter:
+        - {id: perintah_kerja_hari, nilai: 14}
       tenggat:
         - id: surat-perintah
           judul: Penerbitan SPMK atau SPP
           baris: pelaksanaan-kontrak/10
           batas: paling-lambat
-          lama: 14
+          parameter: perintah_kerja_hari
           sejak: [pelaksanaan-kontrak/9]

@@ -65,8 +65,8 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
     judul: pagu tertinggi yang diperuntukkan bagi usaha kecil
     tipe: rupiah
     nilai:
-      - {bila: tanggal < 2021-02-02, nilai: 2500000000}
-      - {nilai: 15000000000}
+      - {bila: tanggal < 2021-02-02, nilai: pagu_usaha_kecil_lama_rupiah}
+      - {nilai: pagu_usaha_kecil_rupiah}
   # Uang muka: Pasal 29 ayat (2), diubah Perpres 46/2025. Usaha kecil di sini mencakup usaha mikro dan koperasi.
   - id: uang_muka_diberikan
     judul: uang muka
@@ -79,16 +79,16 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
     judul: uang muka tertinggi bagi usaha non-kecil
     tipe: persen
     nilai:
-      - {nilai: 20}
+      - {nilai: uang_muka_non_kecil_persen}
   - id: uang_muka_tertinggi # selama skala usaha belum diisi: yang paling longgar
     judul: uang muka tertinggi
     tipe: persen
     nilai:
-      - {bila: paket.tahun_jamak = ya, nilai: 15}
+      - {bila: paket.tahun_jamak = ya, nilai: uang_muka_tahun_jamak_persen}
       - {bila: paket.jenis = konsultansi atau pemenang.skala = "non-kecil", nilai: uang_muka_non_kecil}
-      - {bila: tanggal < 2025-04-30, nilai: 30}
-      - {bila: kontrak.nilai > Rp15.000.000.000, nilai: uang_muka_non_kecil}
-      - {bila: kontrak.nilai > Rp2.500.000.000, nilai: 30}
+      - {bila: tanggal < 2025-04-30, nilai: uang_muka_kecil_persen}
+      - {bila: kontrak.nilai > uang_muka_jenjang_ketiga_rupiah, nilai: uang_muka_non_kecil}
+      - {bila: kontrak.nilai > uang_muka_jenjang_kedua_rupiah, nilai: uang_muka_kecil_persen}
       - {nilai: 100}
   - id: uang_muka_ditolak # di antara yang tertinggi dan ini hanya ditanyakan: Pasal 84 PP 7/2021 berbeda dari Perpres saat itu
     judul: batas uang muka yang pasti
@@ -101,9 +101,9 @@ besaran: # nilai yang berubah menurut hari atau paketnya; yang pertama syaratnya
     judul: uang muka terendah bagi usaha kecil
     tipe: persen
     nilai:
-      - {bila: tanggal < 2025-04-30 atau kontrak.nilai < Rp50.000.000, nilai: 0}
-      - {bila: kontrak.nilai <= Rp200.000.000, nilai: 50}
-      - {bila: kontrak.nilai <= Rp2.500.000.000, nilai: 30}
+      - {bila: tanggal < 2025-04-30 atau kontrak.nilai < uang_muka_wajib_rupiah, nilai: 0}
+      - {bila: kontrak.nilai <= uang_muka_jenjang_pertama_rupiah, nilai: uang_muka_jenjang_pertama_persen}
+      - {bila: kontrak.nilai <= uang_muka_jenjang_kedua_rupiah, nilai: uang_muka_jenjang_kedua_persen}
       - {nilai: 0}
 
 naskah_berurutan: # naskah, dan yang dirujuk atau dinilainya: tidak boleh lebih muda daripada naskah itu
@@ -761,8 +761,10 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-79-4]
     temuan:
-      - bila: tidak kontrak.denda memuat salah satu dari ["1/1000", "1/1.000", "1‰", "1 ‰", "satu permil", "1 permil", "satu per mil", "1 per mil", "(satu) per mil", "satu per seribu", "0,1%", "0,1 %"]
+      - bila: denda_harian_permil = 1 dan tidak kontrak.denda memuat salah satu dari ["1/1000", "1/1.000", "1‰", "1 ‰", "satu permil", "1 permil", "satu per mil", "1 per mil", "(satu) per mil", "satu per seribu", "0,1%", "0,1 %"]
         pesan: "Denda keterlambatan dalam kontrak tertulis {kontrak.denda}; yang berlaku 1/1000 (satu permil) setiap hari."
+      - bila: denda_harian_permil != 1 dan kontrak.denda memuat salah satu dari ["1/1000", "1/1.000", "1‰", "satu permil", "satu per seribu"]
+        pesan: "Denda keterlambatan dalam kontrak tertulis {kontrak.denda}; yang berlaku {denda_harian_permil}/1000 setiap hari."
       - bertanya: true
         bila: kontrak.denda memuat "atau" dan kontrak.denda_atas_bagian = 1
         pesan: "Denda keterlambatan dalam kontrak tertulis {kontrak.denda}. Pilih satu dasarnya: nilai kontrak, atau nilai bagian yang terlambat."
@@ -836,16 +838,16 @@ pemeriksaan:
   - id: jaminan-sanggah-banding-bukan-satu-persen
     tingkat: salah
     dasar: [pasal-32-1]
-    bila: jawaban-sanggah-banding.jaminan_nilai + 1 < 1% dari paket.hps
-    pesan: "Jaminan sanggah banding {jawaban-sanggah-banding.jaminan_nilai} kurang dari 1% HPS, yaitu {1% dari paket.hps}."
+    bila: jawaban-sanggah-banding.jaminan_nilai + 1 < jaminan_sanggah_banding_persen kali paket.hps
+    pesan: "Jaminan sanggah banding {jawaban-sanggah-banding.jaminan_nilai} kurang dari {jaminan_sanggah_banding_persen} HPS, yaitu {jaminan_sanggah_banding_persen kali paket.hps}."
   - id: harga-tidak-wajar-belum-diklarifikasi
     tingkat: periksa
     dasar: [pedoman-4-2-7-wajar]
     bila: >-
-      pemenang.harga < 80% dari paket.hps dan paket.jenis != konsultansi
+      pemenang.harga < kewajaran_harga_persen kali paket.hps dan paket.jenis != konsultansi
       dan (tidak ada paket.metode atau paket.metode != tender-cepat)
       dan tidak ada k dalam ba-klarifikasi-negosiasi.klarifikasi dengan (k.hal memuat "wajar" atau k.penjelasan memuat "wajar")
-    pesan: "Penawaran {pemenang.nama} {pemenang.harga} di bawah 80% HPS {paket.hps}. Berita acara klarifikasi belum menyebut kewajaran harganya."
+    pesan: "Penawaran {pemenang.nama} {pemenang.harga} di bawah {kewajaran_harga_persen} HPS {paket.hps}. Berita acara klarifikasi belum menyebut kewajaran harganya."
 
   # ======== jumlah
   - id: jumlah-penawaran-tidak-cocok
@@ -931,8 +933,9 @@ pemeriksaan:
     dasar: [pedoman-3-5-2]
     bila: >-
       penetapan-metode.metode_evaluasi memuat "kualitas dan biaya" dan
-      (penetapan-metode.bobot_teknis < 60 atau penetapan-metode.bobot_teknis > 80)
-    pesan: "Bobot penawaran teknis {penetapan-metode.bobot_teknis}%; pada metode kualitas dan biaya bobotnya 60% sampai 80%."
+      (penetapan-metode.bobot_teknis < bobot_teknis_terendah_persen kali 100
+      atau penetapan-metode.bobot_teknis > bobot_teknis_tertinggi_persen kali 100)
+    pesan: "Bobot penawaran teknis {penetapan-metode.bobot_teknis}%; pada metode kualitas dan biaya bobotnya {bobot_teknis_terendah_persen} sampai {bobot_teknis_tertinggi_persen}."
   - id: berperingkat-di-bawah-ambang
     tingkat: salah
     dasar: [pedoman-3-5-2]
@@ -1249,8 +1252,8 @@ pemeriksaan:
     tingkat: salah
     dasar: [pedoman-4-2-13]
     nilai: {lama: hari dari pengumuman-kualifikasi.tanggal sampai pengumuman-kualifikasi.sanggah_akhir}
-    bila: lama < 5
-    pesan: "Masa sanggah kualifikasi berakhir {pengumuman-kualifikasi.sanggah_akhir}, hanya {lama} hari setelah pengumuman {pengumuman-kualifikasi.tanggal}; paling kurang 5 hari."
+    bila: lama < masa_sanggah_kualifikasi_hari
+    pesan: "Masa sanggah kualifikasi berakhir {pengumuman-kualifikasi.sanggah_akhir}, hanya {lama} hari setelah pengumuman {pengumuman-kualifikasi.tanggal}; paling kurang {masa_sanggah_kualifikasi_hari} hari."
   - id: masa-sanggah-berakhir-hari-libur
     tingkat: salah
     dasar: [pedoman-4-2-13]
@@ -1295,8 +1298,8 @@ pemeriksaan:
     tingkat: periksa
     dasar: [pedoman-4-2-13-d]
     nilai: {lama: hari kerja dari pengumuman-pemenang.sanggah_akhir sampai jawaban-sanggah.tanggal}
-    bila: lama > 3
-    pesan: "Sanggah dijawab {jawaban-sanggah.tanggal}, {lama} hari kerja setelah masa sanggah berakhir {pengumuman-pemenang.sanggah_akhir}; paling lama 3 hari."
+    bila: lama > jawaban_sanggah_hari
+    pesan: "Sanggah dijawab {jawaban-sanggah.tanggal}, {lama} hari kerja setelah masa sanggah berakhir {pengumuman-pemenang.sanggah_akhir}; paling lama {jawaban_sanggah_hari} hari."
   - id: sanggah-di-luar-masa-sanggah
     tingkat: salah
     dasar: [pedoman-4-2-13]
@@ -1343,8 +1346,8 @@ pemeriksaan:
     tingkat: periksa
     dasar: [pedoman-6-1]
     nilai: {lama: hari kerja dari laporan-hasil-pemilihan.tanggal sampai sppbj.tanggal}
-    bila: lama > 5 dan tidak ada keputusan-pa dan tidak ada pemenang_pemilihan.keluar.tanggal
-    pesan: "SPPBJ terbit {sppbj.tanggal}, {lama} hari kerja setelah laporan hasil pemilihan {laporan-hasil-pemilihan.tanggal}; paling lama 5 hari kerja."
+    bila: lama > penerbitan_sppbj_hari dan tidak ada keputusan-pa dan tidak ada pemenang_pemilihan.keluar.tanggal
+    pesan: "SPPBJ terbit {sppbj.tanggal}, {lama} hari kerja setelah laporan hasil pemilihan {laporan-hasil-pemilihan.tanggal}; paling lama {penerbitan_sppbj_hari} hari kerja."
   - id: kontrak-lewat-batas-tanda-tangan
     tingkat: salah
     dasar: [naskah]
@@ -1355,18 +1358,18 @@ pemeriksaan:
     dasar: [pedoman-6-3-2]
     temuan:
       - nilai: {lama: hari kerja dari sppbj.tanggal sampai kontrak.tanggal}
-        bila: lama > 14 dan (tidak ada awal_tahun_anggaran atau hari kerja dari awal_tahun_anggaran sampai kontrak.tanggal > 14)
-        pesan: "Kontrak ditandatangani {kontrak.tanggal}, {lama} hari kerja setelah SPPBJ {sppbj.tanggal}; paling lama 14 hari kerja, kecuali DPA belum disahkan."
+        bila: lama > tanda_tangan_kontrak_hari dan (tidak ada awal_tahun_anggaran atau hari kerja dari awal_tahun_anggaran sampai kontrak.tanggal > tanda_tangan_kontrak_hari)
+        pesan: "Kontrak ditandatangani {kontrak.tanggal}, {lama} hari kerja setelah SPPBJ {sppbj.tanggal}; paling lama {tanda_tangan_kontrak_hari} hari kerja, kecuali DPA belum disahkan."
       - nilai: {lama: hari kerja dari sppbj.tanggal sampai sppbj.batas_tanda_tangan}
-        bila: lama > 14 dan (tidak ada awal_tahun_anggaran atau hari kerja dari awal_tahun_anggaran sampai sppbj.batas_tanda_tangan > 14)
-        pesan: "SPPBJ {sppbj.tanggal} memberi waktu {lama} hari kerja untuk menandatangani kontrak, sampai {sppbj.batas_tanda_tangan}; paling lama 14 hari kerja, kecuali DPA belum disahkan."
+        bila: lama > tanda_tangan_kontrak_hari dan (tidak ada awal_tahun_anggaran atau hari kerja dari awal_tahun_anggaran sampai sppbj.batas_tanda_tangan > tanda_tangan_kontrak_hari)
+        pesan: "SPPBJ {sppbj.tanggal} memberi waktu {lama} hari kerja untuk menandatangani kontrak, sampai {sppbj.batas_tanda_tangan}; paling lama {tanda_tangan_kontrak_hari} hari kerja, kecuali DPA belum disahkan."
   - id: perintah-kerja-lebih-dari-empat-belas-hari
     tingkat: periksa
     dasar: [pedoman-6-5]
     setiap: s dalam [spmk, spp]
     nilai: {lama: hari dari kontrak.tanggal sampai s.tanggal}
-    bila: lama > 14 dan (tidak ada awal_tahun_anggaran atau hari dari awal_tahun_anggaran sampai s.tanggal > 14)
-    pesan: "{s.judul} terbit {s.tanggal}, {lama} hari setelah kontrak {kontrak.tanggal}; paling lama 14 hari, atau 14 hari sejak penyerahan lokasi."
+    bila: lama > perintah_kerja_hari dan (tidak ada awal_tahun_anggaran atau hari dari awal_tahun_anggaran sampai s.tanggal > perintah_kerja_hari)
+    pesan: "{s.judul} terbit {s.tanggal}, {lama} hari setelah kontrak {kontrak.tanggal}; paling lama {perintah_kerja_hari} hari, atau {perintah_kerja_hari} hari sejak penyerahan lokasi."
   - id: masa-kontrak-tidak-cocok
     tingkat: salah
     dasar: [hitungan]
@@ -1415,7 +1418,7 @@ pemeriksaan:
     temuan:
       - nilai:
           lama: hari dari kontrak.selesai sampai ba-pemeriksaan-hasil.permohonan_tanggal
-          denda: 0,1% dari kontrak.nilai_sebelum_ppn kali lama
+          denda: 0,1% dari kontrak.nilai_sebelum_ppn kali denda_harian_permil kali lama
         bila: >-
           lama > 0 dan kontrak.selesai >= kontrak.mulai dan tidak ada kontrak.perubahan dan tidak ada adendum-kontrak
           dan tidak ada perhitungan-denda dan tidak ada ba-pembayaran
@@ -1433,7 +1436,7 @@ pemeriksaan:
       # Bila sudah ada pembayaran, yang dilihat potongannya: konsep perhitungan denda saja belum memotong apa pun.
       - nilai:
           lama: hari dari kontrak.selesai sampai ba-pemeriksaan-hasil.permohonan_tanggal
-          denda: 0,1% dari kontrak.nilai_sebelum_ppn kali lama
+          denda: 0,1% dari kontrak.nilai_sebelum_ppn kali denda_harian_permil kali lama
           dipotong: jumlah p.denda untuk setiap p dalam ba-pembayaran
         bila: >-
           lama > 0 dan kontrak.selesai >= kontrak.mulai dan tidak ada kontrak.perubahan dan tidak ada adendum-kontrak
@@ -1482,55 +1485,55 @@ pemeriksaan:
     tingkat: salah
     dasar: [pedoman-3-8-umum]
     nilai: {lama: hari dari pengumuman-tender.tanggal sampai batas_pemasukan}
-    bila: metode_kualifikasi = pascakualifikasi dan lama < 5
-    pesan: "Tender diumumkan {pengumuman-tender.tanggal} dan pemasukan penawaran ditutup {batas_pemasukan}, hanya {lama} hari; pengumuman paling kurang 5 hari."
+    bila: metode_kualifikasi = pascakualifikasi dan lama < pengumuman_tender_hari
+    pesan: "Tender diumumkan {pengumuman-tender.tanggal} dan pemasukan penawaran ditutup {batas_pemasukan}, hanya {lama} hari; pengumuman paling kurang {pengumuman_tender_hari} hari."
   - id: pengumuman-prakualifikasi-kurang-lama
     tingkat: salah
     dasar: [waktu-prakualifikasi, pedoman-3-8-pra]
     temuan:
       - nilai: {lama: hari dari pengumuman-prakualifikasi.tanggal sampai pengumuman-prakualifikasi.unduh_selesai}
-        bila: lama + 1 < 7
-        pesan: "Prakualifikasi diumumkan {pengumuman-prakualifikasi.tanggal} sampai {pengumuman-prakualifikasi.unduh_selesai}, hanya {lama + 1} hari; paling kurang 7 hari."
+        bila: lama + 1 < pengumuman_prakualifikasi_hari
+        pesan: "Prakualifikasi diumumkan {pengumuman-prakualifikasi.tanggal} sampai {pengumuman-prakualifikasi.unduh_selesai}, hanya {lama + 1} hari; paling kurang {pengumuman_prakualifikasi_hari} hari."
       - bertanya: true # dokumennya dapat diunduh cukup lama
         setiap: t dalam jadwal_induk
         nilai: {lama: hari dari t.mulai sampai t.selesai}
         bila: >-
-          t.dikenali memuat pengumuman-prakualifikasi dan t.tahap memuat "pengumuman" dan lama + 1 < 7
-          dan hari dari pengumuman-prakualifikasi.tanggal sampai pengumuman-prakualifikasi.unduh_selesai >= 6
-        pesan: "Menurut jadwal, prakualifikasi diumumkan {t.mulai} sampai {t.selesai}, hanya {lama + 1} hari; paling kurang 7 hari."
+          t.dikenali memuat pengumuman-prakualifikasi dan t.tahap memuat "pengumuman" dan lama + 1 < pengumuman_prakualifikasi_hari
+          dan hari dari pengumuman-prakualifikasi.tanggal sampai pengumuman-prakualifikasi.unduh_selesai + 1 >= pengumuman_prakualifikasi_hari
+        pesan: "Menurut jadwal, prakualifikasi diumumkan {t.mulai} sampai {t.selesai}, hanya {lama + 1} hari; paling kurang {pengumuman_prakualifikasi_hari} hari."
   - id: waktu-dokumen-kualifikasi-kurang
     tingkat: periksa
     dasar: [pedoman-3-8-pra]
     bila: >-
-      hari dari pengumuman-prakualifikasi.unduh_selesai sampai pengumuman-prakualifikasi.unggah_selesai < 3
+      hari dari pengumuman-prakualifikasi.unduh_selesai sampai pengumuman-prakualifikasi.unggah_selesai < dokumen_kualifikasi_hari
       dan tidak ada t dalam jadwal_induk dengan (t.dikenali memuat pengumuman-prakualifikasi dan t.tahap memuat "pengumuman"
-      dan hari dari t.selesai sampai pengumuman-prakualifikasi.unggah_selesai >= 3)
-    pesan: "Pengumuman prakualifikasi berakhir {pengumuman-prakualifikasi.unduh_selesai} dan dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}; jaraknya paling kurang 3 hari."
+      dan hari dari t.selesai sampai pengumuman-prakualifikasi.unggah_selesai >= dokumen_kualifikasi_hari)
+    pesan: "Pengumuman prakualifikasi berakhir {pengumuman-prakualifikasi.unduh_selesai} dan dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}; jaraknya paling kurang {dokumen_kualifikasi_hari} hari."
   - id: penjelasan-terlalu-cepat
     tingkat: periksa
     dasar: [pedoman-3-8-jelas]
-    bila: hari dari pengumuman-tender.tanggal sampai bapp.tanggal < 3
-    pesan: "Penjelasan diberikan {bapp.tanggal}, kurang dari 3 hari setelah pengumuman atau undangan {pengumuman-tender.tanggal}."
+    bila: hari dari pengumuman-tender.tanggal sampai bapp.tanggal < jeda_penjelasan_hari
+    pesan: "Penjelasan diberikan {bapp.tanggal}, kurang dari {jeda_penjelasan_hari} hari setelah pengumuman atau undangan {pengumuman-tender.tanggal}."
   - id: waktu-penawaran-setelah-penjelasan-kurang
     tingkat: periksa
     dasar: [pedoman-3-8-tawar]
-    bila: hari dari bapp.tanggal sampai batas_pemasukan < 3
-    pesan: "Pemasukan penawaran ditutup {batas_pemasukan}, kurang dari 3 hari setelah pemberian penjelasan {bapp.tanggal}."
+    bila: hari dari bapp.tanggal sampai batas_pemasukan < dokumen_penawaran_hari
+    pesan: "Pemasukan penawaran ditutup {batas_pemasukan}, kurang dari {dokumen_penawaran_hari} hari setelah pemberian penjelasan {bapp.tanggal}."
   - id: adendum-terlalu-dekat-batas-akhir
     tingkat: salah
     dasar: [pedoman-4-2-4]
-    bila: hari dari adendum.tanggal sampai batas_pemasukan < 3
-    pesan: "Adendum bertanggal {adendum.tanggal}, kurang dari 3 hari sebelum batas akhir pemasukan penawaran {batas_pemasukan}."
+    bila: hari dari adendum.tanggal sampai batas_pemasukan < jeda_adendum_hari
+    pesan: "Adendum bertanggal {adendum.tanggal}, kurang dari {jeda_adendum_hari} hari sebelum batas akhir pemasukan penawaran {batas_pemasukan}."
   - id: hps-kedaluwarsa
     tingkat: salah
     dasar: [pasal-26-8]
     temuan:
       - nilai: {lama: hari kerja dari hps.tanggal sampai pengumuman-prakualifikasi.unggah_selesai}
-        bila: lama > 28 dan hps.tanggal < 2025-04-30
-        pesan: "HPS ditetapkan {hps.tanggal}, {lama} hari kerja sebelum dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}; paling lama 28 hari kerja."
+        bila: lama > umur_hps_hari dan hps.tanggal < 2025-04-30
+        pesan: "HPS ditetapkan {hps.tanggal}, {lama} hari kerja sebelum dokumen kualifikasi ditutup {pengumuman-prakualifikasi.unggah_selesai}; paling lama {umur_hps_hari} hari kerja."
       - nilai: {lama: hari kerja dari hps.tanggal sampai batas_pemasukan}
-        bila: metode_kualifikasi = pascakualifikasi dan lama > 28 dan hps.tanggal < 2025-04-30
-        pesan: "HPS ditetapkan {hps.tanggal}, {lama} hari kerja sebelum batas akhir pemasukan {batas_pemasukan}; paling lama 28 hari kerja."
+        bila: metode_kualifikasi = pascakualifikasi dan lama > umur_hps_hari dan hps.tanggal < 2025-04-30
+        pesan: "HPS ditetapkan {hps.tanggal}, {lama} hari kerja sebelum batas akhir pemasukan {batas_pemasukan}; paling lama {umur_hps_hari} hari kerja."
   - id: negosiasi-konsultansi-sebelum-sanggah-selesai
     tingkat: periksa
     dasar: [pasal-50-3]
@@ -1545,8 +1548,10 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-13]
     nilai: {anggota: banyaknya a dalam pokja}
-    bila: anggota salah satu dari [1, 2, 4, 6, 8, 10] dan (tidak ada paket.metode atau paket.metode salah satu dari [tender, seleksi, tender-cepat] atau ada sk-pokja)
-    pesan: "Pokja Pemilihan beranggota {anggota} orang; paling sedikit 3 dan harus gasal."
+    bila: >-
+      (anggota > 0 dan anggota < pokja_terkecil_orang atau anggota salah satu dari [2, 4, 6, 8, 10])
+      dan (tidak ada paket.metode atau paket.metode salah satu dari [tender, seleksi, tender-cepat] atau ada sk-pokja)
+    pesan: "Pokja Pemilihan beranggota {anggota} orang; paling sedikit {pokja_terkecil_orang} dan harus gasal."
   - id: ppk-anggota-pokja
     tingkat: salah
     dasar: [pasal-7-1e, rangkap]
@@ -1569,7 +1574,7 @@ pemeriksaan:
     dasar: [pasal-15]
     bila: >-
       kontrak.tanggal < 2021-02-02 dan pjphp_pphp.jabatan memuat "pejabat pemeriksa"
-      dan (kontrak.nilai > Rp200.000.000 atau paket.jenis = konsultansi dan kontrak.nilai > Rp100.000.000)
+      dan (kontrak.nilai > pejabat_pemeriksa_rupiah atau paket.jenis = konsultansi dan kontrak.nilai > pejabat_pemeriksa_konsultansi_rupiah)
     pesan: "Nilai kontrak {kontrak.nilai}, tetapi yang memeriksa {pjphp_pphp.jabatan}; di atas batas itu pemeriksanya panitia (PPHP)."
   - id: pendamping-hps-anggota-pokja
     tingkat: periksa
@@ -2308,8 +2313,8 @@ pemeriksaan:
     tingkat: salah
     dasar: [pasal-54-2]
     setiap: a dalam adendum-kontrak
-    bila: a.nilai_baru > kontrak.nilai + 10% dari kontrak.nilai
-    pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, lebih dari 110% kontrak awal {kontrak.nilai}."
+    bila: a.nilai_baru > kontrak.nilai + tambahan_kontrak_persen kali kontrak.nilai
+    pesan: "Adendum kontrak ke-{a.ke} menjadikan nilainya {a.nilai_baru}, lebih dari {100 + tambahan_kontrak_persen kali 100}% kontrak awal {kontrak.nilai}."
   - id: adendum-di-atas-pagu
     tingkat: salah
     dasar: [pasal-52-2]
@@ -2423,22 +2428,22 @@ pemeriksaan:
     tingkat: periksa
     dasar: [pedoman-6-19]
     setiap: a dalam adendum-kontrak
-    bila: a.sebab = "pemberian kesempatan" dan a.tambahan_hari > 50
-    pesan: "Adendum kontrak ke-{a.ke} memberi kesempatan {a.tambahan_hari} hari, sampai {a.selesai_baru}; paling lama 50 hari."
+    bila: a.sebab = "pemberian kesempatan" dan a.tambahan_hari > pemberian_kesempatan_hari
+    pesan: "Adendum kontrak ke-{a.ke} memberi kesempatan {a.tambahan_hari} hari, sampai {a.selesai_baru}; paling lama {pemberian_kesempatan_hari} hari."
   - id: kahar-terlambat-diberitahukan
     tingkat: periksa
     dasar: [pedoman-6-16]
     setiap: k dalam ba-keadaan-kahar
     nilai: {lama: hari dari k.mulai sampai k.pemberitahuan}
-    bila: lama > 14
-    pesan: "Keadaan kahar mulai {k.mulai}, diberitahukan {lama} hari kemudian ({k.pemberitahuan}); paling lambat 14 hari."
+    bila: lama > pemberitahuan_kahar_hari
+    pesan: "Keadaan kahar mulai {k.mulai}, diberitahukan {lama} hari kemudian ({k.pemberitahuan}); paling lambat {pemberitahuan_kahar_hari} hari."
   - id: pemutusan-terlalu-cepat
     tingkat: salah
     dasar: [pedoman-6-11]
     setiap: a dan b dalam pemutusan-kontrak
     nilai: {lama: hari dari a.tanggal sampai b.tanggal}
-    bila: a.tahap = "pemberitahuan" dan b.tahap = "pemutusan" dan lama < 14
-    pesan: "Kontrak diputus {b.tanggal}, hanya {lama} hari setelah rencananya diberitahukan {a.tanggal}; paling cepat 14 hari."
+    bila: a.tahap = "pemberitahuan" dan b.tahap = "pemutusan" dan lama < jeda_pemutusan_hari
+    pesan: "Kontrak diputus {b.tanggal}, hanya {lama} hari setelah rencananya diberitahukan {a.tanggal}; paling cepat {jeda_pemutusan_hari} hari."
   - id: diterima-sesudah-gagal
     tingkat: salah
     dasar: [naskah]
@@ -2472,7 +2477,7 @@ pemeriksaan:
         pesan: "Keterlambatan tertulis {d.hari} hari; dari tanggal kontrak dan penyerahannya {d.dihitung.hari} hari."
         seharusnya: {d.hari: d.dihitung.hari}
       - bila: selisih d.jumlah dan d.dihitung.jumlah > Rp1.000
-        pesan: "Denda keterlambatan tertulis {d.jumlah}; {d.hari} hari x 1/1000 dari nilainya {d.dihitung.jumlah}."
+        pesan: "Denda keterlambatan tertulis {d.jumlah}; {d.hari} hari x {denda_harian_permil}/1000 dari nilainya {d.dihitung.jumlah}."
         seharusnya: {d.jumlah: d.dihitung.jumlah}
       - setiap: a dan b dalam perhitungan-denda
         bila: b.jumlah >= 0 dan a.atas_bagian = 0 dan b.atas_bagian = 0 dan a.jumlah > 0 dan (a.diserahkan = b.diserahkan atau b.hari = 0)
@@ -2505,8 +2510,9 @@ pemeriksaan:
     dasar: [pedoman-7-2]
     bila: >-
       paket.jenis = konstruksi dan ada kontrak.barang
-      dan (kontrak.pemeliharaan_hari < 90 atau kontrak.pemeliharaan_hari < 180 dan tidak kontrak.lingkup memuat "semi")
-    pesan: "Masa pemeliharaan {kontrak.pemeliharaan_hari} hari; paling singkat 6 bulan, atau 3 bulan untuk pekerjaan semipermanen."
+      dan (kontrak.pemeliharaan_hari < pemeliharaan_semipermanen_bulan kali 30
+      atau kontrak.pemeliharaan_hari < pemeliharaan_permanen_bulan kali 30 dan tidak kontrak.lingkup memuat "semi")
+    pesan: "Masa pemeliharaan {kontrak.pemeliharaan_hari} hari; paling singkat {pemeliharaan_permanen_bulan} bulan, atau {pemeliharaan_semipermanen_bulan} bulan untuk pekerjaan semipermanen."
   - id: masa-pemeliharaan-berbeda
     tingkat: salah
     dasar: [naskah]

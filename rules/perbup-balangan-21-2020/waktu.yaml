@@ -92,7 +92,7 @@ tenggat:
     judul: Masa sanggah kualifikasi
     baris: tender-seleksi/2
     batas: menunggu
-    lama: 5
+    parameter: masa_sanggah_kualifikasi_hari
     sejak: [prakualifikasi/11]
     hari_kerja: ya
     dasar: tafsir
@@ -119,12 +119,12 @@ tenggat:
     dasar: tafsir
     kutipan: Peserta melakukan sanggah terhadap hasil pemilihan
     anomali: [AN-53]
-    penjelasan: Lima hari untuk menyanggah dihitung sekali, sejak pengumuman pemenang.
+    penjelasan: Waktu untuk menyanggah dihitung sekali, sejak pengumuman pemenang.
   - id: perintah-mulai-kerja
     judul: Perintah mulai kerja atau pengiriman
     baris: pelaksanaan-kontrak/10
     batas: paling-lambat
-    lama: 14
+    parameter: perintah_kerja_hari
     sejak: [pelaksanaan-kontrak/9]
     dasar: tafsir
     kutipan: 14 hari

@@ -411,9 +411,9 @@ pengecualian:
           tingkat: periksa
           dasar: [pedoman-4-2-7-wajar]
           bila: >-
-            paket.metode = tender-cepat dan pemenang.harga < 80% dari paket.hps dan tidak ada bahp.kewajaran_harga
+            paket.metode = tender-cepat dan pemenang.harga < kewajaran_harga_persen kali paket.hps dan tidak ada bahp.kewajaran_harga
           pesan: >-
-            Penawaran {pemenang.nama} {pemenang.harga} di bawah 80% HPS. Tulis hasil pemeriksaan kewajaran harganya
+            Penawaran {pemenang.nama} {pemenang.harga} di bawah {kewajaran_harga_persen} HPS. Tulis hasil pemeriksaan kewajaran harganya
             dalam berita acara hasil pemilihan.
         - id: tender-cepat-tanggal-tidak-urut
           tingkat: salah

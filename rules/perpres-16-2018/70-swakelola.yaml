@@ -22,10 +22,14 @@ pengecualian:
       - {tempat: Pasal 49 ayat (1), kutipan: kepada PPK secara berkala}
       - {tempat: Pasal 49 ayat (3), kutipan: diawasi oleh Tim Pengawas}
       - {tempat: Pasal 49 ayat (2), kutipan: dengan Berita Acara Serah Terima}
+      - {tempat: Pasal 23 ayat (5), kutipan: tidak boleh melebihi 50% (lima puluh persen)}
     isi: >-
       Tim Pelaksana mengerjakan kegiatan menurut KAK, melaporkannya, dan menyerahkan hasilnya kepada PPK. Tidak ada
       pemilihan penyedia.
     ubah:
+      parameter:
+        - {id: tenaga_ahli_swakelola_persen, judul: Tenaga ahli terbanyak terhadap anggota Tim Pelaksana,
+           nilai: 50, tipe: persen, satuan: persen, kutipan: 50% (lima puluh persen)}
       peran:
         - {id: tim-persiapan, nama: Tim Persiapan Swakelola, singkat: Tim Persiapan}
         - {id: tim-pelaksana, nama: Tim Pelaksana Swakelola, singkat: Tim Pelaksana}
@@ -309,9 +313,10 @@ pengecualian:
             - bila: tipe_swakelola != i dan kak-swakelola.banyak_ahli > 0
               pesan: KAK memuat tenaga ahli, yang hanya boleh dalam swakelola tipe I.
             - bila: >-
-                tipe_swakelola = i dan kak-swakelola.banyak_ahli kali 2 > banyaknya a dalam penyelenggara.tim_pelaksana
+                tipe_swakelola = i dan kak-swakelola.banyak_ahli
+                > tenaga_ahli_swakelola_persen kali banyaknya a dalam penyelenggara.tim_pelaksana
               pesan: >-
-                KAK memuat {kak-swakelola.banyak_ahli} tenaga ahli, lebih dari separuh jumlah anggota Tim Pelaksana.
+                KAK memuat {kak-swakelola.banyak_ahli} tenaga ahli, lebih dari {tenaga_ahli_swakelola_persen} jumlah anggota Tim Pelaksana.
         - id: swakelola-biaya-melampaui
           tingkat: salah
           dasar: [hitungan]

@@ -15,7 +15,7 @@ turunan:
       baris:
         - {bila: {keputusan.kewajiban_jaminan_pelaksanaan: wajib}, maka: 1}
         - {bila: {keputusan.kewajiban_jaminan_pelaksanaan: tidak-wajib}, maka: 0}
-        - {bila: {perkiraan_kontrak: {sampai: 200000000}}, maka: 0}
+        - {bila: {perkiraan_kontrak: {sampai: menurut_aturan.batas_jaminan_pelaksanaan}}, maka: 0}
         - {bila: {pemeriksaan_beralasan: {ada: ya, kata: [jaminan-pelaksanaan-tidak-diminta]}}, maka: 0}
         - {bila: {metode_pemilihan: {ada: ya, kata: [purchasing, katalog]}, hari_akun: {sebelum: 2025-04-30}}, maka: 0}
         - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}}, maka: 1}

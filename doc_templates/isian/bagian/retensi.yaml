@@ -1,8 +1,8 @@
-# Persen yang ditahan selama masa pemeliharaan, untuk kontrak dan pemeriksaannya. Perubahan ditulis seperti dalam jaminan.yaml.
+# Persen yang ditahan selama masa pemeliharaan, untuk kontrak dan pemeriksaannya. Diubah melalui parameternya.
 
 turunan:
   aturan_retensi:
     judul: besar retensi
     tabel:
       baris:
-        - maka: {persen: 5} # Pasal 53 ayat (2) Perpres 16/2018
+        - maka: {persen: "{menurut_aturan.besar_retensi_persen}"}
