@@ -476,6 +476,9 @@ jadwal:
       - {dari: [pengumuman-tender.tanggal], sampai: [penyedia.penawaran.tanggal], pasangan: semua}
     waktu-dokumen-kualifikasi-kurang:
       - {dari: [pengumuman-prakualifikasi.unduh_selesai], sampai: [pengumuman-prakualifikasi.unggah_selesai], paling_sedikit: dokumen_kualifikasi_hari}
+    penolakan-hasil-terlambat:
+      - {dari: [laporan-hasil-pemilihan.tanggal], sampai: [keputusan-reviu-hasil.tanggal], paling_banyak: penolakan_hasil_hari,
+         hari_kerja: ya, bila_melalui: pelaksanaan-kontrak/4}
     sppbj-lebih-dari-lima-hari-kerja:
       - {dari: [laporan-hasil-pemilihan.tanggal], sampai: [sppbj.tanggal], paling_banyak: penerbitan_sppbj_hari, hari_kerja: ya, kecuali_diketik: [keputusan-pa]}
     kontrak-lebih-dari-empat-belas-hari-kerja:

@@ -35,7 +35,8 @@ def draw_case(regulation: Regulation, sop: str, rng: random.Random) -> dict[str,
 
 
 def draw_parameters(regulation: Regulation, rng: random.Random) -> dict[str, int]:
-    chosen = rng.sample(sorted(regulation.parameter), rng.randint(1, 3))
+    names = sorted(parameter.id for parameter in regulation.list_deciding_parameters())
+    chosen = rng.sample(names, rng.randint(1, 3))
     return {
         name: rng.randint(10**9, 10**12) if regulation.parameter[name].type.kind is Kind.RUPIAH else rng.randint(1, 5)
         for name in chosen

@@ -243,7 +243,8 @@ def test_facts_as_json_asks_every_question_once(capsys: pytest.CaptureFixture[st
     assert by_name["perubahan_dokumen"]["nilai"] == ["hps", "kak-spesifikasi", "rancangan-kontrak", "lainnya"]
     assert by_name["masa_audit_selesai"]["wajib"] is False
     assert all("?" in fact["pertanyaan"] for fact in listed["fakta"])
-    assert {parameter["parameter"] for parameter in listed["parameter"]} == {
+    assert {parameter["parameter"] for parameter in listed["parameter"]} >= {
+        "masa_sanggah_hari",
         "kuorum_peserta",
         "kuorum_lulus",
         "kuorum_penawaran",

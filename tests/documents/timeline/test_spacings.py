@@ -28,7 +28,6 @@ EXEMPT = {
     "uang-muka-tanpa-jaminan": TYPED,
     "adendum-kosong-atau-bertentangan": TYPED,
     "pemutusan-terlalu-cepat": TYPED,
-    "serah-terima-akhir-terlalu-cepat": TYPED,
     "pembayaran-sudah-ditutup": TYPED,
     "kontrak-melewati-tahun-anggaran": "work that overruns the year needs a decision, not a squeezed schedule",
     "jadwal-terbalik": "`link_stages` keeps each stage's end after its start",
@@ -61,14 +60,15 @@ def laws():
     return OFFICE.engine.regulations.values()
 
 
-def test_every_blocking_check_of_dates_has_a_spacing_or_a_reason(terms, laws):
-    dated = set()
+def test_every_blocking_check_of_dates_has_a_spacing_or_a_reason(laws):
+    dated, spaced = set(), set()
     for law in laws:
+        spaced.update(OFFICE.checks(law)._read.spacings)
         for finding in OFFICE.checks(law)._read.findings:
             blocks = law.pemeriksaan[finding.check].tingkat == "salah" and not finding.asks
             if blocks and compares_dates((finding.condition, finding.values)):
                 dated.add(finding.check)
-    assert dated - terms.spacings.keys() == EXEMPT.keys()
+    assert dated - spaced == EXEMPT.keys()
 
 
 def list_spacings(terms):

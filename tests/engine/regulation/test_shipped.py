@@ -14,7 +14,7 @@ def test_totals(snapshot: SnapshotAssertion) -> None:
 
 
 def test_parameters_have_the_defaults_of_the_contract(engine: Engine) -> None:
-    assert {name: parameter.nilai for name, parameter in engine.regulation.parameter.items()} == {
+    assert {parameter.id: parameter.nilai for parameter in engine.regulation.list_deciding_parameters()} == {
         "kuorum_peserta": 3,
         "kuorum_lulus": 3,
         "kuorum_penawaran": 3,
