@@ -264,7 +264,11 @@ PROBES = {
         "pemeriksa-hasil-bukan-panitia", MOST, VALUE, INSPECTOR, "konsultansi"
     ),
     "batas_langsung_tanpa_spse": Amount(
-        "pemilihan-langsung-tanpa-spse", MOST, "paket.hps", {"paket.kode_tender": None}, "spk-lengkap-barang"
+        "pemilihan-langsung-tanpa-spse",
+        MOST,
+        "paket.hps",
+        {"paket.kode_tender": None, "isian.undangan-langsung.tanggal": MONDAY},
+        "spk-lengkap-barang",
     ),
     "uang_muka_kecil_persen": probe_advance(TOO_HIGH, MOST, ADVANCE, value=5 * BILLION),
     "uang_muka_non_kecil_persen": probe_advance(TOO_HIGH, MOST, ADVANCE, scale="non-kecil"),
