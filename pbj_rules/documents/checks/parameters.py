@@ -40,8 +40,11 @@ def list_changed_limits(regulation: Regulation, laws: Mapping[str, Regulation], 
         enacted = _list_enacted(in_force(shipped, case.tanggal)[0])
         for name in names:
             parameter = _find(_list_owners(regulation, laws, case.tanggal), name)
-            if parameter is not None and (parameter.diketatkan or parameter.nilai) != enacted.get(name):
-                changed[name] = parameter.diketatkan or parameter.nilai
+            if parameter is None:
+                continue
+            limit = parameter.nilai if parameter.diketatkan is None else parameter.diketatkan
+            if limit != enacted.get(name):
+                changed[name] = limit
     return changed | dict(case.parameter)
 
 

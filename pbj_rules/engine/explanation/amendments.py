@@ -37,6 +37,8 @@ class Reason:
     def of(cls, citation: Citation) -> Reason:
         article = citation.sumber.article(citation.kutipan) if citation.sumber is not None else None
         law = (article.pasal, article.kutipan) if article is not None else ("", "")
+        if citation.setelan is not None:
+            law = (citation.setelan.dasar_hukum, citation.setelan.kutipan)
         return cls(citation.dasar.value, citation.anomali, *law, citation.penjelasan)
 
     @classmethod

@@ -133,6 +133,8 @@ class CaseTeller:
         parameter = self.regulation.parameter[name]
         said, own = self.value(name, value), self.value(name, parameter.nilai)
         whose = "setelan kantor" if parameter.citation.dasar is Basis.LOCAL_SETTING else "menurut peraturan"
+        if parameter.citation.setelan and parameter.citation.setelan.dasar_hukum:
+            whose = f"menurut {parameter.citation.setelan.dasar_hukum}"
         source = whose if said == own else f"setelan lokal kasus ini; {whose} {own}"
         return f"{self.title(name)} = {said} ({source})"
 

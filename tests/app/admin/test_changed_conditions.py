@@ -14,7 +14,7 @@ from pbj_rules.office.rule_edits import add_change
 from tests.staff import load_tender
 
 DAY = date(2020, 5, 1)
-CITED = "Perbup 9/2020 (setelan kantor sejak 1 Mei 2020)"
+CITED = "Perbup 9/2020"
 
 
 def propose(decision, first, condition, second):

@@ -19,7 +19,6 @@ from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_di
 
 BASIS = "Perbup 5/2026 Pasal 3"
 TERMS = f"sejak: 2027-01-01, dasar_hukum: {BASIS}"
-CITED = f"{BASIS} (setelan kantor sejak 1 Januari 2027)"
 LAWS = [DEFAULT_REGULATION, "berlaku"]
 
 
@@ -94,10 +93,10 @@ def test_the_case_date_chooses_the_rules(dated, engine, law):
 def test_a_setting_cites_its_own_basis(dated, law):
     prepared = dated.prepare(tender("2027-01-01", 1, law))
     decided = [one for one in prepared.result.keputusan if one.parameter]
-    assert [one.sumber.pasal for one in decided] == [CITED, CITED]
+    assert [one.sumber.pasal for one in decided] == [BASIS, BASIS]
     for decision in decided:
         told = str(CaseTeller(prepared.regulation).decision(decision))
-        assert CITED in told
+        assert BASIS in told
         assert "Pasal 51" not in told
         assert "tidak ada peserta" not in told
 
@@ -139,7 +138,7 @@ def test_dated_check_level(dated, law):
     cases = (tender(day, 3, law, hps=950_000_000) for day in ("2026-12-31", "2027-01-01"))
     before, after = (one for case in cases for one in dated.check(case) if one.id == "hps-melebihi-pagu")
     assert (before.tingkat, after.tingkat) == ("salah", "periksa")
-    assert CITED in after.dasar[-1].sumber
+    assert BASIS in after.dasar[-1].sumber
 
 
 @pytest.mark.parametrize("law", LAWS)
@@ -155,7 +154,7 @@ def test_dated_national_limit(dated, law):
     assert [one.perbedaan[0].nilai_berlaku for one in (lowered, raised)] == ["sesuai", "tidak-sesuai"]
     (finding,) = (one for one in lowered.pemeriksaan if one.id == "pengadaan-langsung-di-atas-batas")
     assert "Rp50.000.000" in finding.pesan
-    assert CITED in str(finding.dasar)
+    assert BASIS in str(finding.dasar)
     assert "200.000.000" not in str(finding.dasar)
 
 
@@ -239,7 +238,7 @@ def test_conflicts_with_national_law(dated):
     }
     others = {one.setelan.id for one in found if one.setelan.jenis != "parameter"}
     assert others == {"hps-melebihi-pagu", "kuorum-penawaran-terpenuhi", "kuorum-penawaran-kurang"}
-    assert f"{CITED}, tetapi 1 penawaran menurut Pasal 51 ayat (2) huruf b" in str(found[0])
+    assert f"{BASIS}, tetapi 1 penawaran menurut Pasal 51 ayat (2) huruf b" in str(found[0])
 
 
 def test_amendments_name_each_change_once(dated):
@@ -254,7 +253,7 @@ def test_amendments_name_each_change_once(dated):
         ("2028", "kuorum-penawaran-terpenuhi"),
         ("2028", "kuorum_penawaran"),
     ]
-    assert all(CITED in str(one.sebab[0]) for one in found if one.hal.endswith("2027"))
+    assert all(BASIS in str(one.sebab[0]) for one in found if one.hal.endswith("2027"))
 
 
 def test_a_setting_marks_only_the_decisions_that_used_it(tmp_path, engine):
@@ -274,4 +273,4 @@ def test_a_paper_prints_the_basis_of_its_number(dated):
         return " ".join(one.text for one in Document(BytesIO(paper.content)).paragraphs)
 
     assert "paling sedikit 3 (tiga) penawaran, dan" in read("2026-12-31")
-    assert f"paling sedikit 2 (dua) penawaran menurut {CITED}, dan" in read("2027-01-01")
+    assert f"paling sedikit 2 (dua) penawaran menurut {BASIS}, dan" in read("2027-01-01")

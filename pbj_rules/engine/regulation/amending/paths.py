@@ -34,11 +34,15 @@ class AmendedPaths:
             named |= {f"{trail[0][2]}/{target}" for target in list_targets(entry) if (entry.line, target) in deferred}
         return named - _list_rows(self.national)
 
-    def wire_tables(self, *, inserting: bool) -> tuple[Node, ...]:
-        """Return the amended tables with their paths. ``inserting``: new rows take the paths of their successors."""
+    def wire_tables(self, *, inserting: bool, bridging: bool) -> tuple[Node, ...]:
+        """Return the amended tables with their paths.
+
+        ``inserting``: a new row takes the paths of its successor. ``bridging``: the row below takes a removed one's.
+        """
+        heirs = self.overlay.heirs if bridging else {}
         lawful = _list_rows(self.national)
         inserted = {row: is_fixed for row, is_fixed in self.overlay.inserted.items() if inserting and row not in lawful}
-        wiring = Wiring(inserted, self.overlay.heirs, lawful - _list_rows(self.base), self.named_elsewhere)
+        wiring = Wiring(inserted, heirs, lawful - _list_rows(self.base), self.named_elsewhere)
         return wiring.wire_tables(self.overlay.tables.value)
 
     def find_bypasses(self, wired: Iterable[Node]) -> tuple[Bypass, ...]:

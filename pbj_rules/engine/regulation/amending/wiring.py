@@ -77,7 +77,8 @@ def list_targets(node: Node) -> Iterator[str]:
         for child in node.value:
             yield from list_targets(child)
     elif isinstance(node.value, dict):
-        if (onward := node.value.get("lanjut")) is not None:
+        if "lanjut" in node.value:
+            onward = node.value["lanjut"]
             yield str(onward.value.get("baris", onward).value if isinstance(onward.value, dict) else onward.value)
         for key in node.value.keys() & {"keputusan", "cabang"}:
             yield from list_targets(node.value[key])
