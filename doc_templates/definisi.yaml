@@ -145,6 +145,8 @@ satu_fakta: # yang dapat diketik di dua tempat. Bila keduanya diketik dan berbed
              sistem nilai, penilaian biaya selama umur ekonomis, kualitas]
     - {diketik: [penetapan-metode.metode_penyampaian, paket.metode_pemilihan], kata: [satu file, dua file, dua tahap]}
     - {diketik: [fakta.metode_kualifikasi], kata: [prakualifikasi, pascakualifikasi]}
+  angka_lazim: # bila parameter ini diubah, kata-kata itu dalam `lazim` diganti; {} adalah nilainya
+    denda_harian_permil: {1/1000 (satu per seribu): "{}/1000"}
 
 peristiwa_luar: # tanggal surat pihak lain dan penyerahan, yang tidak dapat diketahui dari jadwal
   ditanyakan: [ba-pemeriksaan-hasil.permohonan_tanggal] # menentukan uang, jadi tidak pernah diusulkan

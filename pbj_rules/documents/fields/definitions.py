@@ -202,6 +202,7 @@ class Twins:
     compared: Mapping[str, str] = key(MapOf(Text()), name="dibandingkan")
     wordings: tuple[str, ...] = key(_PHRASES, name="lazim_mengikuti")
     phrases: tuple[Phrases, ...] = key(TupleOf(Made(Phrases)), name="sebutan")
+    limits: Mapping[str, Mapping[str, str]] = key(MapOf(MapOf(Text(), ".+")), name="angka_lazim")
 
 
 @frozen(kw_only=True)

@@ -29,6 +29,7 @@ class Defaults:
     ``foreign_words``: by method, the words that mark a wording as written for another.
     ``dated_roles``: those that have terms of office anywhere in the profile.
     ``following``: the wordings, as `part.name`, in which ``phrases`` give way to what a case types.
+    ``limits``: by parameter, the words that state its usual number, and how another is stated.
     """
 
     roles: tuple[str, ...]
@@ -41,6 +42,7 @@ class Defaults:
     dated_roles: Collection[str]
     following: tuple[str, ...] = ()
     phrases: tuple[Phrases, ...] = ()
+    limits: Mapping[str, Mapping[str, str]] = {}
 
     def find_unit(self, package: Mapping[str, Any]) -> str:
         """Return the package's unit as the profile spells it, else as given. Exports write units in capitals."""
@@ -144,6 +146,9 @@ class Defaults:
         for name in usual:
             for phrases in self.phrases if f"{part}.{name}" in self.following else ():
                 reworded[name] = phrases.follow(reworded[name], case)
+            for parameter in self.limits.keys() & case.limits.keys() if isinstance(usual[name], str) else ():
+                for old, new in self.limits[parameter].items():
+                    reworded[name] = reworded[name].replace(old, new.replace("{}", str(case.limits[parameter])))
         return reworded
 
     def complete_case(self, case: Case) -> Case:

@@ -312,7 +312,17 @@ class Profile:
         with_terms = tuple(role for role, holder in holders if has_terms(role, holder))
         units, twins = self._index_units(), self.templates.definitions.twins
         return Defaults(
-            roles, officials, wordings, EVERY, dated, units, methods, with_terms, twins.wordings, twins.phrases
+            roles,
+            officials,
+            wordings,
+            EVERY,
+            dated,
+            units,
+            methods,
+            with_terms,
+            twins.wordings,
+            twins.phrases,
+            twins.limits,
         )
 
     def official(self, role: str, package: Mapping[str, Any]) -> tuple[str, Any]:
