@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
+from datetime import date
 from pathlib import Path
 from typing import Final
 
@@ -103,14 +104,17 @@ def test_the_page_about_a_regulation_of_ones_own_shows_the_whole_example() -> No
 
 def test_the_rules_that_the_page_about_offices_shows_can_be_copied_as_they_are(tmp_path: Path) -> None:
     page = (DOCS / "hukum/mengubah-aturan.md").read_text(encoding="utf-8")
-    shown = re.findall(r"```yaml\n# kantor/aturan/([a-z]+\.yaml).*?\n(.*?)```", page, re.DOTALL)
+    shown = re.findall(r"```yaml\n# kantor/aturan/([\w-]+\.yaml).*?\n(.*?)```", page, re.DOTALL)
     assert shown
     (tmp_path / "aturan").mkdir()
     for name, text in shown:
         (tmp_path / "aturan" / name).write_text(text, encoding="utf-8")
-    regulation = Office.open(tmp_path).engine.regulation
+    engine = Office.open(tmp_path).engine
+    assert engine.on(date(2026, 12, 31)).regulation.parameter["kuorum_penawaran"].nilai == 3
+    regulation = engine.on(date(2027, 1, 1)).regulation
     assert regulation.parameter["kuorum_penawaran"].nilai == 2
-    assert "12b" in regulation.sop["tender-seleksi"].baris
+    assert regulation.tenggat["masa-sanggah"].lama == 7
+    assert "11z" in regulation.sop["tender-seleksi"].baris
 
 
 def test_a_shipped_template_is_copied_to_be_changed_and_never_over_what_is_there(tmp_path: Path) -> None:
