@@ -146,9 +146,9 @@ class Defaults:
         for name in usual:
             for phrases in self.phrases if f"{part}.{name}" in self.following else ():
                 reworded[name] = phrases.follow(reworded[name], case)
-            for parameter in self.limits.keys() & case.limits.keys() if isinstance(usual[name], str) else ():
-                for old, new in self.limits[parameter].items():
-                    reworded[name] = reworded[name].replace(old, new.replace("{}", str(case.limits[parameter])))
+            for parameter, number in case.limits if isinstance(usual[name], str) else ():
+                for old, new in self.limits.get(parameter, {}).items():
+                    reworded[name] = reworded[name].replace(old, new.replace("{}", str(number)))
         return reworded
 
     def complete_case(self, case: Case) -> Case:
