@@ -1,7 +1,7 @@
 """A paper that is dated before an act that it records or cites draws a finding.
 
 The acts come from the rendered papers and the case's path, never from the order that the rules declare:
-a: another paper whose number or date it prints;
+a: another paper whose number or date it prints, and still prints when dated before it;
 b: a date among its own fields, or a bidder's date that it prints;
 c: the papers of the preceding row, or the last papers up to the decision that triggered it.
 
@@ -46,6 +46,11 @@ EXEMPTIONS = {
         "b bast-pertama < pemeliharaan_*", "b adendum-kontrak < jaminan_baru",
     ),
     "A tax invoice may be made out on payment, after the minutes.": ("b ba-* < tanggal_faktur",),
+    "A seller may combine a month's sales in one later tax invoice.": ("b kuitansi < tanggal_faktur",),
+    "The ground for a direct appointment may be written before its price is estimated.": (
+        "c justifikasi-penunjukan < hps", "c justifikasi-penunjukan < dok-persiapan-pengadaan",
+    ),
+    "Prices may be surveyed while the documents are under review.": ("c survei-harga < ba-reviu-dpp",),
     "A report is archived after it is signed.": ("b laporan-pelaksanaan-pemilihan < tanggal_arsip",),
     "The HPS is drafted before the assistance, but signed after it.": ("c surat-tugas-pendampingan < hps",),
     "Payment rests on the supplier's handover, not on the office's later steps.": (
@@ -109,6 +114,10 @@ def list_triggers(paper, result):
     return [decision for decision in result.keputusan if decision.nilai in triggers.get(decision.id, ())]
 
 
+def read_text(draft):
+    return re.sub(r"<[^>]+>", "", b" ".join(draft.parts.values()).decode())
+
+
 class FrozenCase:
     """A case whose proposed dates are typed, and whose papers have distinct numbers."""
 
@@ -151,7 +160,7 @@ class FrozenCase:
         trials = []
         for draft in self.prepared.drafts:
             paper = draft.production
-            text = re.sub(r"<[^>]+>", "", b" ".join(draft.parts.values()).decode())
+            text = read_text(draft)
             acts = {
                 "a": self._list_cited(draft, text),
                 "b": self._list_recorded(draft, text),
@@ -236,6 +245,17 @@ class FrozenCase:
             self.named_after[change] = self._collect_named(*change)
         return bool(places & self.named_after[change])
 
+    def is_missed(self, trial):
+        """Return whether the paper, dated before the act, is false and draws no finding."""
+        if self.is_found(trial):
+            return False
+        return trial.kind != "a" or self._still_cites(trial)
+
+    def _still_cites(self, trial):
+        moved = with_values(self.case, {trial.paper: self.get_day(trial.act) - DAY})
+        (draft,) = (draft for draft in OFFICE.prepare(moved).drafts if locate(draft.production) == trial.paper)
+        return trial.act in self._list_cited(draft, read_text(draft))
+
     def _collect_named(self, place, day):
         named = set()
         for finding in OFFICE.prepare(with_values(self.case, {place: day})).findings:
@@ -294,7 +314,7 @@ def run_trials(names=(*SAMPLES, *LAWS)):
                 report.exemptions.add(exemption)
             elif key not in report.tried:
                 report.tried.add(key)
-                if not case.is_found(trial):
+                if case.is_missed(trial):
                     report.misses.setdefault(str(trial), []).append(case.name)
     return report
 
@@ -317,7 +337,7 @@ def test_some_papers_dated_before_their_acts_are_found(name):
     case = load_sample(name)
     trials = [trial for trial in case.list_trials() if not find_exemption(trial)]
     chosen = random.Random(0).sample(trials, 15)
-    assert [str(trial) for trial in chosen if not case.is_found(trial)] == []
+    assert [str(trial) for trial in chosen if case.is_missed(trial)] == []
 
 
 if __name__ == "__main__":
