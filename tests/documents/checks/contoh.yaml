@@ -846,3 +846,30 @@
 - pemeriksaan: selisih-sesudah-koreksi # pembayaran yang sudah terbit diuji dalam tests/app/events/
   salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {jumlah_pembayaran: 2000000}]}}
   boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {}]}, karena: kuitansi berikutnya membayar sisanya}
+- pemeriksaan: naskah-mendahului-peristiwanya
+  salah: {kasus: barang, ubah: {isian.jawaban-sanggah.tanggal_sanggah: 2020-08-20}}
+  boleh: {kasus: barang, ubah: {isian.jawaban-sanggah.tanggal_sanggah: 2020-08-19}, karena: dijawab pada hari yang sama}
+- pemeriksaan: sanggah-banding-tidak-runtut
+  salah: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.jawaban-sanggah-banding.tanggal_sanggah_banding: 2020-09-03}}
+  boleh: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.jawaban-sanggah-banding.tanggal_sanggah_banding: 2020-09-04}, karena: diajukan pada hari sanggah dijawab}
+- pemeriksaan: tender-berjalan-selama-sanggah-banding
+  salah: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.laporan-hasil-pemilihan.tanggal: 2020-09-22}}
+  boleh: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.laporan-hasil-pemilihan.tanggal: 2020-09-23}, karena: dilaporkan pada hari banding dijawab}
+- pemeriksaan: serah-terima-sebelum-mulai
+  salah: {kasus: barang, ubah: {isian.bast.tanggal: 2020-09-02}}
+  boleh: {kasus: barang, ubah: {isian.bast.tanggal: 2020-09-03}, karena: barang tiba pada hari pertama}
+- pemeriksaan: satu-fakta-dua-nilai
+  salah: {kasus: barang, ubah: {isian.spmk.tanggal: 2020-09-04}}
+  boleh: {kasus: barang, ubah: {isian.spmk.tanggal: 2020-09-03}, karena: sama dengan tanggal SPP}
+- pemeriksaan: penolakan-pa-tanpa-alasan
+  salah: {kasus: pemenang-oleh-pa, ubah: {fakta.jawaban_pa: menolak}}
+  boleh: {kasus: pemenang-oleh-pa, ubah: {fakta.jawaban_pa: menolak, isian.ba-penetapan-pemenang.alasan_penolakan: Evaluasi keliru}, karena: alasannya ditulis}
+- pemeriksaan: pa-belum-menjawab
+  salah: {kasus: pemenang-oleh-pa, ubah: {fakta.jawaban_pa: tidak-menjawab}}
+  boleh: {kasus: pemenang-oleh-pa, karena: jawabannya boleh dikosongkan}
+- pemeriksaan: paket-usaha-kecil-untuk-non-kecil
+  salah: {kasus: barang, ubah: {'penyedia[2].skala': non-kecil}}
+  boleh: {kasus: barang, ubah: {'penyedia[2].skala': non-kecil, paket.pagu: 2500000001}, karena: di atas batas tahun 2020}
+- pemeriksaan: jenis-kontrak-bukan-untuk-jenis-ini
+  salah: {kasus: barang, ubah: {isian.kontrak.jenis: waktu penugasan}}
+  boleh: {kasus: konsultansi, ubah: {isian.kontrak.jenis: waktu penugasan}, karena: jasa konsultansi}
