@@ -1158,6 +1158,12 @@ pemeriksaan:
         pesan: "{n.judul} bertanggal {n.tanggal}, sebelum serah terima dari penyedia {bast-pertama.tanggal}."
       - bila: ba-evaluasi.tanggal < pengumuman-hasil-teknis.tanggal
         pesan: "Evaluasi selesai {ba-evaluasi.tanggal}, sebelum hasil teknisnya diumumkan {pengumuman-hasil-teknis.tanggal}."
+      - bila: undangan-langsung.tanggal < survei-harga.tanggal
+        pesan: "Calon penyedia diundang {undangan-langsung.tanggal}, sebelum harganya disurvei {survei-harga.tanggal}."
+      - bila: catatan-metode.tanggal < penilaian-katalog.tanggal
+        pesan: "Metode dicatat {catatan-metode.tanggal}, sebelum katalognya dinilai {penilaian-katalog.tanggal}."
+      - bila: keputusan-reviu-hasil.tanggal < tembusan-hasil.tanggal
+        pesan: "Hasil pemilihan direviu {keputusan-reviu-hasil.tanggal}, sebelum disampaikan {tembusan-hasil.tanggal}."
       - bila: ba-persiapan-pelaksanaan.tanggal < spmk.tanggal
         pesan: "Rapat persiapan pelaksanaan {ba-persiapan-pelaksanaan.tanggal} mendahului SPMK {spmk.tanggal}."
       - bila: usulan-daftar-hitam.tanggal < pemutusan-kontrak.tanggal

@@ -25,6 +25,7 @@ from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.importing.headings import Headings
+from pbj_rules.office.importing.hours import omit_hour_columns
 from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit
 from pbj_rules.office.importing.targets import Target, build_target
 from pbj_rules.values.money import Money
@@ -122,6 +123,7 @@ def _lay_out(sheet: Sheet, target: Target, cursor: str, shown: Sequence[str]) ->
     columns = [column for column in target.columns if column.role or not column.place.startswith("_")]
     columns = columns[[column.place for column in columns].index(cursor) :]
     sample = list(islice(sheet.rows(), _SAMPLE_ROWS))
+    columns = omit_hour_columns(columns, sample)
     width = max((len(row.cells) for row in sheet.rows()), default=0)
     lead = [None] if width > 1 and _has_running_numbers(sample, columns[0]) else []
     headers = []

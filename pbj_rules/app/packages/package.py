@@ -457,8 +457,18 @@ class Package:
 
     @property
     def unused(self) -> tuple[str, ...]:
-        """The warnings of its result about answers and entries that it can no longer use."""
-        return tuple(warning for warning in self.result.peringatan if "tidak terpakai" in warning)
+        """The warnings of its result about answers, entries and rules that it passes by."""
+        passed = re.compile("tidak terpakai|melompati baris|^aturan kantor .* tidak dipakai")
+        rows = re.compile(r" \([a-z-]+/[^)]*\)")  # staff know an answer by its question
+        return tuple(rows.sub("", warning) for warning in self.result.peringatan if passed.search(warning))
+
+    def list_open_choices(self) -> list[Question]:
+        """Return the choices that it went past unanswered, while their row still has a paper to issue."""
+        optional = self.office.engine.questions(self.typed, optional=True)
+        choices = [question for question in optional if not question.wajib and question.tipe == "pilihan"]
+        issued = {paper for paper, _ in self.binding.in_force} if choices else ()
+        rows = {paper.baris for paper in self.result.dokumen if paper.templat and paper.id not in issued}
+        return [question for question in choices if question.baris in rows]
 
     @property
     def doubts(self) -> tuple[str, ...]:

@@ -20,7 +20,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.capitals import kapital_awal
 
-__all__ = ["Asked", "Option", "asked_again", "asked_now"]
+__all__ = ["Asked", "Option", "asked_again", "asked_now", "find_open_question"]
 
 
 @frozen
@@ -49,6 +49,15 @@ class Asked:
     source: str = ""  # the paper whose total would answer it
     package: int = 0
     identity: Mapping[str, str] = {}  # texts by place, with which the blacklist would answer it
+
+
+def find_open_question(package: Package, fact: str, visit: int) -> Asked | None:
+    """Return a question that the package waits for first, or went past without an answer."""
+    optional = package.office.engine.questions(package.typed, optional=True)
+    for question in (*package.questions[:1], *(question for question in optional if not question.wajib)):
+        if (question.fakta, question.kunjungan) == (fact, visit):
+            return _asked(package, package.case, question)
+    return None
 
 
 def asked_now(package: Package) -> Asked | None:

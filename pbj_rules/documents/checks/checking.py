@@ -264,8 +264,9 @@ class Checks:
 
 
 def _drop_repeats(found: list[_Found], general: tuple[str, ...]) -> list[_Found]:
-    """A ``general`` check is silent about places that another check has compared."""
+    """A ``general`` check is silent about places that another check has compared, other than for their numbers."""
     compared = [set(finding.places) for finding in found if finding.check not in general]
+    compared = [places for places in compared if not any(place.endswith(".nomor") for place in places)]
     kept = []
     for finding in found:
         if finding.check not in general or not any(places.issuperset(finding.places) for places in compared):

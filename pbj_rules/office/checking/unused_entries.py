@@ -155,11 +155,15 @@ class UnusedEntries:
         for other in self._made:
             shared = {entry.name for entry in self._fields.entries_of(other)}.intersection(names)
             own = shared - {entry.name for entry in self._fields.common}
-            scores[other] = (
-                SequenceMatcher(None, paper, other).ratio() + other.startswith(paper) + len(own) / len(names) / 2
-            )
+            scores[other] = SequenceMatcher(None, paper, other).ratio() + other.startswith(paper)
+            scores[other] += len(own) / len(names) / 2 + self._measure_likeness(paper, other) / 4
         likely = max(scores, key=scores.__getitem__, default="")
         return f" (mungkin maksudnya `isian.{likely}`)" if likely and scores[likely] > _LIKELY else ""
+
+    def _measure_likeness(self, paper: str, other: str) -> float:
+        """Return the share of a paper's own entries that another has too."""
+        first, second = ({entry.name for entry in self._fields.papers[name].entries} for name in (paper, other))
+        return len(first & second) / max(len(first), 1)
 
 
 def _has_own_occasion(paper: str, extra: Extra | None) -> bool:

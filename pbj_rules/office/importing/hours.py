@@ -2,12 +2,26 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterable
 from typing import Any
 
 from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import Row
+from pbj_rules.documents.tables.layout import Field
 from pbj_rules.documents.tables.reader import Record
 from pbj_rules.office.importing.targets import Target
 from pbj_rules.values.dates import find_time
+
+
+def omit_hour_columns(columns: list[Field], rows: Iterable[Row]) -> list[Field]:
+    """Return the columns for cells without headings. Where dates bring their hours, no cell is an hour alone."""
+    dates = {column.place for column in columns if column.kind == "tanggal"}
+    timed = (str(cell) for row in rows for cell in row.cells if find_time(cell))
+    if not dates or not any(re.search(r"\b[0-9]{4}\b", cell) for cell in timed):
+        return columns
+    hours = {"waktu", *(f"jam_{place}" for place in dates)}
+    return [columns[0], *(column for column in columns[1:] if column.place not in hours)]
 
 
 def add_hours(target: Target, row: Record, account: Account) -> dict[str, Any]:

@@ -37,7 +37,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.app.workflow.drafts import list_addable
 from pbj_rules.app.workflow.follow_ups import find_first_round_answer
 from pbj_rules.app.workflow.methods import describe_method
-from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now
+from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now, find_open_question
 from pbj_rules.app.workflow.reports import describe_omitted
 from pbj_rules.app.workflow.screening import screen_package
 from pbj_rules.engine.explanation.short_names import ShortNames
@@ -104,8 +104,8 @@ def answer(
     """Answers the question that the page showed; one that somebody answered meanwhile is not answered again."""
     desk = desk_of(request)
     now = desk.package(number)
-    asked = asked_now(now)
-    if asked is None or (asked.question.fakta, asked.question.kunjungan) != (fakta, kunjungan):
+    asked = find_open_question(now, fakta, kunjungan)
+    if asked is None:
         return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409)
     with Refusal() as refusal:
         answered = desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision)
