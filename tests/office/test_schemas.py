@@ -38,8 +38,11 @@ def _schema(name: str) -> dict[str, Any]:
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_every_rule_file_fits_its_schema(file: Path) -> None:
+    content = read_file(file).plain()
     name = "sop" if file.stem[:1].isdigit() else file.stem
-    jsonschema.Draft202012Validator(_schema(f"{name}.schema.json")).validate(read_file(file).plain())
+    if "dasar_hukum" in content:
+        name = "perubahan"
+    jsonschema.Draft202012Validator(_schema(f"{name}.schema.json")).validate(content)
 
 
 @pytest.mark.parametrize("file", sorted(rules_directory().glob("*/lapisan.yaml")), ids=lambda file: file.parent.name)
