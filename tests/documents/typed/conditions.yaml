@@ -24,9 +24,8 @@
     - isian.kontrak.umur_konstruksi_tahun
     - isian.kontrak.sskk.*
     - isian.kontrak.urutan_dokumen.*
-    - penyedia.rekening.*
   sample: cases/kontrak
-  set: {paket.tahun_jamak: true, isian.kontrak.rekening: null, penyedia.0.rekening: {bank: Bank Contoh, nomor: "123"}}
+  set: {paket.tahun_jamak: true}
 - places: [isian.kontrak.cacat_mutu_bulan]
   sample: cases/kontrak-barang
 - places: [isian.kontrak.edisi_syarat]
@@ -62,3 +61,9 @@
   set: {paket.perangkat_daerah: Dinas Tanpa Profil}
 - places: [penyedia.penawaran.nilai_harga]
   sample: seleksi-yang-diketik
+- places: [penyedia.sertifikat_konstruksi, penyedia.rekening.*]
+  sample: pengadaan-lengkap-jalan
+  set:
+    isian.kontrak.rekening: null
+    isian.kontrak.pph_persen: null
+    penyedia.0.rekening: {bank: Bank Contoh, nomor: "123"}
