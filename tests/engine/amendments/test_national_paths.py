@@ -60,7 +60,7 @@ def test_a_step_wired_by_hand_is_reported_with_cases_that_show_it(tmp_path):
     assert len(warnings) >= 2
     for warning in warnings:
         assert warning.file == str(tmp_path / "tender.yaml")
-        assert warning.line in (16, 17)
+        assert warning.line in (10, 16, 17)  # the branches into and out of the step
         assert warning.message in evaluate_example(regulation, warning).peringatan
 
 
