@@ -90,6 +90,7 @@ temuan: # arti temuan pemeriksaan bagi penerbitan
                  peringkat-tanpa-nilai-teknis, pa-dianggap-setuju-terlalu-dini, sanksi-sesudah-pengecekan, pendaftaran-auditor-tidak-runtut,
                  pembayaran-tidak-mengikuti-adendum, nilai-bulanan-belum-pasti, ppn-adendum-belum-pasti]
   umum: [naskah-mendahului-peristiwanya, satu-fakta-dua-nilai] # diam bila pemeriksaan lain sudah menunjuk tempat yang sama
+  tidak_mendiamkan: [nomor-urut-mundur] # kecuali yang ini, yang berbicara tentang hal lain
   hanya_menahan: # naskah lain yang mencetak nilainya tetap benar
     pembayaran-terakhir-sebelum-serah-terima: [ba-pembayaran]
     kontrak-melewati-tahun-anggaran: [sppbj, kontrak, spk, surat-pesanan, spmk, spp]
@@ -135,6 +136,8 @@ satu_fakta: # yang dapat diketik di dua tempat. Bila keduanya diketik dan berbed
     spp.tanggal: spmk.tanggal
   dibandingkan: # yang sudah saling mengisi dengan cara lain, dan tidak mempunyai pemeriksaan sendiri
     spk.nomor: kontrak.nomor
+    spk.undangan_tanggal: undangan-langsung.tanggal
+    spk.bahpl_tanggal: ba-hasil-langsung.tanggal
     spk.tanggal: kontrak.tanggal
     surat-pesanan.nomor: kontrak.nomor
     surat-pesanan.tanggal: kontrak.tanggal
@@ -147,6 +150,75 @@ satu_fakta: # yang dapat diketik di dua tempat. Bila keduanya diketik dan berbed
     - {diketik: [fakta.metode_kualifikasi], kata: [prakualifikasi, pascakualifikasi]}
   angka_lazim: # bila parameter ini diubah, kata-kata itu dalam `lazim` diganti; {} adalah nilainya
     denda_harian_permil: {1/1000 (satu per seribu): "{}/1000"}
+
+tak_tercetak: # isian yang tidak dicetak templat bawaan `bila` demikian, atau tanpa naskah `dicetak`; yang diketik diperingatkan
+  adendum-kontrak:
+    - {isian: [tanpa_denda_sampai], bila: {sebab: {selain: [pemberian kesempatan]}}, maka: hanya untuk pemberian kesempatan}
+    - {isian: [jaminan_baru], bila: {jaminan_semula: {ada: tidak}}, maka: kontrak tidak mencatat jaminan pelaksanaan}
+  ba-hasil-langsung:
+    - {isian: [sebab_gagal], bila: {fakta.hasil_penawaran: [disepakati, tidak-menawar]}, maka: hanya bila penawarannya tidak diterima}
+  ba-pembahasan-perselisihan:
+    - {isian: [kesepakatan], bila: {keputusan.pembahasan_perselisihan: {selain: [sepakat]}}, maka: hanya bila sepakat}
+  ba-periksa-administratif:
+    - {isian: [perbaikan_tanggal], bila: {perbaikan: {ada: tidak}}, maka: perbaikannya belum diisi}
+  ba-tender-gagal:
+    - {isian: [sebab], bila: {keputusan.kuorum_penawaran_perpanjangan: gagal}, maka: mungkin maksudnya `sebab_lain`}
+    - isian: [sebab_lain]
+      bila: {keputusan.kuorum_penawaran_perpanjangan: {ada: tidak}, keputusan.cepat_penawaran: {ada: tidak}}
+      maka: mungkin maksudnya `sebab`
+  ba-uang-muka:
+    - {isian: [jaminan_nomor, jaminan_penerbit], bila: {jaminan_kontrak.jenis: {ada: ya}}, maka: yang dicetak `isian.kontrak.jaminan`}
+  bahp:
+    - {isian: [kewajaran_harga], bila: {keputusan.cepat_penawaran: {ada: tidak}}, maka: hanya untuk tender cepat}
+  bast:
+    - {isian: [hasil_pekerjaan], bila: {jenis_paket: barang, butir_tak_ternilai: 0}, maka: yang dicetak `isian.kontrak.barang`}
+  belanja: [{isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}]
+  jadwal: [{isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}]
+  pengulangan: [{isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}]
+  penyelenggara:
+    - {isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}
+    - {isian: [pelaksana], dicetak: [kontrak-swakelola], maka: tanpa kontrak swakelola}
+  checklist-berkas-auditor:
+    - {isian: [sifat, kekurangan], bila: {keputusan.kelengkapan_berkas_auditor: lengkap}, maka: berkasnya lengkap}
+  hasil-daftar-hitam:
+    - {isian: [sifat, sanksi], bila: {keputusan.daftar_hitam: tidak-masuk}, maka: pemohon tidak masuk daftar hitam}
+  hasil-periksa-administratif:
+    - {isian: [perbaikan_tanggal], bila: {perbaikan: {ada: tidak}}, maka: perbaikannya belum diisi}
+  jawaban-sanggah:
+    - {isian: [tindak_lanjut], bila: {benar: {sama: ["tidak"]}}, maka: sanggahnya tidak diterima}
+  jawaban-sanggah-banding:
+    - {isian: [tindak_lanjut], bila: {benar: {sama: ["tidak"]}}, maka: sanggah bandingnya tidak diterima}
+  justifikasi-penunjukan:
+    - isian: [kontrak_sebelumnya]
+      bila: {fakta.kriteria_penunjukan: {selain: [permintaan-berulang, pemutusan-kontrak, kesatuan-konstruksi]}}
+      maka: kriterianya tidak merujuk kontrak lain
+  keputusan-reviu-hasil:
+    - {isian: [alasan_penolakan, bukti_dukung], bila: {keputusan.reviu_hasil_pemilihan: disetujui}, maka: hasilnya disetujui}
+  kontrak:
+    - {isian: [sskk, akta, urutan_dokumen, edisi_syarat, umur_konstruksi_tahun, cacat_mutu_bulan], dicetak: [kontrak, spk], maka: tanpa surat perjanjian}
+    - {isian: [lingkup], dicetak: [kontrak, spk, spmk], maka: tanpa surat perjanjian atau SPK}
+  kontrak-swakelola:
+    - {isian: [kesepakatan], bila: {keputusan.swakelola_kesepakatan: {ada: tidak}}, maka: tipe ini tanpa kesepakatan kerja sama}
+  laporan-kinerja:
+    - {isian: [tanggal_rapat], bila: {keputusan.tindak_lanjut_kinerja: {selain: [indikator-selesai]}}, maka: tidak ada rapat}
+  laporan-pelaksanaan-pemilihan:
+    - {isian: [salinan, tanggal_arsip, tempat_arsip], bila: {keputusan.pengesahan_laporan: {selain: [disetujui]}}, maka: laporannya tidak disahkan}
+  penetapan-metode:
+    - {isian: [bobot_teknis], bila: {penilaian.berbobot: 0}, maka: metode evaluasinya tanpa bobot}
+  pengumuman-pemenang:
+    - {isian: [sanggah_pukul], bila: {keputusan.cepat_penawaran: {ada: ya}}, maka: tender cepat tanpa masa sanggah}
+  penilaian-katalog:
+    - {isian: [alasan], bila: {fakta.katalog_elektronik: [tersedia, tidak-tersedia]}, maka: hanya untuk pengecualian dari katalog}
+  sk-tim-swakelola:
+    - {isian: [sk_pelaksana], bila: {keputusan.swakelola_tipe: [i, iv]}, maka: hanya untuk tipe II dan III}
+  sppbj:
+    - {isian: [jaminan_hari], bila: {jaminan_nilai: {ada: tidak}}, maka: tanpa jaminan pelaksanaan}
+  surat-pesanan:
+    - {isian: [jaminan_nomor, jaminan_penerbit], bila: {keputusan.kewajiban_jaminan_pelaksanaan: {selain: [wajib]}}, maka: jaminan tidak diwajibkan}
+  undangan-langsung:
+    - {isian: [batas_kualifikasi, pukul_kualifikasi, tanggal_penjelasan], bila: {keputusan.penunjukan_kriteria: {ada: tidak}}, maka: hanya untuk penunjukan langsung}
+  usulan-perubahan:
+    - {isian: [sifat, lampiran], bila: {keputusan.adendum: {selain: [persetujuan-ppk]}}, maka: tidak dikirim kepada PPK}
 
 peristiwa_luar: # tanggal surat pihak lain dan penyerahan, yang tidak dapat diketahui dari jadwal
   ditanyakan: [ba-pemeriksaan-hasil.permohonan_tanggal] # menentukan uang, jadi tidak pernah diusulkan

@@ -1190,9 +1190,40 @@ pemeriksaan:
   - id: satu-fakta-dua-nilai
     tingkat: periksa
     dasar: [naskah]
-    setiap: k dalam isian_kembar
-    bila: k.nilai != k.nilai_lain
-    pesan: "Satu hal diketik dua kali: {k.judul} {k.nilai}, tetapi {k.judul_lain} {k.nilai_lain}. Samakan, atau hapus salah satunya."
+    temuan:
+      - setiap: k dalam isian_kembar
+        bila: k.nilai != k.nilai_lain
+        pesan: "Satu hal diketik dua kali: {k.judul} {k.nilai}, tetapi {k.judul_lain} {k.nilai_lain}. Samakan, atau hapus salah satunya."
+      - setiap: n dalam ba-evaluasi
+        bila: n.diketik.tanggal_pembukaan != n.dihitung.tanggal_pembukaan
+        pesan: "Tanggal pembukaan diketik {n.tanggal_pembukaan}, tetapi menurut berita acaranya {n.dihitung.tanggal_pembukaan}."
+      - setiap: n dalam surat-jaminan
+        bila: n.diketik.nilai != n.dihitung.nilai
+        pesan: "Nilai jaminan diketik {n.nilai}, tetapi menurut kontrak {n.dihitung.nilai}."
+      - setiap: n dalam surat-jaminan
+        bila: n.diketik.nomor_jaminan != n.dihitung.nomor_jaminan
+        pesan: "Nomor jaminan diketik {n.nomor_jaminan}, tetapi menurut kontrak {n.dihitung.nomor_jaminan}."
+      - setiap: n dalam ba-uang-muka
+        bila: n.diketik.nilai != n.dihitung.nilai
+        pesan: "Uang muka diketik {n.nilai}, tetapi menurut kontrak {n.dihitung.nilai}."
+      - setiap: n dalam bast-pertama
+        bila: n.diketik.nilai_retensi != n.dihitung.nilai_retensi
+        pesan: "Retensi diketik {n.nilai_retensi}, tetapi menurut kontrak {n.dihitung.nilai_retensi}."
+      - setiap: n dalam jawaban-sanggah-banding
+        bila: n.diketik.nomor_jawaban_sanggah != n.dihitung.nomor_jawaban_sanggah
+        pesan: "Nomor jawaban sanggah diketik {n.nomor_jawaban_sanggah}, tetapi menurut suratnya {n.dihitung.nomor_jawaban_sanggah}."
+      - setiap: n dalam jawaban-sanggah-banding
+        bila: n.diketik.tanggal_jawaban_sanggah != n.dihitung.tanggal_jawaban_sanggah
+        pesan: "Tanggal jawaban sanggah diketik {n.tanggal_jawaban_sanggah}, tetapi menurut suratnya {n.dihitung.tanggal_jawaban_sanggah}."
+      - setiap: n dalam usulan-daftar-hitam
+        bila: n.diketik.nomor_pemutusan != n.dihitung.nomor_pemutusan
+        pesan: "Nomor pemutusan diketik {n.nomor_pemutusan}, tetapi menurut suratnya {n.dihitung.nomor_pemutusan}."
+      - setiap: n dalam usulan-daftar-hitam
+        bila: n.diketik.tanggal_pemutusan != n.dihitung.tanggal_pemutusan
+        pesan: "Tanggal pemutusan diketik {n.tanggal_pemutusan}, tetapi menurut suratnya {n.dihitung.tanggal_pemutusan}."
+      - setiap: n dalam nota-pesanan
+        bila: n.diketik.alamat_penyedia != n.dihitung.alamat_penyedia
+        pesan: "Alamat penyedia diketik {n.alamat_penyedia}, tetapi menurut data penyedia {n.dihitung.alamat_penyedia}."
   - id: pemeriksaan-sebelum-permohonan
     tingkat: salah
     dasar: [pasal-57]

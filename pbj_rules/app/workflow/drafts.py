@@ -64,7 +64,8 @@ def list_addable(package: Package) -> tuple[Addable, ...]:
     offered = {kind for one in offers if get_kind(sop) == "paket" and one.fits(case.paket, sop) for kind in one.papers}
     foreign = {kind for one in offers for kind in one.papers if case.isian.get(kind) is None} - offered
     if not package.office.engine.ruling(case).regulation.is_procurement:
-        foreign = templates.fields.papers.keys() - templates.own_files.keys() - case.isian.keys()
+        shipped = templates.fields.papers.keys() - templates.own_files.keys()
+        foreign = {kind for kind in shipped if case.isian.get(kind) is None}
     return tuple(filter(None, (find_addable(package, kind) for kind in templates.fields.papers if kind not in foreign)))
 
 

@@ -33,7 +33,7 @@ def list_author_warnings(regulation: Regulation, folder: Path) -> Iterator[Probl
             if row.id not in reached:
                 message = f"menurut `{regulation.id}` tidak ada jalan ke baris ini"
                 yield Problem(message, row.file, row.line, f"baris {row.id}", remedy="periksa cabang yang menujunya")
-            for problem in (*_find_hidden_outputs(row), *_find_empty_duration(row, regulation)):
+            for problem in (*_find_hidden_outputs(row, regulation), *_find_empty_duration(row, regulation)):
                 if Path(problem.file or "").parent == folder:
                     yield problem
             for number, decision in enumerate(row.keputusan):
@@ -76,8 +76,11 @@ def _describe_bypass(bypass: Bypass, witnesses: Witnesses) -> Iterator[Problem]:
         yield Problem(bypass.message, bypass.file, bypass.line, remedy=f"{advice}. {example}")
 
 
-def _find_hidden_outputs(row: Row) -> Iterator[Problem]:
+def _find_hidden_outputs(row: Row, regulation: Regulation) -> Iterator[Problem]:
     made = {None, *(paper.id for paper in row.dokumen)}
+    is_as_printed = row.output_at[0] == row.papers_at[0] == regulation.sop[row.sop].file
+    if is_as_printed and any(item.dokumen not in made for item in row.output):  # it may pass on another row's paper
+        made |= {paper.id for other in regulation.rows() for paper in other.dokumen}
     for name in dict.fromkeys(item.dokumen for item in row.output if item.dokumen not in made):
         message = f"`dokumen` menutupi `output`: naskah `{name}` tidak lagi dibuat"
         remedy = f"tambahkan `{{id: {name}}}` pada `dokumen`"

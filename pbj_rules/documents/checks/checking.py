@@ -14,6 +14,7 @@ from pbj_rules.documents.checks.compiling import Compiler, Known, Row, Told, ali
 from pbj_rules.documents.checks.parameters import find_parameter, find_settings
 from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
 from pbj_rules.documents.checks.values import CaseValues, PaperReader, TrackedValues
+from pbj_rules.documents.fields.definitions import FindingTerms
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.engine.language.saying import say_choice, say_value
 from pbj_rules.engine.language.tree import Kind
@@ -71,7 +72,7 @@ class Checks:
         known = self.collect_values(self._add_timeline(case)) if known is None else known
         found = [one for finder in self._finders for one in known.run(finder, finder.found_in)]
         found += self._find_stricter(known, found)
-        found = _drop_repeats(found, self._read.general)
+        found = _drop_repeats(found, self._read.terms)
         return tuple(self._result(case, _name_conflict(case, one)) for one in found)
 
     def _find_stricter(self, known: CaseValues, found: list[_Found]) -> list[_Found]:
@@ -263,13 +264,12 @@ class Checks:
         )
 
 
-def _drop_repeats(found: list[_Found], general: tuple[str, ...]) -> list[_Found]:
-    """A ``general`` check is silent about places that another check has compared, other than for their numbers."""
-    compared = [set(finding.places) for finding in found if finding.check not in general]
-    compared = [places for places in compared if not any(place.endswith(".nomor") for place in places)]
+def _drop_repeats(found: list[_Found], terms: FindingTerms) -> list[_Found]:
+    """A general check is silent about places that another check has compared."""
+    compared = [set(finding.places) for finding in found if finding.check not in (*terms.general, *terms.unrelated)]
     kept = []
     for finding in found:
-        if finding.check not in general or not any(places.issuperset(finding.places) for places in compared):
+        if finding.check not in terms.general or not any(places.issuperset(finding.places) for places in compared):
             kept.append(finding)
     return kept
 

@@ -87,7 +87,7 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
                 dropped[check.id] = dropped.get(check.id, frozenset()).union(words)
     names = {name: one.found for name, one in reader.names.items()}
     spacings = LazyMapping(_collect_spacings(findings, definitions, reader))
-    checks = ReadChecks(names, quantities, tuple(findings), dropped, definitions.findings.general, spacings)
+    checks = ReadChecks(names, quantities, tuple(findings), dropped, spacings, terms=definitions.findings)
     return checks, reader.problems
 
 

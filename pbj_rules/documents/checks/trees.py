@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from attrs import field
 
 from pbj_rules.documents.checks.values import Found
+from pbj_rules.documents.fields.definitions import FindingTerms
 from pbj_rules.engine.language.statements import Elements, Expression, Statement
 from pbj_rules.runtime.records import frozen
 
@@ -51,5 +52,5 @@ class ReadChecks:
     quantities: Mapping[str, tuple[ReadAmount, ...]]
     findings: tuple[ReadFinding, ...]
     dropped: Mapping[str, frozenset[str]] = field(factory=dict)
-    general: tuple[str, ...] = ()  # those that give way to a more exact finding
+    terms: FindingTerms = field(kw_only=True)
     spacings: Mapping[str, tuple[Spacing, ...]] = field(factory=dict)  # what each demands of proposed dates

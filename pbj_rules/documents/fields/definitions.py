@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, cast
 
 from pbj_rules.documents.fields.check_terms import PAPER, OfferCounts, Prices, Reference, StageChanges, Winner
+from pbj_rules.documents.fields.decision_table import TableRow
 from pbj_rules.documents.fields.number_patterns import NumberPattern, PatternShape
 from pbj_rules.documents.fields.payments import Payments
 from pbj_rules.documents.fields.schedule_terms import ExecutionPapers, Stages
@@ -189,6 +190,7 @@ class FindingTerms:
     need_reason: tuple[str, ...] = key(TupleOf(ID), name="perlu_alasan")
     hold_only: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), name="hanya_menahan")
     general: tuple[str, ...] = key(TupleOf(ID), name="umum")
+    unrelated: tuple[str, ...] = key(TupleOf(ID), default=(), name="tidak_mendiamkan")
     sanctions: tuple[str, ...] = key(TupleOf(ID), name="sanksi")
     decree_words: tuple[str, ...] = key(_PHRASES, name="sebutan_keputusan")
     unpinned: tuple[str, ...] = key(_PHRASES, name="ikut_templat")
@@ -203,6 +205,17 @@ class Twins:
     wordings: tuple[str, ...] = key(_PHRASES, name="lazim_mengikuti")
     phrases: tuple[Phrases, ...] = key(TupleOf(Made(Phrases)), name="sebutan")
     limits: Mapping[str, Mapping[str, str]] = key(MapOf(MapOf(Text(), ".+")), name="angka_lazim")
+
+
+@frozen(kw_only=True)
+class IdleEntries(TableRow):
+    """Entries that a paper does not print while the row holds; its result says why.
+
+    ``readers``: the papers that print them, for entries that several papers share.
+    """
+
+    entries: tuple[str, ...] = key(_PHRASES, name="isian")
+    readers: tuple[str, ...] = key(TupleOf(ID), default=(), name="dicetak")
 
 
 @frozen(kw_only=True)
@@ -221,6 +234,9 @@ class Definitions:
     stages: Stages = key(Made(Stages), name="jadwal")
     findings: FindingTerms = key(Made(FindingTerms), name="temuan")
     twins: Twins = key(Made(Twins), name="satu_fakta")
+    idle: Mapping[str, tuple[IdleEntries, ...]] = key(
+        MapOf(TupleOf(Made(IdleEntries)), ID.pattern), name="tak_tercetak"
+    )
     known: Known = key(Made(Known), default=Known(), name="diketahui")
     method_order: tuple[str, ...] = key(TupleOf(ID), default=(), name="urutan_metode")
     events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")

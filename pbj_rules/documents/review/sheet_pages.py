@@ -152,10 +152,13 @@ class SheetPages:
         return CaseTeller(self.regulation).named(decision).judul
 
     def _describe_decision(self, decision: Keputusan) -> dict[str, str]:
+        basis, source = basis_in_short(decision).replace("setelan-lokal", "setelan lokal"), decision.sumber
+        if source is not None and source.regulasi == "kantor" and source.pasal in self.regulation.amended_title:
+            basis = source.kutipan if source.pasal in source.kutipan else f"{source.pasal}: “{source.kutipan}”"
         return {
             "judul": f"{self._name_decision(decision)}: {self._names.value(decision.nilai)}",
             "baris": self._names.place(decision.baris),
-            "dasar": basis_in_short(decision).replace("setelan-lokal", "setelan lokal"),
+            "dasar": basis,
         }
 
     def _name_origin(self, group: Sequence[Statement]) -> str:

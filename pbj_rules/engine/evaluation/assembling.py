@@ -188,7 +188,7 @@ def _decision(regulation: Regulation, firing: Firing, own_setting: bool) -> Kepu
         lanjut=branch.lanjut,
         dasar=(Basis.LOCAL_SETTING if local else citation.dasar).value,
         aturan=rule.id,
-        kutipan=citation.displaced or citation.kutipan,
+        kutipan=citation.kutipan if regulation.daerah else citation.displaced or citation.kutipan,
         anomali=citation.anomali,
         fakta=said({name: value for name, value in firing.premises.items() if name not in parameters}),
         parameter=parameters,

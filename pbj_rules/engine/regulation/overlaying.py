@@ -126,6 +126,8 @@ class Overlay:
         for key, child in given.items():
             if key in inner and key in under.value:
                 record.value[key] = self.listed(under.value[key], at.at(key), inner[key], name)
+                if not isinstance(child.value, list):
+                    record.key_lines = {**record.key_lines, key: change.key_lines.get(key)}
             elif key == "keputusan" and key in inner:  # only another law may decide here
                 if (decisions := self.listed(Node([]), at.at(key), inner[key], name)).value:
                     record.value[key] = decisions
@@ -145,7 +147,8 @@ class Overlay:
         for number, node in enumerate(at.written.value):
             here, gone, known = at.at(number), str(node.value), [*record.value]
             for key, entries in inner.items():
-                listed = list(record.value[key].value) if key in record.value else []
+                held = record.value.get(key, Node(None)).value
+                listed = list(held) if isinstance(held, list) else []
                 names = [entries.name(entry) or "" for entry in listed]
                 known += names
                 if gone in names:

@@ -1,9 +1,10 @@
-"""Finds what is typed for papers that the case does not make, and can no longer make."""
+"""Finds what is typed for papers that the case does not make, and can no longer make, or that do not print it."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
 from difflib import SequenceMatcher
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
@@ -11,12 +12,15 @@ from typing import TYPE_CHECKING, Final
 from attrs import frozen
 
 from pbj_rules.documents.fields.declared import Extra, Fields, key_of
+from pbj_rules.documents.fields.definitions import IdleEntries
+from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import is_stated
 from pbj_rules.documents.papers.rendering import make_loader
 from pbj_rules.documents.timeline.statements import list_copies
 from pbj_rules.engine.regulation.flow import list_rows_ahead, successors
-from pbj_rules.errors import Refusal
+from pbj_rules.errors import InputError, Refusal
 
 if TYPE_CHECKING:
     from pbj_rules.office.case_view import CaseView
@@ -34,6 +38,7 @@ class UnusedEntries:
     def list_warnings(self) -> Iterator[str]:
         """Yield a warning for each paper that no case can get, and one for all other unused entries."""
         unused: list[str] = []
+        idle: list[str] = []
         for paper, given in self.view.entered.isian.items():
             if given in (None, []):
                 continue
@@ -41,8 +46,11 @@ class UnusedEntries:
                 yield f"naskah `{paper}` diminta, tetapi tidak dibuat: {cause}"
             elif paper in self._fields.papers and paper not in self._fields.shared:
                 unused += self._describe_copies(paper)
-        if unused:
-            yield f"isian berikut tidak terpakai, karena kasus ini tidak membuat naskahnya: {'; '.join(unused)}"
+            idle += self._describe_idle(paper)
+        causes = {"kasus ini tidak membuat naskahnya": unused, "naskahnya tidak mencetaknya": idle}
+        parts = [f"karena {cause}: {'; '.join(places)}" for cause, places in causes.items() if places]
+        if parts:
+            yield f"isian berikut tidak terpakai, {'; atau '.join(parts)}"
 
     @property
     def _fields(self) -> Fields:
@@ -74,6 +82,32 @@ class UnusedEntries:
             if names:
                 places = [place] if names == typed and len(names) > 2 else [f"{place}.{name}" for name in names]
                 yield ", ".join(f"`{place}`" for place in places) + self._suggest(paper, names)
+
+    def _describe_idle(self, paper: str) -> Iterator[str]:
+        """Yield the typed entries that a paper prints only in other cases."""
+        templates = self.view.office.templates
+        if paper in templates.own_files:
+            return
+        for row in templates.definitions.idle.get(paper, ()):
+            for number, place, entries in list_copies(self.view.entered.isian, paper):
+                typed = [f"`{place}.{name}`" for name in row.entries if is_stated({name: entries.get(name)})]
+                if typed and self._is_idle(row, paper, number):
+                    yield f"{', '.join(typed)} ({row.result})"
+
+    def _is_idle(self, row: IdleEntries, paper: str, number: int) -> bool:
+        if row.readers:
+            return not any(self._made[reader] or reader in self._ahead for reader in row.readers)
+        if not row.conditions:
+            return True
+        if number > self._made[paper]:
+            return False
+        with suppress(KeyError, InputError):  # an older field file lacks the name; rendering reports a wrong value
+            return row.test(LazyRecord((), self._graph.get_paper(paper, number).read)) is True
+        return False
+
+    @cached_property
+    def _graph(self) -> ValueGraph:
+        return self.view.papers.build_graph()
 
     @cached_property
     def _made(self) -> Counter[str]:

@@ -15,13 +15,14 @@ from pbj_rules.values.dates import find_time
 
 
 def omit_hour_columns(columns: list[Field], rows: Iterable[Row]) -> list[Field]:
-    """Return the columns for cells without headings. Where dates bring their hours, no cell is an hour alone."""
+    """Return the columns for cells without headings. Two dates with hours are SPSE's, which adds no column of ours."""
     dates = {column.place for column in columns if column.kind == "tanggal"}
     timed = (str(cell) for row in rows for cell in row.cells if find_time(cell))
-    if not dates or not any(re.search(r"\b[0-9]{4}\b", cell) for cell in timed):
+    if len(dates) < 2 or not any(re.search(r"\b[0-9]{4}\b", cell) for cell in timed):
         return columns
     hours = {"waktu", *(f"jam_{place}" for place in dates)}
-    return [columns[0], *(column for column in columns[1:] if column.place not in hours)]
+    last = max(number for number, column in enumerate(columns) if column.place in dates)
+    return [columns[0], *(column for column in columns[1 : last + 1] if column.place not in hours)]
 
 
 def add_hours(target: Target, row: Record, account: Account) -> dict[str, Any]:

@@ -90,7 +90,9 @@ class Sample:
         names = [".".join(steps[:length]) for length in range(1, len(steps) + 1)]
         for warning in self.prepared.result.peringatan:
             unnumbered = re.sub(r"\[\d+\]", "", warning)
-            if "tidak terpakai" in warning and any(f"`{name}`" in unnumbered for name in names):
+            if "tidak terpakai" in warning and (
+                f"`{place}." in unnumbered or any(f"`{name}`" in unnumbered for name in names)
+            ):
                 return True
             if steps[0] == "isian" and f"`{steps[1]}` diminta, tetapi tidak dibuat" in warning:
                 return True

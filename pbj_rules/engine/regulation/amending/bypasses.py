@@ -12,7 +12,7 @@ from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Bypass
 from pbj_rules.inputs import Node
 
-__all__ = ["find_bypasses"]
+__all__ = ["find_bypasses", "read_flow"]
 
 
 class _Exit(NamedTuple):
@@ -29,7 +29,7 @@ _Flow = Mapping[str, list[_Exit]]  # by label, in the order of the table
 
 def find_bypasses(base: Node | None, national: Node, amended: Node) -> Iterator[Bypass]:
     """Compare one table as enacted, under national law, and with the amendments too."""
-    flows = _Flows(national.value["sop"].value, _read_flow(base) if base else {}, *map(_read_flow, (national, amended)))
+    flows = _Flows(national.value["sop"].value, read_flow(base) if base else {}, *map(read_flow, (national, amended)))
     for label in filter(flows.national.__contains__, flows.amended):
         for way in flows.amended[label]:
             yield from flows.find_skipped_law(label, way)
@@ -53,7 +53,7 @@ class _Flows:
             passed = find_reachable(lawful, self._list_lawful_targets, set(order) - set(between))
             for step in [row for row in between if row in passed and row not in self.base][:1]:
                 message = f"perubahan aturan melompati baris `{self.sop}/{step}`, langkah menurut hukum nasional"
-                yield self._build(way, rows, message, way if way.written.file else last)
+                yield self._build(way, rows, message, last if len(rows) > 2 else way)
 
     def find_skipped_amendment(self, label: str, way: _Exit) -> Iterator[Bypass]:
         """A branch that only national law has still goes where the amendment no longer lets its like go."""
@@ -105,7 +105,7 @@ def _find_like(way: _Exit, others: list[_Exit]) -> list[_Exit]:
     return same or [other for other in others if other.value == way.value]
 
 
-def _read_flow(table: Node) -> _Flow:
+def read_flow(table: Node) -> _Flow:
     rows = table.value["baris"].value
     labels = [str(row.value["label"].value) for row in rows]
     return {

@@ -47,7 +47,7 @@ class AmendedEntries:
         def prepare(trail: Trail, entry: Node) -> Node | None:
             if len(trail) == 1 and self._is_declaration(trail, entry) != declaring:
                 return None
-            return self._add_citation(trail, entry) if trail[-1][0] in _CITED else entry
+            return self._add_citations(trail, entry)
 
         files = _edit_files(self.files, prepare)
         if declaring:  # what has no name, such as `hari_naskah`, is always a change
@@ -114,13 +114,27 @@ class AmendedEntries:
             is_enacted=amendment.is_enacted,
         )
 
-    def _add_citation(self, trail: Trail, entry: Node) -> Node:
+    def _add_citations(self, trail: Trail, entry: Node) -> Node:
         """A new rule needs no words of its own: it rests on the amendment."""
-        given = {key: child for key, child in entry.value.items() if key != "dasar_hukum"}
-        if trail not in self.known and trail[-1][0] != "pemeriksaan" and "kutipan" not in given:
-            words = self.amendment.kutipan or self.amendment.dasar_hukum
-            given = {"kutipan": Node(words, entry.line), "dasar": Node(Basis.LOCAL_SETTING.value), **given}
-        return evolve(entry, value=given)
+        key, given = trail[-1][0], dict(entry.value)
+        if key in _CITED and isinstance(given.get("dasar_hukum", entry).value, str):
+            del given["dasar_hukum"]  # its setting has it
+        if key == "fakta" and "turunan" in given:
+            given["turunan"] = self._cite(given["turunan"])
+        if key == "baris" and isinstance(given.get("dokumen", entry).value, list):
+            named = set(self.known.get(trail, entry).value.get("output", Node([])).texts())
+            papers = [
+                paper if named.intersection(paper.texts()) else self._cite(paper) for paper in given["dokumen"].value
+            ]
+            given["dokumen"] = evolve(given["dokumen"], value=papers)
+        entry = evolve(entry, value=given)
+        return self._cite(entry) if key in _CITED and key != "pemeriksaan" and trail not in self.known else entry
+
+    def _cite(self, rule: Node) -> Node:
+        if not isinstance(rule.value, dict) or "kutipan" in rule.value:
+            return rule
+        words = Node(self.amendment.kutipan or self.amendment.dasar_hukum, rule.line)
+        return evolve(rule, value={"kutipan": words, "dasar": Node(Basis.LOCAL_SETTING.value), **rule.value})
 
 
 def _edit_files(files: Files, edit: _Edit) -> Files:

@@ -8,6 +8,8 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.engine.regulation.amending.bypasses import read_flow
+from pbj_rules.engine.regulation.flow import find_reachable
 from pbj_rules.inputs import Node
 
 __all__ = ["Wiring", "list_targets"]
@@ -48,7 +50,11 @@ class Wiring:
             position = self._place_row(sop, label, rows)
             below = [_get_label(row) for row in rows[position + 1 :]]
             successor = next((name for name in below if name in unnamed or f"{sop}/{name}" not in self.inserted), "")
-            rows[:position] = [_redirect(row, {successor: label}) for row in rows[:position]]
+            ahead = _find_rows_ahead(label, rows)
+            for number, row in enumerate(rows):
+                is_own = f"{sop}/{_get_label(row)}" in self.inserted
+                if number < position or not (is_own or _get_label(row) in ahead):  # a jump up need not be a loop
+                    rows[number] = _redirect(row, {successor: label})
             entries[f"{sop}/{successor}"] = label
         return evolve(table, value=table.value | {"baris": evolve(table.value["baris"], value=rows)})
 
@@ -82,6 +88,12 @@ def list_targets(node: Node) -> Iterator[str]:
             yield str(onward.value.get("baris", onward).value if isinstance(onward.value, dict) else onward.value)
         for key in node.value.keys() & {"keputusan", "cabang"}:
             yield from list_targets(node.value[key])
+
+
+def _find_rows_ahead(label: str, rows: list[Node]) -> set[str]:
+    flow = read_flow(Node({"baris": Node(rows)}))
+    targets = {_get_label(row): [*list_targets(row), *(way.target for way in flow[_get_label(row)])] for row in rows}
+    return find_reachable([label], lambda name: targets.get(name, ()))
 
 
 def _redirect(node: Node, targets: Mapping[str, str]) -> Node:
