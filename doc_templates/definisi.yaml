@@ -205,8 +205,12 @@ tak_tercetak: # isian yang tidak dicetak templat bawaan `bila` demikian, atau ta
     - {isian: [salinan, tanggal_arsip, tempat_arsip], bila: {keputusan.pengesahan_laporan: {selain: [disetujui]}}, maka: laporannya tidak disahkan}
   penetapan-metode:
     - {isian: [bobot_teknis], bila: {penilaian.berbobot: 0}, maka: metode evaluasinya tanpa bobot}
+    - {isian: [bobot_teknis], bila: {penilaian.berbobot: {ada: tidak}}, maka: metode evaluasinya belum diisi}
   pengumuman-pemenang:
     - {isian: [sanggah_pukul], bila: {keputusan.cepat_penawaran: {ada: ya}}, maka: tender cepat tanpa masa sanggah}
+  pengumuman-tender:
+    - {isian: [pukul], bila: {keputusan.metode_kualifikasi: pascakualifikasi}, maka: tulis jamnya dalam tabel jadwal}
+    - {isian: [pukul], bila: {keputusan.metode_kualifikasi: {ada: tidak}, keputusan.kuorum_lulus: {ada: tidak}}, maka: tulis jamnya dalam tabel jadwal}
   penilaian-katalog:
     - {isian: [alasan], bila: {fakta.katalog_elektronik: [tersedia, tidak-tersedia]}, maka: hanya untuk pengecualian dari katalog}
   sk-tim-swakelola:

@@ -60,7 +60,6 @@ isian:
       masalah: &masalah
         - uraian: Pembuktian kualifikasi seleksi ditunda karena wakil peserta tidak dapat hadir
           tindak_lanjut: Pembuktian dijadwalkan ulang melalui media daring
-      salinan: *salinan
     - nomor: 027/52/LAP-PEMILIHAN/PBJ/IV/2020
       tanggal: 2020-04-16
       periode: *periode

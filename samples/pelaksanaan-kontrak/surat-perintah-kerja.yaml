@@ -52,7 +52,7 @@ fakta:
 isian:
   undangan-langsung: {nomor: 027/66/UND/PBJ/VII/2020, tanggal: 2020-07-01}
   ba-hasil-langsung: {nomor: 027/70/BAHPL/PBJ/VII/2020, tanggal: 2020-07-10}
-  sppbj: {nomor: 600/183/PPK-Dinkes/VII/2020, tanggal: 2020-07-15, jaminan_hari: 30, batas_tanda_tangan: 2020-07-22}
+  sppbj: {nomor: 600/183/PPK-Dinkes/VII/2020, tanggal: 2020-07-15, batas_tanda_tangan: 2020-07-22}
 
   kontrak:
     nilai: 148500000

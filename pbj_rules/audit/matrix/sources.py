@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from contextlib import suppress
+from datetime import date
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -106,6 +107,8 @@ class Sources:
         """
         layers = read_layers(folders[0])
         regulation, refused = survey_regulation(*folders)
+        if any(act.baris for act in regulation.perubahan):  # else its facts and papers would seem to have no row
+            regulation, refused = survey_regulation(*folders, day=date.max)
         beneath = (*(layer.id for layer in layers.layers), *(each.regulasi for each in regulation.keberlakuan))
         known = dict.fromkeys((regulation.id, *beneath), regulation)
         cases = {path: _read_keys(path) for path in cases_in(samples)}

@@ -96,6 +96,8 @@ def why_not(
     now = wanted.made_in(result)
     if now is not None and now.nilai == wanted.nilai:
         return WhyNot(wanted, result, now, True, (), "")
+    if not any(branch.dicatat for branch in wanted.decision.cabang if branch.nilai == wanted.nilai):
+        return WhyNot(wanted, result, now, False, (), "nilai itu tidak pernah dicatat: kasusnya berjalan seperti biasa")
     walks = Walks.of(engine, case)
     ways = tuple(_evaluated(engine, case, wanted, changes) for changes in _Search(walks, wanted, engine).smallest())
     return WhyNot(wanted, result, now, False, ways, "" if ways else why_impossible(walks, wanted))

@@ -46,6 +46,8 @@ class UnusedEntries:
                 yield f"naskah `{paper}` diminta, tetapi tidak dibuat: {cause}"
             elif paper in self._fields.papers and paper not in self._fields.shared:
                 unused += self._describe_copies(paper)
+            elif paper in self._fields.cited:
+                idle += self._describe_cited(paper)
             idle += self._describe_idle(paper)
         causes = {"kasus ini tidak membuat naskahnya": unused, "naskahnya tidak mencetaknya": idle}
         parts = [f"karena {cause}: {'; '.join(places)}" for cause, places in causes.items() if places]
@@ -82,6 +84,14 @@ class UnusedEntries:
             if names:
                 places = [place] if names == typed and len(names) > 2 else [f"{place}.{name}" for name in names]
                 yield ", ".join(f"`{place}`" for place in places) + self._suggest(paper, names)
+
+    def _describe_cited(self, paper: str) -> Iterator[str]:
+        """Somebody else's letter gives only its number and date, to the papers that cite it."""
+        for _, place, entries in list_copies(self.view.entered.isian, paper):
+            if is_stated(entries) and not self.view.evaluated.menunggu and not self._is_read(paper, "tanggal"):
+                yield f"`{place}` (tidak ada naskah yang merujuknya)"
+            elif is_stated({"koreksi": entries.get("koreksi")}):
+                yield f"`{place}.koreksi` (surat itu hanya dirujuk)"
 
     def _describe_idle(self, paper: str) -> Iterator[str]:
         """Yield the typed entries that a paper prints only in other cases."""

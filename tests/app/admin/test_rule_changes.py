@@ -1,5 +1,6 @@
 """Proposing, previewing, approving and withdrawing a change of rule."""
 
+import re
 from datetime import date
 
 import pytest
@@ -104,7 +105,7 @@ def test_the_sheet_says_from_when_until_when_and_for_whom(desk):
     assert "dipakai mulai tanggal 1 Januari 2027." in sheet
     assert "Mulai 1 Juli 2027 perubahan ini digantikan" in sheet
     assert "hukum nasional: dahulu 1 penawaran, kini 2 penawaran" in sheet
-    assert "5/2026." not in sheet
+    assert not re.search(r"5/2026\.(?! [A-Z])", sheet)  # a full stop only where a sentence ends
 
 
 def test_an_unfinished_proof_is_no_proof(desk, monkeypatch):

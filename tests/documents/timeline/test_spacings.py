@@ -30,7 +30,6 @@ EXEMPT = {
     "pemutusan-terlalu-cepat": TYPED,
     "pembayaran-sudah-ditutup": TYPED,
     "kontrak-melewati-tahun-anggaran": "work that overruns the year needs a decision, not a squeezed schedule",
-    "sppbj-sebelum-jawaban-sanggah": "the order of the rows places the SPPBJ after the answer",
     "jadwal-terbalik": "`link_stages` keeps each stage's end after its start",
     "jadwal-pengumuman-berbeda": "a proposed table copies the stated one",
 }
