@@ -93,5 +93,9 @@ def _show(regulation: Regulation) -> None:
     table = plain_table("Parameter", "Nilai", "Arti", "Dasar")
     for parameter in regulation.parameter.values():
         value, basis = say_value(parameter.nilai, parameter.type.kind), basis_in_short(parameter.citation)
-        table.add_row(Text(parameter.id, style="cyan"), value, parameter.judul, basis)
+        if (setting := parameter.citation.setelan) and setting.dasar_hukum:
+            basis = setting.dasar_hukum
+        elif parameter.menurut and not setting:
+            basis = parameter.menurut
+        table.add_row(Text(parameter.id, style="cyan"), value, parameter.judul, Text(basis))
     console.print(table)

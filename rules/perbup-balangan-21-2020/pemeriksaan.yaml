@@ -1221,6 +1221,14 @@ pemeriksaan:
       - setiap: n dalam usulan-daftar-hitam
         bila: n.diketik.tanggal_pemutusan != n.dihitung.tanggal_pemutusan
         pesan: "Tanggal pemutusan diketik {n.tanggal_pemutusan}, tetapi menurut suratnya {n.dihitung.tanggal_pemutusan}."
+      - bila: ada spk.diketik.undangan dan tidak spk.undangan memuat undangan-langsung.nomor
+        pesan: "SPK merujuk undangan {spk.undangan}, tetapi undangannya bernomor {undangan-langsung.nomor}."
+      - bila: ada spk.diketik.bahpl dan tidak spk.bahpl memuat ba-hasil-langsung.nomor
+        pesan: "SPK merujuk berita acara {spk.bahpl}, tetapi berita acaranya bernomor {ba-hasil-langsung.nomor}."
+      - bila: ada kuitansi.diketik.rekening dan tidak kuitansi.rekening memuat pemenang.rekening.nomor
+        pesan: "Kuitansi menyebut rekening {kuitansi.rekening}, tetapi menurut data penyedia {pemenang.rekening.nomor}."
+      - bila: kontrak.diketik.bentuk != "surat perintah kerja" dan ada spk
+        pesan: "Bentuk kontrak diketik {kontrak.bentuk}, tetapi yang dibuat surat perintah kerja."
       - setiap: n dalam nota-pesanan
         bila: n.diketik.alamat_penyedia != n.dihitung.alamat_penyedia
         pesan: "Alamat penyedia diketik {n.alamat_penyedia}, tetapi menurut data penyedia {n.dihitung.alamat_penyedia}."

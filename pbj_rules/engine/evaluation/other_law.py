@@ -51,6 +51,7 @@ class _Reading:
     memory: Memory
     decided: dict[str, str] = field(factory=dict)
     followed: set[tuple[str, int]] = field(factory=set)
+    ruled_out: set[str] = field(factory=set)
 
     def visited(self, row: Row, visit: int, made: Mapping[str, str]) -> Iterator[Perbedaan]:
         """What differs at a visited row, where these decisions were made, and at the new rows that it leads to."""
@@ -69,7 +70,7 @@ class _Reading:
         while there is not None:
             following = there.lanjut.baris if there.lanjut is not None else ""
             for decision in there.keputusan if there.sop in walked else ():
-                branch = PlainEvaluator().decide(self.other, self.memory, decision, visit, self.decided)
+                branch = self.decide(decision, visit)
                 value, following = (branch.nilai, branch.lanjut) if branch is not None else ("", "")
                 before = made.get(decision.id)
                 awaited = decision.id in asked and before is None  # the case itself has not decided it yet
@@ -82,6 +83,16 @@ class _Reading:
             is_new = self.own.find_row(following) is None and (following, visit) not in self.followed
             self.followed.add((following, visit))
             there = law.find_row(following) if is_new else None
+
+    def decide(self, decision: Decision, visit: int) -> Branch | None:
+        """Return the branch that holds. What an earlier branch ruled out counts as answered with no."""
+        answers = dict(self.memory.answers)
+        for name in self.ruled_out:
+            answers[name] = (*answers.get(name, ()), *[False] * visit)
+        memory = evolve(self.memory, answers=answers) if self.ruled_out else self.memory
+        branch = PlainEvaluator().decide(self.other, memory, decision, visit, self.decided)
+        self.ruled_out.update(branch.meniadakan if branch else ())
+        return branch
 
     def told(
         self, decision: Decision | None, row: str, visit: int, here: str | None, there: str | None, article: Article

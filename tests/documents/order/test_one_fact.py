@@ -98,3 +98,22 @@ def test_the_bond_is_measured_against_the_rounded_contract(bond, level):
 def test_a_contract_above_the_pagu_blocks():
     case = build_works({"isian.kontrak.nilai": 1_200_000_000, "isian.jadwal.pengumuman": "2026-04-06"}, year=2026)
     assert find_levels(case)["harga-pemenang-di-atas-pagu"] == "salah"
+
+
+@pytest.mark.parametrize(
+    ("sample", "place", "value"),
+    [
+        ("proses-utama/pengadaan-lengkap-jalan", "ba-evaluasi.tanggal_pembukaan", "2020-04-16"),
+        ("proses-utama/pengadaan-lengkap-jalan", "bast-pertama.nilai_retensi", 139_754_000),
+        ("pelaksanaan-kontrak/kontrak-sampai-pembayaran", "ba-uang-muka.nilai", 79_199_000),
+        ("pelaksanaan-kontrak/kontrak-sampai-pembayaran", "surat-jaminan[1].nilai", 19_799_000),
+        ("pelaksanaan-kontrak/kontrak-sampai-pembayaran", "surat-jaminan[1].nomor_jaminan", "JP-71"),
+        ("pelaksanaan-kontrak/kontrak-diputus", "usulan-daftar-hitam.nomor_pemutusan", "71/2020"),
+        ("pelaksanaan-kontrak/kontrak-diputus", "usulan-daftar-hitam.tanggal_pemutusan", "2020-09-16"),
+        ("pelaksanaan-kontrak/surat-perintah-kerja", "kontrak.bentuk", "kuitansi"),
+    ],
+)
+def test_a_repeated_value_that_differs_is_found(sample, place, value):
+    case = load_sample(sample)
+    assert "satu-fakta-dua-nilai" not in find_levels(case)
+    assert find_levels(with_values(case, {f"isian.{place}": value}))["satu-fakta-dua-nilai"] == "periksa"

@@ -125,7 +125,7 @@ def test_the_copy_that_the_tests_spoil_is_good(tmp_path: Path, tables: tuple[str
             "      - {id: bapp}\n      - {id: laporan-pelaksanaan-pemilihan,",
             "dokumen `bapp` tidak dinamai kolom Output dan tanpa kutipan",
         ),
-        (REPORT, '            lanjut: "5"\n', "", "kunci wajib `lanjut` tidak ada"),
+        (REPORT, f"            {YES}\n", "", "kunci wajib `jika` tidak ada"),
         # Conditions that mean nothing, or that cannot be evaluated everywhere.
         (REPORT, YES, "jika: laporan_disetujui = 1", "jenis `ya-tidak` tidak dapat dibandingkan dengan `jumlah`"),
         (REPORT, YES, "jika: laporan_disetujui == ya", "di kolom 20"),

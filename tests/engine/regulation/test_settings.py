@@ -213,7 +213,7 @@ RIGHT = "`- {id: kuorum_penawaran, nilai: 1}`"
         ("parameter", ENTRY % "nilai: 2, dasar: Perbup 5/2026", 2, 'dasar_hukum: "Perbup 5/2026"'),
         ("parameter", ENTRY % TERMS, 2, "tidak mengubah apa pun"),
         ("parameter", ENTRY % f"nilai: 2, {TERMS}" + f"- {{id: kuorum_penawaran, nilai: 1, {TERMS}}}", 3, "dua kali"),
-        ("parameter", "sejak: 2027-01-01\n" + ENTRY % "nilai: 2", 1, "setiap butir"),
+        ("parameter", "sejak: 2027-01-01\n" + ENTRY % "nilai: 2", 1, "Tambahkan `dasar_hukum:`"),
         ("tender", branches(f"aturan: kuorum-penawaran-kurang, jika: jumlah < 2, {TERMS}"), 7, "cabang[1].jika"),
         ("tender", branches(f"aturan: kuorum-penawaran-kurang, jika: x, {TERMS}", row="9"), 5, "tidak ada"),
     ],
