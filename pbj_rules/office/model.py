@@ -513,7 +513,7 @@ class Office:
         from pbj_rules.documents.checks.parameters import list_changed_limits
 
         regulation = self.engine.ruling(case).regulation
-        limits = tuple(list_changed_limits(regulation, self.library, case).items())
+        limits = list_changed_limits(regulation, self.library, case)
         if limits != case.limits:
             case = evolve(case, limits=limits)
         if not case.isian and not case.paket.get("metode"):

@@ -120,6 +120,8 @@ def list_files(directory: Path, pattern: str) -> list[Path]:
 
 def is_whole_regulation(head: bytes, *, has_roles: bool) -> bool:
     """Return whether rules with this ``regulasi.yaml`` stand alone, and do not merely say what differs."""
+    if re.search(rb"(?m)^sop:", head):  # the first format lists its tables
+        return True
     return has_roles and re.search(rb"""(?m)(?:^(?:\xef\xbb\xbf)?|[{,] *)["']?dasar["']? *:""", head) is None
 
 

@@ -14,6 +14,7 @@ from pbj_rules.documents.schedule.planning import Time
 from pbj_rules.engine.analysis.enumerating import Enumeration
 from pbj_rules.engine.regulation.decisions import Decision
 from pbj_rules.engine.regulation.flow import find_reachable, successors
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Bypass, Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.errors import PbjError, Problem
@@ -27,6 +28,7 @@ def list_author_warnings(regulation: Regulation, folder: Path) -> Iterator[Probl
     prover = Prover(regulation, Enumeration(regulation))
     for bypass in regulation.bypasses:
         yield from _describe_bypass(bypass, prover.witnesses)
+    yield from _find_idle_changes(regulation)
     for sop in regulation.sop.values():
         reached = find_reachable([sop.first.id], lambda row_id: successors(regulation.row(row_id)))
         for row in sop.baris.values():
@@ -42,6 +44,23 @@ def list_author_warnings(regulation: Regulation, folder: Path) -> Iterator[Probl
                 ]
                 for message, remedy in _prove_decision(prover, row, number) if own else ():
                     yield Problem(message, *own[0], f"baris {row.id}", remedy=remedy)
+
+
+def _find_idle_changes(regulation: Regulation) -> Iterator[Problem]:
+    """A number that its rows no longer read, or a row's time whose limit is a parameter, changes less than it seems."""
+    shipped = shipped_regulations().get(regulation.id)
+    for name, parameter in shipped.parameter.items() if shipped else ():
+        setting = regulation.setelan.get(("parameter", name))
+        if setting and parameter.baris and name in regulation.parameter and not regulation.parameter[name].baris:
+            message = f"`{name}` diubah, tetapi tidak lagi dibaca cabang mana pun"
+            yield Problem(message, setting.file, setting.line, remedy="pakai parameter itu dalam `jika`")
+    for bound in regulation.tenggat.values():
+        row, enacted = regulation.row(bound.baris), shipped.find_row(bound.baris) if shipped else None
+        deadline = bound if bound.parameter else regulation.tenggat.get("".join(bound.sejak[:1]), bound)
+        is_set = ("parameter", deadline.parameter) in regulation.setelan
+        if deadline.parameter and enacted and row.waktu != enacted.waktu and not is_set:
+            message = f"waktu baris ini diubah, tetapi tenggat `{deadline.id}` tetap {deadline.lama} hari"
+            yield Problem(message, *row.duration_at, f"baris {row.id}", remedy=f"ubah parameter `{deadline.parameter}`")
 
 
 def _list_places(row: Row, decision: Decision, regulation: Regulation) -> Iterator[Position]:
@@ -81,6 +100,8 @@ def _find_hidden_outputs(row: Row, regulation: Regulation) -> Iterator[Problem]:
     is_as_printed = row.output_at[0] == row.papers_at[0] == regulation.sop[row.sop].file
     if is_as_printed and any(item.dokumen not in made for item in row.output):  # it may pass on another row's paper
         made |= {paper.id for other in regulation.rows() for paper in other.dokumen}
+        if regulation.pengecualian:  # that row may be repealed; the regulation beneath is checked too
+            return
     for name in dict.fromkeys(item.dokumen for item in row.output if item.dokumen not in made):
         message = f"`dokumen` menutupi `output`: naskah `{name}` tidak lagi dibuat"
         remedy = f"tambahkan `{{id: {name}}}` pada `dokumen`"

@@ -14,7 +14,14 @@ from pbj_rules.engine.regulation.vocabulary import Parameter
 from pbj_rules.errors import RuleError
 from pbj_rules.values.money import Money
 
-__all__ = ["find_parameter", "find_settings", "list_changed_limits", "list_limits", "list_parameters"]
+__all__ = [
+    "find_parameter",
+    "find_settings",
+    "list_changed_limits",
+    "list_limit_bases",
+    "list_limits",
+    "list_parameters",
+]
 
 
 def list_parameters(regulation: Regulation) -> dict[str, Parameter]:
@@ -31,9 +38,11 @@ def find_parameter(regulation: Regulation, laws: Mapping[str, Regulation], case:
     return found.nilai if found is not None else None
 
 
-def list_changed_limits(regulation: Regulation, laws: Mapping[str, Regulation], case: Case) -> dict[str, Money]:
+def list_changed_limits(
+    regulation: Regulation, laws: Mapping[str, Regulation], case: Case
+) -> tuple[tuple[str, Money, str], ...]:
     """Return the numbers of a case's papers that are not the shipped ones of its day, for `Case.limits`."""
-    changed: dict[str, Money] = {}
+    changed: dict[str, tuple[Money, str]] = {}
     shipped = shipped_regulations()
     if regulation.id not in shipped or regulation.versi != shipped[regulation.id].versi:
         names = (*regulation.parameter, *(name for sort, name in regulation.setelan if sort == "parameter"))
@@ -44,13 +53,29 @@ def list_changed_limits(regulation: Regulation, laws: Mapping[str, Regulation], 
                 continue
             limit = parameter.nilai if parameter.diketatkan is None else parameter.diketatkan
             if limit != enacted.get(name):
-                changed[name] = limit
-    return changed | dict(case.parameter)
+                changed[name] = (limit, _cite_change(parameter))
+    changed |= {name: (number, "ketentuan paket ini") for name, number in case.parameter.items()}
+    return tuple((name, *change) for name, change in changed.items())
+
+
+def _cite_change(parameter: Parameter) -> str:
+    """Empty for a number that merely belongs to another law than that of the day."""
+    setting = parameter.citation.setelan
+    if setting is not None and setting.dasar_hukum and parameter.diketatkan is None:
+        return setting.dasar_hukum
+    return "ketentuan kantor ini" if setting or parameter.diketatkan is not None else ""
+
+
+def list_limit_bases(case: Case) -> dict[str, str | None]:
+    """Return what a paper cites for each parameter in place of its article; None where that article holds."""
+    return dict.fromkeys(list_limits(case)) | {name: basis for name, _, basis in case.limits if basis}
 
 
 def list_limits(case: Case) -> dict[str, Money]:
     """Return every parameter as the papers of a prepared case read it."""
-    return _list_enacted(in_force(shipped_regulations(), case.tanggal)[0]) | dict(case.limits)
+    return _list_enacted(in_force(shipped_regulations(), case.tanggal)[0]) | {
+        name: number for name, number, _ in case.limits
+    }
 
 
 @cache

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from attrs import asdict, define, field
 
-from pbj_rules.documents.checks.parameters import list_limits
+from pbj_rules.documents.checks.parameters import list_limit_bases, list_limits
 from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.declared import BIDDERS, Fields, entry_at, key_of
 from pbj_rules.documents.fields.filling import Filler
@@ -328,6 +328,7 @@ class CaseVariables:
             "pemenang_keluar": [],
             "penilaian": bids.terms,
             "menurut_aturan": list_limits(self.case),
+            "dasar_aturan": list_limit_bases(self.case),
             "jenis_pengadaan": self._word(package["jenis"]),
             **_describe_day(self.case),
             **{name: _describe_closing(one) for name, one in self._closings.items()},

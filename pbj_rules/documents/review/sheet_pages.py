@@ -143,10 +143,12 @@ class SheetPages:
 
     @cached_property
     def _decisions(self) -> dict[str, Keputusan]:
-        """The decisions that choose words of a paper, by the mark that their statements carry."""
+        """The decisions that choose words of a paper or rest on an amendment, by their mark in statements."""
         sources = " ".join(one.sumber for review in self.reviews for one in review.statements if one.asal == RULES)
         marked = {f"{one.id} = {one.nilai} ({one.baris},": one for one in self.result.keputusan}
-        return {mark: one for mark, one in marked.items() if mark in sources}
+        bases = {setting.dasar_hukum for setting in self.regulation.setelan.values()}
+        amended = [decision for decision in marked.values() if decision.sumber and decision.sumber.pasal in bases]
+        return {mark: decision for mark, decision in marked.items() if mark in sources or decision in amended}
 
     def _name_decision(self, decision: Keputusan) -> str:
         return CaseTeller(self.regulation).named(decision).judul

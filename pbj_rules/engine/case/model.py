@@ -54,7 +54,7 @@ class Case:
         timeline: The deadlines that follow from its dates. `Office.prepare` adds it; a file never holds it.
         screened: What issued papers took from the blacklist, which counts before today's list. Not in a file either.
         turns: The id and position of issued papers, and how many winners had left before each. Nor is this.
-        limits: The parameters that its rules or its own settings change, for its papers. Added like ``timeline``.
+        limits: The parameters that its rules or its own settings change, with the basis. Added like ``timeline``.
     """
 
     kasus: str = key(Text(longest=200), "nama kasus")
@@ -78,7 +78,7 @@ class Case:
     timeline: Timeline | None = field(default=None, eq=False)
     screened: tuple[ScreenedBidder, ...] = ()
     turns: tuple[tuple[tuple[str, int], int], ...] = ()
-    limits: tuple[tuple[str, Money], ...] = field(default=(), eq=False)
+    limits: tuple[tuple[str, Money, str], ...] = field(default=(), eq=False)
 
     from_file = OldMember("model.from_file")
     from_mapping = OldMember("model.from_mapping")

@@ -81,6 +81,9 @@ class CaseTeller:
     def grounds(self, of: Keputusan | Dokumen) -> dict[str, str]:
         """The words that a decision or a paper rests on, whose they are, and how surely they say it."""
         source = of.sumber if isinstance(of, Keputusan) else None
+        if source is not None and source.regulasi == "kantor" and source.pasal in self.regulation.amended_title:
+            quoted = {} if source.pasal in source.kutipan else {"bunyi peraturan": f"“{source.kutipan}”"}
+            return {**quoted, "isinya": source.isi, "dasar": f"{of.dasar}, yaitu menurut {source.pasal}"}
         if isinstance(of, Keputusan) and source is not None and of.rumusan != of.kutipan:
             if source.regulasi == "kantor":
                 return {"isinya": source.isi, "dasar": _BY_OFFICE}

@@ -60,6 +60,8 @@ def tokens_of(text: str, *, of_check: bool = False) -> tuple[Token, ...]:
         if found is None and text[position] == "." and text[position - 1 : position].isdigit():
             remedy = "tulis bilangan tanpa titik dan tanpa Rp, mis. 2500000000"
             raise ConditionError("bilangan ini memuat titik", position + 1, remedy=remedy)
+        if found is None and text.startswith("Rp", position):
+            raise ConditionError("syarat ini memuat Rp", position + 1, remedy="tulis angkanya saja, mis. 2500000000")
         if found is None:
             raise ConditionError(
                 f"tanda `{text[position]}` tidak dikenal",

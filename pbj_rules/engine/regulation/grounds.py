@@ -56,7 +56,9 @@ def ground_problems(regulation: Regulation) -> Iterator[Problem]:
     """Every quotation of a check that does not stand where it says."""
     for ground in regulation.dasar_pemeriksaan.values():
         for passage in ground.menurut:
-            if source_of(passage, regulation) is None:
+            row = regulation.find_row(passage.tempat)
+            is_amended = row is not None and any(row.id in act.baris for act in regulation.list_acts())
+            if source_of(passage, regulation) is None and not is_amended:
                 yield Problem(
                     f"kutipan ini tidak ada di {passage.tempat}: “{passage.kutipan:.120}”",
                     ground.file,

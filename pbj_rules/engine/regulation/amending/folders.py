@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator
 from pathlib import Path
 from typing import Final
 
 from attrs import evolve
 
 from pbj_rules.engine.regulation.citations import AmendingAct
-from pbj_rules.engine.regulation.differences import RULES, Differences
+from pbj_rules.engine.regulation.differences import GONE, RULES, Differences
 from pbj_rules.engine.regulation.files import FILES, SOP_FILE, Files, unread_files
 from pbj_rules.errors import Problem, collect_problems
 from pbj_rules.inputs import Node
@@ -54,7 +54,7 @@ def read_folder(directory: Path, problems: list[Problem]) -> Files:
 
 def _read_amendment(node: Node, problems: list[Problem]) -> Iterator[tuple[AmendingAct, Files]]:
     if isinstance(node.value.get("sop", node).value, str):  # written as the one table that it changes
-        table = _select(node, SOP_FILE.record.fields)
+        table = _select(node, (*SOP_FILE.record.fields, GONE))
         rest = {key: child for key, child in node.value.items() if key not in table.value}
         node = evolve(node, value=rest | {"sop": Node([table], node.line)})
     amendment, found = read_shape(_HEADING, _select(node, _HEADING.record.fields), node.file)
@@ -95,5 +95,5 @@ def _list_parts(node: Node) -> dict[str, Node]:
     return {name: part for name, part in parts.items() if part.value}
 
 
-def _select(node: Node, keys: Mapping[str, object]) -> Node:
+def _select(node: Node, keys: Container[str]) -> Node:
     return evolve(node, value={key: child for key, child in node.value.items() if key in keys})

@@ -41,7 +41,9 @@ class Wiring:
         """``entries`` gains the label at which a call for each displaced row now enters."""
         sop = table.value["sop"].value
         heirs = {row.partition("/")[2]: heir for row, heir in self.heirs.items() if row.startswith(f"{sop}/")}
-        rows = [_redirect(row, heirs) for row in table.value["baris"].value]
+        rows = []
+        for row in table.value["baris"].value:  # where a row would lead to itself, the author must choose
+            rows.append(_redirect(row, {gone: heir for gone, heir in heirs.items() if heir != _get_label(row)}))
         labels = [_get_label(row) for row in rows]
         unnamed = [
             label for label in labels if f"{sop}/{label}" in self.inserted and not self._is_named(sop, label, rows)
@@ -84,8 +86,8 @@ def list_targets(node: Node) -> Iterator[str]:
             yield from list_targets(child)
     elif isinstance(node.value, dict):
         if "lanjut" in node.value:
-            onward = node.value["lanjut"]
-            yield str(onward.value.get("baris", onward).value if isinstance(onward.value, dict) else onward.value)
+            onward = node.value["lanjut"].plain()
+            yield str(onward.get("baris") if isinstance(onward, dict) else onward)
         for key in node.value.keys() & {"keputusan", "cabang"}:
             yield from list_targets(node.value[key])
 
