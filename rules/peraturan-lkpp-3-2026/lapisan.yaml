@@ -1122,6 +1122,13 @@ pengecualian:
       dasar_pemeriksaan:
         - {id: pedoman-negosiasi-cadangan, menurut: [{tempat: Lampiran I 4.2.10 huruf a, kutipan: *tanpa-kesepakatan}]}
       pemeriksaan:
+        - id: tanggal-pengumuman-berbeda
+          tingkat: periksa
+          dasar: [naskah]
+          bila: >-
+            tanggal_pengumuman != pengumuman-tender.tanggal dan tidak ada pengumuman-prakualifikasi.tanggal
+            dan (ada pengumuman-tender.diketik.tanggal atau ada t dalam jadwal-pemilihan.tahapan dengan ada t.jam_mulai)
+          pesan: "Pemilihan dijawab diumumkan {tanggal_pengumuman}, tetapi pengumumannya bertanggal {pengumuman-tender.tanggal}."
         - id: seleksi-gagal-sebelum-cadangan
           tingkat: periksa
           dasar: [pedoman-negosiasi-cadangan]

@@ -1158,6 +1158,18 @@ pemeriksaan:
         pesan: "{n.judul} bertanggal {n.tanggal}, sebelum serah terima dari penyedia {bast-pertama.tanggal}."
       - bila: ba-evaluasi.tanggal < pengumuman-hasil-teknis.tanggal
         pesan: "Evaluasi selesai {ba-evaluasi.tanggal}, sebelum hasil teknisnya diumumkan {pengumuman-hasil-teknis.tanggal}."
+      - setiap: n dalam hps
+        bila: n.ke = 1 dan pengumuman-tender.tanggal < n.diketik.tanggal
+        pesan: "Pemilihan diumumkan {pengumuman-tender.tanggal}, sebelum HPS ditetapkan {n.tanggal}."
+      - setiap: n dalam jadwal-pemilihan
+        bila: n.ke = 1 dan pengumuman-tender.tanggal < n.tanggal
+        pesan: "Pemilihan diumumkan {pengumuman-tender.tanggal}, sebelum jadwalnya ditetapkan {n.tanggal}."
+      - setiap: n dalam ba-pembayaran
+        bila: n.tagihan_tanggal < kontrak.tanggal
+        pesan: "Tagihan bertanggal {n.tagihan_tanggal}, sebelum kontraknya ditandatangani {kontrak.tanggal}."
+      - setiap: n dalam bast-pertama
+        bila: n.diketik.pemeliharaan_mulai < n.tanggal
+        pesan: "Masa pemeliharaan dimulai {n.pemeliharaan_mulai}, sebelum serah terima pertama {n.tanggal}."
       - bila: undangan-langsung.tanggal < survei-harga.tanggal
         pesan: "Calon penyedia diundang {undangan-langsung.tanggal}, sebelum harganya disurvei {survei-harga.tanggal}."
       - bila: catatan-metode.tanggal < penilaian-katalog.tanggal
@@ -1175,6 +1187,8 @@ pemeriksaan:
     temuan:
       - bila: b.tanggal_sanggah_banding < b.tanggal_jawaban_sanggah
         pesan: "Sanggah banding diajukan {b.tanggal_sanggah_banding}, sebelum sanggahnya dijawab {b.tanggal_jawaban_sanggah}."
+      - bila: ada b.penyanggah dan ada jawaban-sanggah.penyanggah dan tidak ada s dalam jawaban-sanggah dengan (s.penyanggah = b.penyanggah)
+        pesan: "{b.penyanggah} mengajukan sanggah banding, tetapi tidak tercatat menyanggah."
       - bila: ada b.tanggal_jawaban_sanggah dan ada jawaban-sanggah.tanggal dan tidak ada s dalam jawaban-sanggah dengan (s.tanggal = b.tanggal_jawaban_sanggah)
         pesan: "Jawaban sanggah banding merujuk jawaban sanggah tanggal {b.tanggal_jawaban_sanggah}, padahal surat itu bertanggal {jawaban-sanggah.tanggal}."
       - bila: >-
@@ -1209,18 +1223,16 @@ pemeriksaan:
       - setiap: n dalam bast-pertama
         bila: n.diketik.nilai_retensi != n.dihitung.nilai_retensi
         pesan: "Retensi diketik {n.nilai_retensi}, tetapi menurut kontrak {n.dihitung.nilai_retensi}."
-      - setiap: n dalam jawaban-sanggah-banding
-        bila: n.diketik.nomor_jawaban_sanggah != n.dihitung.nomor_jawaban_sanggah
-        pesan: "Nomor jawaban sanggah diketik {n.nomor_jawaban_sanggah}, tetapi menurut suratnya {n.dihitung.nomor_jawaban_sanggah}."
-      - setiap: n dalam jawaban-sanggah-banding
-        bila: n.diketik.tanggal_jawaban_sanggah != n.dihitung.tanggal_jawaban_sanggah
-        pesan: "Tanggal jawaban sanggah diketik {n.tanggal_jawaban_sanggah}, tetapi menurut suratnya {n.dihitung.tanggal_jawaban_sanggah}."
       - setiap: n dalam usulan-daftar-hitam
         bila: n.diketik.nomor_pemutusan != n.dihitung.nomor_pemutusan
         pesan: "Nomor pemutusan diketik {n.nomor_pemutusan}, tetapi menurut suratnya {n.dihitung.nomor_pemutusan}."
       - setiap: n dalam usulan-daftar-hitam
         bila: n.diketik.tanggal_pemutusan != n.dihitung.tanggal_pemutusan
         pesan: "Tanggal pemutusan diketik {n.tanggal_pemutusan}, tetapi menurut suratnya {n.dihitung.tanggal_pemutusan}."
+      - bila: >-
+          bast-akhir.pengembalian memuat "membayarkan retensi" dan bast-akhir.nilai_retensi > Rp0
+          dan ada ba-pembayaran.retensi dan tidak ada p dalam ba-pembayaran dengan (p.retensi > Rp0 atau p.retensi_dibayarkan > Rp0)
+        pesan: "Serah terima akhir menjanjikan pembayaran retensi {bast-akhir.nilai_retensi}, tetapi tidak ada pembayaran yang menahannya. Jangan dibayar dua kali."
       - bila: ada spk.diketik.undangan dan tidak spk.undangan memuat undangan-langsung.nomor
         pesan: "SPK merujuk undangan {spk.undangan}, tetapi undangannya bernomor {undangan-langsung.nomor}."
       - bila: ada spk.diketik.bahpl dan tidak spk.bahpl memuat ba-hasil-langsung.nomor
@@ -1750,8 +1762,11 @@ pemeriksaan:
   - id: penolakan-pa-tanpa-alasan
     tingkat: periksa
     dasar: [naskah]
-    bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = menolak dan tidak ada ba-penetapan-pemenang.alasan_penolakan
-    pesan: "PA menolak usulan pemenang, tetapi alasannya belum ditulis dalam naskah penetapan."
+    temuan:
+      - bila: ada ba-penetapan-pemenang.tanggal dan jawaban_pa = menolak dan tidak ada ba-penetapan-pemenang.alasan_penolakan
+        pesan: "PA menolak usulan pemenang, tetapi alasannya belum ditulis dalam naskah penetapan."
+      - bila: ada ba-penetapan-pemenang.diketik.alasan_penolakan dan (tidak ada jawaban_pa atau jawaban_pa != menolak)
+        pesan: "Alasan penolakan diketik, tetapi jawaban PA belum dicatat sebagai menolak, sehingga naskah ini menetapkan pemenang."
   - id: pa-belum-menjawab
     tingkat: periksa
     dasar: [naskah]

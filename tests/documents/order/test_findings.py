@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import with_values
 from tests.app.web.forms import load_sample
 from tests.documents.checks.packages import changed
-from tests.documents.order.cases import build_goods, build_works, find_day, find_levels
+from tests.documents.order.cases import OFFICE, build_goods, build_works, find_day, find_levels
 
 pytestmark = pytest.mark.slow
 
@@ -107,3 +107,35 @@ def test_a_failed_negotiation_warns_while_a_reserve_remains(bids):
     changes = {"sop": "tender-seleksi", "paket.jenis": "konsultansi", "paket.metode": "seleksi"}
     changes |= {"isian.penetapan-metode.metode_evaluasi": "biaya terendah", "fakta.negosiasi_tercapai": False}
     assert ("seleksi-gagal-sebelum-cadangan" in find_levels(build_goods(changes, bids))) == (bids == 2)
+
+
+@pytest.mark.parametrize(
+    ("sample", "place", "value", "words"),
+    [
+        ("proses-utama/tender-jadwal-spse", "hps.tanggal", "2026-09-09", "sebelum HPS ditetapkan"),
+        ("proses-utama/tender-jadwal-spse", "jadwal-pemilihan.tanggal", "2026-09-25", "sebelum jadwalnya ditetapkan"),
+        (
+            "proses-utama/pengadaan-lengkap-jalan",
+            "bast-pertama.pemeliharaan_mulai",
+            "2020-09-01",
+            "pemeliharaan dimulai",
+        ),
+        (
+            "proses-utama/pengadaan-lengkap-jalan",
+            "ba-pembayaran[1].tagihan_tanggal",
+            "2020-04-01",
+            "sebelum kontraknya",
+        ),
+        ("mulai/pemenang-oleh-pa", "ba-penetapan-pemenang.alasan_penolakan", "Harga tidak wajar", "belum dicatat"),
+        (
+            "tender-seleksi/sanggah-banding-dengan-naskah-lengkap",
+            "jawaban-sanggah-banding.penyanggah",
+            "PT Contoh Lain",
+            "tidak tercatat menyanggah",
+        ),
+    ],
+)
+def test_a_value_that_the_rest_of_the_case_refutes_is_found(sample, place, value, words):
+    case = load_sample(sample)
+    assert words not in str(OFFICE.check(case))
+    assert words in str(OFFICE.check(with_values(case, {f"isian.{place}": value})))
