@@ -6,7 +6,7 @@ import pytest
 
 from pbj_rules import EvaluationError
 from pbj_rules.cli.main import main
-from tests.engine.regulation.test_settings import CITED, TERMS, branches, open_office, tender
+from tests.engine.regulation.test_settings import BASIS, TERMS, branches, open_office, tender
 
 QUORUM = f"parameter: [{{id: kuorum_penawaran, nilai: 2, {TERMS}}}]"
 
@@ -24,7 +24,7 @@ def test_prove_finds_the_gap_of_a_later_period(tmp_path, capsys):
 
 
 @pytest.mark.parametrize(
-    ("day", "value", "said"), [("2026-12-31", 3, "berubah pada 1 Januari 2027"), ("2027-01-01", 2, CITED)]
+    ("day", "value", "said"), [("2026-12-31", 3, "berubah pada 1 Januari 2027"), ("2027-01-01", 2, BASIS)]
 )
 def test_export_has_the_rules_of_the_day(tmp_path, day, value, said):
     open_office(tmp_path, parameter=QUORUM)
@@ -55,6 +55,6 @@ def test_check_names_conflicts_and_fails_on_a_missaved_file(tmp_path, capsys, mo
     (tmp_path / "aturan/pemeriksaan.yaml.txt").touch()
     assert main(["check", "--kantor", str(tmp_path)]) == 2
     out, error = capsys.readouterr()
-    assert f"{CITED}, tetapi 1 penawaran menurut Pasal 51" in out
+    assert f"{BASIS}, tetapi 1 penawaran menurut Pasal 51" in out
     assert "menjadi pemeriksaan.yaml" in error
     assert "1 kesalahan" in error

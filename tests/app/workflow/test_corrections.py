@@ -51,7 +51,7 @@ def test_a_receipt_pays_the_order_as_it_was_issued(desk, program):
         issued = program.post(f"/api/kasus/{number}/naskah/{paper}/terbit").json()
         assert "mengikuti `nota-pesanan`" in issued["peringatan"][0]
     assert set(re.findall(r"2[23]\.\d00\.000", read_words(desk, number, "kuitansi"))) == {"22.200.000"}
-    assert list_pending(desk, number) == SET[:1]
+    assert list_pending(desk, number) == ["nota-pesanan", "kuitansi"]  # a receipt prices the delivered rows
     assert [one.id for one in desk.corrections.list_affected(number, SET[0])] == ["kuitansi"]  # no other has a price
     assert "peringatan" not in program.patch(f"/api/kasus/{number}", json={PRICE: 2_220_000}).json()
 

@@ -142,8 +142,9 @@ def test_a_bond_is_proposed_above_the_limit_of_every_law(engine: Engine) -> None
     fields = load_yaml((templates_directory() / "isian/sppbj.yaml").read_text("utf-8"))
     conditions = [row.get("bila", {}) for row in fields["turunan"]["diwajibkan"]["tabel"]["baris"]]
     (limit,) = (one["pemenang.harga"]["di_atas"] for one in conditions if "pemenang.harga" in one)
+    assert limit == "menurut_aturan.batas_jaminan_pelaksanaan"
     parameters = [law.parameter.get("batas_jaminan_pelaksanaan") for law in engine.regulations.values()]
-    assert {one.nilai for one in parameters if one} == {limit}
+    assert {one.nilai for one in parameters if one} == {200_000_000}
 
 
 def test_the_minutes_of_the_result_name_the_papers_so_far_where_nobody_sums_up(render: Render) -> None:

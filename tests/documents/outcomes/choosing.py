@@ -53,7 +53,7 @@ def list_values(law: str, sop: str) -> dict[str, list[str]]:
     table = OFFICE.engine.regulations[law].sop.get(sop)
     for row in table.baris.values() if table else ():
         for decision in row.keputusan:
-            values[decision.id] = list(dict.fromkeys(branch.nilai for branch in decision.cabang))
+            values[decision.id] = list(dict.fromkeys(branch.nilai for branch in decision.cabang if branch.dicatat))
     return values
 
 

@@ -7,7 +7,7 @@ from functools import cache
 
 import pytest
 
-from pbj_rules import Office
+from pbj_rules import Engine, Office
 from pbj_rules.documents.ooxml.list_numbers import number_paragraphs
 from pbj_rules.runtime.resources import default_profile, samples_directory, templates_directory
 from pbj_rules.values.formatting import rupiah
@@ -291,7 +291,8 @@ def test_no_clause_is_cited_for_what_the_contract_does_not_govern(paper, change)
 
 def test_the_contract_is_critical_where_the_progress_report_finds_it_so():
     declared = load_yaml((templates_directory() / "isian/ba-pemeriksaan-termin.yaml").read_text(encoding="utf-8"))
-    assert declared["turunan"]["batas_kritis"]["menurut"]["sejak"] == {"0": 10, "70,01": 5}
+    names = re.findall(r"menurut_aturan\.(\w+)", str(declared["turunan"]["batas_kritis"]))
+    assert [Engine.default().regulation.parameter[name].nilai for name in names] == [70, 5, 10]
     text = read(load_sample("kontrak-diputus"), "kontrak")
     assert re.findall(r"mencapai (\d+)% .* (paling tinggi|melebihi) 70%", text) == [
         ("10", "paling tinggi"),
