@@ -83,7 +83,7 @@ def test_every_branch_paper_and_transition_is_altered(engine: Engine, altered: t
         for paper in row.dokumen:
             where = f"dokumen {paper.id} di baris {row.id}"
             assert {("dokumen", where), ("kutipan", where)} <= places
-    assert {("ambang", f"parameter {name}") for name in engine.regulation.parameter} <= places
+    assert {("ambang", f"parameter {number.id}") for number in engine.regulation.list_deciding_parameters()} <= places
 
 
 def test_a_condition_is_altered_in_every_place(engine: Engine) -> None:

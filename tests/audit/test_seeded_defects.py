@@ -284,7 +284,7 @@ def test_every_swap_of_branches_and_every_step_of_a_threshold_is_found_by_a_scen
 ) -> None:
     tried = 0
     for mutant in altered:
-        swapped = "↔" in mutant.ubahan
+        swapped = "↔" in mutant.ubahan and not mutant.tak_tampak
         if swapped or (mutant.jenis == "ambang" and mutant.tempat.startswith("parameter")):
             assert scenarios.notice(mutant.regulation, mutant.baris), (mutant.tempat, mutant.ubahan)
             tried += 1

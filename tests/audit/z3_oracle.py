@@ -162,7 +162,8 @@ class Smt:
             case Kind.FLAG:
                 return z3.Or(self.term(name) == 0, self.term(name) == 1)
             case Kind.CHOICE:
-                return z3.Or(*(self.term(name) == self.number(word) for word in name.type.values))
+                is_word = z3.Or(*(self.term(name) == self.number(word) for word in name.type.values))
+                return is_word if name.wajib else z3.If(self.given(name), is_word, self.term(name) == -1)
             case _:
                 low, high = bounds_of(self.regulation, name)
                 return z3.And(self.term(name) >= low, self.term(name) <= high)

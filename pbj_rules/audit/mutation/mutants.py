@@ -30,6 +30,7 @@ DOCUMENT: Final = "dokumen"
 CITATION: Final = "kutipan"
 _ALTERED: Final = "kata-kata yang tidak tertulis"
 _SHOWN: Final = "hasil kasus tidak memuat dasar ini; ia hanya ditampilkan, tidak dijalankan"
+_UNRECORDED: Final = "cabang ini tidak dicatat dalam hasil kasus"
 _OVERRULED: Final = "setara: setiap baris sesudahnya menetapkan statusnya sendiri"
 
 
@@ -92,6 +93,7 @@ class _RowMutants:
 
     def branch(self, number: int, decision: Decision, place: int, branch: Branch) -> Iterator[Mutant]:
         where = f"cabang {branch.aturan}"
+        hidden = "" if branch.dicatat else _UNRECORDED
 
         def row(**parts: Any) -> Row:
             cabang = _evolve_item(decision.cabang, place, **parts)
@@ -109,11 +111,11 @@ class _RowMutants:
             yield self.mutant(TARGET, where, f"lanjut {branch.lanjut} → {target}", row(lanjut=target))
         for value in dict.fromkeys(other.nilai for other in decision.cabang):
             if value != branch.nilai:
-                yield self.mutant(TARGET, where, f"nilai {branch.nilai} → {value}", row(nilai=value))
+                yield self.mutant(TARGET, where, f"nilai {branch.nilai} → {value}", row(nilai=value), tak_tampak=hidden)
         following = () if branch.lanjut == END else (branch.lanjut,)
         yield from self.statuses(branch.status, where, row, following)
         for citation, words in _altered_citations(branch.citation, self.regulation):
-            yield self.mutant(CITATION, where, words, row(citation=citation))
+            yield self.mutant(CITATION, where, words, row(citation=citation), tak_tampak=hidden)
 
     def swapped(self, number: int, decision: Decision) -> Iterator[Mutant]:
         """Two neighbouring branches that have each other's condition."""
@@ -121,7 +123,10 @@ class _RowMutants:
             cabang = _evolve_item(decision.cabang, place, jika=other.jika)
             cabang = _evolve_item(cabang, place + 1, jika=one.jika)
             row = evolve(self.row, keputusan=_evolve_item(self.row.keputusan, number, cabang=cabang))
-            yield self.mutant(TARGET, f"keputusan {decision.id}", f"{one.aturan} ↔ {other.aturan}", row)
+            hidden = "" if one.dicatat or other.dicatat or one.lanjut != other.lanjut else _UNRECORDED
+            yield self.mutant(
+                TARGET, f"keputusan {decision.id}", f"{one.aturan} ↔ {other.aturan}", row, tak_tampak=hidden
+            )
 
     def onward(self) -> Iterator[Mutant]:
         onward = self.row.lanjut

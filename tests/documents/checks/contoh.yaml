@@ -28,7 +28,7 @@
   salah: {kasus: barang, ubah: {'penyedia[3].penawaran.harga': 2360000000}}
   boleh: {kasus: konsultansi, ubah: {'penyedia[3].penawaran.harga': 11620000000}, karena: 'pada jasa konsultansi biaya boleh di atas HPS, lalu dinegosiasikan'}
 - pemeriksaan: harga-pemenang-di-atas-pagu
-  salah: {kasus: konsultansi, ubah: {'penyedia[1].penawaran.harga_negosiasi': 12100000000}}
+  salah: {kasus: konsultansi, ubah: {'penyedia[1].penawaran.harga_negosiasi': 12100000000, isian.kontrak.nilai: 12100000000}}
   boleh: {kasus: konsultansi, ubah: {'penyedia[1].penawaran.harga': 12080000000, 'penyedia[1].penawaran.harga_negosiasi': 11900000000}, karena: 'penawaran semula di atas pagu, hasil negosiasinya tidak'}
 - pemeriksaan: negosiasi-menaikkan-harga
   salah: {kasus: konsultansi, ubah: {'penyedia[1].penawaran.harga_negosiasi': 11280000000}}
