@@ -14,7 +14,7 @@ from typing import Any, Final
 from attrs import frozen
 from markupsafe import escape
 
-__all__ = ["CLOSE", "MARKED", "OPEN", "Blank", "Blanks", "MissingList", "PartlyBlank", "Withheld"]
+__all__ = ["ABSENT", "CLOSE", "MARKED", "OPEN", "Blank", "Blanks", "Missing", "MissingList", "PartlyBlank", "Withheld"]
 
 # Noncharacters: valid in XML, never in a text that people write (reading refuses them, see context).
 OPEN: Final = "\ufdd0"
@@ -126,6 +126,19 @@ class Withheld(str):
     """What a paper says in place of a value that it must not tell, whatever form that would have."""
 
     __slots__ = ()
+
+
+class Missing(Withheld):
+    """The text of a blank, where nothing keeps a list of blanks. It is false, and filters leave it alone."""
+
+    __slots__ = ()
+
+    def __bool__(self) -> bool:
+        return False
+
+
+# What a filter makes of an optional value that was left out.
+ABSENT: Final = Missing(f"[{DOTS}]")
 
 
 class MissingList(list[Any]):

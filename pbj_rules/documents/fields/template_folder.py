@@ -31,6 +31,7 @@ from pbj_rules.runtime.resources import (
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.declared import Fields
     from pbj_rules.documents.fields.definitions import Definitions
+    from pbj_rules.documents.fields.lineage import Lineage
     from pbj_rules.documents.fields.meanings import Meaning, Value
     from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.inputs import Node
@@ -147,6 +148,18 @@ class TemplateFolder:
 
             self._places[paper] = {value.key: value for value in values_in(self.names(paper))}
         return self._places[paper]
+
+    def follow_names(self, paper: str, names: Iterable[str]) -> tuple[str, ...]:
+        """Return dotted names of a paper's template, with the inputs of those that are derived."""
+        if paper not in self._lineages:
+            from pbj_rules.documents.fields.lineage import Lineage
+
+            self._lineages[paper] = Lineage(self.fields, paper, self.names(paper))
+        return self._lineages[paper].follow(names)
+
+    @cached_property
+    def _lineages(self) -> dict[str, Lineage]:
+        return {}
 
     @cached_property
     def _names(self) -> dict[str, Mapping[str, Meaning]]:

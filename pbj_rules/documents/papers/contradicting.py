@@ -131,6 +131,7 @@ def _list_printed(
     for part in parts:
         if part.code is None:
             read.update(find_reachable(names, part.variables, part.keys))
+    read = set(templates.follow_names(paper, read))
     found = (value_at(names, name) for name in read)
     printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
     for alias, role in stand_ins:

@@ -5,22 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, PartlyBlank, Withheld
+from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, Missing, PartlyBlank
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production, chosen
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
 
 __all__ = ["build_plain_context"]
-
-
-class _Missing(Withheld):
-    """The text of a blank, which our filters leave alone."""
-
-    __slots__ = ()
-
-    def __bool__(self) -> bool:
-        return False
 
 
 def build_plain_context(case: Case, profile: Profile, papers: Sequence[Production], name: str) -> dict[str, Any]:
@@ -36,7 +27,7 @@ def build_plain_context(case: Case, profile: Profile, papers: Sequence[Productio
 
 def _simplify(value: Any) -> Any:
     if isinstance(value, Blank):
-        return _Missing(value.text)
+        return Missing(value.text)
     if isinstance(value, PartlyBlank) or (isinstance(value, str) and OPEN in value):
         return MARKED.sub(r"\1", str(value))
     if isinstance(value, Mapping):

@@ -57,6 +57,9 @@ def statements_of(
             made[Statement("", hal, text, RULES, explainer.why(value.names))] = None
         else:
             statement = _from_case(value.names, value.item, text, origins)
+            inputs = origins.profile.templates.follow_names(origins.production.id, value.names)
+            if any(explainer.decisions(inputs)):
+                statement = evolve(statement, asal=RULES, sumber=explainer.why(inputs))
             made[evolve(statement, asal=UNFILLED) if MARKED.search(value.text) else statement] = None
     return tuple(made)
 

@@ -48,7 +48,9 @@ INSERT: Final = re.compile(r"<\?pbj-sisip ([0-9]+)\?>")
 _WHOLE_BLANK: Final = re.compile(f"({OPEN}[^{OPEN}{CLOSE}]*{CLOSE})|[{OPEN}{CLOSE}]")
 # docxtpl unescapes `{_{` after rendering, which must not touch a value.
 _PROTECTED: Final = str.maketrans({"_": "&#95;"})
-_TAKE_BLANKS: Final = frozenset({"capitalize", "d", "default", "lower", "title", "trim", "upper", *OWN_FILTERS})
+_TAKE_BLANKS: Final = frozenset(
+    {"atau", "capitalize", "d", "default", "diawali", "lower", "title", "trim", "upper", *OWN_FILTERS}
+)
 _ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
     **ATTRIBUTES,
     StyledText: ("add",),
@@ -96,6 +98,9 @@ class Run:
 
     def note(self, method: str, *arguments: Any) -> str:
         self.budget.spend(1)
+        if method == "commented":
+            value, site = arguments
+            return "".join((self.printout.decided(site), self.show(value, site), self.printout.end()))
         return self.show(*arguments) if method == "value" else str(getattr(self.printout, method)(*arguments))
 
     def show(self, value: Any, site: int = 0) -> str:

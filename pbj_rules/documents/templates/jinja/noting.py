@@ -10,7 +10,7 @@ from attrs import define, field
 from jinja2 import nodes
 
 from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, is_plain
-from pbj_rules.documents.templates.jinja.source_names import Scope, list_name, names_of, rule_names
+from pbj_rules.documents.templates.jinja.source_names import Scope, list_name, names_of
 
 __all__ = ["Noter"]
 
@@ -44,6 +44,7 @@ class Noter:
                 case nodes.Output():
                     node.nodes = [noted for part in node.nodes for noted in self._value(part, scope)]
                 case nodes.Assign(target=nodes.Name() as target):
+                    self._site(names_of(node.node, scope))
                     scope = {**scope, target.name: _name_list(node.node, scope)}
                 case nodes.If():
                     made.append(self._condition(node, scope))
@@ -57,6 +58,8 @@ class Noter:
                     of = _name_list(node.iter, scope)
                     name = node.target.name if isinstance(node.target, nodes.Name) else ""
                     inner = {**scope, name: of, "loop": ""}
+                    if node.test is not None:
+                        self._site(names_of(node.test, inner))
                     node.body = [_alone("item"), *self.body(node.body, inner)]
                     node.else_ = self.body(node.else_, scope)
                     made += [_alone("loop", of), node, _alone("loop_over")]
@@ -74,9 +77,10 @@ class Noter:
         return node
 
     def _branches(self, node: nodes.If, scope: Scope) -> None:
-        """Words that a rule chose are marked."""
+        """Mark each branch. Only the paper's fields tell whether a rule chose it, so `Printout` decides that."""
         tests = [node.test, *(other.test for other in node.elif_)]
-        names = tuple(dict.fromkeys(name for test in tests for name in rule_names(test, scope)))
+        names = tuple(dict.fromkeys(name for test in tests for name in names_of(test, scope)))
+        self._site(names)  # the guards see what a condition reads, also where no comment can stand
         for branch in (node, *node.elif_):
             branch.body = self._branch(branch.body, scope, names)
         node.else_ = self._branch(node.else_, scope, names) if node.else_ else []
@@ -98,9 +102,7 @@ class Noter:
         shown = node
         for compared in _list_compared(node.test) if isinstance(node, nodes.CondExpr) else ():
             shown = nodes.CondExpr(_test_blank(compared), compared, shown, lineno=node.lineno)
-        value = _note("value", shown, site)
-        ruled = rule_names(node, scope) if self.commenting and self._in_text else ()
-        return [_note("decided", site), value, _note("end")] if ruled else [value]
+        return [_note("commented" if self.commenting and self._in_text else "value", shown, site)]
 
     def _site(self, names: tuple[str, ...]) -> int:
         return self.sites.setdefault(names, len(self.sites))

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from markupsafe import Markup, escape
 
-from pbj_rules.documents.fields.blanks import CLOSE, OPEN
+from pbj_rules.documents.fields.blanks import ABSENT, CLOSE, OPEN
 from pbj_rules.values.formatting import angka
 
 __all__ = [
@@ -61,7 +61,7 @@ class TemplateFaultError(Exception):
 
 def checked(value: Any) -> Any:
     """The value itself. Raises TypeError or ValueError for what no template may print, or no Word file can hold."""
-    if value is None:
+    if value is None or value is ABSENT:
         raise TypeError("nilai kosong (None) dicetak; beri syarat `{% if … %}`")
     if isinstance(value, bool):
         raise TypeError("nilai ya/tidak dicetak tanpa `| ya_tidak` atau `| pilih(…)`")

@@ -7,14 +7,15 @@ without end.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, Protocol
 
 from jinja2 import Undefined
 from markupsafe import Markup
 
+from pbj_rules.documents.fields.blanks import ABSENT, Blank
 from pbj_rules.documents.templates.jinja.printing import find_special, told
 
-__all__ = ["BEGIN", "END", "Item", "Printed", "Printout"]
+__all__ = ["BEGIN", "END", "VOCABULARY", "Item", "Printed", "Printout"]
 
 # What all loops of one part may cost together, in nodes gone through: sixty bidders by twenty requirements are 1,200
 # rounds of some hundred.
@@ -24,6 +25,20 @@ MAX_SIGNS: Final = 20_000_000
 # Where words that a rule decided begin and end, in a page that is to be commented.
 BEGIN: Final = "<?pbj-mulai {}?>"
 END: Final = "<?pbj-akhir {}?>"
+
+
+# The key of a context's `Vocabulary`; no template can name it.
+VOCABULARY: Final = "_kosakata"
+
+
+class Vocabulary(Protocol):
+    """What a paper's fields know about the names in its template."""
+
+    def list_rule_inputs(self, names: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the decisions, facts and parameters among the names, or behind them."""
+
+    def make_blank(self, names: tuple[str, ...], row: int) -> Blank | None:
+        """Return the blank for an optional value; None if no case can state it. ``row``: the pass of its loop."""
 
 
 class Item(NamedTuple):
@@ -53,14 +68,15 @@ class Printout:
     chosen by them, rather than made of them.
     """
 
-    __slots__ = ("_opened", "_round", "_signs", "_values", "_work", "anchors", "first", "sites")
+    __slots__ = ("_opened", "_round", "_signs", "_values", "_work", "anchors", "first", "sites", "vocabulary")
 
     def __init__(self, sites: Sequence[tuple[str, ...]] = (), first: int | None = None) -> None:
         self.sites = sites
         self.first = first
         self.anchors: dict[int, tuple[tuple[str, ...], bool]] = {}
         self._values: list[tuple[int, str, _Round | None]] = []
-        self._opened: list[int] = []
+        self._opened: list[int | None] = []
+        self.vocabulary: Vocabulary | None = None
         self._round: _Round | None = None
         self._work = MAX_WORK
         self._signs = MAX_SIGNS
@@ -76,6 +92,9 @@ class Printout:
             text = xml = value
         elif isinstance(value, Undefined):
             return str(value)  # raises with its name; empty for an inline `if` without `else`
+        elif value is None or value is ABSENT:
+            row = self._round[1] if self._round else 1
+            text, xml = told(self.vocabulary and self.vocabulary.make_blank(self.sites[site], row))
         else:
             text, xml = told(value)
         self._values.append((site, text, self._round))
@@ -121,20 +140,31 @@ class Printout:
         self._round = self._round[2]
         return ""
 
+    def commented(self, value: Any, site: int) -> str:
+        """Prints a value, within the marks of a comment if a rule decided it."""
+        if self.first is None:
+            return self.value(value, site)
+        return "".join((self.decided(site), self.value(value, site), self.end()))
+
     def chosen(self, site: int) -> str:
-        """Words that a rule chose begin."""
-        return self._begin(self.sites[site], chosen=True)
+        """The words of a branch begin."""
+        return "" if self.first is None else self._begin(site, chosen=True)
 
     def decided(self, site: int) -> str:
-        """A value that a rule decided begins."""
-        return self._begin(self.sites[site], chosen=False)
+        """A value begins."""
+        return "" if self.first is None else self._begin(site, chosen=False)
 
     def end(self) -> str:
         """They end."""
-        return "" if self.first is None else Markup(END.format(self._opened.pop()))
+        number = None if self.first is None else self._opened.pop()
+        return "" if number is None else Markup(END.format(number))
 
-    def _begin(self, names: tuple[str, ...], *, chosen: bool) -> str:
-        return "" if self.first is None else Markup(BEGIN.format(self.anchor(names, chosen=chosen)))
+    def _begin(self, site: int, *, chosen: bool) -> str:
+        ruled = self.vocabulary.list_rule_inputs(self.sites[site]) if self.vocabulary else ()
+        if not ruled:
+            self._opened.append(None)
+            return ""
+        return Markup(BEGIN.format(self.anchor(ruled, chosen=chosen)))
 
     def anchor(self, names: tuple[str, ...], *, chosen: bool) -> int:
         """The number of a new comment, which is open from now on."""

@@ -11,18 +11,18 @@ from contextlib import contextmanager
 from functools import cached_property, lru_cache, wraps
 from typing import Any, Final
 
-from jinja2 import StrictUndefined, Template, TemplateSyntaxError, Undefined, nodes, pass_context
+from jinja2 import Environment, StrictUndefined, Template, TemplateSyntaxError, Undefined, nodes, pass_context
 from jinja2.runtime import Context
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-from pbj_rules.documents.fields.blanks import Blank, Withheld
+from pbj_rules.documents.fields.blanks import ABSENT, Blank, Missing, Withheld
 from pbj_rules.documents.templates.jinja.printing import told
 from pbj_rules.documents.templates.jinja.printout import Printout
-from pbj_rules.values.formatting import FILTERS
+from pbj_rules.values.formatting import FILTERS, pilih, ya_tidak
 
 __all__ = [
     "COUNTED", "IS_BLANK", "MAX_DEPTH", "MAX_NESTED", "NOTES", "PICTURES", "TESTS", "TOO_DEEP", "NotCompiledError",
-    "environment", "is_plain", "refuse_unreadable", "rendered", "template_filters",
+    "environment", "is_plain", "refuse_unreadable", "rendered", "template_environment", "template_filters",
 ]  # fmt: skip
 
 # Parts whose tags only docxtpl fills.
@@ -81,13 +81,50 @@ TESTS: Final[dict[str, Any]] = {
 
 def _default(value: Any, default_value: Any = "", boolean: bool = False) -> Any:
     """A field that was left out is None or a blank here, where docxtpl's users have an undefined name."""
-    is_missing = value is None or isinstance(value, Undefined | Blank)
+    is_missing = value is None or isinstance(value, Undefined | Blank | Missing)
     return default_value if is_missing or (boolean and not value) else value
+
+
+def _or_else(value: Any, other: Any) -> Any:
+    """Unlike `default`, it leaves a required value on the list of what the paper lacks."""
+    return value or other
+
+
+def _introduce(value: Any, words: str = "", ending: str = "") -> str:
+    """Return a value between its words, or nothing without it. A space comes first, unless punctuation does."""
+    if not value:
+        return ""
+    before = "" if words.startswith((",", ";", ".", ":")) else " "
+    between = "" if not words or words.endswith(("(", " ")) else " "
+    return f"{before}{words}{between}{told(value)[0]}{ending}"
+
+
+_OF_OPTIONAL: Final[dict[str, Callable[..., Any]]] = {"atau": _or_else, "diawali": _introduce}
 
 
 def template_filters() -> dict[str, Callable[..., Any]]:
     """Return the papers' Jinja filters by name, for your own environment. They leave a missing value as its blank."""
-    return {name: _of_known(function) for name, function in FILTERS.items()} | {"d": _default, "default": _default}
+    formats = {name: _of_known(function) for name, function in FILTERS.items()}
+    return formats | _OF_OPTIONAL | {"d": _default, "default": _default}
+
+
+def template_environment() -> Environment:
+    """Return a Jinja environment for your own `DocxTemplate`, to use with `Office.context`.
+
+    It has the papers' filters, and prints a missing value as a blank. An unknown name raises `jinja2.UndefinedError`.
+    """
+    jinja = Environment(autoescape=True, undefined=StrictUndefined, finalize=_mark_absent)
+    jinja.filters |= template_filters() | {"d": _default_of_known, "default": _default_of_known}
+    return jinja
+
+
+def _mark_absent(value: Any) -> Any:
+    return ABSENT if value is None else value
+
+
+def _default_of_known(value: Any, *arguments: Any, **named: Any) -> Any:
+    """No `pbj check` sees a host's template, so `default` must not hide a misspelt name."""
+    return value if isinstance(value, Undefined) else _default(value, *arguments, **named)
 
 
 def _of_known(function: Callable[..., Any]) -> Callable[..., Any]:
@@ -96,6 +133,8 @@ def _of_known(function: Callable[..., Any]) -> Callable[..., Any]:
     def filtered(value: Any, *arguments: Any, **named: Any) -> Any:
         if isinstance(value, Undefined):
             str(value)  # StrictUndefined raises here, with the variable's name
+        if value is None and function not in (pilih, ya_tidak):
+            return ABSENT
         return value if isinstance(value, Blank | Withheld) else function(value, *arguments, **named)
 
     return filtered
@@ -185,7 +224,9 @@ def _is_covered(node: nodes.Node) -> bool:
             covered = _is_plain_key(node.arg)
         case nodes.For():
             covered = not node.recursive and not isinstance(node.iter, nodes.Const)
-        case nodes.Filter() if node.name not in FILTERS:
+        case nodes.Filter(name="diawali"):  # constant words cannot double a text in each pass
+            covered = all(isinstance(words, nodes.Const) for words in _given(node))
+        case nodes.Filter() if node.name not in FILTERS and node.name not in _OF_OPTIONAL:
             covered = node.name in BUILTIN_FILTERS and all(map(is_plain, _given(node)))
             covered = covered and len(node.args) <= _BEFORE_ATTRIBUTE.get(node.name, 2)
         case nodes.List() | nodes.Tuple():

@@ -7,7 +7,7 @@ from typing import Final
 
 from jinja2 import nodes
 
-__all__ = ["Scope", "alternatives", "dotted", "is_ruled", "list_name", "names_of", "rule_names"]
+__all__ = ["Scope", "alternatives", "dotted", "is_ruled", "list_name", "names_of"]
 
 # The dotted name of the list of each loop variable; of lists that are joined, all of them, as `(a|b)`.
 Scope = Mapping[str, str]
@@ -49,11 +49,6 @@ def names_of(node: nodes.Node, scope: Scope) -> tuple[str, ...]:
         children = (node.expr1, node.expr2, node.test) if isinstance(node, nodes.CondExpr) else node.iter_child_nodes()
         found = [one for child in filter(None, children) for one in names_of(child, scope)]
     return tuple(dict.fromkeys(found))
-
-
-def rule_names(node: nodes.Node, scope: Scope) -> tuple[str, ...]:
-    """Those of the names that stand for what a rule decided or used."""
-    return tuple(filter(is_ruled, names_of(node, scope)))
 
 
 def is_ruled(name: str) -> bool:
