@@ -36,24 +36,16 @@ turunan:
   hari_diterima: {judul: tanggal surat diterima, baris: {isi: [{tanggal: "{sebelumnya.tanda_terima_surat.tanggal}"}]}}
   pemeriksaan_ke: {hitung: {tambah: [banyak_lalu, 1]}}
   tanggal: {ambil: {dari: hari_diterima, kolom: tanggal, ke: pemeriksaan_ke}} # hari pemeriksaan ulang ditanyakan
+  # `semua_kelompok` juga memuat berkas yang ditambahkan kantor.
+  berkas_tiada: {saring: {dari: semua_kelompok, kolom: ada, sama: [false]}}
+  berkas_tak_sesuai: {saring: {dari: semua_kelompok, kolom: bentuk, sama: [salinan belum sesuai asli]}}
+  berkas_kurang: {baris: {isi: [berkas_tiada, berkas_tak_sesuai]}}
+  banyak_kekurangan: {banyak: {dari: berkas_kurang}}
   ada_kekurangan:
     judul: ceklisnya mencatat berkas yang tidak ada atau belum sesuai aslinya
-    tabel:
-      baris:
-        - {bila: {surat_permohonan.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {surat_permohonan.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
-        - {bila: {formulir.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {formulir.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
-        - {bila: {surat_tugas.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {surat_tugas.bentuk: {ada: ya, sama: [salinan belum sesuai asli]}}, maka: true}
-  tanpa_kekurangan:
-    tabel:
-      baris:
-        - bila:
-            surat_permohonan.ada: {ada: ya, sama: [ya]}
-            surat_permohonan.bentuk: {ada: ya, selain: [salinan belum sesuai asli]}
-            formulir.ada: {ada: ya, sama: [ya]}
-            formulir.bentuk: {ada: ya, selain: [salinan belum sesuai asli]}
-            surat_tugas.ada: {ada: ya, sama: [ya]}
-            surat_tugas.bentuk: {ada: ya, selain: [salinan belum sesuai asli]}
-          maka: true
+    tabel: {baris: [{bila: {banyak_kekurangan: {di_atas: 0}}, maka: true}]}
+  berkas_ada: {saring: {dari: semua_kelompok, kolom: ada, sama: [true]}}
+  berkas_sesuai: {saring: {dari: berkas_ada, kolom: bentuk, sama: [asli, salinan sesuai asli]}}
+  banyak_berkas: {banyak: {dari: semua_kelompok}}
+  banyak_sesuai: {banyak: {dari: berkas_sesuai}}
+  tanpa_kekurangan: {tabel: {baris: [{bila: {banyak_berkas: {sampai: banyak_sesuai}}, maka: true}]}}

@@ -47,32 +47,16 @@ turunan:
   tdp_nib: {ambil: {dari: sebelumnya.checklist_penyedia, kolom: tdp_nib, bila: tdp_nib.sesuai_asli}}
   izin_usaha: {ambil: {dari: sebelumnya.checklist_penyedia, kolom: izin_usaha, bila: izin_usaha.sesuai_asli}}
   akta: {ambil: {dari: sebelumnya.checklist_penyedia, kolom: akta, bila: akta.sesuai_asli}}
+  # `semua_kelompok` juga memuat berkas yang ditambahkan kantor.
+  berkas_tiada: {saring: {dari: semua_kelompok, kolom: ada, sama: [false]}}
+  berkas_tak_sesuai: {saring: {dari: semua_kelompok, kolom: sesuai_asli, sama: [false]}}
+  berkas_kurang: {baris: {isi: [berkas_tiada, berkas_tak_sesuai]}}
+  banyak_kekurangan: {banyak: {dari: berkas_kurang}}
   ada_kekurangan:
     judul: ceklisnya mencatat berkas yang tidak ada atau tidak sesuai aslinya
-    tabel:
-      baris:
-        - {bila: {ktp.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {ktp.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {npwp.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {npwp.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {tdp_nib.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {tdp_nib.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {izin_usaha.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {izin_usaha.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {akta.ada: {ada: ya, sama: [tidak]}}, maka: true}
-        - {bila: {akta.sesuai_asli: {ada: ya, sama: [tidak]}}, maka: true}
-  tanpa_kekurangan:
-    tabel:
-      baris:
-        - bila:
-            ktp.ada: {ada: ya, sama: [ya]}
-            ktp.sesuai_asli: {ada: ya, sama: [ya]}
-            npwp.ada: {ada: ya, sama: [ya]}
-            npwp.sesuai_asli: {ada: ya, sama: [ya]}
-            tdp_nib.ada: {ada: ya, sama: [ya]}
-            tdp_nib.sesuai_asli: {ada: ya, sama: [ya]}
-            izin_usaha.ada: {ada: ya, sama: [ya]}
-            izin_usaha.sesuai_asli: {ada: ya, sama: [ya]}
-            akta.ada: {ada: ya, sama: [ya]}
-            akta.sesuai_asli: {ada: ya, sama: [ya]}
-          maka: true
+    tabel: {baris: [{bila: {banyak_kekurangan: {di_atas: 0}}, maka: true}]}
+  berkas_ada: {saring: {dari: semua_kelompok, kolom: ada, sama: [true]}}
+  berkas_sesuai: {saring: {dari: berkas_ada, kolom: sesuai_asli, sama: [true]}}
+  banyak_berkas: {banyak: {dari: semua_kelompok}}
+  banyak_sesuai: {banyak: {dari: berkas_sesuai}}
+  tanpa_kekurangan: {tabel: {baris: [{bila: {banyak_berkas: {sampai: banyak_sesuai}}, maka: true}]}}

@@ -32,7 +32,7 @@ _REGROUPED: Final = {
     ),
     ("documents", "documents.papers"): (
         "adoption amendment_sheet bundling contradicting defaults effects examples "
-        "issuing keeping letters numbering paper parties pdf plain_context production profile "
+        "issuing keeping letters numbering paper parties pdf production profile "
         "rendering template_fields"
     ),
     ("documents.templates", "documents.templates.jinja"): (
@@ -86,6 +86,8 @@ MOVED: Final = {
     "documents.checking": "documents.lint",
     "documents.entries": "documents.fields.declared",
     "documents.filling": "documents.fields.filling",
+    "documents.papers.plain_context": "office.plain_context",
+    "documents.plain_context": "office.plain_context",
     "documents.preflight": "documents.finals.preflight",
     "documents.review.draft_reading": "documents.review.clean_copy",
     "documents.scoring": "documents.fields.scoring",

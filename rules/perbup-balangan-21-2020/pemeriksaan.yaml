@@ -2027,6 +2027,13 @@ pemeriksaan:
       - setiap: p dalam checklist-penyedia
         bila: ada p dan p.jawaban = tidak dan p.tanpa_kekurangan = ya
         pesan: "Verifikasi ke-{p.ke} disimpulkan tidak sesuai, padahal menurut ceklisnya semua berkas ada dan sesuai aslinya."
+      # Salinan berkas isian milik kantor mungkin masih menyebut berkasnya satu per satu dalam `ada_kekurangan`.
+      - setiap: p dalam checklist-berkas-auditor
+        bila: ada p dan p.jawaban = ya dan p.banyak_kekurangan > 0 dan tidak ada p.ada_kekurangan
+        pesan: "Pemeriksaan berkas ke-{p.ke} disimpulkan lengkap, padahal ceklisnya mencatat kekurangan."
+      - setiap: p dalam checklist-penyedia
+        bila: ada p dan p.jawaban = ya dan p.banyak_kekurangan > 0 dan tidak ada p.ada_kekurangan
+        pesan: "Verifikasi ke-{p.ke} disimpulkan sesuai, padahal ceklisnya mencatat kekurangan."
       - nilai: {tercatat: banyaknya u dalam laporan-analisa-penyedia.pelaku_usaha dengan u.memenuhi = ya}
         bila: tercatat > 0 dan jumlah_pelaku_usaha_memenuhi > 0 dan jumlah_pelaku_usaha_memenuhi != tercatat
         pesan: "Jawaban menyebut {jumlah_pelaku_usaha_memenuhi} pelaku usaha memenuhi syarat, tetapi laporan analisa memuat {tercatat}."

@@ -61,7 +61,7 @@ class Template:
         return not self.shared and self.name not in SHIPPED.files
 
     def list_outcomes(self) -> dict[str, tuple[str, list[str]]]:
-        """Return the title and outcomes of each decision that the shipped template reads and this one does not."""
+        """Return the title and outcomes of each decision that this template should read, and does not."""
         unread = [] if self.shared else list_unread_decisions(self.office.profile, self.name)
         found: dict[str, tuple[str, list[str]]] = {}
         for regulation in self.office.templates.regulations if unread else ():
@@ -114,7 +114,8 @@ def take_in(office: Office, template: Template, content: bytes, by: Actor | None
             raise InputError(problems)
     parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
     files = {template.own: pack(parts) if convert_dotx(parts) else content}
-    if not template.shared and not template.is_new and office.templates.fields.papers[template.name].serves:
+    is_asked = not template.shared and (not template.is_new or template.list_outcomes())
+    if is_asked and office.templates.fields.papers[template.name].serves:
         files = _plan_fields(template, {"melayani": None}) | files  # that was said of other words
     write_template(office, template.name, files, by or Actor(when=office.now()))
 

@@ -14,7 +14,19 @@ from typing import Any, Final
 from attrs import frozen
 from markupsafe import escape
 
-__all__ = ["ABSENT", "CLOSE", "MARKED", "OPEN", "Blank", "Blanks", "Missing", "MissingList", "PartlyBlank", "Withheld"]
+__all__ = [
+    "ABSENT",
+    "CLOSE",
+    "MARKED",
+    "OPEN",
+    "Blank",
+    "Blanks",
+    "Missing",
+    "MissingList",
+    "PartlyBlank",
+    "Undecided",
+    "Withheld",
+]
 
 # Noncharacters: valid in XML, never in a text that people write (reading refuses them, see context).
 OPEN: Final = "\ufdd0"
@@ -101,6 +113,13 @@ class Blank:
         return f"Blank({self.path!r})"
 
 
+class Undecided(Blank):
+    """A decision or answer that the case has not come to. It is not known to differ from anything either."""
+
+    def __ne__(self, other: object) -> bool:
+        return bool(self)
+
+
 class _Operand(Blank):
     def as_operand(self) -> Blank:
         return self
@@ -135,6 +154,17 @@ class Missing(Withheld):
 
     def __bool__(self) -> bool:
         return False
+
+    def _propagate(self, *_: object) -> Any:
+        return self
+
+    __lt__ = __le__ = __gt__ = __ge__ = __sub__ = __rsub__ = __mul__ = __rmul__ = __truediv__ = _propagate
+
+    def __add__(self, other: object) -> str:
+        return f"{self}{other}" if isinstance(other, str) else self
+
+    def __radd__(self, other: object) -> str:
+        return f"{other}{self}" if isinstance(other, str) else self
 
 
 # What a filter makes of an optional value that was left out.

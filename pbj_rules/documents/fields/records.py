@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
 
-__all__ = ["LazyRecord"]
+__all__ = ["Concluded", "LazyRecord"]
 
 
 class LazyRecord(dict[str, Any]):
@@ -42,3 +42,16 @@ class LazyRecord(dict[str, Any]):
 
     def items(self) -> Any:
         return zip(self._names, self.values(), strict=True)
+
+
+class Concluded(dict[str, Any]):
+    """The decisions or facts so far. ``read_open`` gives the blank of any other, or raises KeyError."""
+
+    __slots__ = ("_read_open",)
+
+    def __init__(self, known: Mapping[str, Any], read_open: Callable[[str], Any]) -> None:
+        super().__init__(known)
+        self._read_open = read_open
+
+    def __missing__(self, name: str) -> Any:
+        return self._read_open(name)

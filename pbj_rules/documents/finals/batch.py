@@ -9,12 +9,12 @@ from functools import cache
 from attrs import define, evolve, field
 
 from pbj_rules.documents.fields.bid_results import list_verdicts
-from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.supplier import list_detail_changes
+from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.finals.blank_problems import list_blank_problems
 from pbj_rules.documents.finals.preflight import check_output, check_template
 from pbj_rules.documents.papers.case_papers import CasePapers
-from pbj_rules.documents.papers.contradicting import Signers, Weigh, kept_back, reasons_of
+from pbj_rules.documents.papers.contradicting import Signers, Weigh, kept_back, list_variables, reasons_of
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.issuing import Issuing, Original
 from pbj_rules.documents.papers.letters import Letter, NotingSource, NumberSource
@@ -139,7 +139,7 @@ class _Batch:
         letter = self.values.register.letter(made.production, made.context["tanggal"])
         reasons = reasons_of(findings, made.production, made.compiled, templates, signers)
         printed = evolve(made.collect_values(entered), undecided=list_undecided(self.values, made.production))
-        if _gives_results(made, templates.fields):
+        if _gives_results(made, templates):
             variables = self.values.variables
             left = variables.appointments.count_left(made.production.id, made.production.number)
             printed = evolve(printed, verdicts=list_verdicts(variables.score_bids().case.penyedia, left))
@@ -148,10 +148,11 @@ class _Batch:
         return made.with_paper(paper)
 
 
-def _gives_results(made: Rendered, fields: Fields) -> bool:
+def _gives_results(made: Rendered, templates: TemplateFolder) -> bool:
     """Return whether a paper records who passed, or names the winner."""
-    is_evaluation = fields.scoring is not None and made.production.id in fields.scoring.recorded_in
-    return is_evaluation or "pemenang" in made.compiled.variables
+    scoring = templates.fields.scoring
+    is_evaluation = scoring is not None and made.production.id in scoring.recorded_in
+    return is_evaluation or "pemenang" in list_variables(made.production, made.compiled, templates)
 
 
 def _numbers(

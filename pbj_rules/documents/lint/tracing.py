@@ -216,8 +216,8 @@ class Tracer:
                 return self._part(node, node.attr, self._kind(node.node, scope))
             case nodes.Filter() if node.name == COUNTED and node.node is not None:
                 return self._kind(node.node, scope)
-            case nodes.Filter(name="atau", args=[other]) if node.node is not None:
-                return self._kind(nodes.Or(node.node, other, lineno=node.lineno), scope)
+            case nodes.Filter(name="atau", args=[fallback]) if node.node is not None:
+                return self._kind(nodes.Or(node.node, fallback, lineno=node.lineno), scope)
             case nodes.Const():
                 return repr(node.value), Value("teks") if isinstance(node.value, str) else ANYTHING
             case nodes.CondExpr():

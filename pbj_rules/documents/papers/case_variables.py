@@ -5,17 +5,18 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterator, Mapping
 from copy import copy
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, Final
 
 from attrs import asdict, define, field
 
 from pbj_rules.documents.checks.parameters import list_limit_bases, list_limits
-from pbj_rules.documents.fields.blanks import Blank, Blanks
+from pbj_rules.documents.fields.blanks import Blank, Blanks, Undecided
 from pbj_rules.documents.fields.declared import BIDDERS, Fields, entry_at, key_of
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse
-from pbj_rules.documents.fields.names import DEADLINES, package_name
+from pbj_rules.documents.fields.names import DEADLINES, list_rule_names, package_name
+from pbj_rules.documents.fields.records import Concluded
 from pbj_rules.documents.fields.scoring import Scored
 from pbj_rules.documents.fields.supplier import Appointments, DetailChange, list_detail_changes
 from pbj_rules.documents.fields.twins import read_typed
@@ -369,13 +370,17 @@ class CaseVariables:
     def _build_conclusions(self, production: Production) -> dict[str, Any]:
         """Decisions by id; an optional one that was not taken is None."""
         stood, declared = production.conclusions, self.fields.papers[production.id]
+        named = (*declared.decisions, *declared.possible, *stood.decisions)
+        decisions = {key_of(name): stood.decisions.get(name) for name in named}
+        answered = (name for name in stood.facts if "." not in name)
+        facts = self._known("fakta", (*declared.facts, *answered), stood.facts)
         return {
-            "keputusan": {key_of(one): stood.decisions.get(one) for one in (*declared.decisions, *declared.possible)},
+            "keputusan": Concluded(decisions, partial(self._read_open, "keputusan")),
             "pasal": {
                 key_of(one): self._cite_article(stood.standing.get(one))
                 for one in (*declared.decisions, *declared.possible)
             },
-            "fakta": self._known("fakta", declared.facts, stood.facts),
+            "fakta": Concluded(facts, partial(self._read_open, "fakta")),
             "parameter": self._known("parameter", declared.parameters, stood.parameters),
             "dasar_setelan": {name: stood.cite_setting(name) for name in declared.parameters},
             "dasar_syarat": {
@@ -383,6 +388,10 @@ class CaseVariables:
             },
             "hasil": self._known("hasil", declared.outcomes, stood.outcomes),
         }
+
+    def _read_open(self, head: str, name: str) -> Blank:
+        """Return the blank of a decision or fact that the case has not come to. Raises KeyError for no such name."""
+        return Undecided(self.blanks, f"{head}.{name}", list_rule_names(self.fields, head)[name].title)
 
     def _cite_article(self, decision: Keputusan | None) -> str | None:
         """Return the article of national law behind a decision, else its row."""

@@ -122,6 +122,11 @@ def match_printed(
     return cache(partial(_is_printed, paper=paper, printed=printed, parents=parents, absent=signers.absent))
 
 
+def list_variables(paper: Production, template: CompiledTemplate, templates: TemplateFolder) -> set[str]:
+    """Return the variables that a template reads, itself or through derived values."""
+    return {name.partition(".")[0] for name in templates.follow_names(paper.id, template.variables)}
+
+
 @lru_cache(maxsize=256)  # a save asks three times
 def _list_printed(
     paper: str, parts: tuple[Page, ...], templates: TemplateFolder, _: Hashable, stand_ins: tuple[tuple[str, str], ...]

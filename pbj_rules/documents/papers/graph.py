@@ -16,7 +16,8 @@ from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.filling import Filler
-from pbj_rules.documents.fields.formulas.operands import is_known
+from pbj_rules.documents.fields.formulas.operands import Sparse, is_known
+from pbj_rules.documents.fields.names import GROUPS, PACKAGE, package_name
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.revisions import Revised, Reviser
 from pbj_rules.documents.fields.typed_papers import Before, TypedPapers
@@ -203,6 +204,8 @@ class PaperNode(Node):
                 context[name] = self.read_printed(name)
                 for key in ("nomor", "tanggal"):  # now, as numbers are taken in order
                     context[name].get(key)
+            elif name in (PACKAGE, GROUPS):
+                context[name] = self.read(name)
         return context
 
     def read_printed(self, name: str) -> Any:
@@ -284,6 +287,11 @@ class PaperNode(Node):
             return [self._enclose(one) for one in {one.id: one for one in reader.before}.values()]
         if name in graph.fields.shared:
             return graph.read_amended(name, reader)
+        if name == GROUPS:
+            return [Sparse(self.read(group.name) or {}) for group in graph.fields.papers[self.paper].groups]
+        if name == PACKAGE and name not in graph.fields.citable:  # lazy, so that a paper is bound only to what it reads
+            variables = {entry.name: package_name(entry.name) for entry in graph.fields.package}
+            return LazyRecord(variables, lambda key: self._read_outer(variables[key]))
         if name not in graph.fields.citable or name in self.get_variables():
             note_read(VARIABLE, name)
             note_origins(*graph.variables.list_sources(name, reader))

@@ -16,19 +16,28 @@ from pbj_rules.documents.ooxml.pictures import room
 from pbj_rules.documents.ooxml.seal import QR_PICTURE, SEAL_PART, SEAL_TYPE, empty_seal
 from pbj_rules.documents.ooxml.sections import measure_width, scale_tables
 from pbj_rules.documents.ooxml.styles import read_style_name
+from pbj_rules.documents.ooxml.text import join_text
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.look import Look, Page
 
 __all__ = ["PAGES", "dress", "is_shipped_copy", "protect_pictures"]
 
 PAGES: Final = re.compile(r"word/(document|header\d*|footer\d*)\.xml")
-TYPE_PARTS: Final = ("word/styles.xml", "word/fontTable.xml")
+TYPE_PARTS: Final = ("word/styles.xml", "word/fontTable.xml", "word/numbering.xml")
 _LOGO: Final = "Logo"  # the name by which a template's drawing of the emblem is known
 _SIDES: Final = {"top": "atas", "bottom": "bawah", "left": "kiri", "right": "kanan"}
 # Every shipped file of every release has these styles and this page, in twips.
 _SHIPPED_STYLES: Final = frozenset(
     {"kop garis", "judul naskah", "isi menjorok", "data kanan", "sel kepala", "tujuan surat", "kaki halaman kiri"}
 )
+# A word processor makes a style's id from its name. Forms and comments know these styles by their shipped ids.
+_SAVED_IDS: Final = {
+    b"JudulNaskah": b"Judul",
+    b"NomorNaskah": b"Nomor",
+    b"TujuanSurat": b"Tujuan",
+    b"KakiHalaman": b"Kaki",
+    b"KakiHalamanKiri": b"KakiKiri",
+}
 _SHIPPED_SIZE: Final = (12189, 18709)
 _SHIPPED_MARGINS: Final = (850, 1134, 1417, 1134)
 _SHIPPED_PICTURES: Final = {_LOGO: "Lambang pada kop surat", QR: "Kode QR verifikasi"}
@@ -74,6 +83,7 @@ def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozen
     package = Package(dict(parts))
     emblems: set[str] = set()
     follows_profile = is_shipped_copy(parts)
+    styles = parse(parts[STYLES])
     for name in sorted(filter(PAGES.fullmatch, parts)):
         root = parse(parts[name])
         if not look.qr:
@@ -83,7 +93,9 @@ def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozen
                 _number(size, "w")  # refuses a page without a size
             if follows_profile:
                 _apply_page(root, look.page)
+                _apply_type(root, look.page, styles)
             if look.logo is None:
+                _drop_emblem_column(root)
                 _remove_drawing(root, _LOGO)
             else:
                 shown = _mark_emblem(root)
@@ -93,14 +105,25 @@ def dress(parts: dict[str, bytes], look: Look) -> tuple[dict[str, bytes], frozen
         for name in TYPE_PARTS:
             if name in package.parts:
                 root = parse(package.parts[name])
-                _apply_type(root, look.page)
+                _apply_type(root, look.page, styles)
                 package.parts[name] = write(root)
     if not look.qr and QR_PICTURE in package.parts:
         package.drop(QR_PICTURE)
+    if follows_profile:
+        _restore_style_ids(package.parts)
     _relax_breaks(package)
     package.add(SEAL_PART, empty_seal(), SEAL_TYPE)
     package.relate("", "custom-properties", SEAL_PART)
     return package.parts, frozenset(emblems)
+
+
+def _restore_style_ids(parts: dict[str, bytes]) -> None:
+    for saved, shipped in _SAVED_IDS.items():
+        if b'w:styleId="%s"' % shipped in parts[STYLES]:
+            continue
+        for name in parts:
+            if name.endswith(".xml"):
+                parts[name] = re.sub(rb'( w:(?:styleId|val)=)"%s"' % saved, rb'\1"%s"' % shipped, parts[name])
 
 
 def _relax_breaks(package: Package) -> None:
@@ -163,16 +186,21 @@ def _number(element: Element, name: str) -> int:
         raise TemplateFaultError("ukuran kertas, tepi atau tabelnya rusak; atur lagi dengan Word", "") from None
 
 
-def _apply_type(root: Element, page: Page) -> None:
-    """The office's typeface and body size: in the styles' defaults, and in the table of fonts."""
+def _apply_type(root: Element, page: Page, defaults: Element) -> None:
+    """Put the office's typeface and body size in place of the file's ``defaults``.
+
+    LibreOffice repeats the defaults in the style Normal and in the runs of tables.
+    """
     if len(listed := root.findall(w("font"))) == 1:  # a longer table is Word's, and describes other fonts too
         listed[0].set(w("name"), page.huruf.nama)
-    for fonts in root.iterfind(f"{w('docDefaults')}//{w('rFonts')}"):
-        for kind in ("ascii", "hAnsi", "eastAsia", "cs"):
-            fonts.set(w(kind), page.huruf.nama)
-    for tag in ("sz", "szCs"):
-        for size in root.iterfind(f"{w('docDefaults')}//{w(tag)}"):
-            size.set(w("val"), str(page.huruf.ukuran * 2))
+    size = str(page.huruf.ukuran * 2)
+    settings = [("rFonts", script, page.huruf.nama) for script in ("ascii", "hAnsi", "eastAsia", "cs")]
+    for tag, attribute, wanted in (*settings, ("sz", "val", size), ("szCs", "val", size)):
+        for default in defaults.iterfind(f"{w('docDefaults')}//{w(tag)}"):
+            usual = default.get(w(attribute))
+            for element in root.iter(w(tag)):
+                if usual is not None and element.get(w(attribute)) == usual:
+                    element.set(w(attribute), wanted)
 
 
 def _mark_emblem(root: Element) -> set[str]:
@@ -187,6 +215,22 @@ def _mark_emblem(root: Element) -> set[str]:
                     extent.set("cx", width)
                     extent.set("cy", height)
     return relations
+
+
+def _drop_emblem_column(root: Element) -> None:
+    """Give the room of a missing emblem to the letterhead's text, which is then centred on the page."""
+    for drawing in _drawings(root, _LOGO):
+        table = next(drawing.iterancestors(w("tbl")), None)
+        if table is None:
+            continue
+        cells, columns = list(table.iter(w("tc"))), list(table.iter(w("gridCol")))
+        if len(cells) != 2 or len(columns) != 2 or join_text(cells[0]) or [*cells[0].iter(w("drawing"))] != [drawing]:
+            continue
+        width = str(sum(_number(column, "w") for column in columns))
+        for element in (columns[1], *cells[1].iterfind(f"{w('tcPr')}/{w('tcW')}[@{w('type')}='dxa']")):
+            element.set(w("w"), width)
+        for element in (cells[0], columns[0]):
+            element.getparent().remove(element)
 
 
 def _remove_drawing(root: Element, name: str) -> None:

@@ -20,8 +20,13 @@ from pbj_rules.errors import InputError, reraise_outage
 
 
 def list_unread_decisions(profile: Profile, paper: str) -> list[str]:
-    """Return the decisions by which the shipped template chooses its words, and which its replacement ignores."""
+    """Return the decisions by which the shipped template chooses its words, and which its replacement ignores.
+
+    For an office's new paper, they are those of the row that makes it.
+    """
     templates = profile.templates
+    if paper not in SHIPPED.files or paper in templates.fields.replaced:
+        return _list_row_decisions(profile, paper)
     if not templates.is_replacement(paper):
         return []
     shipped, own = SHIPPED.fields.papers[paper], templates.fields.papers[paper]
@@ -34,6 +39,17 @@ def list_unread_decisions(profile: Profile, paper: str) -> list[str]:
     blocks = stamps_of(SHIPPED.blocks_of(SHIPPED.files[paper]).values())
     was_read = match_printed(made, compile_template(SHIPPED.files[paper], profile.look, blocks), SHIPPED)
     return [name for name in decisions if was_read(f"keputusan.{name}") and not reads(f"keputusan.{name}")]
+
+
+def _list_row_decisions(profile: Profile, paper: str) -> list[str]:
+    """Return the decisions of a paper's rows that neither its template, its premises nor its condition heeds."""
+    templates = profile.templates
+    rows = templates.rules.rows() if templates.rules else ()
+    unconditional = (row for row in rows if any(made.id == paper and made.jika is None for made in row.dokumen))
+    premises = templates.fields.papers[paper].premises
+    decisions = [decision for row in unconditional for decision in row.keputusan if decision.id not in premises]
+    reads = _match_template(profile, Production(None, paper, "", 1, {}, (), (), Conclusions())) if decisions else None
+    return [decision.id for decision in decisions if reads and not reads(f"keputusan.{decision.id}")]
 
 
 def _match_template(profile: Profile, paper: Production) -> Callable[[str], bool] | None:

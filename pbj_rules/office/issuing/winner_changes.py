@@ -8,6 +8,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.documents.fields.bid_results import is_carried_over
+from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.engine.case.bids import Failure, find_failure, find_screened, find_winner
@@ -121,7 +122,10 @@ def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
 def _names_winner(binding: Binding, key: PaperKey) -> bool:
     view = binding.corrected
     is_made = any((one.id, one.number) == key for one in view.productions)
-    return is_made and "pemenang" in view.papers.bind("{}.{}".format(*key)).compiled.variables
+    if not is_made:
+        return False
+    draft = view.papers.bind("{}.{}".format(*key))
+    return "pemenang" in list_variables(draft.production, draft.compiled, view.profile.templates)
 
 
 def list_carried_failures(binding: Binding, key: PaperKey) -> list[str]:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from typing import Annotated, Final
 
 from fastapi import APIRouter, File, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 from markupsafe import Markup, escape
 
+from pbj_rules.app.admin.template_names import list_template_names
 from pbj_rules.app.admin.templates import Template, declare_use, put_back, take_in, templates_of
 from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.describing import WORD
@@ -40,7 +42,7 @@ def download(request: Request, _: Asking, name: str) -> Response:
 @ROUTES.get("/{name}")
 def template(request: Request, _: Asking, name: str) -> Response:
     """One template: where it is downloaded, uploaded, and put back."""
-    return page(request, "satu_templat.html", templat=_found(request, name), salah=())
+    return _render(request, _found(request, name), ())
 
 
 @ROUTES.post("/{name}")
@@ -50,7 +52,7 @@ def upload(request: Request, _: Managing, name: str, berkas: Annotated[bytes, Fi
     with Refusal() as refusal:
         take_in(desk_of(request).office(), template, berkas, actor_of(request))
         return RedirectResponse(f"/templat/{name}", 303)
-    return page(request, "satu_templat.html", 422, templat=template, salah=[*map(_in_place, refusal.problems)])
+    return _render(request, template, refusal.problems)
 
 
 @ROUTES.post("/{name}/pemakaian")
@@ -66,6 +68,12 @@ def restore(request: Request, _: Managing, name: str) -> Response:
     """Goes back to the shipped template."""
     put_back(_found(request, name), actor_of(request))
     return RedirectResponse(f"/templat/{name}", 303)
+
+
+def _render(request: Request, template: Template, problems: Sequence[Problem]) -> Response:
+    names = {} if template.shared else list_template_names(template.office, template.name)
+    faults = [*map(_in_place, problems)]
+    return page(request, "satu_templat.html", 422 if problems else 200, templat=template, salah=faults, nama=names)
 
 
 def _found(request: Request, name: str) -> Template:

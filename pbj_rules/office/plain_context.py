@@ -5,13 +5,24 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, Missing, PartlyBlank
+from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, Missing, PartlyBlank, Undecided
+from pbj_rules.documents.fields.meanings import columns_of
+from pbj_rules.documents.fields.records import Concluded
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production, chosen
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
 
 __all__ = ["build_plain_context"]
+
+
+class _Undecided(Missing):
+    """As in our renderers, it is not known to differ from anything."""
+
+    __slots__ = ()
+
+    def __ne__(self, other: object) -> bool:
+        return False
 
 
 def build_plain_context(case: Case, profile: Profile, papers: Sequence[Production], name: str) -> dict[str, Any]:
@@ -22,10 +33,15 @@ def build_plain_context(case: Case, profile: Profile, papers: Sequence[Productio
     variables = ValueGraph(case, profile, None, papers).build_context(paper, names)
     variables.require_printable()
     context = variables.value
+    for head in ("keputusan", "fakta"):
+        if isinstance(context[head], Concluded):
+            context[head] = {key: context[head][key] for key in columns_of(names[head])}
     return {key: _simplify(value) for key, value in context.items() if key in names} | {"kode_verifikasi": ""}
 
 
 def _simplify(value: Any) -> Any:
+    if isinstance(value, Undecided):
+        return _Undecided(value.text)
     if isinstance(value, Blank):
         return Missing(value.text)
     if isinstance(value, PartlyBlank) or (isinstance(value, str) and OPEN in value):
