@@ -32,6 +32,14 @@ pejabat:
   ketua: [ketua] # awal kedudukan ketua Pokja; tanpa itu anggota pertama
 
 naskah:
+  kalimat_tetap: # `ubah_kata` tidak mengubah, dan tidak menambahkan, kalimat yang memuat kata-kata ini
+    keputusan: [dengan ini menetapkan, menetapkan …, sebagai pemenang, sebagai calon pemenang, ditunjuk sebagai, menunjuk …, kami nyatakan,
+      dinyatakan gagal, dinyatakan batal, dinyatakan lulus, dinyatakan gugur, dinyatakan sesuai, dinyatakan lengkap, dinyatakan tidak,
+      dinyatakan diterima, dinyatakan ditolak, dinyatakan benar, dinyatakan selesai, dinyatakan memenuhi]
+    pajak: [termasuk ppn, termasuk pajak, seluruh pajak, semua pajak, segala pajak, sebelum ppn, sebelum pajak,
+      di luar ppn, di luar pajak, tanpa ppn, ditambah ppn, bebas ppn, tidak dikenai ppn]
+    pajak_bersama_nilai: [ppn, pph, pajak] # bila kalimatnya juga memuat sebuah nilai
+    satuan: [hari kalender, hari kerja, hari, bulan, tahun, "%", persen] # yang mengikuti sebuah nilai adalah bagian nilai itu
   bertanggal_kasus: [surat-info-akun, hasil-daftar-hitam] # bila tidak diketik, tanggalnya hari keputusannya diambil
   sesudah_penawaran: [kontrak] # naskah sejak tanggalnya tidak disalin ke paket baru, bila penawaran tidak bertanggal
   dalam_alur: # naskah pelengkap: dokumen yang, begitu tercapai, menambahkan konsepnya pada paket tersimpan

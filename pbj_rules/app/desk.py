@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from os import PathLike
 from os.path import abspath
@@ -459,18 +459,24 @@ class Desk(Session):
         revision = Revision(first_name, package.revision, history[0].when)
         return export_schedule(package.office.schedule(package.bound.typed), suffix, package.office.calendar, revision)
 
-    def review(self, number: int | str) -> LegalReview:
-        """Return a package's legal review."""
+    def review(self, number: int | str, only: Iterable[str] | None = None) -> LegalReview:
+        """Return the legal review of a package, or of ``only`` some papers."""
         from pbj_rules.app.records.legal import review_of
 
-        return review_of(self, number)
+        review = review_of(self, number)
+        return review if only is None else review.select(only)
 
-    def sign(self, number: int | str, who: str, seal: str, *, agreed: bool, note: str = "") -> LegalReview:
-        """Approve a package, or return it with a note. Raises StaleError unless ``seal`` is the review's own."""
+    def sign(
+        self, number: int | str, who: str, seal: str, *, agreed: bool, note: str = "", only: Sequence[str] | None = None
+    ) -> LegalReview:
+        """Approve a package or ``only`` some papers, or return them with a note.
+
+        Raises StaleError unless ``seal`` is the review's own.
+        """
         from pbj_rules.app.records.legal import sign
 
-        sign(self, number, who, agreed=agreed, note=note.strip(), seen=seal)
-        return self.review(number)
+        sign(self, number, who, agreed=agreed, note=note.strip(), seen=seal, only=only)
+        return self.review(number, only)
 
     def list_issued(self, number: int | str) -> tuple[IssuedCopy, ...]:
         """Return the issued papers of all rounds, superseded ones too, even if the package is broken."""

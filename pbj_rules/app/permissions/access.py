@@ -16,7 +16,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.policy import RIGHTS, Policy, Role, load_policy
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.permissions.duties import Duties, list_changed_places
+from pbj_rules.app.permissions.duties import Duties, is_only_reworded, list_changed_places, list_rewordings
 from pbj_rules.app.permissions.redaction import RedactedPackage, Redaction
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs import UNPRINTABLE
@@ -254,6 +254,8 @@ class Access:
         self.require("mengisi", file)
         if not self.separated:
             return {}
+        if list_rewordings(file):
+            self.require_rewording(file)
         given = {part: file[part] for part in parts if part in file and part not in self.policy.bebas_saat_dibuat}
         return self._authorize(
             package, self._list_duties(package, list_changed_places({}, given), self._find_actors(file))
@@ -262,6 +264,13 @@ class Access:
     def authorize_change(self, before: Package, after: Package) -> Note:
         """Check a change by the values that it alters. Raises NotAllowedError."""
         file = before.stored.file
+        old, new = list_rewordings(file), list_rewordings(after.stored.file)
+        if new - old:
+            self.require_rewording(file)
+        is_reviewing = old != new and "meninjau" in self.rights and not before.faults
+        if is_reviewing and is_only_reworded(before.prepared.typed.to_dict(), after.stored.file):
+            self.require("meninjau", file)
+            return {}
         self.require("mengisi", file)
         if not self.separated:
             return {}
@@ -275,6 +284,19 @@ class Access:
             duties = self._list_duties(after, (one for one in places if held.isdisjoint(asked.get(one, ()))), held)
         return self._authorize(before, duties)
 
+    @property
+    def may_reword(self) -> bool:
+        """Whether the caller may change a template's words for one paper."""
+        return not self.separated or (self.account is not None and "meninjau" in self.rights)
+
+    def require_rewording(self, file: Mapping[str, Any]) -> None:
+        """Raise NotAllowedError unless the caller may do so in this package."""
+        if not self.may_reword:
+            message = "perubahan kata-kata templat hanya diterima oleh bagian hukum"
+            raise NotAllowedError.of(message, "minta peninjau menerimanya di halaman Tinjauan hukum")
+        if self.separated:
+            self.require("meninjau", file)
+
     def authorize_issue(self, package: Package, paper: str) -> Note:
         """Check the issuing of a paper. Asking again for an issued one is only reading. Raises NotAllowedError."""
         self.require("mengisi", package.stored.file)
@@ -287,7 +309,10 @@ class Access:
         if name is None or not is_new:
             return {}
         duty = {Duties(self.policy, package).find_issuers(name): f"menerbitkan {package.called(name)}"}
-        latest = self.kept.signoffs.of(package.stored.id)[:1]
+        signed = self.kept.signoffs.list_all(package.stored.id)
+        latest = [
+            review for review in signed if review.basis or (review.agreed and "{}.{}".format(*wanted) in review.papers)
+        ][:1]
         return self._authorize(package, duty, [one.who for one in latest if not one.agreed])
 
     def may_issue(self, package: Package, paper: str) -> bool:

@@ -11,9 +11,10 @@ from attrs import frozen
 from pbj_rules.app.packages.issuers import find_issuers, list_actors
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import Policy
+from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
-from pbj_rules.inputs.places import steps_to, strip_indexes, values_at_places
+from pbj_rules.inputs.places import steps_to, strip_indexes, value_at, values_at_places
 from pbj_rules.runtime.differences import differing
 
 __all__ = ["Duties", "list_changed_places"]
@@ -66,3 +67,18 @@ class Duties:
         with_inputs = self.package.regulation.with_inputs
         row = next((row for row in rows if any(symbol.name == fact for symbol in with_inputs(row.names))), None)
         return () if row is None else list_actors(row) or self.policy.lainnya
+
+
+def list_rewordings(file: Mapping[str, Any]) -> set[str]:
+    """Return the changes of wording in a case file, each with its paper, in a form that can be compared."""
+    found = set()
+    for paper, given in (file.get("isian") or {}).items():
+        for number, entries in enumerate(given if isinstance(given, list) else [given], 1):
+            found |= {repr((paper, number, sorted(row.items()))) for row in (entries or {}).get(REWORDINGS) or ()}
+    return found
+
+
+def is_only_reworded(before: Mapping[str, Any], after: Mapping[str, Any]) -> bool:
+    """Return whether two case files differ in nothing but their changes of wording."""
+    places = (place for place in list_changed_places(before, after) if f".{REWORDINGS}" not in place)
+    return all(isinstance(value_at(file, place), dict | None) for place in places for file in (before, after))

@@ -96,7 +96,7 @@ def _render_details(package: Package, copies: Sequence[IssuedCopy], names: dict[
 
 def _render_index(session: Session, package: Package, **values: Any) -> bytes:
     with session.open_access() as access:
-        reviews = () if package.withheld else access.kept.signoffs.of(package.id)
+        reviews = () if package.withheld else access.kept.signoffs.list_all(package.id)
     text = load_page(package.home.templates.shipped, "arsip.html").render(
         values,
         paket=package,

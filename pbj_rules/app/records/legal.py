@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
 from typing import Any, Final
 
-from attrs import astuple, evolve, frozen
+from attrs import asdict, astuple, evolve, frozen
 
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_named
@@ -20,19 +20,21 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.redaction import HIDDEN
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.records.points import Point, count_open, read_points
-from pbj_rules.app.records.wording_changes import describe_unapplied, list_unapplied
+from pbj_rules.app.records.paper_reviews import PaperReview, list_paper_reviews
+from pbj_rules.app.records.points import Point, read_points
+from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
+from pbj_rules.documents.papers.production import chosen
 from pbj_rules.documents.review.basis import Basis, Change, digest_of_data
-from pbj_rules.documents.review.lapses import Comparison, ReviewedCase, key_papers
+from pbj_rules.documents.review.lapses import Comparison, ReviewedCase, key_papers, quote_change
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.national import by_visit
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.regulation.vocabulary import Anomaly
-from pbj_rules.engine.result import Perbedaan
+from pbj_rules.engine.result import Pemeriksaan, Perbedaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.store import Change as Revision
@@ -88,6 +90,7 @@ class LegalReview:
 
     ``entered``: every place that its file ever held; ``confirmed``: those last written by issuing a paper.
     ``is_edited``: whether somebody changed the package since the latest signature.
+    ``only``: the papers that it is limited to, if any. Its seal, points, state and sheet are then theirs.
     """
 
     package: Package
@@ -96,6 +99,45 @@ class LegalReview:
     entered: frozenset[str] = frozenset()
     confirmed: frozenset[str] = frozenset()
     is_edited: bool = True
+    only: tuple[str, ...] = ()
+
+    @cached_property
+    def by_paper(self) -> dict[str, PaperReview]:
+        """The review of each of its papers, by name."""
+        reviews = list_paper_reviews(self.package)
+        return {name: reviews[name] for name in self.only or reviews}
+
+    @property
+    def state(self) -> str:
+        """``belum-ditinjau``, ``disetujui`` or ``dikembalikan``. Chosen papers are approved only if each of them is."""
+        if self.only:
+            states = {paper.state for paper in self.by_paper.values()}
+            return next(state for state in ("dikembalikan", "belum-ditinjau", "disetujui") if state in states)
+        return "belum-ditinjau" if not self.signed else "disetujui" if self.signed[0].agreed else "dikembalikan"
+
+    @cached_property
+    def arrivals(self) -> dict[int, bool]:
+        """By the id of each edit, whether its paper now reads so."""
+        return check_arrivals(self.package, self.points)
+
+    @property
+    def findings(self) -> list[Pemeriksaan]:
+        """The failed checks that concern its papers."""
+        found = (finding for name in self.by_paper for finding in Sheet(self.package, name).form.findings)
+        return list(dict.fromkeys(found))
+
+    def select(self, only: Iterable[str]) -> LegalReview:
+        """Return the review of some papers, named as for ``--only``. Raises InputError."""
+        package = self.package
+        keys = chosen(list(package.produced.values()), only, package.typed.kasus)
+        names = tuple(name for name in package.produced if paper_named(name) in keys)
+        if not names:
+            raise InputError.of("belum ada naskah yang dipilih", remedy="pilih naskahnya", kode="pemakaian-salah")
+        others = set(map(paper_named, package.produced)) - keys
+        points = tuple(point for point in self.points if paper_named(point.paper) not in others)
+        signed = {id(signature): signature for name in names for signature in self.by_paper[name].signed}
+        latest_first = sorted(signed.values(), key=lambda signature: signature.when, reverse=True)
+        return evolve(self, signed=tuple(latest_first), points=points, only=names)
 
     @property
     def open_count(self) -> int:
@@ -105,7 +147,7 @@ class LegalReview:
     @cached_property
     def unapplied(self) -> list[Point]:
         """The changes of wording that were closed as done, and do not stand in their papers."""
-        return list_unapplied(self.package, self.points)
+        return [point for point in self.points if point.is_granted and self.arrivals.get(point.id) is False]
 
     @cached_property
     def national(self) -> tuple[Perbedaan, ...]:
@@ -167,6 +209,8 @@ class LegalReview:
     @cached_property
     def _verdict(self) -> Verdict:
         """Of a closed package as it was at closing, because profile, templates and calendar go on changing."""
+        if self.only:
+            return self._judge_papers()
         if stored := (self.package.stored.findings or {}).get(_VERDICT):
             differences, reworded = ([Difference(*one) for one in part] for part in stored[:2])
             return Verdict(differences, reworded, stored[2])
@@ -177,6 +221,16 @@ class LegalReview:
         causes = [one for one in found if "dipakai" not in (one.dahulu, one.kini)] or found
         return Verdict([self._describe(one) for one in causes], self._list_reworded(), unchecked)
 
+    def _judge_papers(self) -> Verdict:
+        overturned, reworded = [], []
+        for name, paper in self.by_paper.items():
+            for visit, then, now in paper.list_overturned():
+                overturned.append(self._describe(Change("keputusan", visit, json.dumps(then), now and json.dumps(now))))
+            if paper.compare():
+                read = paper.signed[0].papers[paper.key].fill_numbers(paper.text)
+                reworded.append(Difference(self.package.called(name), *quote_change(read, paper.text.kata)))
+        return Verdict(list(dict.fromkeys(overturned)), reworded)
+
     @property
     def basis(self) -> Basis:
         """What a signature would rest on now."""
@@ -185,6 +239,8 @@ class LegalReview:
     @property
     def seal(self) -> str:
         """The digest of the same: whoever signs says by it what they have seen."""
+        if self.only:
+            return digest_of_data({paper.key: asdict(paper.text) for paper in self.by_paper.values()})
         return digest_of_data(self.basis)
 
     @property
@@ -242,16 +298,17 @@ class LegalReview:
 
     def sheet(self) -> ReviewSheet:
         """All of it as a Word file, to be signed on paper."""
-        return self.package.reference.sheet()
+        return self.package.reference.select(self.only or None).sheet()
 
     def to_dict(self) -> dict[str, Any]:
         """Return the review as JSON values."""
         result = self.package.result.to_dict()
         changed = (*self.differences(), *self.list_reworded())
-        state = "belum-ditinjau" if not self.signed else "disetujui" if self.signed[0].agreed else "dikembalikan"
         return {
             "segel": self.seal,
-            "keadaan": state,
+            "keadaan": self.state,
+            "naskah": [paper.to_dict() for paper in self.by_paper.values()],
+            "tercetak": [point for point, has_arrived in self.arrivals.items() if has_arrived],
             "catatan_terbuka": self.open_count,
             "tidak_diterapkan": [one.id for one in self.unapplied],
             "berubah": self.has_changed,
@@ -280,7 +337,7 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
     """The signed reviews of a package, the latest first."""
     with package.office.store.reading() as kept:
         signed = kept.signoffs.of(package.stored.id)
-    return tuple(evolve(one, note=HIDDEN, basis={}) for one in signed) if package.withheld else signed
+    return tuple(evolve(one, note=HIDDEN, basis={}, papers={}) for one in signed) if package.withheld else signed
 
 
 def review_of(session: Session, number: int | str) -> LegalReview:
@@ -311,8 +368,17 @@ def require_whole(package: Package) -> Package:
     return package
 
 
-def sign(session: Session, number: int | str, who: str, *, agreed: bool, note: str, seen: str) -> None:
-    """Signs a review, or returns the package with a note.
+def sign(
+    session: Session,
+    number: int | str,
+    who: str,
+    *,
+    agreed: bool,
+    note: str,
+    seen: str,
+    only: Iterable[str] | None = None,
+) -> None:
+    """Approves the package or ``only`` some papers, or returns them with a note.
 
     ``seen``: the seal of what was read. Raises StaleError if that is no longer so, and InputError for a missing note,
     an approval with open points, or a closed package.
@@ -320,17 +386,20 @@ def sign(session: Session, number: int | str, who: str, *, agreed: bool, note: s
     if not agreed and not note:
         remedy = "tulis apa yang perlu diperbaiki"
         raise InputError.of("paket dikembalikan tanpa catatan", path="catatan", remedy=remedy)
-    review = review_of(session, number)
+    whole = review_of(session, number)
+    review = whole if only is None else whole.select(only)
+    texts = {paper.key: paper.text for paper in review.by_paper.values()}
     with session.edit(number, who, None, right="meninjau") as (access, now):
         access.require("meninjau", now.stored.file)
-        if now.revision != review.package.revision or review.seal != seen:
+        if now.revision != review.package.revision or (review.seal != seen and whole.seal != seen):
             raise StaleError
-        if agreed and (count := count_open(access.kept.cases.history(now.id))):
+        if agreed and (count := review.open_count):
             remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
             raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
         if agreed:
             note = " · ".join(filter(None, (note, describe_unapplied(review.unapplied))))
-        access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, review.basis))
+        basis = {} if review.only else review.basis
+        access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, basis, texts))
 
 
 def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:

@@ -9,6 +9,7 @@ from attrs import asdict, evolve, fields_dict, frozen
 
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY
 from pbj_rules.documents.remarks.model import Remark, Source
+from pbj_rules.documents.templates.rewording import Rewording
 from pbj_rules.office.store import Change
 
 __all__ = ["ACT", "Point", "count_open", "describe_act", "read_points"]
@@ -21,7 +22,7 @@ class Point:
     """A remark on a package. ``keadaan``: terbuka, diterima, selesai or ditolak.
 
     ``judul`` names its paper and ``berkas`` its upload; ``lama``: that was a draft of an older state.
-    ``revisi`` is the change that accepted its value.
+    ``revisi`` is the change that accepted its value. ``di_naskah_ini``: its ``ubah_kata`` was accepted.
     """
 
     id: int
@@ -34,10 +35,25 @@ class Point:
     ditutup_oleh: str = ""
     alasan: str = ""
     revisi: int | None = None
+    di_naskah_ini: bool = False
 
     @property
     def is_open(self) -> bool:
         return self.keadaan == "terbuka"
+
+    @property
+    def is_granted(self) -> bool:
+        """Whether it was closed as accepted or done."""
+        return self.keadaan in ("diterima", "selesai")
+
+    @property
+    def paper(self) -> str:
+        """The paper that it is about; a remark on the review sheet may lead to one."""
+        return self.remark.formulir or self.remark.naskah
+
+    def reopen(self) -> Point:
+        """Return it as it was before it was closed."""
+        return evolve(self, keadaan="terbuka", ditutup_oleh="", alasan="", revisi=None, di_naskah_ini=False)
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as JSON values, with the keys of its remark."""
@@ -49,7 +65,7 @@ def read_points(history: Sequence[Change]) -> tuple[Point, ...]:
     stored = (one for change in reversed(history) if change.act == ACT for one in change.details.get("butir", ()))
     undone = {change.undoes for change in history if change.undoes}
     return tuple(
-        evolve(one, keadaan="terbuka", ditutup_oleh="", alasan="", revisi=None) if one.revisi in undone else one
+        one.reopen() if one.revisi in undone else one
         for one in map(_parse_point, {one["id"]: one for one in stored}.values())
     )
 
@@ -72,4 +88,5 @@ def describe_act(summary: str, points: Sequence[Point]) -> dict[str, Any]:
 def _parse_point(stored: Mapping[str, Any]) -> Point:
     remark = {key: stored[key] for key in stored.keys() & fields_dict(Remark)}
     remark["sumber"] = tuple(Source(**one) for one in stored["sumber"])
+    remark["ubah_kata"] = tuple(Rewording(**change) for change in stored.get("ubah_kata", ()))
     return Point(remark=Remark(**remark), **{key: stored[key] for key in stored.keys() & fields_dict(Point)})

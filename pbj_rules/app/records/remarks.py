@@ -7,10 +7,11 @@ from contextlib import contextmanager
 from hashlib import sha256
 from typing import Final
 
-from attrs import evolve, frozen
+from attrs import asdict, evolve, frozen
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in
 from pbj_rules.app.permissions.access import Access, Note, require_reason
@@ -19,8 +20,14 @@ from pbj_rules.app.records.file_types import clean_name
 from pbj_rules.app.records.legal import require_whole
 from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
 from pbj_rules.app.records.versions import list_versions
-from pbj_rules.app.records.wording_changes import NOT_APPLIED, list_unapplied, render_paper
-from pbj_rules.app.workflow.changes import save_values
+from pbj_rules.app.records.wording_changes import (
+    NOT_APPLIED,
+    check_arrivals,
+    describe_corrections,
+    list_stored_rewordings,
+    render_paper,
+)
+from pbj_rules.app.workflow.changes import save_change, save_values
 from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.app.workflow.tables import apply_values, list_rows
@@ -28,8 +35,11 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.remarks.model import Remark, Returned, shorten
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.reader import read_returned
+from pbj_rules.documents.templates.rewording import Rewording
+from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 
 __all__ = ["MAX_TEXT", "Remarks"]
@@ -107,13 +117,21 @@ class Remarks:
                 values = Filling(self.session, package.id, remark.formulir, "").plan(package, {place: remark.usulan})
                 stored = evolve(package.stored, file=apply_values(package, values))
                 after = Package(stored, package.home, view=("usulan",), left=package.left)
-                contradicted = [one.pesan for one in after.pending if one.perubahan and one not in package.pending]
+                contradicted = filter(None, [describe_corrections(package, after, point)])
                 if warnings := (*contradicted, *list_date_warnings(package, after)):
                     found[point.id] = warnings
         return found
 
-    def accept(self, number: int | str, who: str, point: int) -> Point:
-        """Put a proposed value into the case, and so into every unissued paper. Raises InputError."""
+    def accept(self, number: int | str, who: str, point: int, *, only_here: bool = False) -> Point:
+        """Put a proposed value into the case, or a change of the template's words into its paper. Raises InputError.
+
+        ``only_here`` chooses the second where an edit can be either. While an issued paper holds the old value, the
+        point's ``alasan`` names the correction that is needed.
+        """
+        with self._edit(number, who) as (access, package):
+            found = _find_open(read_points(access.kept.cases.history(package.id)), point)
+            if only_here or (found.remark.ubah_kata and not found.remark.usulan):
+                return self._accept_words(access, package, found)
         with self.session.edit(number, who, None) as (access, package):
             require_whole(access.view(package))
             access.require("mengisi", package.stored.file)
@@ -124,7 +142,43 @@ class Remarks:
             after = save_values(access, package, self.session.now(), values)
             changes = (one.revision for one in access.kept.cases.history(package.id) if place in one.values)
             closed = evolve(found, keadaan="diterima", ditutup_oleh=access.who, revisi=next(changes, None))
+            closed = evolve(closed, alasan=describe_corrections(package, after, found))
             return self._record(access, after, closed, "diterima", {})
+
+    def undo_rewording(self, number: int | str, who: str, paper: str, position: int, seen: int | None = None) -> None:
+        """Remove a paper's nth change of wording, from 1, and reopen the point that made it. Raises InputError."""
+        with self._edit(number, who, seen) as (access, package):
+            changes = list_stored_rewordings(package, paper)[1]
+            if not 0 < position <= len(changes):
+                raise InputError.of(f"perubahan kata ke-{position} tidak ada dalam naskah ini", kode="tidak-ada")
+            points = read_points(access.kept.cases.history(package.id))
+            own = (point for point in points if point.di_naskah_ini and paper_named(point.paper) == paper_named(paper))
+            source = next((point for point in own if changes[position - 1] in point.remark.ubah_kata), None)
+            undone = source.remark.ubah_kata if source else [changes[position - 1]]
+            after = self._save_words(access, package, paper, [change for change in changes if change not in undone])
+            if source:
+                self._record(access, after, source.reopen(), "dibuka lagi", {})
+
+    def _accept_words(self, access: Access, package: Package, point: Point) -> Point:
+        if not point.remark.ubah_kata:
+            raise _refuse_acceptance(point.remark)
+        access.require_rewording(package.stored.file)
+        changes = dict.fromkeys((*list_stored_rewordings(package, point.paper)[1], *point.remark.ubah_kata))
+        after = self._save_words(access, package, point.paper, [*changes])
+        revision = after.revision if after.revision != package.revision else None
+        closed = evolve(point, keadaan="diterima", ditutup_oleh=access.who, revisi=revision, di_naskah_ini=True)
+        if not check_arrivals(after, [closed]).get(closed.id):
+            remedy = "unduh draf yang sekarang, lalu ubah di sana"
+            raise InputError.of("kalimat itu sudah berubah sejak draf dibuat", remedy=remedy, kode="usulan-usang")
+        return self._record(access, after, closed, "diterima", {})
+
+    def _save_words(self, access: Access, package: Package, paper: str, changes: Sequence[Rewording]) -> Package:
+        if Sheet(package, paper).issued is not None:
+            remedy = "buat koreksi naskah itu dahulu"
+            raise InputError.of("naskah ini sudah terbit", remedy=remedy, kode="usulan-naskah-terbit")
+        rows = written_value([asdict(change) for change in changes])
+        file = with_values(package.file, {list_stored_rewordings(package, paper)[0]: rows or None})
+        return save_change(access, package, self.session.now(), package.office.engine.read(file))
 
     def resolve(self, number: int | str, who: str, point: int, reason: str) -> Point:
         """Close a point, saying what was done about it. Raises InputError.
@@ -146,7 +200,7 @@ class Remarks:
         with self._edit(number, who) as (access, package):
             found = _find_open(read_points(access.kept.cases.history(package.id)), point)
             closed = evolve(found, keadaan=state, ditutup_oleh=access.who, alasan=require_reason(reason))
-            if list_unapplied(package, [closed]):
+            if closed.is_granted and check_arrivals(package, [closed]).get(closed.id) is False:
                 closed = evolve(closed, remark=evolve(closed.remark, keterangan=NOT_APPLIED))
             places = [one.tempat for one in found.remark.sumber if one.jenis == "nilai"]
             note = access.authorize_reply(package, find_name(package, found.remark.naskah), places)
@@ -158,10 +212,10 @@ class Remarks:
         return point
 
     @contextmanager
-    def _edit(self, number: int | str, who: str) -> Iterator[tuple[Access, Package]]:
+    def _edit(self, number: int | str, who: str, seen: int | None = None) -> Iterator[tuple[Access, Package]]:
         with self.session.open_access(who) as access:
             right = "meninjau" if "meninjau" in access.rights else "mengisi"
-        with self.session.edit(number, who, None, right=right) as (access, package):
+        with self.session.edit(number, who, seen, right=right) as (access, package):
             access.require(right, package.stored.file)
             yield access, require_whole(access.view(package))
 
@@ -179,10 +233,15 @@ def _validate_upload(found: Returned) -> None:
         raise InputError.of(message, found.berkas, remedy=remedy, kode="berkas-terlalu-besar")
 
 
+def _refuse_acceptance(remark: Remark) -> InputError:
+    message = f"catatan ini tidak mengusulkan nilai atau kata yang dapat diterima. {remark.keterangan}"
+    return InputError.of(message.rstrip(". "), remedy=_BY_HAND, kode="catatan-tanpa-nilai")
+
+
 def _validate_proposal(package: Package, remark: Remark) -> str:
     """Return the place of a proposed value, unless accepting it would overwrite newer work or alter no paper."""
     if not remark.usulan:
-        raise InputError.of("catatan ini tidak mengusulkan nilai", remedy=_BY_HAND, kode="catatan-tanpa-nilai")
+        raise _refuse_acceptance(remark)
     place = _locate_proposal(package, remark)
     is_issued = remark.adds_clause and Sheet(package, remark.formulir).issued is not None
     if is_issued or any(place.startswith(f"{issued}.") for issued in package.standing):

@@ -106,12 +106,14 @@ _REMARK: Final = describe_object(
     *("jenis", "penulis", "letak", "teks", "kutipan", "dahulu", "kini", "tanggal", "naskah", "membalas"),
     *("usulan", "formulir", "acuan", "keterangan", "sidik"),
     selesai=FLAG,
+    ubah_kata=describe_list("semula", menjadi={"type": ["string", "null"]}, ke=OPTIONAL_INTEGER),
     sumber=describe_list("jenis", "judul", "tempat", "rincian"),
 )
 _POINT: Final = describe_object(
     *("judul", "dicatat_oleh", "berkas", "keadaan", "ditutup_oleh", "alasan"),
     id=INTEGER,
     lama=FLAG,
+    di_naskah_ini=FLAG,
     revisi=OPTIONAL_INTEGER,
     **_REMARK["properties"],
 )

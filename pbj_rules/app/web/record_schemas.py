@@ -96,6 +96,10 @@ REGISTER: Final = describe_object(
 REVIEW: Final = describe_object(
     "segel",
     keadaan={"enum": ["belum-ditinjau", "disetujui", "dikembalikan"]},
+    naskah=describe_list(
+        "id", "keadaan", "oleh", berubah=FLAG, perbandingan=describe_array(describe_list("jenis", "teks"))
+    ),
+    tercetak=describe_array(INTEGER) | {"description": "id catatan yang perubahannya sudah ada dalam naskah"},
     catatan_terbuka=INTEGER,
     tidak_diterapkan=describe_array(INTEGER) | {"description": "id catatan yang selesai tanpa perubahan katanya"},
     berubah=FLAG,

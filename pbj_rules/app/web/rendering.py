@@ -15,6 +15,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from pbj_rules.app.packages.issuers import name_turn
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import name_quoted
+from pbj_rules.app.records.paper_reviews import list_paper_reviews
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB
 from pbj_rules.documents.papers.pdf import has_soffice
@@ -61,6 +62,7 @@ def moment(when: datetime) -> str:
 
 _PAGES.globals["giliran"] = name_turn
 _PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
+_PAGES.globals["tinjauan_naskah"] = list_paper_reviews
 _PAGES.filters |= FILTERS | {
     "kalimat": kapital_awal,
     "lugas": _say_plainly,

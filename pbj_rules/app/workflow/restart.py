@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.packages.endings import Step, load_endings
 from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.timeline.statements import EDITS
 from pbj_rules.engine.case.model import Case, written_value
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
@@ -57,6 +58,8 @@ def plan_restart(package: Package, step: Step, today: date, reason: str = "") ->
         file = with_values(file, {place: value})
     for place in (*load_endings().hapus, *step.hapus):
         _remove(file, place.split("."))
+    for paper in file["isian"].keys() - kept.keys():
+        _remove(file, ("isian", paper, REWORDINGS))
     prepared = package.office.prepare(file, issued=())
     # A reason given for the old bids must not excuse the new ones.
     remaining = {one.id for one in prepared.result.pemeriksaan or ()}

@@ -5,23 +5,54 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from attrs import frozen
+from attrs import define
 
 from pbj_rules.documents.fields.blanks import Blank
+from pbj_rules.documents.fields.declared import REWORDINGS, key_of
 from pbj_rules.documents.fields.meanings import value_at
 from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.templates.body_words import read_paragraphs
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
+from pbj_rules.documents.templates.rewording import Rewording, Wording
 
 
-@frozen(eq=False, repr=False)
+@define(eq=False, repr=False)
 class PaperVocabulary:
-    """The `printout.Vocabulary` of one paper. ``context``: the variables of its template."""
+    """The `printout.Vocabulary` of one paper. ``context``: the variables of its template.
+
+    ``wording``: its words after the latest rendering that guarded its values.
+    """
 
     graph: ValueGraph
     paper: Production
     context: Mapping[str, Any]
+    wording: Wording | None = None
+
+    @property
+    def is_reworded(self) -> bool:
+        """Whether the case changes words of the template."""
+        return bool(self.context.get(REWORDINGS))
+
+    def reword(self, body: str) -> str:
+        """Return the body with those changes, and without its guards."""
+        wording = Wording(read_paragraphs(body), self.graph.profile.templates.definitions.papers.fixed_sentences)
+        for row in self.context.get(REWORDINGS) or ():
+            if row["semula"]:  # else it is a blank of the paper
+                wording.apply(Rewording(row["semula"], row["menjadi"], row["ke"]))
+        self.wording = wording
+        return wording.write()
+
+    def list_rewordings(self) -> list[Rewording]:
+        """Return the changes that the rendered paper prints."""
+        return [change for change, fault in self.wording.outcomes if not fault] if self.wording else []
+
+    def is_decided(self, names: tuple[str, ...]) -> bool:
+        """Return whether a decision that the case took is among the names, or behind them."""
+        stood = self.paper.conclusions
+        taken = {*map(key_of, stood.decisions), *stood.facts, *stood.parameters, *stood.outcomes}
+        return any(name.split(".")[1] in taken for name in self.list_rule_inputs(names))
 
     def list_rule_inputs(self, names: tuple[str, ...]) -> tuple[str, ...]:
         """Return the decisions, facts and parameters among the names, or behind them."""

@@ -13,6 +13,7 @@ from pbj_rules.documents.remarks.model import Remark, Source, shorten
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
 from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
+from pbj_rules.documents.remarks.wording import propose_rewording
 
 __all__ = ["Bind", "list_edits"]
 
@@ -27,7 +28,8 @@ def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]
     for start, end in _find_spans(chars):
         span = chars[start:end]
         if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
-            edits.append((_describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind), span))
+            remark = _describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind)
+            edits.append((propose_rewording(remark, original, story.kind, chars, start, end), span))
         elif not any(map(_is_withdrawn, span)) and any(one.deleted and one.text.strip() for one in span):
             restored.append(_describe_cancelled(span, "dihapus, lalu diketik lagi", original))
     yield from _join_moves(edits)
@@ -175,6 +177,10 @@ def _join_moves(edits: list[tuple[Remark, list[Char]]]) -> Iterable[Remark]:
     for at, (remark, span) in enumerate(edits):
         is_move = len(remark.dahulu.split()) >= _MOVED_WORDS or any(one.is_move for one in _list_revisions(span))
         if is_move and not remark.kini and (to := inserted.pop((remark.penulis, remark.dahulu), None)) is not None:
+            halves = (remark.ubah_kata, remarks[to].ubah_kata)
+            changes = halves[0] + halves[1] if all(halves) else ()
             text = f"Dipindahkan ke {remarks.pop(to).letak}."
-            remarks[at] = evolve(remark, teks=text, kutipan=shorten(remark.dahulu), dahulu="", keterangan="")
+            remarks[at] = evolve(
+                remark, teks=text, kutipan=shorten(remark.dahulu), dahulu="", keterangan="", ubah_kata=changes
+            )
     return remarks.values()

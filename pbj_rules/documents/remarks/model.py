@@ -6,6 +6,8 @@ from typing import Any, Final, Literal
 
 from attrs import asdict, frozen
 
+from pbj_rules.documents.templates.rewording import Rewording
+
 __all__ = ["ADDED", "Remark", "Returned", "Source", "State", "shorten"]
 
 State = Literal["terkini", "lama", "paket-lain", "tidak-dikenal", "tidak-dibandingkan"]
@@ -46,6 +48,7 @@ class Remark:
         formulir: The paper on which that value is filled in; ``acuan`` is its state when the draft was made.
         keterangan: Why there is no ``usulan``, or what accepting it overrides.
         sidik: The same for this remark in every saved copy of its draft.
+        ubah_kata: The edit as changes to the template's words in this paper; empty if it cannot be made so.
     """
 
     jenis: str
@@ -65,6 +68,7 @@ class Remark:
     acuan: str = ""
     keterangan: str = ""
     sidik: str = ""
+    ubah_kata: tuple[Rewording, ...] = ()
 
     @property
     def heading(self) -> str:
@@ -93,7 +97,11 @@ class Remark:
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as JSON values."""
-        return {**asdict(self), "sumber": [asdict(one) for one in self.sumber]}
+        return {
+            **asdict(self),
+            "sumber": [asdict(one) for one in self.sumber],
+            "ubah_kata": [*map(asdict, self.ubah_kata)],
+        }
 
 
 @frozen

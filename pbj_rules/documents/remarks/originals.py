@@ -29,6 +29,7 @@ from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
 from pbj_rules.documents.review.reviewing import explainer_of, list_findings, write_comments
 from pbj_rules.documents.templates.jinja.printout import Printout
+from pbj_rules.documents.templates.rewording import Wording
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.errors import InputError
@@ -58,6 +59,7 @@ class Original:
     notes: Sequence[str] = ()
     clauses: Source | None = None
     files: Sequence[Path] = ()
+    wording: Wording | None = None
 
     def find_sources(self, chars: Sequence[Char]) -> tuple[Source, ...]:
         """Return the values, rules and template sentence beneath some characters."""
@@ -141,7 +143,8 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
     files = (made.compiled.path, *made.compiled.blocks)
-    return Original(name, files[0].name, stories, values, rules, notes, _find_clauses(state, made), files)
+    clauses = _find_clauses(state, made)
+    return Original(name, files[0].name, stories, values, rules, notes, clauses, files, made.read_wording())
 
 
 def _find_clauses(state: CaseReference, made: BoundTemplate) -> Source | None:

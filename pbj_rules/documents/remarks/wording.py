@@ -1,19 +1,22 @@
-"""A reviewer's changes of wording: which can become an additional clause, and which have reached the paper."""
+"""A reviewer's changes of wording: which can be accepted, and which have reached the paper."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from typing import Final
 
 from attrs import evolve
 
 from pbj_rules.documents.remarks.model import Remark
 from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.stories import join_old
+from pbj_rules.documents.remarks.stories import Char, join_new, join_old
+from pbj_rules.documents.templates.rewording import NotChangeableError
 
 _FEWEST_WORDS: Final = 4  # fewer mend a sentence
 # Words that point to the sentence before. "Kontrak ini" and its like do not.
 _REFERS_BACK: Final = re.compile(r"\b(?:tersebut|itu|dimaksud|di atas|(?:ketentuan|hal|ayat|pasal|angka) ini)\b", re.I)
+_STOPS: Final = (".", ";", "; dan")
 _QUOTED_WORDS: Final = 12
 _OFFER: Final = "Bila diterima, kalimat ini menjadi satu ketentuan tambahan paket ini, di akhir ketentuan yang lain."
 
@@ -31,8 +34,63 @@ def propose_clause(remark: Remark, original: Original) -> Remark:
     return evolve(remark, usulan=clause, formulir=original.name, sumber=sources, keterangan=_OFFER)
 
 
+def propose_rewording(remark: Remark, original: Original, part: str, chars: list[Char], start: int, end: int) -> Remark:
+    """Return an edit with the changes that make it in this one paper, or with the reason why there are none."""
+    if original.wording is None or remark.dahulu == remark.kini:
+        return remark
+    span = chars[start:end]
+    try:
+        cells = {char.place.label for char in span if char.place.row and char.text.strip()}
+        is_new_cell = any(char.place.row and char.place.label not in _list_labels(chars) for char in span[:1])
+        if part or len(cells) > 1 or is_new_cell:
+            raise NotChangeableError(
+                "baris tabel, kepala, dan kaki halaman diubah pada isiannya atau di halaman Templat"
+            )
+        edits = _split_edit(join_old(chars[:start]), join_old(span), join_old(chars[end:]), join_new(span))
+        return evolve(remark, ubah_kata=tuple(original.wording.describe_edit(*edit) for edit in edits))
+    except NotChangeableError as error:
+        is_explained = remark.usulan or remark.keterangan
+        return remark if is_explained else evolve(remark, keterangan=f"Tidak dapat langsung diterima: {error}.")
+
+
+def _list_labels(chars: list[Char]) -> set[str]:
+    return {char.place.label for char in chars if not char.inserted}
+
+
+def _split_edit(before: str, old: str, after: str, new: str) -> Iterator[tuple[str, str, str, str, int]]:
+    """Yield the arguments of `Wording.describe_edit` for each paragraph that an edit touches."""
+    if not old and new.startswith("\n") and after.startswith("\n"):
+        before, after, new = f"{before}\n", after[1:], f"{new[1:]}\n"
+    if not old and before.endswith("\n") and new.endswith("\n"):
+        # New paragraphs take the look of the one before, unless only the one after is a sentence.
+        is_heading = not before.rstrip().endswith(_STOPS) and after.partition("\n")[0].endswith(_STOPS)
+        if before.strip() and not is_heading:
+            before, after, new = before.rstrip("\n"), "", f"\n{new}"
+    *above, lead = before.split("\n")
+    lines = old.split("\n")
+    for number, line in enumerate(lines, 1):
+        tail = after.partition("\n")[0] if number == len(lines) else ""
+        paragraph = lead + line + tail
+        if line.strip() or new.strip():
+            yield lead, line, tail, new, sum(other.split() == paragraph.split() for other in above)
+        above.append(paragraph)
+        lead = new = ""
+
+
+def is_reworded(remark: Remark, original: Original) -> bool:
+    """Return whether a paper prints an edit's changes to its template's words."""
+    return original.wording is not None and all(
+        (change, "") in original.wording.outcomes for change in remark.ubah_kata
+    )
+
+
 def is_applied(remark: Remark, original: Original) -> bool:
     """Return whether a paper now reads as an edit wanted it."""
+    printed = [value for value in original.values if remark.usulan and value.source.tempat == remark.sumber[0].tempat]
+    if any(value.typed.split() == remark.usulan.split() for value in printed):
+        return True
+    if printed:
+        return False
     text = _fold("".join(join_old(one.chars) for one in original.stories))
     if insertion := _find_insertion(remark):
         is_unchanged = len(insertion.split()) < _FEWEST_WORDS and _is_quoted(remark.kutipan, text)

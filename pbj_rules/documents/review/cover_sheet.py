@@ -28,14 +28,16 @@ from pbj_rules.documents.ooxml.seal import (
     swapped,
 )
 from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
+from pbj_rules.documents.papers.contradicting import Signers, touching
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.review.basis import basis_of, digest_of_data
+from pbj_rules.documents.review.reviewed_text import ReviewedText, number_decisions
 from pbj_rules.documents.review.reviewing import Review
 from pbj_rules.documents.review.sheet_pages import SheetPages
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Result
+from pbj_rules.engine.result import Pemeriksaan, Result
 from pbj_rules.inputs.formats import current_tag
 
 __all__ = ["SCHEMA", "SHEET", "ReviewSheet", "review_sheet", "seal_of", "stated"]
@@ -82,10 +84,16 @@ def review_sheet(
     file: str = "",
     profile_file: str = "",
     issued: int = 0,
+    is_partial: bool = False,
 ) -> ReviewSheet:
-    """The sheet of a review. ``file``, ``profile_file``: of the case and the office, for whoever verifies it later."""
+    """The sheet of a review. ``file``, ``profile_file``: of the case and the office, for whoever verifies it later.
+
+    ``is_partial``: it covers chosen papers, and holds whatever becomes of the others.
+    """
     template = compile_template(profile.templates.sheets[SHEET], profile.look._replace(qr=False))
     pages = SheetPages(case, result, profile, regulation, reviews)
+    if is_partial:
+        pages = _narrow(pages)
     changed = template.render(pages.build_context())
     changed |= file_properties(
         title="Lembar tinjauan konsep naskah", subject=case.kasus, creator=profile.kantor.nama, day=case.tanggal
@@ -105,10 +113,34 @@ def review_sheet(
         "sebutan": pages.group_names,
         "halaman": stated(words_of(changed[BODY]).words, CODE_MARK),
     }
+    if is_partial:
+        data["per_naskah"] = {name: attrs.asdict(text) for name, text in record_texts(reviews, result).items()}
     if issued:
         data["terbit"] = issued
     data |= {"segel": seal_of(data), "berkas": Path(file).name, "profil": Path(profile_file).name}
     return ReviewSheet(data, _sealed(template.pack(changed), data))
+
+
+def _narrow(pages: SheetPages) -> SheetPages:
+    """Return pages with only the readings, differences and findings that concern their papers."""
+    result, templates = pages.result, pages.profile.templates
+    visits = {visit for text in record_texts(pages.reviews, result).values() for visit in text.keputusan}
+    rows = {decision.baris for visit, decision in number_decisions(result) if visit in visits}
+    findings: dict[Pemeriksaan, None] = {}
+    for review in pages.reviews:
+        paper, template = review.rendered.production, review.rendered.compiled
+        findings |= dict.fromkeys(touching(result.pemeriksaan or (), paper, template, templates, Signers()))
+        if paper.index is not None:
+            rows.add(result.dokumen[paper.index].baris)
+    differences = tuple(difference for difference in result.perbedaan or () if difference.baris in rows)
+    narrowed = attrs.evolve(result, pemeriksaan=tuple(findings), perbedaan=differences)
+    return attrs.evolve(pages, result=narrowed, rows=rows)
+
+
+def record_texts(reviews: Sequence[Review], result: Result) -> dict[str, ReviewedText]:
+    """Return what an approval of each paper rests on, by ``ID.N``."""
+    drafts = (review.rendered for review in reviews)
+    return {f"{made.production.id}.{made.production.number}": ReviewedText.of_draft(made, result) for made in drafts}
 
 
 def stated(words: str, code: str) -> list[str]:

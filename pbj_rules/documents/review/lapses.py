@@ -12,12 +12,12 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.ooxml.wording import quote_difference
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.review.basis import Basis, Change, basis_of, changes, list_templates
+from pbj_rules.documents.review.reviewed_text import squeeze
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
@@ -26,7 +26,6 @@ from pbj_rules.inputs.places import strip_indexes
 __all__ = ["Comparison", "ReviewedCase", "key_papers"]
 
 _EMPTY: Final = (None, "{}", "[]", '""')
-_BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
 
 
 @frozen
@@ -72,13 +71,13 @@ class ReviewedCase:
                 continue
             old, new = signed.get("kata", {}).get(before[key]), self.basis["kata"][name]
             digests = signed["naskah"][before[key]], self.basis["naskah"][name]
-            if name in intact or digests[0] == digests[1] or (old is not None and _squeeze(old) == _squeeze(new)):
+            if name in intact or digests[0] == digests[1] or (old is not None and squeeze(old) == squeeze(new)):
                 continue
             causes = self._find_causes(papers[name], inputs, old, new)
             if old is None and not causes:
                 unchecked.append(papers[name])
             else:
-                found += [*causes, Change("naskah", name, *(digests if old is None else _quote(old, new)))]
+                found += [*causes, Change("naskah", name, *(digests if old is None else quote_change(old, new)))]
         found += [
             Change("naskah", name, signed["naskah"][name], None) for key, name in before.items() if key not in now
         ]
@@ -103,7 +102,7 @@ class ReviewedCase:
 
     def _find_causes(self, paper: Rendered, inputs: Sequence[Change], old: str | None, new: str) -> list[Change]:
         """Return the changed values that a paper prints, else its changed templates. ``old``: its words, if known."""
-        prints, texts = self._match_facts(paper), (old and _squeeze(old).casefold(), _squeeze(new).casefold())
+        prints, texts = self._match_facts(paper), (old and squeeze(old).casefold(), squeeze(new).casefold())
         causes = [one for one in inputs if one.jenis == "fakta" and prints(one.nama.removeprefix("bagian."))]
         own = (one for one in inputs if one.jenis == "profil" and self._concerns(paper, one.nama))
         causes += [one for one in own if _shows(one, *texts)]
@@ -157,11 +156,6 @@ def _strip(place: str) -> str:
     return strip_indexes(place).removeprefix("bagian.")
 
 
-def _squeeze(text: str) -> str:
-    """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
-    return "".join(_BLANK.sub("[]", text).split())
-
-
 def _shows(change: Change, old: str | None, new: str) -> bool:
     """Whether the new text of a profile value came into a paper, or its old text left it."""
     if old is None:
@@ -173,10 +167,10 @@ def _shows(change: Change, old: str | None, new: str) -> bool:
 def _count(value: str | None, words: str) -> int | None:
     """Count a JSON text in squeezed words; of a pattern, its rarest fixed piece. None for what is no text."""
     text = json.loads(value) if value and value.startswith('"') else ""
-    return min((words.count(one) for one in re.split(r"\{\w+\}", _squeeze(text).casefold()) if one), default=None)
+    return min((words.count(one) for one in re.split(r"\{\w+\}", squeeze(text).casefold()) if one), default=None)
 
 
-def _quote(old: str, new: str) -> tuple[str, str]:
+def quote_change(old: str, new: str) -> tuple[str, str]:
     """Return the first paragraphs that differ."""
     pairs: Iterator[tuple[str, str]] = zip_longest(old.split("\n"), new.split("\n"), fillvalue="")
-    return quote_difference(*next(pair for pair in pairs if _squeeze(pair[0]) != _squeeze(pair[1])))
+    return quote_difference(*next(pair for pair in pairs if squeeze(pair[0]) != squeeze(pair[1])))

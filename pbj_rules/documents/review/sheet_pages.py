@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
 from typing import Any, Final
 
@@ -21,7 +21,7 @@ from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, readi
 from pbj_rules.engine.explanation.national import difference, title
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Keputusan, Perbedaan, Result
+from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
 
 # The first page must stay one page, whatever the case.
 _MOST_LINES: Final = 4
@@ -39,13 +39,16 @@ class SheetPages:
     profile: Profile
     regulation: Regulation
     reviews: Sequence[Review]
+    rows: Collection[str] | None = None  # those whose readings it lists; None for all
 
     def build_context(self) -> dict[str, Any]:
         """Return the variables."""
         case, regulation = self.case, self.regulation
         shared, own = sheet_rows([review.statements for review in self.reviews], self._name_origin)
         findings, guesses = self._list_findings(), self._list_guesses()
-        readings = [regulation.anomali[name] for name in readings_used((*self.result.keputusan, *self.result.dokumen))]
+        concluded: tuple[Keputusan | Dokumen, ...] = (*self.result.keputusan, *self.result.dokumen)
+        covered = [conclusion for conclusion in concluded if self.rows is None or conclusion.baris in self.rows]
+        readings = [regulation.anomali[name] for name in readings_used(covered)]
         notices = (describe_terms(self.profile, one.paper.id) for one in self.reviews)
         return {
             "kop": asdict(self.profile.kop),

@@ -22,9 +22,10 @@ from pbj_rules.documents.fields.definitions import ContractTerms
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import find_paper, index_place
 from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
-from pbj_rules.engine.result import AWAITED_ANSWER, MISDATED_DECISION, UNCERTAIN_TEMPLATE, Pemeriksaan
+from pbj_rules.engine.result import AWAITED_ANSWER, LOST_REWORDING, MISDATED_DECISION, UNCERTAIN_TEMPLATE, Pemeriksaan
 from pbj_rules.office.binding.issued import PaperKey
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.views import find_unnamed_contract
@@ -57,6 +58,7 @@ BLOCKED_STEP: Final = "langkah-tertahan"
 SANCTION: Final = "sanksi"
 CHANGED: Final = "nilai-berubah"
 NEW_WINNER: Final = "pemenang-berganti"
+REVIEWED: Final = "tinjauan"
 _NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
 
 
@@ -290,7 +292,7 @@ def _find_open_findings(subject: Subject) -> Iterator[Doubt]:
             if finding.id == AWAITED_ANSWER:
                 level = Level.FIX if paper.key[0] in definitions.papers.awaits else Level.EXPLAIN
                 yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
-            elif finding.id == UNCERTAIN_TEMPLATE:
+            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING):
                 yield Doubt(FINDING, Level.CONFIRM, subject.quote(finding), (paper.name,))
             elif finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
                 level = Level.NOTE if finding.alasan else Level.EXPLAIN
@@ -437,6 +439,25 @@ def _find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
         yield Doubt(SUPPLIER, Level.EXPLAIN, text, subject.new_names)
 
 
+def _find_unapproved_texts(subject: Subject) -> Iterator[Doubt]:
+    if subject.kept is None or subject.stored is None or not subject.new:
+        return
+    signed = subject.kept.signoffs.list_all(subject.stored.id)
+    for paper in subject.new:
+        name = "{}.{}".format(*paper.key)
+        latest = next((signature for signature in signed if name in signature.papers), None)
+        if latest is None:
+            continue
+        who = f"{latest.who} dalam tinjauan hukum tanggal {tanggal_panjang(latest.when.date())}"
+        if latest.agreed:
+            view = subject.get_view(paper)
+            (draft,) = view.render_drafts([name])
+            if not latest.papers[name].holds(ReviewedText.of_draft(draft, view.evaluated), view.evaluated):
+                yield Doubt(REVIEWED, Level.CONFIRM, f"Naskah ini berubah sejak disetujui {who}", (paper.name,))
+        elif not (latest.basis and subject.kept.access.is_separated()):  # a returned package then needs a reason
+            yield Doubt(REVIEWED, Level.CONFIRM, f"Naskah ini dikembalikan {who}", (paper.name,))
+
+
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_odd_numbers,
     _find_odd_dates,
@@ -454,4 +475,5 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_overdraft,
     _find_split_purchases,
     _find_renamed_suppliers,
+    _find_unapproved_texts,
 ]

@@ -15,7 +15,7 @@ from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
 from pbj_rules.app.web.record_schemas import CONSEQUENCES, HISTORY, PACKAGE_LIST, REGISTER, REVIEW
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
-from pbj_rules.inputs.shapes import Anything, Day, Field, Flag, Integer, Record, Text
+from pbj_rules.inputs.shapes import Anything, Day, Field, Flag, Integer, Record, Text, TupleOf
 
 __all__ = ["ROUTES", "Filters", "Year"]
 
@@ -47,6 +47,7 @@ _SIGN_OFF: Final = Record(
         "setuju": Field(Flag(), True, "tidak: paket dikembalikan"),
         "segel": Field(Text(), True, "segel tinjauan yang dibaca"),
         "catatan": Field(Text(blank=True), False, "wajib bila paket dikembalikan"),
+        "naskah": Field(TupleOf(Text(), 1), False, "hanya naskah ini; tanpa ini, seluruh paket"),
     }
 )
 NewAnswer = Annotated[dict[str, Any], sent(_NEW_ANSWER)]
@@ -191,15 +192,16 @@ def _send_schedule(request: Request, number: int, suffix: str) -> Response:
 
 
 @ROUTES.get("/kasus/{kasus}/tinjauan", responses=gives(REVIEW) | READING)
-def read_review(request: Request, _: Asking, kasus: int) -> JSONResponse:
-    """Return the legal review: its points, sign-offs, and changes since the latest one."""
-    return JSONResponse(desk_of(request).review(kasus).to_dict())
+def read_review(request: Request, _: Asking, kasus: int, hanya: str = "") -> JSONResponse:
+    """Return the legal review: its points, sign-offs, and changes since the latest one. `hanya`: of these papers."""
+    return JSONResponse(desk_of(request).review(kasus, hanya.split(",") if hanya else None).to_dict())
 
 
 @ROUTES.get("/kasus/{kasus}/tinjauan.docx", **describe_download(WORD))
-def download_review_sheet(request: Request, _: Asking, kasus: int) -> Response:
-    """Download the review sheet, to sign on paper."""
-    return send_download(f"lembar-tinjauan-{kasus}.docx", desk_of(request).review(kasus).sheet().content, WORD)
+def download_review_sheet(request: Request, _: Asking, kasus: int, hanya: str = "") -> Response:
+    """Download the review sheet, to sign on paper. `hanya`: of these papers."""
+    review = desk_of(request).review(kasus, hanya.split(",") if hanya else None)
+    return send_download(f"lembar-tinjauan-{kasus}.docx", review.sheet().content, WORD)
 
 
 async def _parse_sign_off(request: Request, _: Reviewing) -> Any:
@@ -208,9 +210,14 @@ async def _parse_sign_off(request: Request, _: Reviewing) -> Any:
 
 @ROUTES.post("/kasus/{kasus}/tinjauan", responses=gives(REVIEW) | WRITING, openapi_extra=takes(_SIGN_OFF.schema()))
 def sign_review(
-    request: Request, who: Reviewing, kasus: int, body: Annotated[dict[str, Any], Depends(_parse_sign_off)]
+    request: Request,
+    who: Reviewing,
+    kasus: int,
+    body: Annotated[dict[str, Any], Depends(_parse_sign_off)],
+    hanya: str = "",
 ) -> JSONResponse:
-    """Approve the package, or return it with a note. 412 if it has changed since `segel` was read."""
+    """Approve the package or some papers, or return them with a note. 412 if `segel` is out of date."""
     note = body.get("catatan") or ""
-    review = desk_of(request).sign(kasus, who.name, body["segel"], agreed=body["setuju"], note=note)
+    only = body.get("naskah") or (hanya.split(",") if hanya else None)
+    review = desk_of(request).sign(kasus, who.name, body["segel"], agreed=body["setuju"], note=note, only=only)
     return JSONResponse(review.to_dict())

@@ -5,14 +5,13 @@ from __future__ import annotations
 from typing import Annotated, Final
 
 from fastapi import APIRouter, Form, Request, Response
-from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.records.legal import margin_notes, review_of, sign
+from pbj_rules.app.records.legal import margin_notes, sign
 from pbj_rules.app.web.access import Asking, Reviewing, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
-from pbj_rules.app.web.records.law_page import render_law_page
+from pbj_rules.app.web.records.law_page import lead_to_review, list_chosen, render_law_page
 from pbj_rules.app.web.rendering import page
 from pbj_rules.errors import Refusal
 
@@ -37,17 +36,17 @@ def signed(
     catatan: Annotated[str, Form()] = "",
 ) -> Response:
     """Signs it, or says at its field what is missing."""
-    desk = desk_of(request)
+    desk, only = desk_of(request), list_chosen(request) or None
     with Refusal() as refusal:
-        sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel)
-        return RedirectResponse(f"/paket/{number}/tinjauan", 303)
+        sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel, only=only)
+        return lead_to_review(request, number)
     return render_law_page(request, number, "tinjauan", 422, salah=refusal.problems)
 
 
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")
 def sheet(request: Request, _: Asking, number: int) -> Response:
     """The same as a Word file, for whoever signs on paper."""
-    return Response(review_of(desk_of(request), number).sheet().content, media_type=WORD)
+    return Response(desk_of(request).review(number, list_chosen(request) or None).sheet().content, media_type=WORD)
 
 
 @ROUTES.get("/naskah/{paper}/tinjau")

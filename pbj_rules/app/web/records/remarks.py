@@ -6,21 +6,21 @@ from collections.abc import Sequence
 from typing import Annotated, Any, Final, Literal
 
 from fastapi import APIRouter, Depends, Form, Request, Response
-from fastapi.responses import JSONResponse, RedirectResponse
+from fastapi.responses import JSONResponse
 
 from pbj_rules.app.records.points import Point
 from pbj_rules.app.web.access import Asking, SignedIn, desk_of
-from pbj_rules.app.web.api import sent
+from pbj_rules.app.web.api import SeenRevision, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
-from pbj_rules.app.web.records.law_page import render_law_page
+from pbj_rules.app.web.records.law_page import lead_to_review, render_law_page
 from pbj_rules.app.web.schema_parts import (
     describe_array,
     describe_object,
     refer_to,
 )
 from pbj_rules.errors import Problem, Refusal
-from pbj_rules.inputs.shapes import Choice, Field, Record, Text
+from pbj_rules.inputs.shapes import Choice, Field, Flag, Record, Text
 
 __all__ = ["ROUTES"]
 
@@ -36,10 +36,12 @@ _REPLY: Final = Record(
     {
         "keadaan": Field(Choice(("diterima", "selesai", "ditolak")), True, "diterima: nilai usulannya dipakai"),
         "alasan": Field(Text(blank=True), False, "wajib untuk selesai dan ditolak"),
+        "di_naskah_ini": Field(Flag(), False, "terima sebagai `ubah_kata`, meskipun ada nilai usulannya"),
     }
 )
 _LIST: Final = describe_object(catatan=describe_array(refer_to("butir")))
 Sent = Annotated[Upload, Depends(read_upload)]
+Count = Annotated[int, Form()]
 Typed = Annotated[str, Form()]
 
 
@@ -76,8 +78,24 @@ def upload_draft(request: Request, who: SignedIn, kasus: int, upload: Sent, nama
 def close_point(
     request: Request, who: SignedIn, kasus: int, butir: int, body: Annotated[Any, sent(_REPLY)]
 ) -> Response:
-    """Accept a point's value, or resolve or decline it with a reason."""
-    return JSONResponse(_close(request, kasus, who.name, butir, body["keadaan"], body.get("alasan") or "").to_dict())
+    """Accept a point's value or words, or resolve or decline it with a reason."""
+    state = "di-naskah-ini" if body.get("di_naskah_ini") and body["keadaan"] == "diterima" else body["keadaan"]
+    return JSONResponse(_close(request, kasus, who.name, butir, state, body.get("alasan") or "").to_dict())
+
+
+@ROUTES.delete("/api/kasus/{kasus}/naskah/{naskah}/ubah-kata/{ke}", responses=gives(_LIST) | WRITING)
+def undo_rewording(request: Request, who: SignedIn, kasus: int, naskah: str, ke: int, seen: SeenRevision) -> Response:
+    """Undo a paper's nth change of wording, counted from 1. The point that made it is open again."""
+    desk_of(request).remarks.undo_rewording(kasus, who.name, naskah, ke, seen)
+    return list_points(request, who, kasus)
+
+
+@ROUTES.post("/paket/{number}/naskah/{paper}/ubah-kata", include_in_schema=False)
+def submit_undo(request: Request, who: SignedIn, number: int, paper: str, ke: Count, revisi: Count) -> Response:
+    with Refusal() as refusal:
+        desk_of(request).remarks.undo_rewording(number, who.name, paper, ke, revisi)
+        return lead_to_review(request, number, "butir")
+    return _render(request, number, refusal.problems)
 
 
 @ROUTES.post("/paket/{number}/catatan/unggah", include_in_schema=False)
@@ -98,7 +116,7 @@ def submit_point(
 ) -> Response:
     with Refusal() as refusal:
         point = desk_of(request).remarks.add(number, who.name, teks, paper=naskah, quote=kutipan)
-        return RedirectResponse(f"/paket/{number}/tinjauan#butir-{point.id}", 303)
+        return lead_to_review(request, number, f"butir-{point.id}")
     return _render(request, number, refusal.problems, ketikan={"teks": teks, "naskah": naskah, "kutipan": kutipan})
 
 
@@ -108,12 +126,12 @@ def submit_reply(
     who: SignedIn,
     number: int,
     butir: int,
-    keadaan: Annotated[Literal["diterima", "selesai", "ditolak"], Form()],
+    keadaan: Annotated[Literal["diterima", "di-naskah-ini", "selesai", "ditolak"], Form()],
     alasan: Typed = "",
 ) -> Response:
     with Refusal() as refusal:
         _close(request, number, who.name, butir, keadaan, alasan)
-        return RedirectResponse(f"/paket/{number}/tinjauan#butir-{butir}", 303)
+        return lead_to_review(request, number, f"butir-{butir}")
     return _render(request, number, refusal.problems, ketikan={butir: alasan})
 
 
@@ -124,8 +142,8 @@ def _describe_points(request: Request, number: int, points: Sequence[Point]) -> 
 
 def _close(request: Request, number: int, who: str, point: int, state: str, reason: str) -> Point:
     remarks = desk_of(request).remarks
-    if state == "diterima":
-        return remarks.accept(number, who, point)
+    if state in ("diterima", "di-naskah-ini"):
+        return remarks.accept(number, who, point, only_here=state != "diterima")
     return (remarks.resolve if state == "selesai" else remarks.decline)(number, who, point, reason)
 
 

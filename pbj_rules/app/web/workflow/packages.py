@@ -26,6 +26,7 @@ from pbj_rules.app.packages.work import arrange_tasks
 from pbj_rules.app.permissions.redaction import HIDDEN
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import signatures
+from pbj_rules.app.records.paper_reviews import list_returned
 from pbj_rules.app.records.points import count_open
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.forms import SentTexts
@@ -254,6 +255,7 @@ def _package(
     shown |= {
         "rencana": line,
         "berikutnya": progress.find_next_sop(package),
+        "dikembalikan": list_returned(package),
         "tinjauan": next(iter(signatures(package)), None),
         "catatan_terbuka": count_open(history),
         "hitam": screen_package(package),

@@ -54,6 +54,9 @@ class Noter:
                 case nodes.Macro() | nodes.CallBlock() | nodes.FilterBlock() | nodes.AssignBlock():
                     # Their output may be printed twice or never, so no comment can be anchored in it.
                     node.body = Noter(False, self.sites).body(node.body, scope)
+                    if self.commenting and self._in_text and isinstance(node, nodes.CallBlock | nodes.FilterBlock):
+                        made += [_alone("decided", self._site(())), node, _alone("end")]  # it prints like one value
+                        continue
                 case nodes.For():
                     of = _name_list(node.iter, scope)
                     name = node.target.name if isinstance(node.target, nodes.Name) else ""

@@ -10,7 +10,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final, NamedTuple, Protocol
 
 from jinja2 import Undefined
-from markupsafe import Markup
 
 from pbj_rules.documents.fields.blanks import ABSENT, Blank
 from pbj_rules.documents.templates.jinja.printing import find_special, told
@@ -27,12 +26,24 @@ BEGIN: Final = "<?pbj-mulai {}?>"
 END: Final = "<?pbj-akhir {}?>"
 
 
+# Around a value, or the words that a decision chose, in a page whose other words may be changed.
+GUARD: Final = "<?pbj-jaga {}?>"
 # The key of a context's `Vocabulary`; no template can name it.
 VOCABULARY: Final = "_kosakata"
 
 
 class Vocabulary(Protocol):
     """What a paper's fields know about the names in its template."""
+
+    @property
+    def is_reworded(self) -> bool:
+        """Whether the case changes words of the template."""
+
+    def reword(self, body: str) -> str:
+        """Return the body with those changes, and without its `GUARD` marks."""
+
+    def is_decided(self, names: tuple[str, ...]) -> bool:
+        """Return whether a decision that the case took is among the names, or behind them."""
 
     def list_rule_inputs(self, names: tuple[str, ...]) -> tuple[str, ...]:
         """Return the decisions, facts and parameters among the names, or behind them."""
@@ -68,11 +79,12 @@ class Printout:
     chosen by them, rather than made of them.
     """
 
-    __slots__ = ("_opened", "_round", "_signs", "_values", "_work", "anchors", "first", "sites", "vocabulary")
+    __slots__ = ("_opened", "_round", "_signs", "_values", "_work", "anchors", "first", "guards", "sites", "vocabulary")
 
     def __init__(self, sites: Sequence[tuple[str, ...]] = (), first: int | None = None) -> None:
         self.sites = sites
         self.first = first
+        self.guards = False  # whether to write `GUARD` marks
         self.anchors: dict[int, tuple[tuple[str, ...], bool]] = {}
         self._values: list[tuple[int, str, _Round | None]] = []
         self._opened: list[int | None] = []
@@ -142,29 +154,36 @@ class Printout:
 
     def commented(self, value: Any, site: int) -> str:
         """Prints a value, within the marks of a comment if a rule decided it."""
-        if self.first is None:
+        if self.first is None and not self.guards:
             return self.value(value, site)
         return "".join((self.decided(site), self.value(value, site), self.end()))
 
     def chosen(self, site: int) -> str:
         """The words of a branch begin."""
-        return "" if self.first is None else self._begin(site, chosen=True)
+        return self._begin(site, chosen=True)
 
     def decided(self, site: int) -> str:
         """A value begins."""
-        return "" if self.first is None else self._begin(site, chosen=False)
+        return self._begin(site, chosen=False)
 
     def end(self) -> str:
         """They end."""
         number = None if self.first is None else self._opened.pop()
-        return "" if number is None else Markup(END.format(number))
+        mark = "" if number is None else END.format(number)
+        return mark + GUARD.format("akhir") if self.guards else mark
 
     def _begin(self, site: int, *, chosen: bool) -> str:
+        mark = ""
+        if self.guards and self.vocabulary:
+            kind = "cabang" if chosen else "nilai"
+            mark = GUARD.format(f"{kind} diputuskan" if self.vocabulary.is_decided(self.sites[site]) else kind)
+        if self.first is None:
+            return mark
         ruled = self.vocabulary.list_rule_inputs(self.sites[site]) if self.vocabulary else ()
-        if not ruled:
-            self._opened.append(None)
-            return ""
-        return Markup(BEGIN.format(self.anchor(ruled, chosen=chosen)))
+        if ruled:
+            return mark + BEGIN.format(self.anchor(ruled, chosen=chosen))
+        self._opened.append(None)
+        return mark
 
     def anchor(self, names: tuple[str, ...], *, chosen: bool) -> int:
         """The number of a new comment, which is open from now on."""

@@ -1,0 +1,98 @@
+"""The legal review of one paper: who approved or returned it, and what has changed in it since."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import cached_property
+from typing import Any
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.review.reviewed_text import ReviewedText
+from pbj_rules.documents.review.word_changes import Stretch, compare_words
+from pbj_rules.office.store import SignOff
+
+
+@frozen(repr=False)
+class PaperReview:
+    """``name``: as for `Desk.issue`. ``signed``: the reviews that cover it, the latest first."""
+
+    package: Package
+    name: str
+    signed: tuple[SignOff, ...]
+
+    def __repr__(self) -> str:
+        return f"PaperReview({self.name!r}, {self.state!r})"
+
+    @property
+    def key(self) -> str:
+        """Its name with its position, which a second paper of its kind does not change."""
+        return "{}.{}".format(*paper_named(self.name))
+
+    @property
+    def state(self) -> str:
+        """``belum-ditinjau``, ``disetujui`` or ``dikembalikan``. An approval holds unless it `has_changed`."""
+        if not self.signed:
+            return "belum-ditinjau"
+        return "disetujui" if self.signed[0].agreed else "dikembalikan"
+
+    @cached_property
+    def text(self) -> ReviewedText:
+        """The paper as it was issued, or as it would be issued now."""
+        package, paper = self.package, paper_named(self.name)
+        (draft,) = package.get_prepared(paper).render_drafts([self.key])
+        text, issued = ReviewedText.of_draft(draft, package.evaluated), package.binding.in_force.get(paper)
+        if issued is None or package.binding.is_begun(paper):
+            return text
+        (content,) = package.home.store.contents([issued])
+        return text.as_issued(issued, content)
+
+    @cached_property
+    def has_changed(self) -> bool:
+        """Whether its words or decisions have changed since the latest review. Filled-in numbers are no change."""
+        return bool(self.signed) and not self.signed[0].papers[self.key].holds(self.text, self.package.evaluated)
+
+    def as_seen_by(self, who: str) -> PaperReview:
+        """Return it with only this reviewer's signatures, if they gave any."""
+        own = tuple(signature for signature in self.signed if signature.who == who)
+        return evolve(self, signed=own) if own and own != self.signed else self
+
+    def compare(self) -> list[list[Stretch]]:
+        """Return the passages that differ from the latest review, marked word by word."""
+        if not self.has_changed:
+            return []
+        return compare_words(self.signed[0].papers[self.key].fill_numbers(self.text), self.text.kata)
+
+    def list_overturned(self) -> list[tuple[str, str, str | None]]:
+        """Return the decisions beneath it that have changed since then, each with its old and new outcome."""
+        return self.signed[0].papers[self.key].list_overturned(self.package.evaluated) if self.signed else []
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return it as JSON values."""
+        return {
+            "id": self.name,
+            "keadaan": self.state,
+            "oleh": self.signed[0].who if self.signed else "",
+            "berubah": self.has_changed,
+            "perbandingan": [[stretch._asdict() for stretch in passage] for passage in self.compare()],
+        }
+
+
+def list_paper_reviews(package: Package, signed: Sequence[SignOff] | None = None) -> dict[str, PaperReview]:
+    """Return the review of each paper, by name. Only a reader of the whole package may be shown more than `state`."""
+    if signed is None:
+        with package.home.store.reading() as kept:
+            signed = kept.signoffs.list_all(package.id)
+    reviews = {}
+    for name, paper in package.produced.items():
+        covering = tuple(signature for signature in signed if f"{paper.id}.{paper.number}" in signature.papers)
+        reviews[name] = PaperReview(package, name, covering)
+    return reviews
+
+
+def list_returned(package: Package) -> list[PaperReview]:
+    """Return the papers that were returned by themselves, and not with their whole package."""
+    reviews = list_paper_reviews(package).values()
+    return [review for review in reviews if review.state == "dikembalikan" and not review.signed[0].basis]

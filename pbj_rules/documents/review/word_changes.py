@@ -1,0 +1,47 @@
+"""Compares two texts of a paper word by word."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
+from typing import NamedTuple
+
+from pbj_rules.documents.review.reviewed_text import squeeze
+
+_MOST_WORDS = 3000  # in one passage; comparing them costs their square
+
+
+class Stretch(NamedTuple):
+    """Words that are ``sama``, ``dihapus`` or ``ditambah``."""
+
+    jenis: str
+    teks: str
+
+
+def compare_words(old: str, new: str) -> list[list[Stretch]]:
+    """Return each passage that differs. A short one, such as a cell, comes with the paragraph before it."""
+    then, now = old.split("\n"), new.split("\n")
+    passages = []
+    for _, start, end, new_start, new_end in SequenceMatcher(None, then, now).get_opcodes():
+        removed, added = "\n".join(then[start:end]), "\n".join(now[new_start:new_end])
+        if squeeze(removed) == squeeze(added):
+            continue
+        labels = [line for line in now[:new_start] if any(map(str.isalpha, line))][-1:]
+        lead = [Stretch("sama", f"{label}\n") for label in labels if min(len(removed), len(added)) < 80]
+        passages.append([*lead, *_mark_words(_split(removed), _split(added))])
+    return passages
+
+
+def _split(text: str) -> list[str]:
+    return re.findall(r"\S+\s*", text and f"{text} ")
+
+
+def _mark_words(old: Sequence[str], new: Sequence[str]) -> Iterator[Stretch]:
+    is_long = len(new) > _MOST_WORDS
+    matcher = SequenceMatcher(None, [*map(str.strip, old)], [*map(str.strip, new)], autojunk=is_long)
+    for kind, start, end, new_start, new_end in matcher.get_opcodes():
+        if kind != "equal" and end > start:
+            yield Stretch("dihapus", "".join(old[start:end]))
+        if new_end > new_start:
+            yield Stretch("sama" if kind == "equal" else "ditambah", "".join(new[new_start:new_end]))

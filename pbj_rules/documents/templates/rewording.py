@@ -1,0 +1,282 @@
+"""Changes a template's own words in one paper. It works on the rendered body, so new words are never a tag."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from difflib import SequenceMatcher
+from itertools import accumulate
+from typing import Final, NamedTuple
+
+from attrs import Factory, define, evolve, frozen
+
+from pbj_rules.documents.templates.body_words import VALUE_SIGN, WORD, Paragraph, Piece, spell, split_words
+from pbj_rules.documents.templates.jinja.printing import properties_at
+
+_GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
+_REPEATED: Final = "kata-kata itu ada lebih dari sekali; sebut yang keberapa dengan `ke`"
+_VALUE: Final = "bagian ini sebuah nilai atau satuannya; nilai diubah pada isian naskah atau di profil kantor"
+_QUOTATION: Final = "bagian ini kutipan; kutipan diubah di halaman Peraturan atau pada templat kantor"
+_DECISION: Final = (
+    "kalimat ini menyatakan keputusan; ubah jawabannya di halaman paket, atau bunyinya di halaman Templat"
+)
+_TAX: Final = "kalimat ini menyatakan dasar pajak suatu jumlah; ubah isian pajaknya, atau bunyinya di halaman Templat"
+_LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
+_CONTEXT: Final = 8  # words and spaces that a change quotes on either side
+_PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
+# A paragraph with one of these cannot be removed or split.
+_STRUCTURE: Final = re.compile(r"<w:(?:hyperlink|sdt|fld|ins |smartTag|sectPr|drawing|pict|bookmark|\w+Reference|br w)")
+
+
+class NotChangeableError(Exception):
+    """Says in Indonesian why words cannot be changed for one paper, and where they are changed."""
+
+
+@frozen
+class Rewording:
+    """A passage and what it becomes; ``…`` stands for a value. ``ke``: which one, if the passage is repeated."""
+
+    semula: str
+    menjadi: str | None = None
+    ke: int | None = None
+
+    def __str__(self) -> str:
+        return f"“{self.semula}” menjadi “{self.menjadi}”" if self.menjadi else f"“{self.semula}” dihapus"
+
+
+class _Passage(NamedTuple):
+    """The words from ``start`` to ``end`` in one version of a paragraph."""
+
+    paragraph: Paragraph
+    words: list[Piece]
+    start: int
+    end: int
+
+
+@define
+class Wording:
+    """The words of one paper. ``fixed``: ``naskah.kalimat_tetap`` of the definitions.
+
+    ``outcomes``: each change so far, with why it was not made; empty if it was.
+    """
+
+    paragraphs: list[Paragraph]
+    fixed: Mapping[str, Sequence[str]]
+    outcomes: list[tuple[Rewording, str]] = Factory(list)
+
+    def apply(self, change: Rewording) -> None:
+        """Make a change whole, or not at all."""
+        try:
+            edits = self._plan(change)
+        except NotChangeableError as error:
+            self.outcomes.append((change, str(error)))
+            return
+        for passage, text in edits:
+            _replace(passage, text)
+        if edits:
+            edits[0][0].paragraph.add_version()
+        self.outcomes.append((change, ""))
+
+    def describe_edit(self, before: str, old: str, after: str, new: str, twins: int) -> Rewording:
+        """Return the change for an edit of a printed paragraph. Raises NotChangeableError.
+
+        ``twins``: how many paragraphs above it read the same.
+        """
+        printed = _squeeze(before + old + after)
+        same = [paragraph for paragraph in self.paragraphs if _squeeze(_print(paragraph.versions[-1])) == printed]
+        if not printed or twins >= len(same):
+            raise NotChangeableError(_LAYOUT)
+        words = same[twins].versions[-1]
+        ends = list(accumulate(len(_squeeze(word.text)) for word in words))
+        first, last = len(_squeeze(before)), len(_squeeze(before + old))
+        start = max(sum(end <= first for end in ends) - _CONTEXT, 0)
+        end = min(sum(end < last for end in ends) + 1 + _CONTEXT, len(words))
+        lead, tail = (len(_squeeze(_print(part))) for part in (words[:start], words[end:]))
+        wanted = _drop_letters(before, lead) + new + _drop_letters(after[::-1], tail)[::-1]
+        change = Rewording(spell(words[start:end]).strip(), _hide_values(wanted, words[start:end]).strip() or None)
+        found = list(self._find(change.semula))
+        if len(found) > 1:
+            own = (at for at, passage in enumerate(found, 1) if passage.words is words and passage.start >= start)
+            change = evolve(change, ke=next(own, None))
+        if not self._plan(change):
+            raise NotChangeableError(_LAYOUT)
+        return change
+
+    def write(self) -> str:
+        """Return the body's XML. A paragraph that lost all its words goes, unless it ends a cell."""
+        written: list[str] = []
+        for paragraph, following in zip(self.paragraphs, [*self.paragraphs[1:], Paragraph()], strict=True):
+            xml = _write(paragraph)
+            is_emptied = len(paragraph.versions) > 1 and not paragraph.versions[-1]
+            is_dropped = is_emptied and _is_simple(paragraph) and "</w:tc>" not in _write(following)
+            written += re.findall(r"<\?.*?\?>", xml) if is_dropped else [xml]
+        return "".join(written)
+
+    def _find(self, quoted: str) -> Iterator[_Passage]:
+        """Changes from one draft quote each other's old words, so earlier versions are searched too."""
+        for paragraph in self.paragraphs:
+            found: dict[Piece, _Passage] = {}
+            for words in paragraph.versions:
+                text = spell(words)
+                if quoted not in text:
+                    continue
+                offsets = accumulate((len(spell([word])) for word in words), initial=0)
+                index = {offset: at for at, offset in enumerate(offsets)}
+                for match in re.finditer(re.escape(quoted), text):
+                    if match.start() in index and match.end() in index:
+                        start = index[match.start()]
+                        found[words[start]] = _Passage(paragraph, words, start, index[match.end()])
+            yield from (found[piece] for piece in paragraph.pieces if piece in found)
+
+    def _plan(self, change: Rewording) -> list[tuple[_Passage, str]]:
+        """Return the smallest edits that make a change, so that the other words keep their format."""
+        found = list(self._find(" ".join(change.semula.split())))
+        if len(found) < (change.ke or 1):
+            raise NotChangeableError(_GONE)
+        if len(found) > 1 and not change.ke:
+            raise NotChangeableError(_REPEATED)
+        whole = found[(change.ke or 1) - 1]
+        old = [spell([word]) for word in whole.words[whole.start : whole.end]]
+        lines = (" ".join(line.split()) for line in (change.menjadi or "").splitlines())
+        new = WORD.findall("\n".join(filter(None, lines)))
+        edits = []
+        for start, end, text in _compare(old, new):
+            passage = whole._replace(start=whole.start + start, end=whole.start + end)
+            self._require_changeable(passage, text)
+            edits.append((passage, text))
+        self._refuse_fixed("".join(new), unless="".join(old))
+        return edits
+
+    def _require_changeable(self, passage: _Passage, text: str) -> None:
+        _, words, start, end = passage
+        before, old, after = spell(words[:start]), spell(words[start:end]), spell(words[end:])
+        if any(word.is_deleted for word in words[start:end]):
+            raise NotChangeableError(_GONE)
+        changes_unit = self._list_units(before + old + after) != self._list_units(before + text + after)
+        if changes_unit or any(word.is_value for word in words[start:end]):
+            raise NotChangeableError(_VALUE)
+        if before.count("“") > before.count("”") or before.count('"') % 2 or set(old) & set('“”"'):
+            raise NotChangeableError(_QUOTATION)
+        if _find_neighbour(passage) is None:
+            raise NotChangeableError(_LAYOUT)
+        opening, closing = _find_sentence(words, start, end)
+        ends_sentence = before.rstrip()[-1:] in ("", ".") or text.startswith("\n")
+        if not old and ends_sentence and (not after or text.rstrip().endswith(".")):  # a whole new sentence
+            self._refuse_fixed(text)
+            return
+        if any(word.is_decided for word in words[opening:closing]):
+            raise NotChangeableError(_DECISION)
+        self._refuse_fixed(spell(words[opening:closing]))
+        self._refuse_fixed(spell(words[opening:start]) + text + spell(words[end:closing]))
+
+    def _list_units(self, text: str) -> list[tuple[str, ...]]:
+        """Return what belongs to each value: the figures that touch it, and its unit."""
+        units = "|".join(map(re.escape, self.fixed.get("satuan", ())))
+        found = re.findall(rf"(\d[.,]?|\w|-)?{VALUE_SIGN}([.,]?\d|\w)? ?((?:{units})(?!\w))?", text)
+        return [parts for parts in found if any(parts)]
+
+    def _refuse_fixed(self, sentence: str, unless: str = "") -> None:
+        """``unless``: the words that it replaces, which may have had such a phrase already."""
+        reasons = {"keputusan": _DECISION, "pajak": _TAX}
+        if VALUE_SIGN in sentence and not unless:
+            reasons["pajak_bersama_nilai"] = _TAX
+        for kind, reason in reasons.items():
+            for phrase in self.fixed.get(kind, ()):
+                pattern = re.compile(rf"(?<!\w){re.escape(phrase)}(?!\w)", re.IGNORECASE)
+                if pattern.search(sentence) and not pattern.search(unless):
+                    raise NotChangeableError(reason)
+
+
+def _compare(old: list[str], new: list[str]) -> Iterator[tuple[int, int, str]]:
+    """Yield the stretches of the old words that differ, each with its new text."""
+    head = _count_same(old, new)
+    tail = _count_same(old[head:][::-1], new[head:][::-1])
+    old, new = old[head : len(old) - tail], new[head : len(new) - tail]
+    for kind, start, end, new_start, new_end in SequenceMatcher(str.isspace, old, new).get_opcodes():
+        if kind != "equal":
+            yield head + start, head + end, "".join(new[new_start:new_end])
+
+
+def _count_same(old: list[str], new: list[str]) -> int:
+    differing = (at for at, pair in enumerate(zip(old, new, strict=False)) if pair[0] != pair[1])
+    return next(differing, min(len(old), len(new)))
+
+
+def _find_sentence(words: Sequence[Piece], start: int, end: int) -> tuple[int, int]:
+    """Return where the sentences around some words begin and end."""
+    stops = [at for at in range(2, len(words)) if spell(words[at - 2 : at]) == ". " and words[at].text[0].isupper()]
+    opening = max((at for at in stops if at <= start), default=0)
+    return opening, min((at for at in stops if at >= end and at > opening), default=len(words))
+
+
+def _find_neighbour(passage: _Passage) -> tuple[Piece, int] | None:
+    """Return the word whose format new text takes, and 1 if the text follows it."""
+    _, words, start, end = passage
+    choices = [(word, 0) for word in words[start:end]] + [(word, 1) for word in words[:start][-1:]]
+    choices += [(word, 0) for word in words[end : end + 1]]
+    return next((choice for choice in choices if choice[0].in_run), None)
+
+
+def _replace(passage: _Passage, text: str) -> None:
+    pieces, neighbour = passage.paragraph.pieces, _find_neighbour(passage)
+    assert neighbour is not None  # checked while planning
+    at = pieces.index(neighbour[0]) + neighbour[1]
+    added = split_words(text)
+    for piece in added:
+        if "\n" in piece.xml:
+            piece.xml = _write_break(passage.paragraph, at)
+    pieces[at:at] = added
+    for word in passage.words[passage.start : passage.end]:
+        word.is_deleted = True
+
+
+def _write_break(paragraph: Paragraph, at: int) -> str:
+    """Return what ends a paragraph within a run and begins another like it; else only a line."""
+    if not _is_simple(paragraph):
+        return '</w:t><w:br/><w:t xml:space="preserve">'
+    before = "".join(piece.xml for piece in paragraph.pieces[:at])
+    look = "".join(_PROPERTIES.findall(before)[:1]).replace("<w:pageBreakBefore/>", "")
+    return f'</w:t></w:r></w:p><w:p>{look}<w:r>{properties_at(before, len(before))}<w:t xml:space="preserve">'
+
+
+def _hide_values(text: str, words: Sequence[Piece]) -> str:
+    """Return an edited passage with a sign for each of its values. Raises NotChangeableError if one was edited."""
+    old: list[str] = []
+    spans = []
+    for word in words:
+        tokens = _split_tokens(word.text)
+        if word.is_value:
+            spans.append((len(old), len(old) + len(tokens)))
+        old += tokens
+    new = [token for token in WORD.finditer(text) if not token[0].isspace()]
+    kept = SequenceMatcher(None, old, [token[0] for token in new], autojunk=False).get_matching_blocks()
+    for start, end in reversed(spans):
+        shift = next((block.b - block.a for block in kept if block.a <= start < end <= block.a + block.size), None)
+        if shift is None:
+            raise NotChangeableError(_VALUE)
+        text = text[: new[start + shift].start()] + VALUE_SIGN + text[new[end + shift - 1].end() :]
+    return text
+
+
+def _split_tokens(text: str) -> list[str]:
+    return [token for token in WORD.findall(text) if not token.isspace()]
+
+
+def _drop_letters(text: str, count: int) -> str:
+    return re.sub(rf"\A(?:\s*\S){{{count}}}", "", text)
+
+
+def _is_simple(paragraph: Paragraph) -> bool:
+    return paragraph.is_whole and not _STRUCTURE.search(_write(paragraph))
+
+
+def _write(paragraph: Paragraph) -> str:
+    return "".join(piece.xml for piece in paragraph.pieces if not piece.is_deleted)
+
+
+def _print(words: Sequence[Piece]) -> str:
+    return "".join(word.text for word in words)
+
+
+def _squeeze(text: str) -> str:
+    return "".join(text.split())

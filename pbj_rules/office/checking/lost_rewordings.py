@@ -1,0 +1,28 @@
+"""Finds the changes of wording that a case holds and its papers do not print."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+
+from pbj_rules.documents.fields.declared import REWORDINGS
+from pbj_rules.documents.papers.graph import ValueGraph
+from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
+from pbj_rules.engine.result import LOST_REWORDING, Pemeriksaan
+from pbj_rules.errors import InputError
+
+
+def find_lost_rewordings(graph: ValueGraph, issued: Collection[tuple[str, int]]) -> Iterator[Pemeriksaan]:
+    """Yield a finding for each. A later template does not concern a paper that is ``issued``."""
+    for paper in graph.papers:
+        given, place = graph.typed.given(paper.id, paper.number)
+        if not given or not given.get(REWORDINGS) or ((paper.id, paper.number) in issued and not given.get("koreksi")):
+            continue
+        outcomes = []
+        with suppress(InputError):  # rendering reports what cannot be printed
+            values = ValueGraph(graph.case, graph.profile, None, graph.papers)
+            outcomes = prepare_draft(values, paper, make_loader(graph.profile)(paper)).read_wording().outcomes
+        for change, fault in outcomes:
+            if fault:
+                message = f"Perubahan kata pada {paper.title}, {change}, tidak tercetak: {fault}."
+                yield Pemeriksaan(LOST_REWORDING, "periksa", message, (place,), (), None)
