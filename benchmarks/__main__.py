@@ -12,7 +12,7 @@ from functools import partial
 
 from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
-from benchmarks.calls import calls
+from benchmarks.calls import calls, first_call
 from benchmarks.evaluation import asking, evaluation, mapping
 from benchmarks.forms import forms
 from benchmarks.growth import growth
@@ -26,12 +26,17 @@ from benchmarks.report import format_result, write_report
 from benchmarks.results import Result, describe_machine, load_results, measure, save_results
 from benchmarks.rule_change import rule_change
 from benchmarks.saving import saving
+from benchmarks.sizes import sizes
 from benchmarks.starting import start
+from benchmarks.waits import waits
 
 
 def main() -> None:
     every = (
         calls,
+        first_call,
+        waits,
+        sizes,
         evaluation,
         mapping,
         asking,

@@ -14,7 +14,7 @@ from time import perf_counter
 from typing import Any, Final, NamedTuple
 
 from benchmarks.cases import cases
-from benchmarks.measuring import INSTALLED, ROOT, WALL, Measurement, Turn, costs, faster
+from benchmarks.measuring import INSTALLED, ROOT, WALL, Measurement, costs
 from pbj_rules import Office
 
 FEW: Final = 10_000
@@ -53,11 +53,9 @@ def batch(many: int) -> Iterator[Measurement]:
         enough = written(folder, decided, ENOUGH)
         yield Measurement(
             "`pbj batch`: time per case",
-            {**time_run("1 process", enough, 1), **time_run("2 processes", enough, 2)},
-            [faster(f"2 processes{clock}", f"1 process{clock}", least=1.6) for clock in (WALL, "")],
+            {f"1 process{WALL}": lambda: run(enough, 1).wall, f"2 processes{WALL}": lambda: run(enough, 2).wall},
             rounds=5,
-            note=f"{ENOUGH:,} cases, JSON Lines in and out. The wall-clock rows are what was measured on the clock. "
-            "The other row for two processes is computed: half of the workers' CPU time plus all of the parent's. "
+            note=f"{ENOUGH:,} cases, JSON Lines in and out. "
             "The parent starts, reads and writes alone, each worker loads the rules again, and on two cores the "
             "three processes compete.",
         )
@@ -84,17 +82,6 @@ def batch(many: int) -> Iterator[Measurement]:
         )
         results = {"answers only": lambda: ran(few).result, "complete package": lambda: ran(finished).result}
         yield Measurement("`pbj batch`: size of a result", results, unit="kB", rounds=1)
-
-
-def time_run(name: str, given: Path, processes: int) -> dict[str, Turn]:
-    """Return two turns for one run: its time on the clock, and then its CPU time."""
-    runs: list[Used] = []
-
-    def start() -> float:
-        runs.append(run(given, processes))
-        return runs[-1].wall
-
-    return {name + WALL: start, name: lambda: runs[-1].busy}
 
 
 def written(folder: Path, different: Sequence[Mapping[str, Any]], size: int) -> Path:

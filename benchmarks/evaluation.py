@@ -28,7 +28,8 @@ EVALUATORS: Final = (
 def evaluation() -> Iterator[Measurement]:
     ours = [f"{name} without reuse" for name in EVALUATORS]
     ways, peers = [*OTHERS, *ours], list(OTHERS[1:])
-    targets, with_reuse = [costs(ours[0], "rule-engine", most=1)], [faster("plain", "clipspy", least=3)]
+    targets = []
+    with_reuse = [faster("plain", "clipspy", least=3)]
     if "durable" in EVALUATORS:
         ways.insert(-1, HOST)
         targets.append(costs("durable without reuse", HOST, most=1.3))

@@ -13,7 +13,8 @@ from typing import Final
 from starlette.testclient import TestClient
 
 from benchmarks.measuring import Measurement, Must, here
-from benchmarks.saving import TENDER, WHO
+from benchmarks.packages import TENDER
+from benchmarks.saving import WHO
 from pbj_rules import Desk
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.web.app import application

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import subprocess
@@ -84,6 +85,16 @@ def here(work: Callable[[], object], pieces: int = 1) -> Turn:
         return (process_time() - before) / pieces
 
     return turn
+
+
+def time_alone(work: Callable[[], object]) -> float:
+    """Return the CPU time of one call, without the collection of what was loaded before it."""
+    gc.collect()
+    gc.freeze()
+    try:
+        return here(work)()
+    finally:
+        gc.unfreeze()
 
 
 def python(program: str, *arguments: str | Path, **variables: str) -> Turn:

@@ -21,7 +21,7 @@ from docx.text.paragraph import Paragraph
 from docxtpl import DocxTemplate
 from mailmerge import MailMerge
 
-from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, costs, here, list_versions
+from benchmarks.measuring import ROOT, LeftOutError, Measurement, Turn, Worker, here, list_versions
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.templates.compiled import compile_template
@@ -58,12 +58,10 @@ def papers() -> Iterator[Measurement]:
         yield Measurement(
             "Rendering a paper",
             dict(ways(Path(folder))),
-            [costs("pbj-rules", "ZIP floor", most=3)],
-            note="A synthetic paper: 30 values, a picture and a table of 15 rows. The floor only packs the "
-            "finished XML. The peers open their template for each paper, while pbj-rules reuses its compiled one, so "
+            note="A synthetic paper: 30 values, a picture and a table of 15 rows. "
+            "The peers open their template for each paper, while pbj-rules reuses its compiled one, so "
             "the real package below is the fairer comparison. Only pbj-rules seals the paper, and the seal is half of "
             "its time: a quarter reads the words back to digest them, and a quarter digests and packs the parts. "
-            "Without the seal, a paper would take less than twice its ZIP. "
             f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater needs npm.",
             unit="ms",
         )
@@ -103,7 +101,6 @@ def ways(folder: Path) -> Iterator[tuple[str, Turn]]:
     changed = ours.render(values)
     expected = words(ours.pack(changed))
     assert ROWS[-1]["harga"] == expected[-1]
-    yield "ZIP floor", here(lambda: [ours.pack(changed) for _ in range(MANY)], MANY)
     yield "pbj-rules without its seal", here(lambda: [ours.pack(ours.render(values)) for _ in range(MANY)], MANY)
     yield "pbj-rules", here(lambda: [ours.sealed(ours.render(values), "") for _ in range(MANY)], MANY)
     try:

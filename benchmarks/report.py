@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import chain
 from typing import Final
 
-from benchmarks.measuring import ROOT, WALL
+from benchmarks.measuring import ROOT
 from benchmarks.results import Result, Results, format_figure, load_results
 from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
 
@@ -26,17 +27,16 @@ METHOD: Final = """
 
 ## Method
 
-`python3 dev.py benchmark` generates this page, and `benchmarks/README.md` with every measurement and its method.
+`python3 dev.py benchmark` generates this page, and
+[every measurement](../../benchmarks/README.md) with its method and any missed target.
 `python3 dev.py benchmark PART` updates one part.
-pbj-rules is compared with peers, and with floors: the least that a job can cost.
-The candidates take turns in each round, and their answers must be equal.
+pbj-rules is compared with an earlier release, and with peers, whose answers must equal ours.
+The candidates take turns in each round.
 A time is the median of the rounds. A target's ratio is the median of the ratios within each round.
 The ratios at the top divide two medians.
 A busy machine can double the times but changes the ratios little."""
 MISSES: Final = """
 ## Missed targets
-
-`benchmarks/README.md` says where the time goes.
 
 | Measurement | Figure | Target |
 |---|---|---|"""
@@ -49,7 +49,12 @@ HEADLINES: Final = (
     ("A decision with its checks: the README's example", "calls", "decision", ""),
     ("A whole tender, scheduled and checked", "calls", "checked tender", ""),
     ("That tender with all its Word files", "calls", "Word files", ""),
-    ("A case to cited JSON without checks: `Engine.evaluate`", "mapping", "durable", ""),
+    ("The README's example in a new process, with an empty cache", "first_call", "empty cache", ""),
+    ("The same with a warm cache", "first_call", "warm cache", ""),
+    ("A tender of 300 items, checked and drafted", "waits", "items", ""),
+    ("Saving one field on the page", "waits", "save", ""),
+    ("Opening the stage screen of a whole tender", "waits", "stage screen", ""),
+    ("Issuing one correction among many", "waits", "correction", ""),
     (
         "Deciding without reuse: our default evaluator's time over CLIPS's",
         "evaluation",
@@ -57,11 +62,6 @@ HEADLINES: Final = (
         "clipspy",
     ),
     ("Rendering a package: docxtpl's time over ours", "papers", "with docxtpl alone", "all papers"),
-    ("One `pbj run`, with its start-up", "start", "pbj run FILE --json", ""),
-    ("Saving one field on the page", "saving", "save on the page", ""),
-    ("Previewing a rule change on 2,000 packages", "rule_change", "preview", ""),
-    ("`pbj batch`: the gain from a second process, wall-clock", "batch", f"1 process{WALL}", f"2 processes{WALL}"),
-    ("`pbj serve`: the gain from a second worker, wall-clock", "load", f"1 worker{WALL}", f"2 workers{WALL}"),
     ("Clerks whom two cores serve, 95% of answers within 300 ms", "load", "clerks", ""),
 )
 
@@ -76,17 +76,9 @@ def format_summary(results: Results) -> list[str]:
     every = [one for part in results.values() for one in part]
     lines = [HEAD.format(machines="; ".join(dict.fromkeys(one.machine for one in every)))]
     for job, part, name, other in HEADLINES:
-        if figure := format_headline(results.get(part, ()), name, other):
-            lines.append(f"| {job} | {figure} |")
+        figure = format_headline(results.get(part, ()), name, other)
+        lines.append(f"| {job} | {figure} |")
     lines.append(METHOD)
-    missed = [
-        f"| {one.title} | {figure} | {limit} |"
-        for one in every
-        for figure, limit, verdict in one.targets
-        if verdict != "met"
-    ]
-    if missed:
-        lines += [MISSES, *missed]
     lines += ["", "## Capacity"]
     for one in filter(lambda one: one.title in CAPACITY, every):
         lines += ["", f"{format_table(one)}\n\n{one.note}".rstrip()]
@@ -95,6 +87,9 @@ def format_summary(results: Results) -> list[str]:
 
 def format_details(results: Results) -> list[str]:
     lines = [DETAILS_HEAD]
+    missed = format_misses(results)
+    if missed:
+        lines += [MISSES, *missed]
     for name, measured in results.items():
         lines += ["", f"## Part `{name}`"]
         for one in measured:
@@ -103,14 +98,26 @@ def format_details(results: Results) -> list[str]:
     return lines
 
 
+def format_misses(results: Results) -> list[str]:
+    rows = []
+    for result in chain.from_iterable(results.values()):
+        for figure, limit, verdict in result.targets:
+            if verdict != "met":
+                rows.append(f"| {result.title} | {figure} | {limit} |")
+    return rows
+
+
 def format_headline(part: Sequence[Result], name: str, other: str) -> str:
-    """Return a candidate's figure, or its ratio to another's; an empty text if one was not measured."""
+    """Return a candidate's figure, or its ratio to another's."""
     found = {candidate: one for one in reversed(part) for candidate in one.medians}
     if name not in found or (other and other not in found):
-        return ""
+        return "not measured"
     if other:
         return f"{found[name].medians[name] / found[other].medians[other]:.1f} times"
-    return f"{format_median(found[name], name)} {found[name].unit}".removesuffix(" count")
+    figure = f"{format_median(found[name], name)} {found[name].unit}".removesuffix(" count")
+    if found[name].kept_from:
+        return f"{figure}, measured on {found[name].kept_from}"
+    return figure
 
 
 def format_result(one: Result) -> str:

@@ -21,7 +21,10 @@ FILE: Final = Path(__file__).with_name("results.json")
 
 @frozen
 class Result:
-    """The outcome of a measurement. ``medians``: seconds or bytes. ``targets``: figure, limit and verdict, as text."""
+    """The outcome of a measurement. ``medians``: seconds or bytes. ``targets``: figure, limit and verdict, as text.
+
+    ``kept_from``: the earlier release that was measured, if the figure was carried over.
+    """
 
     title: str
     note: str
@@ -32,6 +35,7 @@ class Result:
     rounds: int
     load: float
     machine: str
+    kept_from: str = ""
 
 
 Results = Mapping[str, Sequence[Result]]

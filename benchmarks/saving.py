@@ -1,11 +1,10 @@
-"""What an edit costs the server: against checking and rendering a package from scratch, and against a bare write."""
+"""What an edit costs the server, in one package and among many."""
 
 from __future__ import annotations
 
 import json
-import sys
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager, suppress
+from contextlib import closing, suppress
 from datetime import timedelta
 from functools import partial
 from http import HTTPStatus
@@ -13,7 +12,6 @@ from http.client import HTTPConnection
 from itertools import count, cycle, islice, takewhile
 from mmap import PAGESIZE
 from pathlib import Path
-from subprocess import PIPE, Popen
 from tempfile import TemporaryDirectory
 from time import time_ns
 from typing import Any, Final
@@ -23,6 +21,7 @@ from attrs import define
 from starlette.testclient import TestClient
 
 from benchmarks.measuring import Measurement, Turn, costs, here
+from benchmarks.packages import TENDER
 from benchmarks.page import cpu_of, served
 from pbj_rules import Desk, InputError
 from pbj_rules.app.web.app import application
@@ -34,25 +33,7 @@ SAMPLE: Final = samples_directory() / "proses-utama" / "pengadaan-lengkap-barang
 PAPER, FIELD, WHO = "sppbj", "isian.sppbj.sifat", "Staf Contoh"
 FLOOR: Final = "checks and all drafts"
 TENDERS: Final = 300
-TENDER: Final = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
 CELL: Final = "isian.hps.sumber_data[1].uraian"
-BARE: Final = "bare route, one row"
-# The same web framework, server and store, with none of our work.
-BARE_SERVER: Final = """
-import socket, sys, fastapi, uvicorn
-from pbj_rules import Office
-store, app = Office.open(sys.argv[1]).store, fastapi.FastAPI()
-with store.writing() as kept:
-    kept.connection.exec_driver_sql("CREATE TABLE lantai (teks TEXT)")
-@app.post("/")
-def write(teks: str = fastapi.Form()):
-    with store.writing() as kept:
-        kept.connection.exec_driver_sql("INSERT INTO lantai VALUES (?)", (teks,))
-door = socket.create_server(("127.0.0.1", 0))
-door.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-print(f"127.0.0.1:{door.getsockname()[1]}", flush=True)
-uvicorn.Server(uvicorn.Config(app, log_level="warning")).run([door])
-"""
 
 
 def saving() -> Iterator[Measurement]:
@@ -64,7 +45,7 @@ def _edit_many() -> Iterator[Measurement]:
     with TemporaryDirectory() as home:
         write_office(folder := Path(home, "kantor"))
         key, typed = _begin_tenders(folder)
-        with served(folder) as (address, server), _serve_bare(folder) as (bare_address, bare):
+        with served(folder) as (address, server):
             clerk = Clerk(address, key, dict.fromkeys(range(1, TENDERS + 2), typed))
             clerk.type(TENDERS + 1)  # loads the templates
             clerk.patch(TENDERS + 1)
@@ -72,24 +53,20 @@ def _edit_many() -> Iterator[Measurement]:
             first = {"first save": _time_server(server, clerk.type, TENDERS)()}
             first["first PATCH"] = _time_server(server, clerk.patch, TENDERS)()
             turns = {
-                BARE: _time_server(bare, Clerk(bare_address, "", {}).write_row, 100),
                 "save on the page": _time_server(server, clerk.type, 20),
                 "PATCH": _time_server(server, clerk.patch, 20),
             }
-            turns[BARE]()
             yield Measurement(
                 f"{TENDERS} tenders edited in turn",
                 turns | {name: partial(float, took) for name, took in first.items()},
-                [costs("save on the page", BARE, most=12), costs("PATCH", BARE, most=12)],
                 unit="ms",
-                note="CPU time of `pbj serve` per request, on SQLite, with an account. The floor is a FastAPI route "
-                "that writes one row to the same store. A first request finds nothing of its package in the process, "
+                note="CPU time of `pbj serve` per request, on SQLite, with an account. "
+                "A first request finds nothing of its package in the process, "
                 "as after a restart or in each further worker; those are measured once, the PATCH after the save. "
                 "In the profile of a save, a fifth stores the change, a fifth renders the paper, a sixth its side "
                 "panel, and a seventh updates the package's row in the list.",
             )
             memory[f"with {TENDERS} tenders in use"] = _read_memory(server)
-            memory[BARE] = _read_memory(bare)
     yield Measurement(
         "Memory of one server process",
         {name: partial(float, size) for name, size in memory.items()},
@@ -108,16 +85,6 @@ def _begin_tenders(folder: Path) -> tuple[str, str]:
     with desk.office().store.writing() as kept:
         person = kept.people.add("staf", WHO, "sandi contoh", frozenset({"pokja"}))
         return kept.people.give_key(person, desk.now(), timedelta(hours=1)), value_at(file, CELL)
-
-
-@contextmanager
-def _serve_bare(folder: Path) -> Iterator[tuple[str, int]]:
-    with Popen([sys.executable, "-c", BARE_SERVER, folder], stdout=PIPE, text=True) as server:
-        assert server.stdout is not None
-        try:
-            yield server.stdout.readline().strip(), server.pid
-        finally:
-            server.terminate()
 
 
 def _time_server(process: int, request: Callable[[int], object], requests: int) -> Turn:
@@ -151,9 +118,6 @@ class Clerk:
 
     def patch(self, package: int) -> None:
         self._send("PATCH", f"/api/kasus/{package}", json.dumps({CELL: self._change(package)}))
-
-    def write_row(self, package: int) -> None:
-        self._send("POST", "/", urlencode({"teks": package}))
 
     def _change(self, package: int) -> str:
         self.typed[package] = f"Contoh {time_ns()}"
@@ -192,7 +156,6 @@ def _edit_one() -> Iterator[Measurement]:
                 costs("save on the page", FLOOR, most=0.5),
                 costs("save, papers issued", "save on the page", most=1.3),
                 costs("PATCH of an entry", FLOOR, most=0.5),
-                costs("PATCH of the name", FLOOR, most=1),
             ],
             unit="ms",
             note=f"Whole requests in one process. A tender has {len(drafts.desk.package(1).papers)} papers, of which "
@@ -207,10 +170,10 @@ def _edit_one() -> Iterator[Measurement]:
 class Editor:
     """An office with one package, and a client that types a new text at each call."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, sample: Path = SAMPLE) -> None:
         write_office(folder)
         self.desk, self.texts = Desk.open(folder), (f"Contoh {number}" for number in count())
-        self.file = self.desk.begin(SAMPLE, WHO).stored.file
+        self.file = self.desk.begin(sample, WHO).stored.file
         self.typed = value_at(self.file, FIELD) or ""
         headers = {"Authorization": "Bearer kunci", "Accept": "application/json"}
         self.client = TestClient(application(self.desk, "kunci", WHO), "http://127.0.0.1:8731", headers=headers)

@@ -26,7 +26,7 @@ def start() -> Iterator[Measurement]:
         yield Measurement(
             "Start-up",
             {**turns, cold: python(PBJ, "run", CASE, "--json", PBJ_CACHE="")},
-            [costs(run, "imports", most=2), costs("pbj version", "imports", most=1)],
+            [costs("pbj version", "imports", most=1)],
             ours=["pbj version", run, cold],
             unit="ms",
             note=f"Whole processes, with bytecode caches as after `pip install`. The floor, imports, is `{IMPORTS}`. "

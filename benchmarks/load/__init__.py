@@ -56,7 +56,7 @@ def load(seconds: int) -> Iterator[Measurement]:
     )
     yield Measurement(
         "Under load: 95th percentile",
-        _report(dict(sorted(found.percentiles.items(), key=lambda one: one[1]))),
+        _report({f"{clerks} clerks": slow for clerks, slow in sorted(found.percentiles.items())}),
         unit="ms",
         rounds=1,
         note=f"Two workers, {seconds} seconds each, the first quarter to warm up. Each clerk saves every {PAUSE} "
@@ -80,7 +80,7 @@ def load(seconds: int) -> Iterator[Measurement]:
 @define
 class _Figures:
     times: dict[str, list[float]] = Factory(dict)
-    percentiles: dict[str, float] = Factory(dict)
+    percentiles: dict[int, float] = Factory(dict)
     counts: dict[str, float] = Factory(dict)
     memory: int = 0
     failed: int = 0
@@ -153,7 +153,7 @@ def _find_clerks(trial: Trial, server: Server, seconds: int, found: _Figures, mo
         answers = trial.run(server, clerks, seconds, MIX, PAUSE)
         found.add_failures(answers, trial.broken)
         times = [one.took for one in answers if one.kind != "pdf" and one.sent >= seconds / 4]
-        slow = found.percentiles[f"{clerks} clerks"] = quantiles(times, n=20)[-1] if len(times) > 1 else seconds
+        slow = found.percentiles[clerks] = quantiles(times, n=20)[-1] if len(times) > 1 else seconds
         print(f"{clerks} clerks: {len(times)} answers, 95th percentile {slow * 1e3:.0f} ms", flush=True)
         held, most = (clerks, most) if slow <= LIMIT else (held, clerks)
     return held

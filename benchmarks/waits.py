@@ -1,0 +1,150 @@
+"""The jobs that users wait for, beside an earlier release.
+
+As a program, this times the jobs of whichever `pbj_rules` is first on its path.
+A job yields one call for each round, and only that call is timed.
+"""
+
+from __future__ import annotations
+
+import json
+import logging
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import count
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Final, NamedTuple
+
+from benchmarks.measuring import ROOT, Measurement, Turn, Worker, costs, time_alone
+from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
+from benchmarks.saving import WHO, Editor
+from pbj_rules import Office
+
+RELEASE: Final = "0.5.0"
+COMMIT: Final = "e39252f"
+ITEMS: Final = 300
+CORRECTED_BEFORE: Final = 15
+ANSWER: Final = "isian.bapp.tanya_jawab[1].jawaban"
+
+Calls = Iterator[Callable[[], object]]
+
+
+class Job(NamedTuple):
+    """``most``: the target, as a multiple of the release's time."""
+
+    title: str
+    rounds: int
+    most: float | None
+    note: str
+
+
+JOBS: Final = {
+    "tender": Job("The sample tender", 15, 1.15, "Checked, with all its drafts. Each round has another case."),
+    "items": Job(f"A tender of {ITEMS} items", 5, 0.45, "Checked, with all its drafts. Each round has another case."),
+    "stage screen": Job("The stage screen", 5, 0.7, "`GET /paket/1/tahap` after an edit, with no paper issued."),
+    "correction": Job(
+        "Issuing one correction",
+        5,
+        0.4,
+        "The package was renamed after all its papers were issued. Each round corrects the next one, from halfway.",
+    ),
+    "save": Job("A save on the page", 21, None, "Each round types another text in a tender that has a schedule."),
+}
+
+
+def waits() -> Iterator[Measurement]:
+    with TemporaryDirectory() as home:
+        workers = {"": _start_worker(ROOT, Path(home, "today"))}
+        try:
+            workers[f" in {RELEASE}"] = _start_worker(_unpack_release(Path(home)), Path(home, "earlier"))
+        except (OSError, subprocess.CalledProcessError):
+            print(f"Left out: {RELEASE}: it needs Git, and a clone that has commit {COMMIT}\n")
+        for name, job in JOBS.items():
+            turns: dict[str, Turn] = {}
+            for suffix, worker in workers.items():
+                worker.ask(name)  # loads the rules and templates
+                turns[name + suffix] = partial(worker.ask, name)
+            targets = []
+            if job.most is not None and len(workers) > 1:
+                targets.append(costs(name, f"{name} in {RELEASE}", job.most))
+            yield Measurement(job.title, turns, targets, unit="ms", rounds=job.rounds, note=job.note)
+        for worker in workers.values():
+            worker.program.communicate()
+
+
+def _unpack_release(home: Path) -> Path:
+    """Leave out the release's benchmarks, so that both sides run these."""
+    archive = home / "release.zip"
+    command = ["git", "archive", "--output", str(archive), COMMIT, "pbj_rules", "rules", "doc_templates", "samples"]
+    subprocess.run(command, cwd=ROOT, check=True, capture_output=True)
+    shutil.unpack_archive(archive, home / RELEASE)
+    return home / RELEASE
+
+
+def _start_worker(checkout: Path, home: Path) -> Worker:
+    home.mkdir()
+    path = os.pathsep.join([str(checkout), str(ROOT)])
+    return Worker(sys.executable, "-P", __file__, home, PYTHONPATH=path, PBJ_CACHE=str(home / "cache"))
+
+
+def _draft(cases: Iterator[CaseFile]) -> Calls:
+    office = Office.open()
+
+    def check_and_draft(case: CaseFile) -> object:
+        prepared = office.prepare(case)
+        return prepared.result, prepared.render()
+
+    for case in cases:
+        yield partial(check_and_draft, case)
+
+
+def _open_stage(folder: Path) -> Calls:
+    editor = Editor(folder, TENDER)
+    for text in editor.texts:
+        editor.desk.fill(1, WHO, {ANSWER: text})
+        yield lambda: editor.client.get("/paket/1/tahap", headers={"Accept": "text/html"}).raise_for_status()
+
+
+def _correct(folder: Path) -> Calls:
+    desk = Editor(folder, TENDER).desk
+    papers = [paper.id for paper in desk.package(1).papers]
+    originals = {paper.content for paper in desk.paper_sets.issue(1, WHO, papers)}
+    desk.fill(1, WHO, {"paket.nama": "Pengadaan Ambulans Puskesmas"})
+    desk.corrections.begin(1, WHO, papers[0], "salah ketik")
+    desk.paper_sets.issue(1, WHO, papers[:CORRECTED_BEFORE])
+
+    def issue(paper: str) -> None:
+        correction = desk.issue(1, WHO, paper)
+        assert correction.content not in originals, f"{paper} was not corrected"
+
+    for paper in papers[CORRECTED_BEFORE:]:
+        yield partial(issue, paper)
+
+
+def _save(folder: Path) -> Calls:
+    editor = Editor(folder, TENDER)
+    while True:
+        yield editor.type
+
+
+def _serve_jobs(home: Path) -> None:
+    logging.disable(logging.WARNING)
+    numbers = count()
+    jobs = {
+        "tender": _draft(map(make_tender, numbers)),
+        "items": _draft(map(partial(make_items, ITEMS), numbers)),
+        "stage screen": _open_stage(home / "stage"),
+        "correction": _correct(home / "correction"),
+        "save": _save(home / "save"),
+    }
+    for line in sys.stdin:
+        call = next(jobs[json.loads(line)])
+        print(time_alone(call), flush=True)
+
+
+if __name__ == "__main__":
+    _serve_jobs(Path(sys.argv[1]))
