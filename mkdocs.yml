@@ -4,7 +4,7 @@ use_directory_urls: false # so that the site also opens from a folder
 hooks: [docs/hooks.py]
 watch: [README.md, CONTRIBUTING.md, CHANGELOG.md]
 exclude_docs: |
-  /hooks.py
+  /*.py
   __pycache__/
 validation:
   omitted_files: warn
@@ -100,4 +100,5 @@ nav:
   - Development:
       - development/design.md
       - development/benchmarks.md
+      - benchmarks/README.md
       - CONTRIBUTING.md

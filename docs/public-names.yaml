@@ -1,4 +1,4 @@
-# The public API, which releases keep compatible. hooks.py documents it, and tests/docs/test_api.py checks it.
+# The public API, which releases keep compatible. references.py documents it; tests/docs/test_api.py checks it.
 
 # By subject: each name below `pbj_rules`, with its public members. [] shows all that it has.
 names:

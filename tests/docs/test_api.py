@@ -11,7 +11,7 @@ from pkgutil import resolve_name
 import pytest
 
 import pbj_rules
-from docs.hooks import PUBLIC_API, list_public_names
+from docs.references import PUBLIC_API, list_public_names
 from pbj_rules import Office
 from tests import stranger
 from tests.docs.harness import PAGES, ROOT

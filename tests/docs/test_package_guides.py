@@ -8,7 +8,6 @@ import httpx2
 import pytest
 from starlette.testclient import TestClient
 
-from docs.hooks import generate_routes
 from pbj_rules import Desk
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.opened import open_paper
@@ -62,7 +61,6 @@ def normalize(path):
 def test_route_tables_match_the_api(app):
     """The page names each route, and nothing that is not served."""
     page = PAGES["docs/integration/http.md"] + PAGES["docs/appendix/http.md"]
-    page = page.replace("<!-- generated: routes -->", *generate_routes())
     served = {(method.upper(), normalize(path)) for path, calls in app.openapi()["paths"].items() for method in calls}
     named = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/[^`?]*)", page)
     listed = {(method, normalize(path)) for method, path in named}

@@ -3,7 +3,20 @@
 import re
 import tomllib
 
-from docs.hooks import generate_cli, generate_deprecated, generate_keys, generate_outcomes, generate_papers, read_help
+import pytest
+
+from docs.hooks import generate_outcomes
+from docs.references import (
+    SECTIONS,
+    fill_section,
+    generate_cli,
+    generate_deprecated,
+    generate_keys,
+    generate_papers,
+    list_sections,
+    load_parser,
+    update_page,
+)
 from pbj_rules import Office
 from pbj_rules.cli.commands import _COMMANDS
 from tests.docs.harness import PAGES, ROOT
@@ -14,12 +27,27 @@ TEXT = "\n".join(PAGES.values())
 
 def test_named_commands_and_flags_exist():
     for command, rest in set(re.findall(r"`pbj ([a-z][a-z-]+)([^`]*)`", TEXT)):
-        assert set(re.findall(r"--[a-z-]+", rest)) <= set(re.findall(r"--[a-z-]+", read_help(command))), command
+        help_text = load_parser(command).format_help()
+        assert set(re.findall(r"--[a-z-]+", rest)) <= set(re.findall(r"--[a-z-]+", help_text)), command
 
 
 def test_named_paths_exist():
     paths = re.findall(r"`((?:rules|samples|doc_templates|docs|tests|pbj_rules)/[\w./-]*)`", TEXT)
     assert [path for path in paths if not (ROOT / path).exists()] == []
+
+
+@pytest.mark.parametrize("section", SECTIONS)
+def test_generated_reference_is_current(section):
+    (page,) = (text for text in PAGES.values() if section in list_sections(text))
+    outdated = fill_section(page, section, lambda: ["outdated"])
+    assert outdated != page
+    assert update_page(outdated).splitlines() == page.splitlines(), "run `python -m docs.references`"
+
+
+def test_links_to_signatures_work_without_the_site():
+    linked = set(re.findall(r"#(pbj_rules\.[\w.]+)\)", TEXT))
+    anchors = set(re.findall(r'<a id="(.+?)">', PAGES["docs/reference/api.md"]))
+    assert linked == anchors
 
 
 def test_command_reference_is_complete():

@@ -1,0 +1,270 @@
+"""Write the generated references into the manual's pages: `python -m docs.references`."""
+
+from __future__ import annotations
+
+import argparse
+import ast
+import inspect
+import json
+import re
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from pkgutil import resolve_name
+from typing import Any
+from unittest.mock import patch
+from urllib.parse import quote
+
+import yaml
+
+from docs.signatures import describe
+from pbj_rules import Desk, Office, create_app
+from pbj_rules.cli.commands import _COMMANDS, Parser, parse
+
+ROOT = Path(__file__).parents[1]
+PUBLIC_API = yaml.safe_load((ROOT / "docs/public-names.yaml").read_bytes())
+SCHEMAS = ("kasus", "sop", "fakta", "parameter", "pemeriksaan", "waktu", "rujukan", "lapisan", "harapan", "wewenang")
+OUTCOME_BOOK = ROOT / "tests/documents/outcomes/__snapshots__/test_book"
+
+
+def escape_text(text: str) -> str:
+    """Return one line, in which nothing outside backticks reads as HTML, emphasis or the end of a cell."""
+    pieces = re.split(r"(`+[^`]*`+)", " ".join(text.split()))
+    for index in range(0, len(pieces), 2):
+        pieces[index] = pieces[index].replace("<", "&lt;").replace("*", r"\*").replace("|", r"\|")
+    return "".join(pieces)
+
+
+def format_table(headings: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> str:
+    lines = []
+    for row in (headings, ("---",) * len(headings), *rows):
+        cells = map(escape_text, row)
+        lines.append(f"| {' | '.join(cells)} |")
+    return "\n".join(lines)
+
+
+def format_names(names: Iterable[object]) -> str:
+    return ", ".join(f"`{name}`" for name in names)
+
+
+def read_summary(documented: object) -> str:
+    """Return the first sentence of a docstring."""
+    return re.split(r"(?<=\.)\s", inspect.getdoc(documented) or "")[0]
+
+
+def list_public_names() -> dict[str, list[str]]:
+    """Return each public name with its listed members."""
+    names = {}
+    for group in PUBLIC_API["names"].values():
+        names.update(group)
+    return names
+
+
+def resolve_public(name: str) -> Any:
+    return resolve_name(":".join(f"pbj_rules.{name}".rsplit(".", 1)))
+
+
+def generate_names() -> Iterator[str]:
+    """Yield a table of public names for each subject, and one of the desk's services."""
+    for subject, names in PUBLIC_API["names"].items():
+        rows = []
+        for name, members in names.items():
+            public = resolve_public(name)
+            link = f"[`{name}`](../reference/api.md#pbj_rules.{name})"
+            rows.append((link, read_summary(public), format_names(members)))
+        yield f"## {subject}"
+        yield format_table(("Name", "Purpose", "Members"), rows)
+    rows = []
+    for name, service in PUBLIC_API["services"].items():
+        link = f"[`desk.{name}`](../reference/api.md#{service['class']})"
+        rows.append((link, read_summary(getattr(Desk, name)), format_names(service["methods"])))
+    yield "## Services of a desk"
+    yield format_table(("Service", "Purpose", "Methods"), rows)
+
+
+def generate_signatures() -> Iterator[str]:
+    """Yield a section for each public name and service, under the anchor that the site gives it too."""
+    for name, members in list_public_names().items():
+        yield f'<a id="pbj_rules.{name}"></a>'
+        yield f"### {name}"
+        yield f"```text\n{describe(resolve_public(name), members)}\n```"
+    for name, service in PUBLIC_API["services"].items():
+        description = describe(resolve_name(service["class"]), service["methods"], constructor=False)
+        yield f'<a id="{service["class"]}"></a>'
+        yield f"### desk.{name}"
+        yield f"```text\n{description}\n```"
+
+
+def generate_deprecated() -> Iterator[str]:
+    """Yield the table of the names that the adapters warn about."""
+    rows = []
+    for file in sorted(ROOT.glob("pbj_rules/compat/*.py")):
+        for node in ast.walk(ast.parse(file.read_bytes())):
+            match node:
+                case ast.Call(ast.Name("warn_deprecated"), [ast.Constant(str(old)), ast.Constant(str(new))]):
+                    rows.append((f"`{old}`", f"`{new}`"))
+    yield format_table(("Old", "New"), sorted(rows))
+
+
+@cache
+def load_routes() -> dict[str, Any]:
+    """Return the operations of the OpenAPI description, by path and method."""
+    return dict(create_app(Office.open()).openapi()["paths"])
+
+
+def list_query(operation: dict[str, Any]) -> dict[str, str]:
+    """Return the description of each query parameter."""
+    parameters = operation.get("parameters", ())
+    return {one["name"]: one.get("description", "") for one in parameters if one.get("in") == "query"}
+
+
+def generate_routes() -> Iterator[str]:
+    rows = []
+    for path, operations in sorted(load_routes().items()):
+        for method, operation in operations.items():
+            route = f"`{method.upper()} {path.removeprefix('/api')}`"
+            rows.append((route, operation["description"], format_names(list_query(operation))))
+    yield format_table(("Route", "Purpose", "Query"), rows)
+
+
+def generate_recap() -> Iterator[str]:
+    query = list_query(load_routes()["/api/rekap"]["get"])
+    yield format_table(("Parameter", "Selects"), [(f"`{name}`", meaning) for name, meaning in query.items()])
+
+
+def list_keys(schema: object, prefix: str = "") -> Iterator[tuple[str, str, str]]:
+    """Yield the path, description and choices of each key of a JSON Schema, at any depth."""
+    if not isinstance(schema, dict):
+        return
+    for key, value in schema.get("properties", {}).items():
+        choices = value.get("items", value).get("enum", ())
+        words = [choice for choice in choices if choice and isinstance(choice, str)]
+        yield f"`{prefix}{key}`", value.get("description", ""), format_names(words)
+        if key != "ubah":  # a layer's changes repeat the keys of all other files
+            yield from list_keys(value, f"{prefix}{key}.")
+    for part in (schema.get("items"), *schema.get("anyOf", ())):
+        yield from list_keys(part, prefix)
+    yield from list_keys(schema.get("additionalProperties"), f"{prefix}NAME.")
+
+
+def generate_keys() -> Iterator[str]:
+    for name in SCHEMAS:
+        schema = json.loads((ROOT / f"rules/skema/{name}.schema.json").read_bytes())
+        if name == "kasus":  # `pbj facts` and `pbj fields` list its other parts
+            schema = {"properties": {key: schema["properties"][key] for key in ("paket", "penyedia")}}
+        rows = list(dict.fromkeys(list_keys(schema)))
+        if name == "harapan":  # its keys without a description are the ids of decisions and papers
+            rows = [row for row in rows if row[1]]
+        yield f"## {name}"
+        yield format_table(("Key", "Meaning", "Choices"), rows)
+
+
+def list_chapters() -> list[Path]:
+    return sorted(OUTCOME_BOOK.glob("test_chapter*.md"))
+
+
+def generate_chapter_links() -> Iterator[str]:
+    links = []
+    for file in list_chapters():
+        title = file.read_text(encoding="utf-8").splitlines()[0].removeprefix("# ")
+        links.append(f"- [{title}](../../{quote(file.relative_to(ROOT).as_posix())})")
+    yield "\n".join(links)
+
+
+def generate_papers() -> Iterator[str]:
+    """Yield the table of the shipped papers."""
+    office = Office.open()
+    rows = ["| Id | Title | Made |", "|---|---|---|"]
+    documents = {}
+    for regulation in office.templates.regulations:
+        documents.update(regulation.dokumen)
+    for paper, declared in sorted(office.templates.fields.papers.items()):
+        if declared.extra:
+            rows.append(f"| `{paper}` | {declared.extra.title} | {declared.extra.when} |")
+        else:
+            rows.append(f"| `{paper}` | {documents[paper].judul} | by a row |")
+    yield "\n".join(rows)
+
+
+def load_parser(command: str) -> argparse.ArgumentParser:
+    """Return the parser that prints a command's help."""
+    with patch.object(Parser, "print_help", autospec=True) as print_help, suppress(SystemExit):
+        parse([command, "--help"])
+    return print_help.call_args.args[0]
+
+
+def format_argument(action: argparse.Action) -> str:
+    words = list(action.option_strings[-1:])
+    if action.nargs != 0:
+        value = action.metavar or action.dest.upper()
+        if action.choices and not action.metavar:
+            value = "{" + ",".join(action.choices) + "}"
+        shapes = {"?": f"[{value}]", "*": f"[{value} ...]", "+": f"{value} ..."}
+        words.append(shapes.get(action.nargs, value))
+    argument = f"`{' '.join(words)}`"
+    if action.option_strings and action.required:
+        return f"{argument} (required)"
+    return argument
+
+
+def generate_cli() -> Iterator[str]:
+    """Yield each command's help as a table, because argparse's layout depends on the terminal and on Python."""
+    for commands in _COMMANDS.values():
+        for command, purpose in commands.items():
+            parser = load_parser(command)
+            rows = []
+            for action in parser._actions:
+                if action.dest != "help" and action.help != argparse.SUPPRESS:
+                    rows.append((format_argument(action), action.help or ""))
+            yield f"## pbj {command}"
+            yield escape_text(parser.description or purpose)
+            if rows:
+                yield format_table(("Argument", "Meaning"), rows)
+            if parser.epilog:
+                yield escape_text(parser.epilog)
+
+
+SECTIONS = {
+    "api": generate_signatures,
+    "cli": generate_cli,
+    "deprecated": generate_deprecated,
+    "keys": generate_keys,
+    "names": generate_names,
+    "outcomes": generate_chapter_links,
+    "papers": generate_papers,
+    "recap": generate_recap,
+    "routes": generate_routes,
+}
+
+
+def list_sections(page: str) -> list[str]:
+    return re.findall(r"^<!-- generated: (\w+) -->$", page, re.MULTILINE)
+
+
+def fill_section(page: str, name: str, generate: Callable[[], Iterable[str]]) -> str:
+    """Return the page with new text between the marks of a section. Raises ValueError if it has no end."""
+    before, start, rest = page.partition(f"<!-- generated: {name} -->")
+    if not start:
+        return page
+    after = rest[rest.index(f"<!-- end: {name} -->") :]
+    return "\n\n".join([before + start, *generate(), after])
+
+
+def update_page(page: str) -> str:
+    for name in list_sections(page):
+        page = fill_section(page, name, SECTIONS[name])
+    return page
+
+
+def main() -> None:
+    for file in sorted(ROOT.glob("docs/**/*.md")):
+        page = file.read_text(encoding="utf-8")
+        updated = update_page(page)
+        if updated != page:
+            file.write_text(updated, encoding="utf-8", newline="\n")
+            print(file.relative_to(ROOT))
+
+
+if __name__ == "__main__":
+    main()
