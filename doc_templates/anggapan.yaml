@@ -9,7 +9,6 @@ anggapan:
   paket.bentuk_kontrak: yang paling sederhana
   isian.kontrak.bentuk: belum ditentukan, jadi disebut “Kontrak”
   isian.kontrak.uang_muka_persen: tidak diberikan
-  isian.ba-penetapan-pemenang.alasan_penolakan: tidak disebutkan
   isian.hps.batas_akhir: belum direncanakan
   isian.surat-pesanan.pelaksana: pejabat yang berwenang menurut nilai paket
   isian.ba-pemeriksaan-bersama.pengawas.jabatan: Pengawas Pekerjaan
@@ -72,3 +71,21 @@ didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - isian.kontrak.masa_hari
   - isian.bast*.tanggal
   - isian.bast-pembelian.rincian*
+
+# Halaman periksa sebelum terbit memuat setiap jumlah rupiah, yang `didahulukan`, dan nilai-nilai ini.
+tenggat:
+  - isian.*.mulai
+  - isian.*.selesai
+  - isian.*_mulai
+  - isian.*_selesai
+  - isian.*.batas*
+  - isian.*_batas*
+  - isian.*_sampai
+  - isian.*_hari
+  - isian.*.tahapan
+  - isian.*.jadwal
+pihak:
+  - penyedia.nama
+  - penyedia.wakil.nama
+  - pejabat.*.nama
+  - "*.rekening.nomor"

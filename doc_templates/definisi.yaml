@@ -63,6 +63,10 @@ naskah:
   wajib_dilayani: {daftar-hitam: [masuk]} # templat kantor yang tidak membaca atau `melayani` hasil ini tidak dapat terbit
   # Isian naskah yang menggantikan data paket. Templat kantor yang tetap mencetak data paket itu mendapat temuan.
   pengganti_data_paket: {sumber_dana_beban: sumber_dana, kode_rekening_beban: kode_rekening, kegiatan_beban: kegiatan}
+  pilihan_menurut_jenis: # yang ditawarkan halaman bagi jenis pengadaan ini; bagi jenis lain semuanya
+    isian.belanja.jenis:
+      konstruksi: [pekerjaan konstruksi, konstruksi tempat ibadah]
+      konsultansi: [jasa biasa, jasa lain yang bebas PPN, honorarium, pekerjaan konstruksi]
   dipilih_petugas: [isian.belanja.jenis] # di halaman selalu dipilih orang; usulannya hanya berlaku bagi program
   # Naskah lain menyebut nomor ketentuan kontrak hanya bila kontraknya memakai syarat bawaan edisi ini. Isiannya bernilai `lain` bila
   # kontrak terbit tanpa isian itu. Variabel `syarat_bawaan` salah bila kantor mengganti templat kontrak atau blok yang berawalan demikian.

@@ -1,5 +1,6 @@
 # Isian naskah laporan-pelaksanaan-pemilihan: lihat ../isian.yaml untuk arti kuncinya.
-# Dibuat sebagai draf (setiap kali baris 3 dilalui), laporan yang disahkan (baris 4), dan arsipnya (baris 5): isi dengan daftar.
+# Dibuat sebagai draf (setiap kali baris 3 dilalui), laporan yang disahkan (baris 4), dan arsipnya (baris 5).
+# Yang tidak diketik pada sebuah salinan mengikuti salinan sebelumnya.
 
 mungkin: [pengesahan-laporan]
 premis: {pengesahan-laporan: [disetujui, dikembalikan]}
@@ -21,7 +22,7 @@ isian:
         tipe: pilihan
         pilihan: [Barang, Pekerjaan Konstruksi, Jasa Lainnya, Jasa Konsultansi]
       pagu: {judul: pagu anggaran, tipe: rupiah}
-      hps: {judul: HPS (termasuk PPN), tipe: rupiah}
+      hps: {judul: HPS (termasuk PPN), tipe: rupiah, wajib: false} # belanja kecil tidak memerlukannya
       penyedia: {judul: nama penyedia, tipe: teks, wajib: false}
       hasil: {judul: nilai hasil pemilihan (termasuk PPN), tipe: rupiah, wajib: false}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
@@ -40,6 +41,9 @@ isian:
   tanggal_arsip: {judul: tanggal pengarsipan, tipe: tanggal, wajib: false}
   tempat_arsip: {judul: tempat penyimpanan arsip, tipe: teks}
 turunan:
+  periode: {ambil: {dari: sebelumnya.laporan_pelaksanaan_pemilihan, kolom: periode}}
+  daftar_paket: {ambil: {dari: sebelumnya.laporan_pelaksanaan_pemilihan, kolom: daftar_paket}}
+  masalah: {ambil: {dari: sebelumnya.laporan_pelaksanaan_pemilihan, kolom: masalah}}
   rekap_metode:
     judul: rekapitulasi menurut metode
     kelompok: {dari: daftar_paket, menurut: metode, jumlah: {pagu: pagu, hps: hps, hasil: hasil}}
@@ -51,4 +55,6 @@ turunan:
   banyak_paket_selesai: {judul: jumlah paket yang ada hasilnya, banyak: {dari: paket_selesai}}
   hps_selesai: {judul: nilai HPS paket yang ada hasilnya, jumlah: {dari: paket_selesai, kolom: hps}}
   hasil_selesai: {judul: nilai hasil pemilihan, jumlah: {dari: paket_selesai, kolom: hasil}}
-  efisiensi: {judul: efisiensi, hitung: {tambah: [hps_selesai], kurang: [hasil_selesai]}}
+  paket_tanpa_hps: {saring: {dari: paket_selesai, kolom: hps, kosong: true}}
+  hasil_tanpa_hps: {judul: nilai hasil pemilihan paket tanpa HPS, jumlah: {dari: paket_tanpa_hps, kolom: hasil}}
+  efisiensi: {judul: efisiensi, hitung: {tambah: [hps_selesai, hasil_tanpa_hps], kurang: [hasil_selesai]}}

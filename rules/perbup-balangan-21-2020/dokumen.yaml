@@ -525,6 +525,7 @@ dokumen:
 
   - id: hasil-daftar-hitam
     judul: List/hasil pengecekan daftar hitam dan surat pengembalian berkas
+    singkat: Hasil pengecekan daftar hitam
     jenis: checklist
     templat: true
 

@@ -51,10 +51,20 @@ def build_input(package: Package, place: str, entry: Entry | None = None, **chan
         changes.pop("title", None) or called(package, place),
         entry.kind,
         text=format_value(entry.kind, value_at(package.stored.file, place)),
-        choices=name_choices(entry.kind, entry.choices, package.names),
+        choices=name_choices(entry.kind, _narrow_choices(package, place, entry.choices), package.names),
         suggestions=list_suggestions(package.office.profile, place),
         **changes,
     )
+
+
+def _narrow_choices(package: Package, place: str, choices: tuple[str, ...]) -> tuple[str, ...]:
+    """Return those that fit the kind of procurement, and the one that is chosen."""
+    by_kind = package.office.templates.definitions.papers.offered.get(place)
+    if not by_kind:
+        return choices
+    file = package.stored.file
+    offered = (*by_kind.get(value_at(file, "paket.jenis"), choices), value_at(file, place))
+    return tuple(choice for choice in choices if choice in offered)
 
 
 def name_choices(kind: str, choices: tuple[str, ...], names: ShortNames) -> dict[str, str]:

@@ -34,11 +34,13 @@ class Merge:
     """``changes``: those since the form was shown, the latest first.
 
     ``typed``: the form's texts by place. ``conflicts``: a sentence for each so far.
+    ``who``: the typist, whose later word replaces their own earlier one.
     """
 
     package: Package
     changes: Sequence[Change]
     typed: Mapping[str, str]
+    who: str = ""
     conflicts: list[str] = Factory(list)
     _tables: dict[str, tuple[_Rows, _Rows]] = Factory(dict)
 
@@ -105,6 +107,8 @@ class Merge:
         return bool(text == value or (text, value) == (NO_ROWS, []))
 
     def _note_conflict(self, place: str, text: str, now: Any) -> None:
+        if all(change.who == self.who for change in self._list_changes(place)):
+            return
         if now is None:
             theirs = "mengosongkannya"
         elif isinstance(now, list | dict):
@@ -116,9 +120,13 @@ class Merge:
         )
 
     def _find_author(self, place: str) -> str:
+        return self._list_changes(place)[0].who
+
+    def _list_changes(self, place: str) -> Sequence[Change]:
+        """Return those that touched a place; all of them if none did directly."""
         wanted = index_place(place)
-        own = (one for one in self.changes if any(index_place(at).startswith(wanted) for at in one.values))
-        return next(own, self.changes[0]).who
+        own = [change for change in self.changes if any(index_place(at).startswith(wanted) for at in change.values)]
+        return own or self.changes
 
 
 def _read(package: Package, place: str) -> Any:

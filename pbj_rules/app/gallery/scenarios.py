@@ -1,4 +1,4 @@
-"""The scenarios of galeri.yaml: each stops at its deciding question, and shows what every answer triggers."""
+"""The cards of galeri.yaml, and the practice packages that the sample office makes of them."""
 
 from __future__ import annotations
 
@@ -19,10 +19,8 @@ from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.question import Question
-from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
-from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import with_values
@@ -30,11 +28,9 @@ from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import samples_directory
 
 __all__ = [
-    "Comparison",
-    "Outcome",
     "Scenario",
     "begin_scenario",
-    "compare_answers",
+    "describe_practice",
     "list_playable",
     "list_scenarios",
     "read_sample",
@@ -52,39 +48,15 @@ class Scenario:
     kelompok: str
     judul: str
     uraian: str
-    tanya: str
-    kasus: Mapping[str, Any]
+    tanya: str = ""
+    kasus: Mapping[str, Any] = Factory(dict)
     jawaban: tuple[Any, ...] = ()
     contoh: str = ""
     awal: Mapping[str, str] = Factory(dict)
     masukan: Mapping[str, Mapping[str, Any]] = Factory(dict)
     keputusan: Sequence[str] = ()
-    hasil: Sequence[Mapping[str, str]] = ()
-
-
-@frozen
-class Outcome:
-    """What one answer decides. ``papers``: the titles of those made from its row until the case stops again."""
-
-    answer: str
-    decision: Keputusan | None
-    verdict: str
-    details: tuple[tuple[str, str], ...]
-    papers: tuple[str, ...]
-    next_question: str
-    status: str
-
-
-@frozen
-class Comparison:
-    """A scenario at its question, with the outcome of each answer. ``waits``: the question needs one."""
-
-    scenario: Scenario
-    case: Case
-    names: ShortNames
-    question: Question
-    outcomes: tuple[Outcome, ...]
-    waits: bool
+    hasil: Sequence[Mapping[str, Any]] = ()
+    isi: Mapping[str, Any] = Factory(dict)
 
 
 @cache
@@ -94,7 +66,7 @@ def list_scenarios() -> Mapping[str, Scenario]:
     found = {}
     for group, entries in data["kelompok"].items():
         for name, entry in entries.items():
-            case = entry["kasus"] = entry.get("kasus") or _rewind_sample(entry)
+            case = entry["kasus"] = entry.get("kasus") or (_rewind_sample(entry) if "tanya" in entry else {})
             if "paket" in case:
                 case["paket"] = data["paket"] | case["paket"]
             found[name] = Scenario(name, group, **entry | {"jawaban": tuple(entry.get("jawaban", ()))})
@@ -102,8 +74,9 @@ def list_scenarios() -> Mapping[str, Scenario]:
 
 
 def read_sample(name: str) -> dict[str, Any]:
-    """Return a case file of ``samples/mulai``."""
-    file: Any = read_file(samples_directory() / "mulai" / f"{name}.yaml").plain()
+    """Return a case file of ``samples``; without a folder, of ``mulai``."""
+    path = name if "/" in name else f"mulai/{name}"
+    file: Any = read_file(samples_directory() / f"{path}.yaml").plain()
     return dict(file)
 
 
@@ -123,14 +96,9 @@ def _rewind_sample(entry: Mapping[str, Any]) -> dict[str, Any]:
     return case
 
 
-def list_playable(office: Office, today: date) -> list[Scenario]:
-    """Return the scenarios that reach their question under the office's rules and today's law."""
-    playable = []
-    for scenario in list_scenarios().values():
-        with suppress(InputError):
-            _start_case(office, scenario, today)
-            playable.append(scenario)
-    return playable
+def list_playable(office: Office) -> list[Scenario]:
+    """Return the cards, unless the office has a regulation of its own, which none of them follows."""
+    return [] if office.stands_alone else list(list_scenarios().values())
 
 
 def require_demo(office: Office) -> None:
@@ -140,30 +108,17 @@ def require_demo(office: Office) -> None:
         raise InputError.of("paket contoh hanya dibuka di kantor contoh", remedy=remedy, kode="pemakaian-salah")
 
 
-def compare_answers(office: Office, scenario: Scenario, today: date) -> Comparison:
-    """Evaluate a scenario with each of its answers. Nothing is stored. Raises InputError."""
-    case, question = _start_case(office, scenario, today)
-    regulation = office.engine.ruling(case).regulation
-    names, teller = ShortNames(regulation, office.templates.fields.words), CaseTeller(regulation)
-    outcomes = []
-    for value in _list_answers(scenario, question, today):
-        answered = case if value is None else office.engine.answer(case, question.fakta, value)
-        result, following = office.engine.evaluate(answered), office.engine.questions(answered)
-        rows = result.jalur[result.jalur.index(question.baris) :]
-        decision = next((one for one in result.keputusan if one.baris == question.baris), None)
-        results = decision.hasil.items() if decision else ()
-        outcomes.append(
-            Outcome(
-                _UNANSWERED if value is None else names.value(value, Kind(question.tipe)),
-                decision,
-                f"{teller.named(decision).judul}: {names.value(decision.nilai)}" if decision else "",
-                tuple((teller.title(name), names.value(one, Kind.DAY)) for name, one in results),
-                tuple(dict.fromkeys(one.judul for one in result.dokumen if one.templat and one.baris in rows)),
-                following[0].pertanyaan if following else "",
-                result.status,
-            )
-        )
-    return Comparison(scenario, case, names, question, tuple(outcomes), bool(office.engine.questions(case)))
+def describe_practice(office: Office, scenario: Scenario, today: date) -> tuple[str, list[str], bool] | None:
+    """Return the question of a practice package, its answers, and whether it needs one; None if there is none."""
+    if not scenario.tanya or not office.profile.examples.is_demo:
+        return None
+    with suppress(InputError):  # the office's rules may lead elsewhere
+        case, question = _start_case(office, scenario, today)
+        names = ShortNames(office.engine.ruling(case).regulation, office.templates.fields.words)
+        values = _list_answers(scenario, question, today)
+        answers = [_UNANSWERED if value is None else names.value(value, Kind(question.tipe)) for value in values]
+        return question.pertanyaan, answers, bool(office.engine.questions(case))
+    return None
 
 
 def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int | None = None) -> Package:

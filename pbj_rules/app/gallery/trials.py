@@ -2,28 +2,42 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from datetime import date
+from datetime import date, timedelta
 from fractions import Fraction
+from math import ceil
 from typing import Any, Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.gallery.sample_papers import make_paper, staff_with_examples
 from pbj_rules.app.gallery.scenarios import Scenario, read_sample
+from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.documents import Paper
+from pbj_rules.documents.papers.printed_values import find_paper
+from pbj_rules.documents.papers.production import list_names
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.result import Keputusan, Perbedaan
+from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.explanation.cases import CaseTeller
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Keputusan, Pemeriksaan, Perbedaan
 from pbj_rules.errors import InputError, Problem, Refusal
-from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.inputs.places import value_at, values_at_places, with_values
 from pbj_rules.office.model import Office
+from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.values.budget_years import move_budget_year
 from pbj_rules.values.convention import FORM, ParseError
 from pbj_rules.values.dates import parse_date
 from pbj_rules.values.formatting import tanggal_panjang, terbilang
+from pbj_rules.values.parse import format_value
 
 __all__ = ["Trial", "list_texts", "try_sample"]
 
 _MOST_BIDDERS: Final = 20
+_MOST_YEARS: Final = 50
+_DAY: Final = re.compile(r"\d{4}-\d\d-\d\d|\d\d? \w+ \d{4}")
 
 
 @frozen
@@ -32,44 +46,95 @@ class Trial:
 
     Attributes:
         verdict: The outcome in plain words.
-        national: Where today's national law decides otherwise.
+        national: Where today's national law comes to another end.
+        findings: The failed checks that would hold its papers back in a real package.
+        question: What the office's own rules or another date ask, and the sample does not answer.
     """
 
+    regulation: Regulation
     decisions: Sequence[Keputusan] = ()
     verdict: str = ""
     national: Sequence[Perbedaan] = ()
-    paper: Paper | None = None
+    papers: Sequence[Paper] = ()
+    findings: Sequence[Pemeriksaan] = ()
+    question: Question | None = None
     problems: Sequence[Problem] = ()
 
 
-def list_texts(office: Office, scenario: Scenario, sample: str) -> dict[str, str]:
-    """Return what a scenario's inputs say before anybody types."""
-    file = read_sample(sample)
-    parsed = office.engine.read(file)
+def list_texts(scenario: Scenario, sample: str, day: str = "") -> dict[str, str]:
+    """Return what a card's inputs say before anybody types, if its case starts on ``day``."""
+    file = _load_sample(scenario, sample, day)
     texts = {}
-    for place in scenario.masukan:
-        value = _read_value(parsed, place)
-        texts[place] = tanggal_panjang(value) if isinstance(value, date) else str(value_at(file, place) or "")
+    for place in (*scenario.masukan, "tanggal"):
+        value = value_at(file, place)
+        if isinstance(value, list):  # the first visit
+            value = next(iter(value), None)
+        texts[place] = tanggal_panjang(value) if isinstance(value, date) else format_value("", value)
     return texts | dict(scenario.awal)
 
 
 def try_sample(office: Office, scenario: Scenario, sample: str, texts: Mapping[str, str], today: date) -> Trial:
-    """Decide a sample with the typed texts, and make the paper that states the outcome."""
-    trial = Trial()
+    """Decide a sample with the typed texts, and make the papers that state the outcome."""
+    office, trial = staff_with_examples(office), Trial(office.engine.regulation)
     with Refusal() as refusal:
-        file = _apply_texts(office, scenario, read_sample(sample), texts)
+        file = _apply_texts(office, scenario, _load_sample(scenario, sample, texts["tanggal"]), texts)
         case = office.engine.read(file)
-        result = office.engine.evaluate(case)
-        decisions = [one for one in result.keputusan if one.id in scenario.keputusan]
-        outcome = next((one for one in scenario.hasil if decisions and one["nilai"] == decisions[-1].nilai), None)
-        if outcome is None:
+        result, regulation = office.engine.evaluate(case), office.engine.ruling(case).regulation
+        decisions = [decision for decision in result.keputusan if decision.id in scenario.keputusan]
+        question = next(iter(office.engine.questions(case)), None)
+        if not decisions and question and not result.peringatan:
+            return Trial(regulation, question=question)
+        if not decisions:
             raise InputError(map(Problem, ("nilai ini belum dapat diputuskan program", *result.peringatan)))
-        differences = office.engine.evaluate(evolve(case, tanggal=today), perbedaan=True).perbedaan or ()
-        national = [one for one in differences if one.keputusan in scenario.keputusan and one.nilai_berlaku]
-        trial = Trial(decisions, outcome["artinya"], national)
-        file = _fit_bidders(file, scenario, decisions[-1])
-        return evolve(trial, paper=_render_outcome(office, file, outcome))
+        last = decisions[-1]
+        outcome = next((outcome for outcome in scenario.hasil if outcome["nilai"] == last.nilai), None)
+        if outcome is None:  # the office has added it
+            return Trial(regulation, decisions, f"{CaseTeller(regulation).named(last).judul}: {last.nilai}")
+        trial = Trial(regulation, decisions, outcome["artinya"], _compare_national(office, case, decisions, today))
+        file = _fill_outcome(_fit_bidders(file, scenario, last), scenario, outcome, texts["tanggal"])
+        return _add_papers(trial, office.prepare(file, issued=()), list_names(outcome["naskah"]), scenario)
     return evolve(trial, problems=refusal.problems)
+
+
+def _load_sample(scenario: Scenario, name: str, day: str, values: Mapping[str, Any] | None = None) -> dict[str, Any]:
+    """Return a sample that starts on a day. Its other dates move by whole weeks, so that they keep their weekdays."""
+    file = with_values(with_values(read_sample(name), scenario.isi), values or {})
+    old = new = _read_day(file["tanggal"]) or date.min
+    with suppress(ParseError):  # reading the case reports it
+        new = parse_date(day, FORM) if day.strip() else old
+    if abs(new.year - old.year) > _MOST_YEARS:
+        raise InputError.of(f"contoh hanya dapat digeser {_MOST_YEARS} tahun", path="tanggal")
+    shift = timedelta(weeks=ceil((new - old).days / 7))
+    # A budget year is that of the last paper, as a tender may begin in the year before.
+    dated = [
+        found for place, value in values_at_places(file) if place.endswith("tanggal") and (found := _read_day(value))
+    ]
+    years = (max(dated) + shift).year - max(dated).year
+    moved: dict[str, Any] = {}
+    for place, value in values_at_places(file):
+        if stated := _read_day(value):
+            moved[place] = new if stated == old else stated + shift
+        elif place == "paket.tahun_anggaran":
+            moved[place] = int(value) + years
+        elif years and isinstance(value, str):
+            text = re.sub(rf"(?<=/){old.year}$", str(old.year + years), value)  # a letter's number
+            moved[place] = move_budget_year(text, lambda year: year + years)
+    return with_values(file, moved)
+
+
+def _read_day(value: Any) -> date | None:
+    if isinstance(value, str) and _DAY.fullmatch(value):
+        with suppress(ParseError):
+            return parse_date(value, FORM)
+    return value if isinstance(value, date) else None
+
+
+def _compare_national(office: Office, case: Case, decisions: Sequence[Keputusan], today: date) -> list[Perbedaan]:
+    """A quorum that is met only after an extension ends as one that national law finds met at once."""
+    taken = {decision.id for decision in decisions}
+    differences = office.engine.evaluate(evolve(case, tanggal=today), perbedaan=True).perbedaan or ()
+    first = [found for found in differences if found.keputusan in taken and found.nilai_berlaku][:1]
+    return [found for found in first if found.nilai_berlaku != decisions[-1].nilai]
 
 
 def _read_value(case: Case, place: str) -> Any:
@@ -81,8 +146,8 @@ def _read_value(case: Case, place: str) -> Any:
 def _apply_texts(
     office: Office, scenario: Scenario, sample: dict[str, Any], texts: Mapping[str, str]
 ) -> dict[str, Any]:
-    values: dict[str, Any] = {}
-    for place, entry in scenario.masukan.items():
+    values: dict[str, Any] = {place: text.strip() for place, text in texts.items() if text.strip()}
+    for place, entry in {**scenario.masukan, "tanggal": {"tanggal": True}}.items():
         text = texts[place].strip()
         if not text and not entry.get("opsional") and "bawaan" not in entry:
             raise InputError.of("nilai ini belum diisi", path=place)
@@ -128,11 +193,23 @@ def _fit_bidders(file: dict[str, Any], scenario: Scenario, decision: Keputusan) 
     return file
 
 
-def _render_outcome(office: Office, file: dict[str, Any], outcome: Mapping[str, str]) -> Paper:
-    """The papers before it are made too, because it cites their numbers."""
-    wanted = outcome["naskah"]
-    entries = {wanted: read_sample(outcome["kasus"])["isian"][wanted], **file["isian"]}
-    prepared = office.prepare({**file, "isian": entries}, issued=())
-    made = [one.id for one in prepared.productions]
-    with office.numbering(final=True, cases=[prepared.typed.kasus]) as numbers:
-        return prepared.issue(made[: made.index(wanted) + 1], numbers)[-1]
+def _fill_outcome(file: dict[str, Any], scenario: Scenario, outcome: Mapping[str, Any], day: str) -> dict[str, Any]:
+    """Add what only this outcome needs: the entries of its papers, and its own values."""
+    values = outcome.get("isi", {})
+    other = _load_sample(scenario, outcome.get("kasus", scenario.contoh), day, values)
+    papers = {paper_named(name)[0] for name in list_names(outcome["naskah"])}
+    entries = {paper: given for paper, given in other["isian"].items() if paper in papers} | file["isian"]
+    return with_values({**file, "isian": entries}, {place: value_at(other, place) for place in values})
+
+
+def _add_papers(trial: Trial, prepared: PreparedCase, names: list[str], scenario: Scenario) -> Trial:
+    """A finding about the sample's own values, such as a day that became a holiday, is told and refuses nothing."""
+    made = {(paper.id, paper.number) for paper in prepared.productions}
+    keys = [key for key in map(paper_named, names) if key in made]
+    if len(keys) < len(names):
+        trial = evolve(trial, question=next(iter(prepared.office.engine.questions(prepared.typed)), None))
+    errors = [finding for finding in prepared.findings if finding.tingkat == "salah" and finding.alasan is None]
+    blocking = [finding for finding in errors if not finding.takes_reason or scenario.masukan.keys() & finding.tempat]
+    papers = [make_paper(prepared, "{}.{}".format(*key), blocking) for key in keys]
+    told = [finding for finding in errors if not set(keys).isdisjoint(map(find_paper, finding.tempat))]
+    return evolve(trial, papers=papers, findings=told)

@@ -1,9 +1,9 @@
-"""Saves what was sent from a stage's screen, and issues its papers only if the screen showed all that they say."""
+"""Saves what was sent from a stage's screen, and issues its papers only after all that they say was shown."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from attrs import evolve, frozen
@@ -12,7 +12,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.merging import NO_ROWS, Merge
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import parse_table
-from pbj_rules.app.issuing.preview import Shared, list_marks
+from pbj_rules.app.issuing.preview import list_marks
 from pbj_rules.app.issuing.service import issue_papers
 from pbj_rules.app.issuing.stage_screen import StageScreen, can_be_none
 from pbj_rules.app.packages.copies import paper_named
@@ -28,7 +28,6 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import UNCHOSEN
 
 
 @frozen
@@ -47,6 +46,7 @@ class StageForm:
         emptied: The tables of which it was said that they have no rows.
         added: A supplementary paper to add.
         new_row: A row to append among the fields of its only paper. ``old_row``: one to remove.
+        offered: The places of the inputs and tables that it had.
     """
 
     papers: tuple[str, ...]
@@ -62,15 +62,16 @@ class StageForm:
     added: str = ""
     new_row: str = ""
     old_row: str = ""
+    offered: Collection[str] = ()
 
-    def merge(self, session: Session, package: Package) -> tuple[StageForm, list[str]]:
+    def merge(self, session: Session, package: Package, who: str = "") -> tuple[StageForm, list[str]]:
         """Return this form for the package's present revision, and a sentence for each conflict with a colleague."""
         if package.revision == self.revision:
             return self, []
         changes = [one for one in session.history(package.id) if self.revision < one.revision <= package.revision]
         if not changes:
             raise StaleError
-        merge = Merge(package, changes, self.texts)
+        merge = Merge(package, changes, self.texts, who)
 
         def follow_table(table: str) -> str:
             """Nothing is added to a table that has grown meanwhile, as after a second click."""
@@ -158,32 +159,32 @@ class StageForm:
             if before.get(one.id, one.nilai) != one.nilai and answered.isdisjoint(one.fakta)
         ]
 
-    def list_obstacles(self, screen: StageScreen) -> list[str]:
-        """Return why the saved papers must be shown again instead of issued, each naming its papers."""
+    def list_skipped_blanks(self, screen: StageScreen) -> dict[str, str]:
+        """Return a message for each input that the form had and that must not stay empty, by place."""
+        offered = set(map(index_place, self.offered))
+        return {place: message for place, message in screen.required.items() if index_place(place) in offered}
+
+    def list_obstacles(self, screen: StageScreen) -> dict[str, str]:
+        """Return what else keeps the papers back, each sentence with the id of the element that mends it."""
         preview, package = screen.preview, screen.package
-
-        def name(items: Iterable[Shared[Any]]) -> str:
-            return ", ".join(map(package.called, dict.fromkeys(paper for one in items for paper in one.papers)))
-
-        found = [] if screen.chosen else ["Centang sedikitnya satu naskah."]
-        if preview.blanks:
-            found.append(f"Masih ada isian kosong pada {name(preview.blanks)}.")
-        if screen.unstated:
-            found.append("Pilih lulus atau gugur untuk setiap peserta.")
-        found += (f"{one.text}." for one in preview.doubts if one.kind == UNCHOSEN)
-        for one in preview.awaited:
-            found.append(f"{name([one])} menyebut nomor {package.called(one.item)}; centang juga naskah itu.")
-        if held := [one for one in preview.findings if one.item.tingkat == "salah" and one.item.alasan is None]:
-            other_way = ", atau tulis alasannya" if all(one.item.takes_reason for one in held) else ""
-            found.append(f"Perbaiki temuan pada {name(held)}{other_way}.")
+        found = {} if screen.chosen else {"Centang sedikitnya satu naskah.": "pilihan-naskah"}
         if len(screen.chosen) != len(self.papers):
-            found.append("Sebagian naskah yang dicentang tidak dapat Anda terbitkan lagi. Periksa pilihannya.")
-        trivial = list_marks(*(one.item for one in preview.computed if not one.item.is_weighty))
-        if self.pasted or self.picked:
-            found.append("Periksa hasil tempelan atau salinan di bawah, lalu terbitkan.")
-        elif not preview.marks <= self.marks | trivial:
-            found.append("Ada yang belum Anda lihat, bertanda “baru” di bawah. Periksa, lalu terbitkan.")
-        return found
+            found["Sebagian naskah yang dicentang tidak dapat Anda terbitkan lagi."] = "pilihan-naskah"
+        for cited in preview.awaited:
+            names = ", ".join(map(package.called, cited.papers))
+            found[f"{names} menyebut nomor {package.called(cited.item)}; centang juga naskah itu."] = "pilihan-naskah"
+        if screen.has_blanks:  # findings and doubts may pass once those are filled in
+            return found
+        for number, finding in enumerate((shared.item for shared in preview.findings), 1):
+            if finding.tingkat == "salah" and finding.alasan is None:
+                other_way = ", atau tulis alasannya" if finding.takes_reason else ""
+                found[f"Perbaiki temuan ini{other_way}: {finding.pesan}"] = f"temuan-{number}"
+        return found | {f"{doubt.text}.": "ragu" for doubt in preview.list_demanding("CHANGE")}
+
+    def has_shown(self, screen: StageScreen) -> bool:
+        """Return whether the page that sent it had every guess, amount, finding and doubt of the saved papers."""
+        trivial = list_marks(*(shared.item for shared in screen.preview.computed if not shared.item.is_weighty))
+        return not (self.pasted or self.picked) and screen.preview.marks <= self.marks | trivial
 
     def issue(self, screen: StageScreen, who: str) -> None:
         """Issue the screen's papers at the revision that it has. Raises as `PaperSets.issue` does."""

@@ -129,6 +129,31 @@ class StageScreen:
             blanks = [at for at in blanks if not at.startswith(f"pejabat.{TEAM}") or TEAM in self.package.typed.pejabat]
         return tuple(blanks[:_MAX_BLANKS])
 
+    @cached_property
+    def required(self) -> dict[str, str]:
+        """By place, what a refusal says of each input that issuing waits for."""
+        unchosen = [place for sheet in self.preview.sheets for place in sheet.unchosen]
+        optional = set(self._asked_first) - {blank.item for blank in self.preview.blanks}
+        blanks = [place for place in self.blanks if place not in optional] if self.preview.blanks else []
+        messages = dict.fromkeys(blanks, "Masih kosong.") | dict.fromkeys(unchosen, "Pilih dahulu.")
+        return messages | dict.fromkeys(self.unstated, "Pilih lulus atau gugur.")
+
+    @property
+    def has_blanks(self) -> bool:
+        """Whether something must still be typed or chosen."""
+        return bool(self.required or self.preview.blanks)
+
+    @cached_property
+    def remedies(self) -> dict[str, Input]:
+        """By place, inputs for the empty values that findings ask for, unless the form has them anyway."""
+        asked = (place for finding in self.preview.findings for place in finding.item.tempat)
+        empty = [
+            place for place in asked if place not in self._asked and value_at(self.package.stored.file, place) is None
+        ]
+        standing = tuple(f"{paper}." for paper in self.package.standing)
+        places = (place for place in empty if not place.startswith(("fakta.", *standing)))
+        return {field.place: field for field in self._list_inputs(places)}
+
     def _list_inherited(self, blanks: Collection[str]) -> set[str]:
         """Return the cells that follow from another table, which this screen asks for as well."""
         causes = {at: cause for sheet in self.preview.sheets for at, cause in sheet.form.causes.items()}
@@ -292,6 +317,10 @@ class StageScreen:
 
     @cached_property
     def _offered(self) -> dict[str, str]:
+        return self._asked | dict.fromkeys(self.remedies, "")
+
+    @cached_property
+    def _asked(self) -> dict[str, str]:
         cells = (cell for table in self.tables for row in table.rows.values() for cell in row)
         inputs = (*self.facts, *self.inputs, *cells, *self.typed, *self.replacements.values())
         return {one.place: one.text for one in inputs} | self._bid_texts

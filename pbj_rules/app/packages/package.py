@@ -37,7 +37,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Peserta, Result
 from pbj_rules.errors import InputError, Problem, reraise_outage
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.references import build_reference
 from pbj_rules.office.edit_cache import EDIT_CACHES, EditCache
@@ -411,6 +411,11 @@ class Package:
             )
         state = "konsep" if blanks else "siap"
         return PaperState(name, of.title, state, blanks, self.called(name), row, others, usulan=draft.usulan)
+
+    @cached_property
+    def typed_values(self) -> frozenset[object]:
+        """Every text and number in its file."""
+        return frozenset(value for _, value in values_at_places(self.stored.file) if isinstance(value, str | int))
 
     def called(self, paper: str) -> str:
         """What people call one of its papers; the second of a kind says that it is."""

@@ -124,7 +124,7 @@ class LegalReview:
     def findings(self) -> list[Pemeriksaan]:
         """The failed checks that concern its papers."""
         found = (finding for name in self.by_paper for finding in Sheet(self.package, name).form.findings)
-        return list(dict.fromkeys(found))
+        return list({finding.pesan: finding for finding in found}.values())
 
     def select(self, only: Iterable[str]) -> LegalReview:
         """Return the review of some papers, named as for ``--only``. Raises InputError."""

@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from pbj_rules.app.packages.endings import load_endings
 from pbj_rules.app.packages.package import Package, evaluate_case
 from pbj_rules.app.permissions.access import Access
-from pbj_rules.app.workflow.reports import carry_report
 from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.app.workflow.winner_exits import update_appointments
 from pbj_rules.documents.fields.conclusions import find_triggered
@@ -42,7 +41,7 @@ def apply_follow_ups(access: Access, before: Package, case: Case) -> Case:
         if value_at(file, place) in (None, {}, [{}]) and (paper, 1) not in before.issued:
             values[place] = {} if paper in due else None
     values |= _correct_overruled(before, case)
-    return carry_report(before, office.engine.read(with_values(file, values)) if values else case)
+    return office.engine.read(with_values(file, values)) if values else case
 
 
 def correct_redecided(before: Package, after: Package, reason: str) -> Case:

@@ -19,5 +19,7 @@ pemilihan:
   - laporan-prakualifikasi-gagal
 # Penyedia dan harganya dilaporkan sejak naskah pertama dari daftar ini.
 hasil: [pengumuman-pemenang, pengumuman-penunjukan, sppbj, spk, kontrak, nota-pesanan, kuitansi]
+# Belanja tanpa penawaran: jumlah semua naskah terbit dari jenis pertama yang ada, sehingga yang dibayar sama dengan Rekap.
+nilai_tanpa_penawaran: {kuitansi: jumlah_pembayaran, nota-pesanan: nilai}
 # Paket yang tidak menyebut metodenya menjalani SOP tender/seleksi.
 metode_bawaan: {barang: tender, konstruksi: tender, jasa-lainnya: tender, konsultansi: seleksi}

@@ -18,20 +18,20 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
 from pbj_rules.app.workflow.overview import name_method, name_status
 from pbj_rules.documents.fields.declared import MAX_ROWS
+from pbj_rules.documents.fields.formulas.operands import is_known
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.exits import find_succession
-from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
-from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.inputs.places import value_at
 from pbj_rules.office.binding.verdicts import collect_screened
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.office.store.package_list.summaries import format_method
 from pbj_rules.values.formatting import bulan, tanggal_panjang
 
-__all__ = ["Reports", "carry_report", "describe_omitted", "list_periods", "load_definition"]
+__all__ = ["Reports", "describe_omitted", "list_periods", "load_definition"]
 
 _OMITTED: Final = "paket-tidak-dilaporkan"
 _ROMAN: Final = ("I", "II", "III", "IV")
@@ -121,20 +121,6 @@ class Reports:
         return row
 
 
-def carry_report(before: Package, case: Case) -> Case:
-    """Start the revised, approved and archived report from the latest draft, when an answer calls for them."""
-    paper = load_definition()["naskah"]
-    if not case.isian.get(paper) or (file := case.to_dict()).get("fakta") == before.stored.file.get("fakta"):
-        return case
-    typed = file["isian"][paper]
-    drafts = typed if isinstance(typed, list) else [typed]
-    missing = sum(one.id == paper for one in before.office.prepare(case).productions) - len(drafts)
-    if missing <= 0:
-        return case
-    content = {name: value for name, value in drafts[-1].items() if name not in ("nomor", "tanggal", "koreksi")}
-    return before.office.engine.read(with_values(file, {f"isian.{paper}": drafts + [content] * missing}))
-
-
 def describe_omitted(history: Sequence[Change]) -> str:
     """Return which packages a report left out when it was filled in; else an empty text."""
     return next((str(one.details["ringkasan"]) for one in history if one.act == _OMITTED and one.details), "")
@@ -177,4 +163,15 @@ def _find_outcome(package: Package, issued: Mapping[str, date], end: date) -> di
         return {}
     bid = bidders[index].get("penawaran", {})
     price = bid.get(choose_price(bid, definitions.prices.final))
-    return {"penyedia": bidders[index].get("nama"), "hasil": price, "keterangan": None}
+    return {"penyedia": bidders[index].get("nama"), "hasil": price or _sum_purchase(package, end), "keterangan": None}
+
+
+def _sum_purchase(package: Package, end: date) -> Any:
+    """Return the value of a package without a bid, as its papers up to a day print it."""
+    graph = package.bound.papers.build_graph()
+    for kind, name in load_definition()["nilai_tanpa_penawaran"].items():
+        issued = [key for key, paper in package.binding.in_force.items() if key[0] == kind and paper.letter.day <= end]
+        amounts = [graph.get_paper(*key).read(name) for key in issued]
+        if amounts and all(map(is_known, amounts)):
+            return sum(amounts)
+    return None

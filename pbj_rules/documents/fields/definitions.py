@@ -140,6 +140,7 @@ class Papers:
     overrides: Mapping[str, str] = key(MapOf(Text()), default={}, name="pengganti_data_paket")
     awaits: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(ID), ID.pattern), default={}, name="menunggu_jawaban")
     clauses: str = key(Text(), default="", name="kalimat_tambahan")
+    offered: Mapping[str, Any] = key(MapOf(MapOf(TupleOf(Text()))), default={}, name="pilihan_menurut_jenis")
     fixed_sentences: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(Text())), default={}, name="kalimat_tetap")
 
 

@@ -138,6 +138,8 @@ class Node(ABC):
         if name not in self._order:
             return given, None
         formula, entry = self._derived[self._order[name]], self.entries.get(name)
+        if entry is not None and entry.may_be_empty and self._find_stated(name).get(name) in ([], ()):
+            return given, None  # "none" is an answer
         rows = self._complete_table(name, given)
         value = formula.resolve(given, self._get_scope(self._order[name])) if rows is None else rows
         is_used = (formula.widens or rows is not None or not is_known(given)) and is_known(value)

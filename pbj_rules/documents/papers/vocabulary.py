@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.declared import REWORDINGS, key_of
 from pbj_rules.documents.fields.meanings import value_at
 from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER
+from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.templates.body_words import read_paragraphs
@@ -60,18 +61,28 @@ class PaperVocabulary:
 
     def make_blank(self, names: tuple[str, ...], row: int) -> Blank | None:
         """Return the blank for an optional value; None if no case can state it. ``row``: the pass of its loop."""
-        meaning = value_at(self.graph.profile.templates.names(self.paper.id), names[0]) if names else None
-        if meaning is None:
-            return None
-        if is_ruled(names[0]):
-            return self.graph.blanks.blank(names[0], meaning.title)
-        if meaning.origin not in (CASE, COMPUTED, EITHER):
-            return None
-        if meaning.key.startswith("penyedia[]"):
-            row = self._number_firm(names[0].partition(".")[0], row)
+        templates = self.graph.profile.templates
+        known = templates.names(self.paper.id)
+        for name in templates.follow_names(self.paper.id, names[:1]):
+            meaning = value_at(known, name)
+            if meaning is None or name.rpartition(".")[2] != names[0].rpartition(".")[2]:  # a sum has its column's name
+                continue
+            if is_ruled(name):
+                return self.graph.blanks.blank(name, meaning.title)
+            if meaning.origin in (CASE, COMPUTED, EITHER):
+                return self.graph.blanks.blank(self._locate(name, meaning.key, row), meaning.title)
+        return None
+
+    def _locate(self, name: str, key: str, row: int) -> str:
+        """Return the place in the case of a value whose ``key`` has no row numbers."""
+        table, _, column = key.rpartition(".")
+        entry = find_entry(self.graph.fields, table)
+        if entry is not None and entry.kind == "daftar" and not table.endswith("]"):
+            key = f"{table}[].{column}"
+        if key.startswith("penyedia[]"):
+            row = self._number_firm(name.partition(".")[0], row)
         own = self.graph.typed.locate(self.paper.id, self.paper.number)
-        place = meaning.key.replace("[]", f"[{row}]").replace(f"isian.{self.paper.id}.", f"{own}.")
-        return self.graph.blanks.blank(place, meaning.title)
+        return key.replace("[]", f"[{row}]").replace(f"isian.{self.paper.id}.", f"{own}.")
 
     def _number_firm(self, variable: str, row: int) -> int:
         """Return the position in the case of the firm that a variable, or a row of it, stands for."""

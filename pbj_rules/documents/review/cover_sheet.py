@@ -126,10 +126,11 @@ def _narrow(pages: SheetPages) -> SheetPages:
     result, templates = pages.result, pages.profile.templates
     visits = {visit for text in record_texts(pages.reviews, result).values() for visit in text.keputusan}
     rows = {decision.baris for visit, decision in number_decisions(result) if visit in visits}
-    findings: dict[Pemeriksaan, None] = {}
+    findings: list[Pemeriksaan] = []
     for review in pages.reviews:
         paper, template = review.rendered.production, review.rendered.compiled
-        findings |= dict.fromkeys(touching(result.pemeriksaan or (), paper, template, templates, Signers()))
+        found = touching(result.pemeriksaan or (), paper, template, templates, Signers())
+        findings += [finding for finding in found if finding not in findings]
         if paper.index is not None:
             rows.add(result.dokumen[paper.index].baris)
     differences = tuple(difference for difference in result.perbedaan or () if difference.baris in rows)

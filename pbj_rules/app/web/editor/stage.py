@@ -16,9 +16,9 @@ from starlette.datastructures import FormData
 from pbj_rules.app.admin.profile_officials import list_savable_roles, save_to_profile
 from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.issuing.bid_table import NOT_EVALUATED
+from pbj_rules.app.issuing.check_page import CheckPage
 from pbj_rules.app.issuing.input_groups import find_checklist, group_inputs
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
-from pbj_rules.app.issuing.preview import list_marks
 from pbj_rules.app.issuing.stage_form import StageForm
 from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.copies import paper_named
@@ -43,17 +43,24 @@ _QUOTED: Final = re.compile(r"`([^`]*)`")
 
 
 @ROUTES.get("")
-def show_stage(request: Request, package: Requested, hanya: str = "", terbit: str = "", p: str = "") -> Response:
-    """``hanya``: the papers to tick. ``terbit``: those that were just issued. ``p``: the place to open."""
+def show_stage(
+    request: Request, package: Requested, hanya: str = "", terbit: str = "", p: str = "", periksa: str = ""
+) -> Response:
+    """``hanya``: the papers to tick. ``terbit``: those that were just issued. ``p``: the place to open.
+
+    ``periksa``: show the check page, if the papers are complete.
+    """
     if package.faults:
         return RedirectResponse(f"/paket/{package.id}", 303)
     screen = StageScreen(desk_of(request), package, hanya.split(",") if hanya else None, p)
+    if periksa and screen.chosen and not screen.has_blanks:
+        return render_stage(request, screen, periksa=CheckPage(screen.preview))
     return render_stage(request, screen, terbit=_list_issued(package, terbit.split(",")))
 
 
 @ROUTES.post("")
 def submit_stage(request: Request, who: Asking, package: Requested, sent: SentForm, p: str = "") -> Response:
-    """Save what was typed; then issue, if that button was pressed and nothing new came of it."""
+    """Save what was typed. With ``terbitkan``, go on to the next inputs, to the check page, or to issuing."""
     desk, form, token = desk_of(request), _parse_form(sent), str(sent.get(TYPING, ""))
     with desk.open_access(who.name) as access:
         access.require("mengisi", package.stored.file)
@@ -61,9 +68,9 @@ def submit_stage(request: Request, who: Asking, package: Requested, sent: SentFo
     is_repeat = "terbitkan" in sent and is_done and _is_issued_as_shown(desk, package, form, who.name)
     if package.faults or is_repeat:  # a second click
         return release_typing(_lead_to_issued(package, form), token)
-    is_overtaken = package.revision != form.revision
+    colleague = _name_colleague(desk, package, form.revision, who.name)
     try:
-        form, conflicts = form.merge(desk, package)
+        form, conflicts = form.merge(desk, package, who.name)
         if conflicts or "pulihkan" in sent:
             screen = StageScreen(desk, package, form.papers, p)
             obstacles = [*conflicts, _REPEAT] if conflicts else []
@@ -73,24 +80,25 @@ def submit_stage(request: Request, who: Asking, package: Requested, sent: SentFo
         # After a race, the page must stay at the revision to which the typing refers.
         return _render_refusal(request, StageScreen(desk, package, form.papers, p), form, error, kiriman=form)
     notes = ["Tersimpan.", *notes] if saved.revision != form.revision else notes
-    unseen = [_UNSEEN.format(_name_author(desk, package))] if is_overtaken else []
+    news = [_UNSEEN.format(colleague)] if colleague else form.list_changed_decisions(package, saved)
     opened = form.new_row or form.old_row.rpartition("[")[0] or str(sent.get("buka", "")) or p
     screen = StageScreen(desk, saved, form.papers, opened)
     try:
         notes += save_to_profile(desk, saved, map(str, sent.getlist("ke_profil")))
-        obstacles = (
-            (unseen or form.list_changed_decisions(package, saved) + form.list_obstacles(screen))
-            if "terbitkan" in sent
-            else []
-        )
-        if "terbitkan" in sent and not obstacles:
+        # The form's own button asks for the check page. A bare `terbitkan` issues what its page has shown.
+        is_checked = sent.get("terbitkan") != "periksa" and not news
+        if "terbitkan" not in sent:
+            response = _render_sent(request, screen, form, 200, kabar=notes)
+        elif is_checked and not (screen.has_blanks or form.list_obstacles(screen)) and form.has_shown(screen):
             form.issue(screen, who.name)
             response = _lead_to_issued(saved, form)
         else:
-            status = 409 if unseen and obstacles else 200
-            response = _render_sent(request, screen, form, status, kabar=notes, halangan=obstacles)
+            response = _render_next_step(request, screen, form, 409 if colleague else 200, [*notes, *news])
     except (InputError, ReasonRequiredError, StaleError) as error:
-        response = _render_refusal(request, StageScreen(desk, desk.package(saved.id), form.papers, p), form, error)
+        screen = StageScreen(desk, desk.package(saved.id), form.papers, p)
+        lacks_consent = isinstance(error, ReasonRequiredError) or list_unconfirmed(getattr(error, "problems", ()))
+        shown = {"periksa": CheckPage(screen.preview)} if lacks_consent and screen.chosen else {}
+        response = _render_refusal(request, screen, form, error, **shown)
     return release_typing(response, token)
 
 
@@ -100,8 +108,25 @@ def _is_issued_as_shown(desk: Desk, package: Package, form: StageForm, who: str)
     return not others or (all(one.issued for one in others) and not (form.texts or form.pasted))
 
 
-def _name_author(desk: Desk, package: Package) -> str:
-    return next(one.who for one in desk.history(package.id) if one.revision <= package.revision)
+def _render_next_step(
+    request: Request, screen: StageScreen, form: StageForm, status: int, notes: list[str]
+) -> Response:
+    """Only what the person could have typed is refused. Inputs that follow from their answers are just asked."""
+    skipped, obstacles = form.list_skipped_blanks(screen), form.list_obstacles(screen)
+    shown: dict[str, Any] = {"berlanjut": True}
+    if skipped or obstacles:
+        shown = {"salah": skipped, "halangan": list(obstacles), "tautan": obstacles}
+    elif not screen.has_blanks:
+        shown = {"periksa": CheckPage(screen.preview)}
+    return _render_sent(request, screen, form, status, kabar=notes, **shown)
+
+
+def _name_colleague(desk: Desk, package: Package, shown: int, who: str) -> str:
+    """Return who else has changed the package since a revision; else an empty text."""
+    history = desk.history(package.id) if package.revision != shown else ()
+    return next(
+        (change.who for change in history if shown < change.revision <= package.revision and change.who != who), ""
+    )
 
 
 def _lead_to_issued(package: Package, form: StageForm) -> Response:
@@ -111,7 +136,7 @@ def _lead_to_issued(package: Package, form: StageForm) -> Response:
 def _render_sent(request: Request, screen: StageScreen, form: StageForm, status: int, **shown: Any) -> Response:
     """``kiriman`` among ``shown``: the form, if it was not saved."""
     typed = form.texts if "kiriman" in shown else {}
-    return render_stage(request, screen, status, dilihat=form.marks, dipastikan=form.confirmed, diketik=typed, **shown)
+    return render_stage(request, screen, status, dipastikan=form.confirmed, diketik=typed, **shown)
 
 
 def _render_refusal(request: Request, screen: StageScreen, form: StageForm, error: Exception, **shown: Any) -> Response:
@@ -169,6 +194,7 @@ def _parse_form(sent: FormData) -> StageForm:
         added,
         extended if is_row else "",
         fields.get("hapus", ""),
+        [name.removeprefix("tempel:") for name in (*before, *fields)],
     )
 
 
@@ -212,8 +238,7 @@ def render_stage(
         "batas": LONGEST_REASON,
         "sebut": partial(called, package),
         "perbaikan": partial(remedy, package),
-        "tanda": list_marks,
     }
     unsent: dict[str, Any] = {"terbit": (), "kabar": (), "halangan": (), "salah": {}, "dipastikan": (), "diketik": {}}
-    unsent |= {"kiriman": None, "dilihat": None, "ditagih": []}
-    return page(request, "tahap.html", status, **values, **(unsent | shown))
+    unsent |= {"kiriman": None, "ditagih": [], "tautan": {}, "berlanjut": False}
+    return page(request, "periksa.html" if "periksa" in shown else "tahap.html", status, **values, **(unsent | shown))

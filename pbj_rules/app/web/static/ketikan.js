@@ -2,9 +2,12 @@
 // The server puts it back, because only it knows which rows a colleague has moved meanwhile.
 (() => {
   const PREFIX = "ketikan:";
+  const SENT = "terkirim";
   const account = document.currentScript.dataset.akun;
-  const key = PREFIX + location.pathname;
   const findForm = () => document.querySelector("form[data-ketikan]");
+  // Typing belongs to the plan line or the papers that the address opens.
+  const query = new URLSearchParams(findForm()?.dataset.ulang ?? location.search);
+  const key = PREFIX + location.pathname + ["rencana", "hanya"].filter((name) => query.get(name)).map((name) => `?${name}=${query.get(name)}`).join("");
   const load = (name) => JSON.parse(sessionStorage.getItem(name));
   let token = "";
 
@@ -34,6 +37,7 @@
 
   async function restore(form, kept) {
     const body = new URLSearchParams([...kept.fields, ["pulihkan", "1"]]);
+    body.delete("naskah");
     for (const paper of new FormData(form).getAll("naskah")) body.append("naskah", paper);
     form.inert = true;
     try {
@@ -48,9 +52,20 @@
     }
   }
 
+  // A link to a field opens what is folded around it.
+  function reveal() {
+    const field = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+    for (let fold = field?.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true;
+    if (!field?.form) return;
+    field.focus();
+    field.scrollIntoView({ block: "center" });
+  }
+
+  addEventListener("hashchange", reveal);
   document.addEventListener("input", ({ target }) => {
     if (target.form && target.form === findForm() && target.name !== "naskah") keep(target.form);
   });
+  document.addEventListener("submit", () => token && sessionStorage.setItem(SENT, key));
   document.addEventListener("formdata", ({ target, formData }) => {
     if (target === findForm() && token) formData.set("ketikan", token);
   }, true);
@@ -68,10 +83,15 @@
   });
 
   sweep();
+  if (findForm()) reveal();
   const form = findForm();
-  if (!form) return;
   // Reload and Back must not send the form again.
-  if ("ulang" in form.dataset) history.replaceState(null, "", location.pathname + form.dataset.ulang + location.hash);
+  const sent = document.querySelector("form[data-ulang]");
+  if (sent) history.replaceState(null, "", location.pathname + sent.dataset.ulang + location.hash);
+  if (!form) return;
+  // A refused form comes back under the address of its subject; the typing moves there.
+  if (form.dataset.ketikan) sessionStorage.removeItem(sessionStorage.getItem(SENT));
+  sessionStorage.removeItem(SENT);
   if (form.dataset.ketikan) keep(form);
   else if (load(key)) restore(form, load(key));
 })();

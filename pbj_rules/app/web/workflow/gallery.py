@@ -7,10 +7,11 @@ from typing import Annotated, Final
 from fastapi import APIRouter, Form, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
+from pbj_rules.app.editor.inputs import Input, name_choices
 from pbj_rules.app.gallery.scenarios import (
     Scenario,
     begin_scenario,
-    compare_answers,
+    describe_practice,
     list_playable,
     list_scenarios,
     require_demo,
@@ -21,10 +22,11 @@ from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.files import send_download
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.beginning import example
-from pbj_rules.app.workflow.overview import name_status
 from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.engine.explanation.cases import CaseTeller
-from pbj_rules.office.model import Office
+from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.errors import Refusal
 
 __all__ = ["ROUTES"]
 
@@ -35,9 +37,8 @@ ROUTES: Final = APIRouter(include_in_schema=False)
 def show_gallery(request: Request, _: Asking) -> Response:
     """List the scenarios."""
     desk = desk_of(request)
-    require_demo(desk.office())
     groups: dict[str, list[Scenario]] = {}
-    for one in list_playable(desk.office(), desk.now().date()):
+    for one in list_playable(desk.office()):
         groups.setdefault(one.kelompok, []).append(one)
     return page(request, "galeri.html", kelompok=groups)
 
@@ -52,52 +53,73 @@ def begin_example(request: Request, who: Asking) -> Response:
 
 @ROUTES.get("/contoh/{skenario}")
 def show_scenario(request: Request, _: Asking, skenario: str, unduh: str = "") -> Response:
-    """Show a decision to try, or a method's question with what each answer triggers."""
-    desk = desk_of(request)
-    require_demo(desk.office())
+    """Show a card to try, or send its nth Word file."""
     scenario = _find(skenario)
-    if scenario.contoh:
-        return _show_trial(request, scenario, scenario.contoh, unduh)
-    compared = compare_answers(desk.office(), scenario, desk.now().date())
-    return page(request, "skenario.html", contoh=compared, nama_keadaan=name_status)
+    return _show_trial(request, scenario, scenario.contoh, unduh)
 
 
 @ROUTES.get("/contoh/{skenario}/{kasus}")
 def show_outcome(request: Request, _: Asking, skenario: str, kasus: str, unduh: str = "") -> Response:
     """Show the filled paper that states one outcome of a scenario, or send its Word file."""
-    require_demo(desk_of(request).office())
     scenario = _find(skenario)
-    if all(one["kasus"] != kasus for one in scenario.hasil):
+    if all(one.get("kasus") != kasus for one in scenario.hasil):
         raise HTTPException(404)
     return _show_trial(request, scenario, kasus, unduh)
 
 
 def _show_trial(request: Request, scenario: Scenario, sample: str, download: str) -> Response:
-    """The shipped example makes the paper, so that no number of the office's register is taken."""
-    office, today = Office.open(), desk_of(request).now().date()
-    typed = {place: text for place, text in request.query_params.items() if place in scenario.masukan}
-    initial = list_texts(office, scenario, sample)
-    texts = initial | typed
+    office, today = desk_of(request).office(), desk_of(request).now().date()
+    facts = {f"fakta.{name}": fact for law in office.templates.regulations for name, fact in law.fakta.items()}
+    query = request.query_params
+    typed = {place: text for place, text in query.items() if place in (*scenario.masukan, "tanggal") or place in facts}
+    shown = initial = list_texts(scenario, sample)
+    with Refusal():  # trying reports a bad date
+        shown = list_texts(scenario, sample, query.get("dari", ""))
+        initial = list_texts(scenario, sample, typed.get("tanggal", ""))
+    # A date that nobody touched moves with the start of the case.
+    changed = {place: text for place, text in typed.items() if text != shown.get(place)}
+    texts = initial | changed
     trial = try_sample(office, scenario, sample, texts, today)
-    if download and trial.paper:
-        return send_download(trial.paper.name, trial.paper.content, WORD)
+    if download and trial.papers:
+        by_position = {str(position): paper for position, paper in enumerate(trial.papers, 1)}
+        paper = by_position.get(download, trial.papers[0])
+        return send_download(paper.name, paper.content, WORD)
     errors: dict[str, list[str]] = {}
-    changed = [place for place in texts if texts[place] != initial[place]] or [""]
     for problem in trial.problems:
-        place = problem.path if problem.path in texts else changed[-1]
+        place = problem.path if problem.path in texts else next(reversed(changed), "")
         errors.setdefault(place, []).append(describe_problem(problem))
-    compared = compare_answers(office, scenario, today)
+    if trial.question:
+        texts.setdefault(f"fakta.{trial.question.fakta}", "")
+    names = ShortNames(trial.regulation, office.templates.fields.words)
     return page(
         request,
         "galeri_naskah.html",
         422 if errors else 200,
-        contoh=compared,
+        skenario=scenario,
+        names=names,
+        masukan=[_build_input(scenario, place, text, facts.get(place), names) for place, text in texts.items()],
+        latihan=describe_practice(office, scenario, today),
         coba=trial,
-        teks=texts,
+        teks=texts | {"dari": initial["tanggal"]},
+        hari_ini=today,
         salah=errors,
-        uraikan=CaseTeller(compared.names.regulation).decision,
-        lembar=render_stored(trial.paper.content) if trial.paper else "",
+        uraikan=CaseTeller(trial.regulation).decision,
+        lembar=[render_stored(paper.content) for paper in trial.papers],
     )
+
+
+def _build_input(scenario: Scenario, place: str, text: str, fact: Fact | None, names: ShortNames) -> Input:
+    """A fact brings its own question and choices, unless the card has others."""
+    if place == "tanggal":
+        return Input(
+            place, "Tanggal mulai", "teks", text=text, hint="Menentukan aturannya. Tanggal lain ikut bergeser."
+        )
+    entry = scenario.masukan.get(place, {})
+    title = entry.get("judul") or (fact.pertanyaan if fact else place)
+    choices = name_choices(
+        fact.tipe.value if fact else "", tuple(entry.get("pilihan", fact.nilai if fact else ())), names
+    )
+    return Input(place, title, "teks", text=text, choices=choices, hint=entry.get("petunjuk", ""))
 
 
 @ROUTES.post("/contoh/{skenario}")

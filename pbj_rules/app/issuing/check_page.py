@@ -1,0 +1,122 @@
+"""What a person checks just before issuing: money, deadlines and parties. ``anggapan.yaml`` says which those are."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from functools import cached_property
+from typing import Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.packages.copies import paper_named
+from pbj_rules.app.packages.places import called, entry_of, quoted
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.sources import is_listed
+from pbj_rules.engine.case.bids import choose_price
+from pbj_rules.engine.case.model import written_value
+from pbj_rules.values.formatting import tanggal_panjang
+
+_MONEY: Final = "Uang"
+_DEADLINES: Final = "Tenggat"
+_PARTIES: Final = "Pihak"
+
+
+@frozen
+class CheckedValue:
+    """A line of the page. ``place``: where it is changed; empty for a sum that is only computed."""
+
+    title: str
+    lines: tuple[str, ...]
+    place: str = ""
+    is_guess: bool = False
+
+
+@frozen
+class CheckPage:
+    """The values of some complete papers, each once."""
+
+    preview: SetPreview
+
+    @cached_property
+    def dates(self) -> dict[str, CheckedValue]:
+        """The date of each paper, by its name."""
+        package, found = self.preview.package, {}
+        guessed = {index_place(guess.item.places[0]) for guess in self.preview.guesses}
+        for sheet in self.preview.sheets:
+            assert sheet.form.draft is not None  # it is not issued
+            day = sheet.form.draft.context["tanggal"]
+            place = sheet.form.draft.values.typed.locate_entry(*paper_named(sheet.name), "tanggal")
+            lines = (tanggal_panjang(day),) if isinstance(day, date) else ()
+            found[sheet.name] = CheckedValue(package.called(sheet.name), lines, place, index_place(place) in guessed)
+        return found
+
+    @cached_property
+    def sections(self) -> dict[str, list[CheckedValue]]:
+        """The values by heading. The other guesses have an empty one."""
+        sections: dict[str, list[CheckedValue]] = {_MONEY: [], _DEADLINES: [], _PARTIES: [], "": []}
+        seen = {index_place(day.place) for day in self.dates.values()}
+        for value in (*self._list_proposed(), *self._list_printed()):
+            heading = self._choose_heading(value)
+            if index_place(value.place) not in seen and (heading or value.is_guess):
+                seen.add(index_place(value.place))
+                sections[heading].append(value)
+        for amount in self.preview.amounts:
+            if all(value.lines != (amount.item.text,) for value in sections[_MONEY]):
+                sections[_MONEY].append(CheckedValue(amount.item.title, (amount.item.text,)))
+        sections[_PARTIES] = _join_teams(sections[_PARTIES])
+        return sections
+
+    def _list_proposed(self) -> Iterator[CheckedValue]:
+        """A table that only follows from others is left out: its total is among the amounts."""
+        for proposal in (shared.item for shared in self.preview.proposals):
+            if proposal.is_guess or len(proposal.lines) == 1:
+                yield CheckedValue(proposal.title, proposal.lines, proposal.places[0], proposal.is_guess)
+
+    def _list_printed(self) -> Iterator[CheckedValue]:
+        package = self.preview.package
+        printed = {place: value.value for sheet in self.preview.sheets for place, value in sheet.form.values.items()}
+        for place, value in (printed | self._find_winning_price()).items():
+            is_cell = place.startswith("isian.") and "]." in place.split(".", 2)[2]
+            if value != "" and not is_cell:
+                yield CheckedValue(called(package, place), (quoted(package, place, value),), place)
+
+    def _find_winning_price(self) -> dict[str, object]:
+        """Papers print it under a name of its own, which no form binds to its bid."""
+        templates, found = self.preview.package.office.templates, {}
+        for draft in filter(None, (sheet.form.draft for sheet in self.preview.sheets)):
+            read = {name for part in draft.compiled.parts for names in part.sites for name in names}
+            if not any(name.startswith("pemenang.harga") for name in templates.follow_names(draft.production.id, read)):
+                continue
+            for number, firm in enumerate(draft.values.case.penyedia, 1):
+                bid = firm.get("penawaran", {})
+                price = choose_price(bid, templates.definitions.prices.final)
+                if firm.get("nama") == draft.context["pemenang"]["nama"] and price in bid:
+                    found[f"penyedia[{number}].penawaran.{price}"] = written_value(bid[price])
+        return found
+
+    def _choose_heading(self, value: CheckedValue) -> str:
+        entry = entry_of(self.preview.package, value.place)
+        if is_listed(value.place, "pihak"):
+            return _PARTIES
+        if is_listed(value.place, "tenggat"):
+            return _DEADLINES
+        if entry is not None and entry.kind == "rupiah":
+            return _MONEY
+        if not value.is_guess or not is_listed(value.place, "didahulukan"):
+            return ""
+        if value.place.startswith("penyedia"):
+            return _PARTIES
+        return _DEADLINES if entry is not None and entry.kind == "tanggal" else _MONEY
+
+
+def _join_teams(parties: list[CheckedValue]) -> list[CheckedValue]:
+    """The members of a team share one line."""
+    joined: dict[str, CheckedValue] = {}
+    for party in parties:
+        team = party.place.partition("[")[0] if party.place.startswith("pejabat.") else party.place
+        first = joined.setdefault(team, party)
+        if first is not party:
+            joined[team] = evolve(first, lines=("; ".join((*first.lines, *party.lines)),))
+    return list(joined.values())
