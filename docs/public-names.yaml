@@ -48,6 +48,7 @@ names:
     FormNote: [number, decision, quotation, row, basis, facts, reading]
     documents.write_papers: []
     documents.bundle: []
+    documents.template_environment: []
     documents.template_filters: []
     documents.verify_paper: []
     documents.read_sheet: []
