@@ -39,3 +39,10 @@ turunan:
   jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
   jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}
   tanpa_nilai: {sertakan: jaminan-persen}
+  sebutan_nilai:
+    judul: sebutan nilai penawaran yang diterima
+    tabel:
+      baris:
+        - {bila: {pemenang.penawaran.harga_negosiasi: {ada: ya, di_atas: 0}}, maka: nilai hasil negosiasi}
+        - {bila: {pemenang.penawaran.harga_terkoreksi: {ada: ya, di_atas: 0}}, maka: nilai terkoreksi}
+        - maka: nilai
