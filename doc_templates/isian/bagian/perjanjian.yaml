@@ -15,3 +15,7 @@ turunan:
   butir: {sertakan: butir-kontrak}
   tahun_selesai: {tahun: {dari: kontrak.selesai}}
   tahun_kontrak: {sertakan: tahun-kontrak}
+  tahun_anggaran_diisi: {judul: tahun anggaran sudah diisi, tabel: {baris: [{bila: {tahun_anggaran: {ada: ya}}, maka: 1}, {maka: 0}]}}
+  rekening_diisi:
+    judul: rekening penyedia sudah diisi
+    tabel: {baris: [{bila: {kontrak.rekening.bank: {ada: ya}, kontrak.rekening.nomor: {ada: ya}}, maka: 1}, {maka: 0}]}

@@ -85,6 +85,16 @@ def test_a_mistyped_new_account_is_corrected_wherever_it_was_printed(package):
     assert "333000333" in package.read("ba-pembayaran.2")
 
 
+def test_an_account_first_typed_for_a_payment_needs_no_correction_of_the_contract(desk):
+    case = monthly(1)
+    account = case["isian"]["kontrak"].pop("rekening")
+    package = StoredPackage.begin(desk, case)
+    assert list_accounts(package.issue("spk")) == []
+    package.fill({"isian.kontrak.rekening": account})
+    assert package.pending == []
+    assert list_accounts(package.issue("ba-pembayaran")) == [OLD_ACCOUNT]
+
+
 def test_an_addendum_dated_before_an_issued_payment_needs_a_reason(desk):
     package = StoredPackage.begin(desk, monthly(1))
     package.issue("spk", "ba-pembayaran")

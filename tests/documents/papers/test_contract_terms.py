@@ -102,6 +102,25 @@ def test_an_agreement_states_the_performance_bond_and_no_later_guarantee(name, k
     assert read(case, kind) == before
 
 
+@pytest.mark.parametrize(("name", "kind"), AGREEMENTS[:2])
+def test_an_agreement_states_its_budget_year_and_bank_account(name, kind):
+    case = load_sample(name)
+    year = case["paket"]["tahun_anggaran"]
+    case["isian"]["kontrak"]["rekening"] = {"bank": "Bank Ulin", "nomor": "0016", "atas_nama": "CV Meranti"}
+    text = read(case, kind)
+    assert re.search(rf"(?im)^tahun anggaran\W+{year}$", text)
+    assert re.search(r"Rekening Penyedia\W+Bank Ulin Nomor 0016 atas nama CV Meranti", text)
+
+
+@pytest.mark.parametrize("account", [None, {"bank": "Bank Ulin"}])
+@pytest.mark.parametrize(("name", "kind"), AGREEMENTS[:2])
+def test_an_agreement_needs_no_budget_year_or_bank_account(name, kind, account):
+    case = load_sample(name)
+    del case["paket"]["tahun_anggaran"]
+    case["isian"]["kontrak"]["rekening"] = account
+    assert not re.search(r"(?im)^(tahun anggaran|rekening penyedia)$", read(case, kind))
+
+
 @pytest.mark.parametrize(
     ("stored", "printed"),
     [("retensi 5% ditahan", "ditahan retensi"), ("jaminan pemeliharaan 5%", "diserahkan jaminan pemeliharaan")],
