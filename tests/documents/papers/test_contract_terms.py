@@ -384,3 +384,12 @@ def test_the_fine_is_worked_out_with_values():
 def test_a_termination_is_copied_to_the_budget_holder_and_the_auditors():
     content = drafts(load_sample("kontrak-diputus"), ["pemutusan-kontrak"])["pemutusan-kontrak"]
     assert re.search(r"Tembusan:\nPengguna Anggaran .*\nAparat Pengawasan", whole_text(content))
+
+
+@pytest.mark.parametrize("typed", ["volume ditambah", "volume ditambah."])
+@pytest.mark.parametrize(("kind", "field"), [("adendum-kontrak", "justifikasi"), ("pemutusan-kontrak", "uraian")])
+def test_a_typed_sentence_ends_with_one_full_stop(kind, field, typed):
+    case = load_sample("spk-lengkap-barang")
+    case["isian"][kind] = {field: typed}
+    text = whole_text(drafts(case, [kind])[kind])
+    assert re.findall(r"volume ditambah\.*", text) == ["volume ditambah."]
