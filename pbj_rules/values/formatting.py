@@ -7,10 +7,11 @@ The filters of the Word templates are these functions, so a template reads
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from typing import Final
+from operator import index
+from typing import Any, Final
 
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.capitals import kapital_awal, title
@@ -262,6 +263,16 @@ def pilih(answer: bool, yes: str, no: str) -> str:
     return yes if answer else no
 
 
+def ditambah(number: int, more: int) -> int:
+    """The sum, for a list that is numbered on from fixed items."""
+    return index(number) + index(more)
+
+
+def selaku(official: Mapping[str, object]) -> str:
+    """`` selaku Pengguna Anggaran`` for an official whose post does not say so; else nothing."""
+    return f" selaku {official['selaku']}" if official.get("selaku") else ""
+
+
 def rangkai(items: Sequence[str]) -> str:
     """Items as a sentence lists them: ``a``, ``a dan b``, ``a, b, dan c``."""
     if isinstance(items, str):
@@ -271,9 +282,9 @@ def rangkai(items: Sequence[str]) -> str:
     return f"{', '.join(items[:-1])}, dan {items[-1]}"
 
 
-FILTERS: Final[dict[str, Callable[..., str]]] = {function.__name__: function for function in (
+FILTERS: Final[dict[str, Callable[..., Any]]] = {function.__name__: function for function in (
     angka, bulan, bulan_romawi, hari, hari_tanggal_terbilang, jumlah_terbilang, nip, npwp, pilih, rangkai, rupiah,
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
     hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
-    angka_sen, kapital_awal, tanggal_pola, title,
+    angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku,
 )}  # fmt: skip

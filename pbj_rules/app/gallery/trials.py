@@ -117,7 +117,8 @@ def _load_sample(scenario: Scenario, name: str, day: str, values: Mapping[str, A
         elif place == "paket.tahun_anggaran":
             moved[place] = int(value) + years
         elif years and isinstance(value, str):
-            text = re.sub(rf"(?<=/){old.year}$", str(old.year + years), value)  # a letter's number
+            before = r"\b" if place.endswith((".nomor", ".periode")) else "(?<=/)"  # a law keeps its year
+            text = re.sub(rf"{before}{old.year}$", str(old.year + years), value)
             moved[place] = move_budget_year(text, lambda year: year + years)
     return with_values(file, moved)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
 from itertools import takewhile
@@ -58,6 +59,8 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
             if remembered := profile.defaults.find_remembered(case, source):
                 marks = {name: [Assumption(f"pejabat.{source}.{name}", None, one)] for name, one in remembered.items()}
                 found[role] = MarkingRecord(found[role], marks)
+        if source in defined.appointers and _lacks_capacity(found[role].get("jabatan"), defined.appointers):
+            found[role]["selaku"] = defined.appointers[source]
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found
 
@@ -126,6 +129,12 @@ def _appointer(case: Case, given: Mapping[str, Any], decided: Collection[str], d
     roles = defined.appointers
     named = [role for role in roles if role in case.pejabat] or [role for role in roles if given[role]]
     return next((role for role in roles if role in decided), next(iter(named), defined.default_appointer))
+
+
+def _lacks_capacity(post: Any, capacities: Mapping[str, str]) -> bool:
+    """Return whether a post names none of these capacities, in full or in short."""
+    names = "|".join(map(re.escape, (*capacities, *capacities.values())))
+    return isinstance(post, str) and not re.search(rf"\b({names})\b", post, re.IGNORECASE)
 
 
 def _source(case: Case, given: Mapping[str, Any], role: str, defined: Roles) -> str:

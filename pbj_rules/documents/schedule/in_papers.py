@@ -12,6 +12,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE, Dates, list_decision_days
+from pbj_rules.documents.schedule.outline import outline_case
 from pbj_rules.documents.schedule.proposals import Proposals
 from pbj_rules.documents.schedule.scheduling import Scheduling
 from pbj_rules.documents.schedule.stage_tables import StageTables, propose_day
@@ -58,7 +59,8 @@ def with_planned_days(
     spacings: Sequence[tuple[str, Spacing]] = (),
 ) -> Case:
     """Return the case with the days of its schedule in its ``isian``; what is typed there stays."""
-    scheduling = Scheduling(engine, calendar, templates, case, result or engine.evaluate(case), recall, spacings)
+    outline = outline_case(case, engine.ruling(case).regulation, templates, [spacing for _, spacing in spacings])
+    scheduling = recall(_fit_dates, engine, calendar, templates, outline, result or engine.evaluate(case), spacings)
     proposals = scheduling.proposals
     dates = proposals.dates
     isian = copy_values({**case.isian, SCHEDULE: None})  # what is given once is not asked for again
@@ -72,6 +74,19 @@ def with_planned_days(
     _write_hours(isian, dates)
     case = evolve(case, isian=isian, timeline=_build_timeline(proposals, scheduling.result))
     return _with_meeting_hours(case, dates.statements)
+
+
+def _fit_dates(
+    engine: Engine,
+    calendar: Calendar,
+    templates: TemplateFolder,
+    case: Case,
+    result: Result,
+    spacings: Sequence[tuple[str, Spacing]],
+) -> Scheduling:
+    scheduling = Scheduling(engine, calendar, templates, case, result, spacings=spacings)
+    _ = scheduling.proposals  # before other threads can see it
+    return scheduling
 
 
 def _get_entries(isian: dict[str, Any], paper: str, number: int) -> dict[str, Any]:

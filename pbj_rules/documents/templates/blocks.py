@@ -182,6 +182,7 @@ class _Composer:
             body = self._body(call.name, block, available)
             _rename(body, dict(zip(self.blocks.parameters[call.name], call.given, strict=True)))
             _lead_back(body, paragraph)
+            _continue_list(body, paragraph)
             self.fill(body, depth + 1, available)
             parent = paragraph.getparent()
             at = parent.index(paragraph)
@@ -215,6 +216,15 @@ class _Composer:
             return next(map(measure_width, paragraph.xpath("following::w:sectPr[1]", namespaces={"w": W})), 0)
         kinds = list_page_kinds(self.package, parse(self.package.parts[BODY]))
         return min((measure_width(section) for section, _, *shown in kinds if self.page in shown), default=0)
+
+
+def _continue_list(body: Element, call: Element) -> None:
+    """A block with only second-level items continues the numbered paragraph just above its call: 23.1, 23.2."""
+    above, level = call.getprevious(), f"{w('pPr')}/{w('numPr')}/{w('ilvl')}"
+    heading = None if above is None else above.find(f"{level}[@{w('val')}='0']/../{w('numId')}")
+    if heading is not None and {item.get(w("val")) for item in body.iterfind(f".//{level}")} == {"1"}:
+        for reference in body.iter(w("numId")):
+            reference.set(w("val"), heading.get(w("val")))
 
 
 def _lead_back(body: Element, paragraph: Element) -> None:

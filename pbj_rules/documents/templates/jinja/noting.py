@@ -20,6 +20,7 @@ _ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
 # Text of these is no text of the page.
 _UNSEEN: Final = ("w:instrText", "w:delText")
 _ORDERINGS: Final = frozenset({"gt", "gteq", "lt", "lteq"})
+_FULL_STOP: Final = re.compile(r"\.(?![.\w])")
 _LONGEST_NAME: Final = 500
 
 
@@ -42,7 +43,7 @@ class Noter:
         for node in body:
             match node:
                 case nodes.Output():
-                    node.nodes = [noted for part in node.nodes for noted in self._value(part, scope)]
+                    node.nodes = self._output(node.nodes, scope)
                 case nodes.Assign(target=nodes.Name() as target):
                     self._site(names_of(node.node, scope))
                     scope = {**scope, target.name: _name_list(node.node, scope)}
@@ -69,6 +70,17 @@ class Noter:
                     continue
             made.append(node)
         return made
+
+    def _output(self, parts: Sequence[nodes.Expr], scope: Scope) -> list[nodes.Expr]:
+        """A value such as "Tbk." ends its sentence by itself."""
+        noted: list[nodes.Expr] = []
+        for part in parts:
+            follows_value = bool(noted) and isinstance(noted[-1], nodes.Call)
+            if follows_value and isinstance(part, nodes.TemplateData) and _FULL_STOP.match(part.data):
+                noted.append(_note("stop"))
+                part.data = part.data[1:]
+            noted += self._value(part, scope)
+        return noted
 
     def _condition(self, node: nodes.If, scope: Scope) -> nodes.If:
         """Within a line, a missing amount is printed as its blank: it is neither larger nor smaller."""

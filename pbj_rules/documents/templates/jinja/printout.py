@@ -13,6 +13,7 @@ from jinja2 import Undefined
 
 from pbj_rules.documents.fields.blanks import ABSENT, Blank
 from pbj_rules.documents.templates.jinja.printing import find_special, told
+from pbj_rules.documents.templates.jinja.source_names import is_ruled
 
 __all__ = ["BEGIN", "END", "VOCABULARY", "Item", "Printed", "Printout"]
 
@@ -115,6 +116,10 @@ class Printout:
             self.weigh("")
         return xml
 
+    def stop(self) -> str:
+        """Prints the full stop that follows a value, unless the value ends with one."""
+        return "" if self._values and self._values[-1][1].endswith(".") else "."
+
     def weigh(self, xml: str) -> None:
         """Counts what is printed. Raises ValueError when it is too much."""
         self._signs -= len(xml)
@@ -179,7 +184,8 @@ class Printout:
             mark = GUARD.format(f"{kind} diputuskan" if self.vocabulary.is_decided(self.sites[site]) else kind)
         if self.first is None:
             return mark
-        ruled = self.vocabulary.list_rule_inputs(self.sites[site]) if self.vocabulary else ()
+        names = self.sites[site]
+        ruled = self.vocabulary.list_rule_inputs(names) if self.vocabulary else tuple(filter(is_ruled, names))
         if ruled:
             return mark + BEGIN.format(self.anchor(ruled, chosen=chosen))
         self._opened.append(None)

@@ -1,0 +1,37 @@
+"""The schedule reads only the outline of a case, so other edits need no new fit."""
+
+import pytest
+
+from benchmarks.packages import make_tender
+from pbj_rules import Desk, Office
+from pbj_rules.documents.schedule import in_papers, scheduling
+from pbj_rules.runtime.resources import samples_directory
+from tests.app.offices import borrow_office
+
+pytestmark = pytest.mark.slow
+
+
+def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch):
+    office = Office.open()
+    files = [file for file in sorted(samples_directory().glob("*/*.yaml")) if b"\nisian:" in file.read_bytes()]
+    cases = [office.engine.read(file).to_dict() for file in files]
+    for case in cases:
+        case["isian"].setdefault("jadwal", {})
+    outlined = [repr(office.prepare(case).case) for case in cases]
+    monkeypatch.setattr(in_papers, "outline_case", lambda case, *_: case)
+    assert len(cases) > 30
+    assert [repr(office.prepare(case).case) for case in cases] == outlined
+
+
+def test_only_a_save_that_the_schedule_reads_fits_it_again(tmp_path_factory, monkeypatch):
+    fits, fit = [], scheduling.Proposals
+    with borrow_office(tmp_path_factory) as office:
+        desk = Desk(lambda: office)
+        desk.begin(make_tender(0), "Staf")
+        desk.fill(1, "Staf", {"isian.bapp.tempat": "Aula"})
+        monkeypatch.setattr(scheduling, "Proposals", lambda *given: fits.append(1) or fit(*given))
+        for place in ("isian.bapp.tanya_jawab[1].jawaban", "paket.lokasi", "penyedia[1].alamat"):
+            desk.fill(1, "Staf", {place: "Lain"})
+            assert not fits, place
+        desk.fill(1, "Staf", {"isian.bapp.tanggal": "2020-07-24"})
+        assert fits
