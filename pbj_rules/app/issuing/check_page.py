@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
+from decimal import Decimal
 from functools import cached_property
 from typing import Final
 
@@ -12,11 +13,12 @@ from attrs import evolve, frozen
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.places import called, entry_of, quoted
+from pbj_rules.documents.fields.names import DEADLINES
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.model import written_value
-from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 _MONEY: Final = "Uang"
 _DEADLINES: Final = "Tenggat"
@@ -57,6 +59,8 @@ class CheckPage:
         """The values by heading. The other guesses have an empty one."""
         sections: dict[str, list[CheckedValue]] = {_MONEY: [], _DEADLINES: [], _PARTIES: [], "": []}
         seen = {index_place(day.place) for day in self.dates.values()}
+        sections[_DEADLINES] += dict.fromkeys(self._list_deadlines())
+        seen |= {index_place(deadline.place) for deadline in sections[_DEADLINES] if deadline.is_guess}
         for value in (*self._list_proposed(), *self._list_printed()):
             heading = self._choose_heading(value)
             if index_place(value.place) not in seen and (heading or value.is_guess):
@@ -65,6 +69,7 @@ class CheckPage:
         for amount in self.preview.amounts:
             if all(value.lines != (amount.item.text,) for value in sections[_MONEY]):
                 sections[_MONEY].append(CheckedValue(amount.item.title, (amount.item.text,)))
+        sections[_MONEY] = [value for value in sections[_MONEY] if value.is_guess or value.lines != (rupiah(0),)]
         sections[_PARTIES] = _join_teams(sections[_PARTIES])
         return sections
 
@@ -80,7 +85,29 @@ class CheckPage:
         for place, value in (printed | self._find_winning_price()).items():
             is_cell = place.startswith("isian.") and "]." in place.split(".", 2)[2]
             if value != "" and not is_cell:
-                yield CheckedValue(called(package, place), (quoted(package, place, value),), place)
+                entry = entry_of(package, place)
+                is_money = entry is not None and entry.kind == "rupiah" and str(value)[0].isdigit()
+                text = rupiah(Decimal(value)) if is_money else quoted(package, place, value)
+                yield CheckedValue(called(package, place), (text,), place)
+
+    def _list_deadlines(self) -> Iterator[CheckedValue]:
+        """Yield the days that a rule decided, and the deadlines for bids, which may stand in a table."""
+        package = self.preview.package
+        for sheet in self.preview.sheets:
+            draft = sheet.form.draft
+            assert draft is not None  # it is not issued
+            for name, day in draft.context["hasil"].items():
+                if isinstance(day, date):
+                    place = f"fakta.{name}" if name in package.regulation.fakta else ""
+                    is_guess = bool(place) and name not in package.typed.fakta
+                    yield CheckedValue(called(package, f"fakta.{name}"), (tanggal_panjang(day),), place, is_guess)
+            has_schedule = any(is_listed(table, "tenggat") for table in sheet.form.lists)
+            for name in DEADLINES:
+                if draft.context[name] and (
+                    name in draft.compiled.variables or (has_schedule and name == DEADLINES[0])
+                ):
+                    (source,) = draft.values.variables.list_sources(name, None)
+                    yield CheckedValue(name.replace("_", " "), (draft.context[name],), source.place, not source.stated)
 
     def _find_winning_price(self) -> dict[str, object]:
         """Papers print it under a name of its own, which no form binds to its bid."""

@@ -39,7 +39,6 @@ from pbj_rules.documents.templates.rewording import Rewording
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.places import with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 
 __all__ = ["MAX_TEXT", "Remarks"]
@@ -177,7 +176,7 @@ class Remarks:
             remedy = "buat koreksi naskah itu dahulu"
             raise InputError.of("naskah ini sudah terbit", remedy=remedy, kode="usulan-naskah-terbit")
         rows = written_value([asdict(change) for change in changes])
-        file = with_values(package.file, {list_stored_rewordings(package, paper)[0]: rows or None})
+        file = apply_values(package, {list_stored_rewordings(package, paper)[0]: rows or None})
         return save_change(access, package, self.session.now(), package.office.engine.read(file))
 
     def resolve(self, number: int | str, who: str, point: int, reason: str) -> Point:

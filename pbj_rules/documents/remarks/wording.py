@@ -91,6 +91,8 @@ def is_applied(remark: Remark, original: Original) -> bool:
         return True
     if printed:
         return False
+    if remark.ubah_kata and original.wording and not remark.usulan:
+        return all(map(original.wording.reads_as, remark.ubah_kata))
     text = _fold("".join(join_old(one.chars) for one in original.stories))
     if insertion := _find_insertion(remark):
         is_unchanged = len(insertion.split()) < _FEWEST_WORDS and _is_quoted(remark.kutipan, text)

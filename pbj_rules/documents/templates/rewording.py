@@ -102,6 +102,14 @@ class Wording:
             raise NotChangeableError(_LAYOUT)
         return change
 
+    def reads_as(self, change: Rewording) -> bool:
+        """Return whether the paper has a change's new words, be it from its template."""
+        if (change, "") in self.outcomes:
+            return True
+        text = _squeeze("".join(spell(paragraph.versions[-1]) for paragraph in self.paragraphs))
+        old, new = _squeeze(change.semula), _squeeze(change.menjadi or "")
+        return new in text and (old in new or old not in text)
+
     def write(self) -> str:
         """Return the body's XML. A paragraph that lost all its words goes, unless it ends a cell."""
         written: list[str] = []
@@ -164,9 +172,11 @@ class Wording:
         if not old and ends_sentence and (not after or text.rstrip().endswith(".")):  # a whole new sentence
             self._refuse_fixed(text)
             return
-        if any(word.is_decided for word in words[opening:closing]):
+        sentence = spell(words[opening:closing])
+        is_ordinary = any(phrase.casefold() in sentence.casefold() for phrase in self.fixed.get("biasa", ()))
+        if not is_ordinary and any(word.is_decided for word in words[opening:closing]):
             raise NotChangeableError(_DECISION)
-        self._refuse_fixed(spell(words[opening:closing]))
+        self._refuse_fixed(sentence)
         self._refuse_fixed(spell(words[opening:start]) + text + spell(words[end:closing]))
 
     def _list_units(self, text: str) -> list[tuple[str, ...]]:
@@ -177,6 +187,8 @@ class Wording:
 
     def _refuse_fixed(self, sentence: str, unless: str = "") -> None:
         """``unless``: the words that it replaces, which may have had such a phrase already."""
+        if not unless and sentence.strip().casefold() in map(str.casefold, self.fixed.get("keputusan_utuh", ())):
+            raise NotChangeableError(_DECISION)
         reasons = {"keputusan": _DECISION, "pajak": _TAX}
         if VALUE_SIGN in sentence and not unless:
             reasons["pajak_bersama_nilai"] = _TAX

@@ -26,7 +26,7 @@ def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch):
 def test_only_a_save_that_the_schedule_reads_fits_it_again(tmp_path_factory, monkeypatch):
     fits, fit = [], scheduling.Proposals
     with borrow_office(tmp_path_factory) as office:
-        desk = Desk(lambda: office)
+        desk = Desk(lambda: office, office.now)
         desk.begin(make_tender(0), "Staf")
         desk.fill(1, "Staf", {"isian.bapp.tempat": "Aula"})
         monkeypatch.setattr(scheduling, "Proposals", lambda *given: fits.append(1) or fit(*given))

@@ -72,10 +72,13 @@ def _show_trial(request: Request, scenario: Scenario, sample: str, download: str
     facts = {f"fakta.{name}": fact for law in office.templates.regulations for name, fact in law.fakta.items()}
     query = request.query_params
     typed = {place: text for place, text in query.items() if place in (*scenario.masukan, "tanggal") or place in facts}
-    shown = initial = list_texts(scenario, sample)
+    origin = query.get("asal", sample)  # the form of an outcome's page is sent to the card itself
+    if all(outcome.get("kasus") != origin for outcome in scenario.hasil):
+        origin = sample
+    shown = initial = list_texts(scenario, origin)
     with Refusal():  # trying reports a bad date
-        shown = list_texts(scenario, sample, query.get("dari", ""))
-        initial = list_texts(scenario, sample, typed.get("tanggal", ""))
+        shown = list_texts(scenario, origin, query.get("dari", ""))
+        initial = list_texts(scenario, origin, typed.get("tanggal", ""))
     # A date that nobody touched moves with the start of the case.
     changed = {place: text for place, text in typed.items() if text != shown.get(place)}
     texts = initial | changed
@@ -100,7 +103,7 @@ def _show_trial(request: Request, scenario: Scenario, sample: str, download: str
         masukan=[_build_input(scenario, place, text, facts.get(place), names) for place, text in texts.items()],
         latihan=describe_practice(office, scenario, today),
         coba=trial,
-        teks=texts | {"dari": initial["tanggal"]},
+        teks=texts | {"dari": initial["tanggal"], "asal": origin},
         hari_ini=today,
         salah=errors,
         uraikan=CaseTeller(trial.regulation).decision,
