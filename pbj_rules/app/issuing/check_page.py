@@ -87,7 +87,7 @@ class CheckPage:
             if value != "" and not is_cell:
                 entry = entry_of(package, place)
                 is_money = entry is not None and entry.kind == "rupiah" and str(value)[0].isdigit()
-                text = rupiah(Decimal(value)) if is_money else quoted(package, place, value)
+                text = rupiah(Decimal(str(value))) if is_money else quoted(package, place, value)
                 yield CheckedValue(called(package, place), (text,), place)
 
     def _list_deadlines(self) -> Iterator[CheckedValue]:
