@@ -47,3 +47,51 @@ turunan:
       baris:
         - {bila: {kode_sebab: tidak-ada-yang-lulus, banyak_tersisa: {ada: ya, di_atas: 0}}, maka: true}
         - {bila: {kode_sebab: penawaran-di-atas-hps, pemenang.harga: {ada: ya, sampai: hps}}, maka: true}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  persaingan: {sertakan: bersaing}
+  penawar_dinilai:
+    judul: hasil setiap tahap evaluasi
+    setiap:
+      dari: penawar
+      turunan:
+        tunggal_lolos:
+          judul: satu-satunya calon tidak gugur
+          tabel: {baris: [{bila: {bersaing: tidak, penawaran.gugur: {ada: tidak}}, maka: true}, {maka: false}]}
+        tercatat:
+          judul: hasil setiap tahap tercatat
+          tabel: {baris: [{bila: {tahap_tercatat: {ada: ya, sama: [ya]}}, maka: true}, {maka: "{tunggal_lolos}"}]}
+        lolos_kualifikasi:
+          judul: lolos semua tahap
+          tabel:
+            baris:
+              - {bila: {tunggal_lolos: ya}, maka: true}
+              - {bila: {hasil: {ada: ya, sama: [Lulus]}}, maka: true}
+              - {maka: false}
+        lolos_harga:
+          judul: lolos evaluasi harga
+          tabel:
+            baris:
+              - {bila: {lolos_kualifikasi: ya}, maka: true}
+              - {bila: {penawaran.tahap_gugur: {ada: ya, sama: [kualifikasi]}}, maka: true}
+              - {maka: false}
+        lolos_teknis:
+          judul: lolos evaluasi teknis
+          tabel:
+            baris:
+              - {bila: {lolos_harga: ya}, maka: true}
+              - {bila: {penawaran.tahap_gugur: {ada: ya, sama: [harga]}}, maka: true}
+              - {maka: false}
+        lolos_administrasi:
+          judul: lolos evaluasi administrasi
+          tabel:
+            baris:
+              - {bila: {lolos_teknis: ya}, maka: true}
+              - {bila: {penawaran.tahap_gugur: {ada: ya, sama: [teknis]}}, maka: true}
+              - {maka: false}
+  ada_peringkat:
+    judul: peringkat ditetapkan
+    tabel:
+      baris:
+        - {bila: {semua_gugur: ya}, maka: false}
+        - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: false}
+        - {maka: true}

@@ -59,3 +59,14 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
   tanpa_calon:
     judul: tidak ada calon pemenang yang dapat diklarifikasi
     tabel: {baris: [{bila: {fakta.sebab_gagal: [tidak-ada-yang-lulus, penawaran-tidak-dapat-diunduh]}, maka: true}]}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  sebutan_penawar:
+    judul: sebutan penawar yang diklarifikasi
+    tabel:
+      baris:
+        - {bila: {pemilih: {ada: ya}}, maka: calon penyedia}
+        - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: peserta}
+        - {maka: peringkat pertama}
+  metode_langsung:
+    judul: pengadaan langsung atau penunjukan langsung
+    tabel: {baris: [{bila: {metode: [pengadaan-langsung, penunjukan-langsung]}, maka: true}, {maka: false}]}

@@ -28,3 +28,11 @@ turunan: # dengan dua file, harga dibuka pada pembukaan kedua
   harga_dibuka: {menurut: {nilai: langkah, isi: {"0": 1, "1": 0, "2": 1}}}
   penawar_dibuka: {judul: penawaran yang harganya dibuka, saring: {dari: penawar, kolom: harga_tertutup, selain: [true]}}
   tanggal_hasil_teknis: {judul: tanggal pengumuman hasil teknis, ambil: {dari: sebelumnya.pengumuman_hasil_teknis, kolom: tanggal}}
+  penawaran_dibuka:
+    judul: jumlah penawaran cukup untuk dibuka
+    tabel:
+      baris:
+        - {bila: {keputusan.kuorum_penawaran_perpanjangan: terpenuhi}, maka: true}
+        - {bila: {keputusan.kuorum_penawaran_perpanjangan: {ada: ya}}, maka: false}
+        - {bila: {keputusan.kuorum_penawaran: kurang}, maka: false}
+        - {maka: true}

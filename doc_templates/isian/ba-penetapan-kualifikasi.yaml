@@ -11,3 +11,14 @@ isian:
   tempat: {judul: tempat penetapan, tipe: teks}
 turunan:
   peserta_lulus: {judul: peserta yang lulus, saring: {dari: peserta_pembuktian, kolom: pembuktian.sesuai, selain: [false]}}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  sebutan_daftar:
+    judul: sebutan daftar peserta yang lulus
+    tabel: {baris: [{bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: daftar pendek}, {maka: daftar peserta}]}
+  daftar_ditetapkan:
+    judul: pemilihan dilanjutkan dengan peserta yang lulus
+    tabel:
+      baris:
+        - {bila: {keputusan.kuorum_lulus: terpenuhi}, maka: true}
+        - {bila: {keputusan.prakualifikasi_ulang: dilanjutkan}, maka: true}
+        - {maka: false}

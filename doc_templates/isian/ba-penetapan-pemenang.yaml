@@ -29,3 +29,6 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
         - maka: 0
   sebutan_perpres: {sertakan: perpres}
   penetapan: {sertakan: harga-penetapan}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  tanggal_bahp: {judul: tanggal BAHP, ambil: {dari: bahp_dirujuk, kolom: tanggal}}
+  ambang: {sertakan: ambang-pa}

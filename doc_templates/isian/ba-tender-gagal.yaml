@@ -126,3 +126,13 @@ turunan:
       baris:
         - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal, fakta.jumlah_penawaran_perpanjangan: {ada: ya, di_atas: 0}}, maka: 1}
         - maka: 0
+  dinyatakan_pa_kpa:
+    judul: kegagalan dinyatakan oleh PA/KPA
+    tabel:
+      baris:
+        - {bila: {keputusan.jawaban_pa: ditolak}, maka: true}
+        - {bila: {keputusan.pernyataan_gagal: pa-kpa}, maka: true}
+        - {bila: {keputusan.cepat_verifikasi: gagal-oleh-pa-kpa}, maka: true}
+        - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: true}
+        - {bila: {banyak_keluar: {ada: ya, di_atas: 0}}, maka: true}
+        - {maka: false}

@@ -80,3 +80,7 @@ turunan:
   masih_calon:
     judul: belum ditetapkannya pemenang
     tabel: {baris: [{bila: {sesudah_penetapan: tidak}, maka: true}, {bila: {keputusan.jawaban_pa: ditolak}, maka: true}, {maka: false}]}
+  ambang: {sertakan: ambang-pa}
+  negosiasi_gagal:
+    judul: negosiasi biaya tidak mencapai kesepakatan
+    tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: true}, {maka: false}]}

@@ -15,3 +15,5 @@ isian:
       jam_selesai: {judul: jam selesai, tipe: teks, wajib: false}
       jenis_hari: {judul: jenis hari, tipe: pilihan, pilihan: [kerja, kalender], wajib: false}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
+turunan:
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}

@@ -33,3 +33,9 @@ turunan:
         prakualifikasi-ulang-satu-lulus: Hanya satu peserta lulus prakualifikasi ulang
         pemutusan-kontrak: Melanjutkan pekerjaan setelah pemutusan kontrak
         permintaan-berulang: Permintaan berulang kepada penyedia yang sama
+  melanjutkan_kontrak:
+    judul: kriterianya bertumpu pada kontrak sebelumnya
+    tabel:
+      baris:
+        - {bila: {fakta.kriteria_penunjukan: [permintaan-berulang, pemutusan-kontrak, kesatuan-konstruksi]}, maka: true}
+        - {maka: false}

@@ -58,3 +58,6 @@ turunan:
   paket_tanpa_hps: {saring: {dari: paket_selesai, kolom: hps, kosong: true}}
   hasil_tanpa_hps: {judul: nilai hasil pemilihan paket tanpa HPS, jumlah: {dari: paket_tanpa_hps, kolom: hasil}}
   efisiensi: {judul: efisiensi, hitung: {tambah: [hps_selesai, hasil_tanpa_hps], kurang: [hasil_selesai]}}
+  paket_dilaporkan:
+    judul: daftar paket dengan efisiensinya
+    setiap: {dari: daftar_paket, turunan: {selisih_hps: {judul: efisiensi, hitung: {tambah: [hps], kurang: [hasil]}}}}

@@ -17,3 +17,18 @@ kop_menurut:
 mungkin: [persetujuan-adendum, persetujuan-rencana-kinerja, spk-reviu, penunjukan-reviu, swakelola-hasil]
 isian:
   uraian: {judul: alasan penolakan atau hal yang harus diperbaiki, tipe: paragraf, dinilai: true}
+turunan:
+  persiapan_tidak_lengkap:
+    judul: dokumen persiapan pengadaan tidak lengkap
+    tabel:
+      baris:
+        - {bila: {keputusan.spk_reviu: tidak-lengkap}, maka: true}
+        - {bila: {keputusan.penunjukan_reviu: tidak-lengkap}, maka: true}
+        - {maka: false}
+  dikembalikan_ppk:
+    judul: yang mengembalikan adalah PPK
+    tabel:
+      baris:
+        - {bila: {keputusan.persetujuan_adendum: ditolak}, maka: true}
+        - {bila: {keputusan.swakelola_hasil: diperbaiki}, maka: true}
+        - {maka: false}

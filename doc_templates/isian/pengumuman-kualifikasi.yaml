@@ -14,3 +14,5 @@ isian:
       mulai: {judul: tanggal mulai, tipe: tanggal}
       selesai: {judul: tanggal selesai, tipe: tanggal}
       waktu: {judul: waktu, tipe: teks, wajib: false}
+turunan:
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}

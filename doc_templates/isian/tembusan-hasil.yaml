@@ -6,3 +6,4 @@ isian:
 turunan:
   negosiasi_terdahulu: {judul: negosiasi sebelum naskah ini, pakai: {yang_ada: [1]}}
   penetapan: {sertakan: harga-penetapan}
+  jabatan_penerima: {judul: jabatan penerima, pakai: {yang_ada: [pejabat_penandatangan_kontrak.jabatan]}}
