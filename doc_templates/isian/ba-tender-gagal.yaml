@@ -126,7 +126,7 @@ turunan:
       baris:
         - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal, fakta.jumlah_penawaran_perpanjangan: {ada: ya, di_atas: 0}}, maka: 1}
         - maka: 0
-  dinyatakan_pa_kpa:
+  dinyatakan_pa_kpa: # tanda tangannya membaca keputusan ini langsung, seperti diminta `bercabang`
     judul: kegagalan dinyatakan oleh PA/KPA
     tabel:
       baris:

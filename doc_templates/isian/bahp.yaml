@@ -81,6 +81,6 @@ turunan:
     judul: belum ditetapkannya pemenang
     tabel: {baris: [{bila: {sesudah_penetapan: tidak}, maka: true}, {bila: {keputusan.jawaban_pa: ditolak}, maka: true}, {maka: false}]}
   ambang: {sertakan: ambang-pa}
-  negosiasi_gagal:
-    judul: negosiasi biaya tidak mencapai kesepakatan
-    tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: true}, {maka: false}]}
+  ada_negosiasi:
+    judul: harga pemenang dinegosiasikan
+    tabel: {baris: [{bila: {pemenang.penawaran.harga_negosiasi: {ada: ya}}, maka: true}, {maka: false}]}

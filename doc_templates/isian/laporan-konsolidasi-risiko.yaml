@@ -52,9 +52,6 @@ turunan:
         pemilik: {pakai: {yang_ada: [asal.pemilik]}}
         nilai_semula: {pakai: {yang_ada: [asal.nilai_semula]}}
   risiko_dieskalasi: {judul: risiko yang dieskalasi, saring: {dari: risiko, kolom: usul, selain: [lanjut, ditolerir]}}
-  ditangani_sesudah_eskalasi:
-    judul: eskalasi diputuskan dengan penanganan lanjutan
-    tabel:
-      baris:
-        - {bila: {keputusan.tindak_lanjut_risiko: eskalasi, keputusan.keputusan_eskalasi: penanganan-lanjutan}, maka: true}
-        - {maka: false}
+  dieskalasi:
+    judul: risiko dieskalasi pada laporan sebelumnya
+    tabel: {baris: [{bila: {keputusan.tindak_lanjut_risiko: eskalasi}, maka: true}, {maka: false}]}

@@ -18,13 +18,6 @@ mungkin: [persetujuan-adendum, persetujuan-rencana-kinerja, spk-reviu, penunjuka
 isian:
   uraian: {judul: alasan penolakan atau hal yang harus diperbaiki, tipe: paragraf, dinilai: true}
 turunan:
-  persiapan_tidak_lengkap:
-    judul: dokumen persiapan pengadaan tidak lengkap
-    tabel:
-      baris:
-        - {bila: {keputusan.spk_reviu: tidak-lengkap}, maka: true}
-        - {bila: {keputusan.penunjukan_reviu: tidak-lengkap}, maka: true}
-        - {maka: false}
   dikembalikan_ppk:
     judul: yang mengembalikan adalah PPK
     tabel:

@@ -28,10 +28,6 @@ turunan:
     setiap: {dari: peserta_lulus, turunan: {diundang: {tabel: {baris: [{bila: {pembuktian.sesuai: ya}, maka: "{nama}"}]}}}}
   uraian_singkat: {pakai: {yang_ada: [sebelumnya.pengumuman_prakualifikasi.uraian_singkat]}}
   sebutan_pemilihan: {sertakan: tender-atau-seleksi}
-  sesudah_prakualifikasi:
-    judul: peserta diundang sesudah prakualifikasi
-    tabel:
-      baris:
-        - {bila: {keputusan.metode_kualifikasi: prakualifikasi}, maka: true}
-        - {bila: {keputusan.kuorum_lulus: {ada: ya}}, maka: true}
-        - {maka: false}
+  dengan_prakualifikasi:
+    judul: pemilihan memakai prakualifikasi
+    tabel: {baris: [{bila: {keputusan.metode_kualifikasi: prakualifikasi}, maka: true}, {maka: false}]}
