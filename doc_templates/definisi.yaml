@@ -441,7 +441,7 @@ jadwal:
      jawaban-sanggah-kualifikasi.tanggal_sanggah, ba-keadaan-kahar.berakhir, bahp.ringkasan.tanggal, laporan-analisa-penyedia.sumber.tanggal,
      laporan-hasil-pemilihan.kronologi.tanggal, laporan-prakualifikasi-gagal.kronologi.tanggal, laporan-kinerja.tanggal_rapat,
      laporan-swakelola.selesai, penilaian-katalog.ditelusuri, surat-peringatan.rapat, survei-harga.harga.dilihat,
-     usulan-daftar-hitam.tanggal_pemutusan]
+     usulan-daftar-hitam.tanggal_pemutusan, ba-penetapan-pemenang.batas_jawaban_pa]
   # Tenggat yang selalu diusulkan pada hari kerja.
   harus_hari_kerja: [pengumuman-pemenang.sanggah_akhir, pengumuman-kualifikasi.sanggah_akhir, undangan-tender-cepat.batas_akhir]
 

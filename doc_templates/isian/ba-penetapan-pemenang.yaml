@@ -13,6 +13,8 @@ premis:
 isian:
   tempat: {judul: tempat penetapan, tipe: teks}
   alasan_penolakan: {judul: alasan PA menolak usulan, tipe: paragraf, dinilai: true, wajib: false}
+  # Tidak dihitung: waktunya berjalan sejak PA menerima usulan, dan hari itu tidak tercatat.
+  batas_jawaban_pa: {judul: batas waktu yang lewat tanpa jawaban PA, tipe: tanggal, wajib: false}
 turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 ayat (3) Perpres 16/2018), menurut Perbup sebelumnya
   banyak_negosiasi: {banyak: {dari: sebelumnya.ba_klarifikasi_negosiasi}}
   negosiasi_terdahulu:

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 from copy import deepcopy
+from datetime import date
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from pbj_rules import Office
 from pbj_rules.errors import InputError
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import whole_text
+from tests.yaml_files import load_yaml
 
 
 def texts(render: Render, case: dict[str, Any]) -> dict[str, str]:
@@ -140,3 +144,16 @@ def test_a_draft_asks_for_what_the_announcement_needs(render: Render) -> None:
     paper = next(paper for paper in render(minimal_case("prakualifikasi")) if paper.id == "pengumuman-prakualifikasi")
     asked = {"uraian_singkat", "syarat_kualifikasi", "unduh_mulai", "unduh_selesai", "unggah_mulai", "unggah_selesai"}
     assert {f"isian.pengumuman-prakualifikasi.{name}" for name in asked} <= set(paper.kosong)
+
+
+def test_an_award_by_silence_names_its_basis_and_deadline(render: Render) -> None:
+    case = load_yaml(Path("samples/tender-seleksi/pa-tidak-menjawab-berarti-setuju.yaml").read_bytes())
+    basis = "4.2.11 huruf i dan Lampiran II angka 4.2.10 huruf h Peraturan LKPP Nomor 3 Tahun 2026"
+    text = texts(render, case)["ba-penetapan-pemenang"]
+    assert basis in text
+    assert "sampai dengan batas waktunya Pengguna Anggaran" in text
+    assert basis not in texts(render, full_case("tender-tanpa-perubahan-pa"))["ba-penetapan-pemenang"]
+
+    case["isian"] = {"ba-penetapan-pemenang": {"batas_jawaban_pa": date(2026, 12, 1)}}
+    text = texts(render, case)["ba-penetapan-pemenang"]
+    assert "batas waktunya, yaitu tanggal 1 Desember 2026, Pengguna Anggaran" in text

@@ -10,6 +10,8 @@
   sample: penunjukan-tanpa-calon-lain
 - places: [isian.ba-penetapan-pemenang.alasan_penolakan]
   sample: pa-menolak-ditender-ulang
+- places: [isian.ba-penetapan-pemenang.batas_jawaban_pa]
+  sample: pa-tidak-menjawab-berarti-setuju
 - places: [isian.kuitansi.alasan_pajak]
   sample: pembelian-lengkap-kuitansi
   set: {isian.kuitansi.pph_persen: 7}
