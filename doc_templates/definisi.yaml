@@ -441,7 +441,8 @@ jadwal:
      jawaban-sanggah-kualifikasi.tanggal_sanggah, ba-keadaan-kahar.berakhir, bahp.ringkasan.tanggal, laporan-analisa-penyedia.sumber.tanggal,
      laporan-hasil-pemilihan.kronologi.tanggal, laporan-prakualifikasi-gagal.kronologi.tanggal, laporan-kinerja.tanggal_rapat,
      laporan-swakelola.selesai, penilaian-katalog.ditelusuri, surat-peringatan.rapat, survei-harga.harga.dilihat,
-     usulan-daftar-hitam.tanggal_pemutusan, ba-penetapan-pemenang.batas_jawaban_pa]
+     usulan-daftar-hitam.tanggal_pemutusan, ba-penetapan-pemenang.batas_jawaban_pa, ba-evaluasi-kualifikasi.akhir_perpanjangan,
+     laporan-prakualifikasi-gagal.akhir_perpanjangan]
   # Tenggat yang selalu diusulkan pada hari kerja.
   harus_hari_kerja: [pengumuman-pemenang.sanggah_akhir, pengumuman-kualifikasi.sanggah_akhir, undangan-tender-cepat.batas_akhir]
 

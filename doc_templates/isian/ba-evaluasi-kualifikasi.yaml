@@ -14,3 +14,5 @@ isian:
     tipe: daftar
     kolom:
       uraian: {judul: persyaratan, tipe: paragraf}
+turunan:
+  tenggat: {sertakan: tenggat-kualifikasi}

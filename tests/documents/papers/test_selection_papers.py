@@ -157,3 +157,23 @@ def test_an_award_by_silence_names_its_basis_and_deadline(render: Render) -> Non
     case["isian"] = {"ba-penetapan-pemenang": {"batas_jawaban_pa": date(2026, 12, 1)}}
     text = texts(render, case)["ba-penetapan-pemenang"]
     assert "batas waktunya, yaitu tanggal 1 Desember 2026, Pengguna Anggaran" in text
+
+
+@pytest.mark.parametrize(
+    ("name", "paper"),
+    [
+        ("prakualifikasi-konsultansi-perpanjangan", "ba-evaluasi-kualifikasi"),
+        ("prakualifikasi-peserta-kurang", "laporan-prakualifikasi-gagal"),
+    ],
+)
+def test_a_prequalification_states_the_deadlines_that_are_known(name: str, paper: str, render: Render) -> None:
+    text = texts(render, minimal_case(name))[paper]
+    assert "Batas akhir pemasukan" not in text
+    assert "diperpanjang sampai" not in text
+
+    case = full_case(name)
+    case["isian"]["pengumuman-prakualifikasi"] |= {"unggah_selesai": date(2020, 7, 20), "unggah_pukul": "15.00 WITA"}
+    case["isian"][paper]["akhir_perpanjangan"] = date(2020, 7, 22)
+    text = texts(render, case)[paper]
+    assert "dokumen kualifikasi adalah tanggal 20 Juli 2020 pukul 15.00 WITA." in text
+    assert "diperpanjang sampai dengan tanggal 22 Juli 2020." in text

@@ -12,6 +12,10 @@
   sample: pa-menolak-ditender-ulang
 - places: [isian.ba-penetapan-pemenang.batas_jawaban_pa]
   sample: pa-tidak-menjawab-berarti-setuju
+- places: [isian.ba-evaluasi-kualifikasi.akhir_perpanjangan]
+  sample: kuorum-empat-setelah-perpanjangan
+- places: [isian.laporan-prakualifikasi-gagal.akhir_perpanjangan]
+  sample: gagal-dua-peserta-setelah-perpanjangan
 - places: [isian.kuitansi.alasan_pajak]
   sample: pembelian-lengkap-kuitansi
   set: {isian.kuitansi.pph_persen: 7}
