@@ -177,3 +177,11 @@ def test_a_prequalification_states_the_deadlines_that_are_known(name: str, paper
     text = texts(render, case)[paper]
     assert "dokumen kualifikasi adalah tanggal 20 Juli 2020 pukul 15.00 WITA." in text
     assert "diperpanjang sampai dengan tanggal 22 Juli 2020." in text
+
+
+@pytest.mark.parametrize("deadline", [None, date(2020, 8, 3)])
+def test_the_closing_of_an_hps_names_package_and_sum(deadline: date | None, render: Render) -> None:
+    case = full_case("spk-lengkap-barang")
+    case["paket"] |= {"nama": "Mebel Puskesmas", "hps": 150_000_000}
+    case["isian"]["hps"]["batas_akhir"] = deadline
+    assert "HPS paket Mebel Puskesmas sebesar Rp150.000.000,00 ini ditetapkan" in texts(render, case)["hps"]
