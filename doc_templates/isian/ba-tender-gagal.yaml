@@ -136,3 +136,4 @@ turunan:
         - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: true}
         - {bila: {banyak_keluar: {ada: ya, di_atas: 0}}, maka: true}
         - {maka: false}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}

@@ -185,3 +185,10 @@ def test_the_closing_of_an_hps_names_package_and_sum(deadline: date | None, rend
     case["paket"] |= {"nama": "Mebel Puskesmas", "hps": 150_000_000}
     case["isian"]["hps"]["batas_akhir"] = deadline
     assert "HPS paket Mebel Puskesmas sebesar Rp150.000.000,00 ini ditetapkan" in texts(render, case)["hps"]
+
+
+@pytest.mark.parametrize(("kind", "method"), [("barang", "TENDER"), ("konsultansi", "SELEKSI")])
+def test_the_title_of_a_failure_names_one_method(kind: str, method: str, render: Render) -> None:
+    case = minimal_case("tender-gagal")
+    case["paket"]["jenis"] = kind
+    assert f"BERITA ACARA {method} GAGAL" in texts(render, case)["ba-tender-gagal"]
