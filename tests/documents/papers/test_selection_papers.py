@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from docx import Document
 
 from pbj_rules import Office
 from pbj_rules.errors import InputError
@@ -192,3 +193,28 @@ def test_the_title_of_a_failure_names_one_method(kind: str, method: str, render:
     case = minimal_case("tender-gagal")
     case["paket"]["jenis"] = kind
     assert f"BERITA ACARA {method} GAGAL" in texts(render, case)["ba-tender-gagal"]
+
+
+LETTERS = [
+    "checklist-berkas-auditor",
+    "hasil-daftar-hitam",
+    "jawaban-sanggah-banding",
+    "jawaban-sanggah-kualifikasi",
+    "jawaban-sanggah",
+    "laporan-prakualifikasi-gagal",
+    "permohonan-pemilihan",
+    "surat-info-akun",
+    "surat-permintaan-data",
+    "tembusan-hasil",
+    "undangan-langsung",
+    "undangan-sosialisasi",
+    "usulan-perubahan",
+]
+
+
+@pytest.mark.parametrize("letter", LETTERS)
+def test_the_head_of_a_letter_has_room_for_a_long_number(letter: str) -> None:
+    head = Document(f"doc_templates/{letter}.docx").tables[0]
+    number = head.rows[0].cells[-1]
+    assert number.text == "{{ nomor }}"
+    assert number.width.cm > 14
