@@ -218,3 +218,17 @@ def test_the_head_of_a_letter_has_room_for_a_long_number(letter: str) -> None:
     number = head.rows[0].cells[-1]
     assert number.text == "{{ nomor }}"
     assert number.width.cm > 14
+
+
+@pytest.mark.parametrize(("entry", "wrong"), [("nomor", "99/LAIN"), ("tanggal", date(2020, 9, 1))])
+def test_an_appeal_cites_the_answer_to_the_objection(entry: str, wrong: Any, render: Render) -> None:
+    case = full_case("sanggah-banding-dengan-naskah-lengkap")
+    case["isian"]["jawaban-sanggah"]["nomor"] = "46/JAWAB"
+    appeal = case["isian"]["jawaban-sanggah-banding"]
+    appeal.pop("nomor_jawaban_sanggah", None)
+    appeal.pop("tanggal_jawaban_sanggah", None)
+    assert "Jawaban Sanggah Nomor 46/JAWAB tanggal 4 September 2020" in texts(render, case)["jawaban-sanggah-banding"]
+
+    appeal[f"{entry}_jawaban_sanggah"] = wrong
+    findings = Office.open().prepare(case).form("jawaban-sanggah-banding").findings
+    assert "sanggah-banding-tidak-runtut" in [finding.id for finding in findings]
