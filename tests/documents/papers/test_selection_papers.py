@@ -232,3 +232,13 @@ def test_an_appeal_cites_the_answer_to_the_objection(entry: str, wrong: Any, ren
     appeal[f"{entry}_jawaban_sanggah"] = wrong
     findings = Office.open().prepare(case).form("jawaban-sanggah-banding").findings
     assert "sanggah-banding-tidak-runtut" in [finding.id for finding in findings]
+
+
+def test_a_reported_package_without_hps_gets_a_dash(render: Render) -> None:
+    case = full_case("laporan-pemilihan")
+    assert "\nHPS -\n" not in texts(render, case)["laporan-pelaksanaan-pemilihan"]
+    for report in case["isian"]["laporan-pelaksanaan-pemilihan"]:
+        report["daftar_paket"][0].pop("hps", None)
+    text = texts(render, case)["laporan-pelaksanaan-pemilihan"]
+    assert "\nHPS -\n" in text
+    assert "Hasil pemilihan paket tanpa HPS, sebesar Rp" in text
