@@ -19,6 +19,9 @@ NOT_PLAIN = {
     "laporan-konsolidasi-risiko": 6,  # nor could a choice that only a condition reads
     "sk-pejabat-pengadaan": 2,  # numbers its added dicta
     "sk-pokja": 2,  # numbers its added dicta
+    "sk-tim-swakelola": 2,  # numbers its added dicta
+    "keputusan-pa": 2,  # numbers its added dicta
+    "adendum-kontrak": 1,  # numbers rows after two fixed ones
     "blok/koreksi_aritmatik": 1,  # selects bidders, and a block has no derived values
     "blok/tanda_tangan_peserta": 1,  # selects bidders
 }
