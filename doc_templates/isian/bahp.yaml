@@ -80,3 +80,7 @@ turunan:
   masih_calon:
     judul: belum ditetapkannya pemenang
     tabel: {baris: [{bila: {sesudah_penetapan: tidak}, maka: true}, {bila: {keputusan.jawaban_pa: ditolak}, maka: true}, {maka: false}]}
+  ambang: {sertakan: ambang-pa}
+  ada_negosiasi:
+    judul: harga pemenang dinegosiasikan
+    tabel: {baris: [{bila: {pemenang.penawaran.harga_negosiasi: {ada: ya}}, maka: true}, {maka: false}]}

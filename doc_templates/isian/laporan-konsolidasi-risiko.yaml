@@ -52,3 +52,6 @@ turunan:
         pemilik: {pakai: {yang_ada: [asal.pemilik]}}
         nilai_semula: {pakai: {yang_ada: [asal.nilai_semula]}}
   risiko_dieskalasi: {judul: risiko yang dieskalasi, saring: {dari: risiko, kolom: usul, selain: [lanjut, ditolerir]}}
+  dieskalasi:
+    judul: risiko dieskalasi pada laporan sebelumnya
+    tabel: {baris: [{bila: {keputusan.tindak_lanjut_risiko: eskalasi}, maka: true}, {maka: false}]}

@@ -17,3 +17,11 @@ kop_menurut:
 mungkin: [persetujuan-adendum, persetujuan-rencana-kinerja, spk-reviu, penunjukan-reviu, swakelola-hasil]
 isian:
   uraian: {judul: alasan penolakan atau hal yang harus diperbaiki, tipe: paragraf, dinilai: true}
+turunan:
+  dikembalikan_ppk:
+    judul: yang mengembalikan adalah PPK
+    tabel:
+      baris:
+        - {bila: {keputusan.persetujuan_adendum: ditolak}, maka: true}
+        - {bila: {keputusan.swakelola_hasil: diperbaiki}, maka: true}
+        - {maka: false}

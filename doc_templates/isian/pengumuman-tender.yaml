@@ -27,3 +27,7 @@ turunan:
     judul: peserta yang diundang
     setiap: {dari: peserta_lulus, turunan: {diundang: {tabel: {baris: [{bila: {pembuktian.sesuai: ya}, maka: "{nama}"}]}}}}
   uraian_singkat: {pakai: {yang_ada: [sebelumnya.pengumuman_prakualifikasi.uraian_singkat]}}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  dengan_prakualifikasi:
+    judul: pemilihan memakai prakualifikasi
+    tabel: {baris: [{bila: {keputusan.metode_kualifikasi: prakualifikasi}, maka: true}, {maka: false}]}

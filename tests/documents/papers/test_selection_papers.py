@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 from copy import deepcopy
+from datetime import date
+from pathlib import Path
 from typing import Any
 
 import pytest
+from docx import Document
 
+from pbj_rules import Office
 from pbj_rules.errors import InputError
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import whole_text
+from tests.yaml_files import load_yaml
 
 
 def texts(render: Render, case: dict[str, Any]) -> dict[str, str]:
@@ -140,3 +145,100 @@ def test_a_draft_asks_for_what_the_announcement_needs(render: Render) -> None:
     paper = next(paper for paper in render(minimal_case("prakualifikasi")) if paper.id == "pengumuman-prakualifikasi")
     asked = {"uraian_singkat", "syarat_kualifikasi", "unduh_mulai", "unduh_selesai", "unggah_mulai", "unggah_selesai"}
     assert {f"isian.pengumuman-prakualifikasi.{name}" for name in asked} <= set(paper.kosong)
+
+
+def test_an_award_by_silence_names_its_basis_and_deadline(render: Render) -> None:
+    case = load_yaml(Path("samples/tender-seleksi/pa-tidak-menjawab-berarti-setuju.yaml").read_bytes())
+    basis = "4.2.11 huruf i dan Lampiran II angka 4.2.10 huruf h Peraturan LKPP Nomor 3 Tahun 2026"
+    text = texts(render, case)["ba-penetapan-pemenang"]
+    assert basis in text
+    assert "sampai dengan batas waktunya Pengguna Anggaran" in text
+    assert basis not in texts(render, full_case("tender-tanpa-perubahan-pa"))["ba-penetapan-pemenang"]
+
+    case["isian"] = {"ba-penetapan-pemenang": {"batas_jawaban_pa": date(2026, 12, 1)}}
+    text = texts(render, case)["ba-penetapan-pemenang"]
+    assert "batas waktunya, yaitu tanggal 1 Desember 2026, Pengguna Anggaran" in text
+
+
+@pytest.mark.parametrize(
+    ("name", "paper"),
+    [
+        ("prakualifikasi-konsultansi-perpanjangan", "ba-evaluasi-kualifikasi"),
+        ("prakualifikasi-peserta-kurang", "laporan-prakualifikasi-gagal"),
+    ],
+)
+def test_a_prequalification_states_the_deadlines_that_are_known(name: str, paper: str, render: Render) -> None:
+    text = texts(render, minimal_case(name))[paper]
+    assert "Batas akhir pemasukan" not in text
+    assert "diperpanjang sampai" not in text
+
+    case = full_case(name)
+    case["isian"]["pengumuman-prakualifikasi"] |= {"unggah_selesai": date(2020, 7, 20), "unggah_pukul": "15.00 WITA"}
+    case["isian"][paper]["akhir_perpanjangan"] = date(2020, 7, 22)
+    text = texts(render, case)[paper]
+    assert "dokumen kualifikasi adalah tanggal 20 Juli 2020 pukul 15.00 WITA." in text
+    assert "diperpanjang sampai dengan tanggal 22 Juli 2020." in text
+
+
+@pytest.mark.parametrize("deadline", [None, date(2020, 8, 3)])
+def test_the_closing_of_an_hps_names_package_and_sum(deadline: date | None, render: Render) -> None:
+    case = full_case("spk-lengkap-barang")
+    case["paket"] |= {"nama": "Mebel Puskesmas", "hps": 150_000_000}
+    case["isian"]["hps"]["batas_akhir"] = deadline
+    assert "HPS paket Mebel Puskesmas sebesar Rp150.000.000,00 ini ditetapkan" in texts(render, case)["hps"]
+
+
+@pytest.mark.parametrize(("kind", "method"), [("barang", "TENDER"), ("konsultansi", "SELEKSI")])
+def test_the_title_of_a_failure_names_one_method(kind: str, method: str, render: Render) -> None:
+    case = minimal_case("tender-gagal")
+    case["paket"]["jenis"] = kind
+    assert f"BERITA ACARA {method} GAGAL" in texts(render, case)["ba-tender-gagal"]
+
+
+LETTERS = [
+    "checklist-berkas-auditor",
+    "hasil-daftar-hitam",
+    "jawaban-sanggah-banding",
+    "jawaban-sanggah-kualifikasi",
+    "jawaban-sanggah",
+    "laporan-prakualifikasi-gagal",
+    "permohonan-pemilihan",
+    "surat-info-akun",
+    "surat-permintaan-data",
+    "tembusan-hasil",
+    "undangan-langsung",
+    "undangan-sosialisasi",
+    "usulan-perubahan",
+]
+
+
+@pytest.mark.parametrize("letter", LETTERS)
+def test_the_head_of_a_letter_has_room_for_a_long_number(letter: str) -> None:
+    head = Document(f"doc_templates/{letter}.docx").tables[0]
+    number = head.rows[0].cells[-1]
+    assert number.text == "{{ nomor }}"
+    assert number.width.cm > 14
+
+
+@pytest.mark.parametrize(("entry", "wrong"), [("nomor", "99/LAIN"), ("tanggal", date(2020, 9, 1))])
+def test_an_appeal_cites_the_answer_to_the_objection(entry: str, wrong: Any, render: Render) -> None:
+    case = full_case("sanggah-banding-dengan-naskah-lengkap")
+    case["isian"]["jawaban-sanggah"]["nomor"] = "46/JAWAB"
+    appeal = case["isian"]["jawaban-sanggah-banding"]
+    appeal.pop("nomor_jawaban_sanggah", None)
+    appeal.pop("tanggal_jawaban_sanggah", None)
+    assert "Jawaban Sanggah Nomor 46/JAWAB tanggal 4 September 2020" in texts(render, case)["jawaban-sanggah-banding"]
+
+    appeal[f"{entry}_jawaban_sanggah"] = wrong
+    findings = Office.open().prepare(case).form("jawaban-sanggah-banding").findings
+    assert "sanggah-banding-tidak-runtut" in [finding.id for finding in findings]
+
+
+def test_a_reported_package_without_hps_gets_a_dash(render: Render) -> None:
+    case = full_case("laporan-pemilihan")
+    assert "\nHPS -\n" not in texts(render, case)["laporan-pelaksanaan-pemilihan"]
+    for report in case["isian"]["laporan-pelaksanaan-pemilihan"]:
+        report["daftar_paket"][0].pop("hps", None)
+    text = texts(render, case)["laporan-pelaksanaan-pemilihan"]
+    assert "\nHPS -\n" in text
+    assert "Hasil pemilihan paket tanpa HPS, sebesar Rp" in text
