@@ -82,7 +82,7 @@ def try_sample(office: Office, scenario: Scenario, sample: str, texts: Mapping[s
         result, regulation = office.engine.evaluate(case), office.engine.ruling(case).regulation
         decisions = [decision for decision in result.keputusan if decision.id in scenario.keputusan]
         question = next(iter(office.engine.questions(case)), None)
-        if not decisions and question and not result.peringatan:
+        if not decisions and question and not regulation.fakta[question.fakta].turunan:
             return Trial(regulation, question=question)
         if not decisions:
             raise InputError(map(Problem, ("nilai ini belum dapat diputuskan program", *result.peringatan)))

@@ -90,8 +90,9 @@ def _find_missing_branches(paper: PaperFields, templates: TemplateFolder) -> Ite
     if not any(needed.values()) or paper.id not in templates.files:
         return
     read = read_template(paper.id, templates)
+    used = templates.follow_names(paper.id, read.used)
     for decision, values in needed.items():
         name = f"keputusan.{key_of(decision)}"
-        if values and read.whole and name not in read.used and decision not in paper.serves:
+        if values and read.whole and name not in used and decision not in paper.serves:
             message = f"templat tidak membaca `{name}`, jadi tidak dapat terbit bila hasilnya {' atau '.join(values)}"
             yield Problem(message, str(templates.files[paper.id]), remedy="tambahkan kalimat untuk hasil itu")

@@ -209,6 +209,13 @@ LETTERS = [
     "undangan-langsung",
     "undangan-sosialisasi",
     "usulan-perubahan",
+    "keputusan-reviu-hasil",
+    "pemutusan-kontrak",
+    "perhitungan-denda",
+    "sppbj",
+    "surat-jaminan",
+    "surat-peringatan",
+    "usulan-daftar-hitam",
 ]
 
 

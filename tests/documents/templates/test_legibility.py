@@ -17,11 +17,6 @@ FOLDER = Path(__file__).parents[3] / "doc_templates"
 NOT_PLAIN = {
     "ba-pembuktian": 1,  # the rows of a derived list could not be edited on the page
     "laporan-konsolidasi-risiko": 6,  # nor could a choice that only a condition reads
-    "sk-pejabat-pengadaan": 2,  # numbers its added dicta
-    "sk-pokja": 2,  # numbers its added dicta
-    "sk-tim-swakelola": 2,  # numbers its added dicta
-    "keputusan-pa": 2,  # numbers its added dicta
-    "adendum-kontrak": 1,  # numbers rows after two fixed ones
     "blok/koreksi_aritmatik": 1,  # selects bidders, and a block has no derived values
     "blok/tanda_tangan_peserta": 1,  # selects bidders
 }
