@@ -103,6 +103,7 @@ temuan: # arti temuan pemeriksaan bagi penerbitan
                  pembayaran-tidak-mengikuti-adendum, nilai-bulanan-belum-pasti, ppn-adendum-belum-pasti]
   umum: [naskah-mendahului-peristiwanya, satu-fakta-dua-nilai] # diam bila pemeriksaan lain sudah menunjuk tempat yang sama
   tidak_mendiamkan: [nomor-urut-mundur] # kecuali yang ini, yang berbicara tentang hal lain
+  sebelum_penawaran: [pengumuman-tender] # menyebut siapa yang diundang, tetapi tidak ditahan temuan tentang penawaran mereka
   hanya_menahan: # naskah lain yang mencetak nilainya tetap benar
     pembayaran-terakhir-sebelum-serah-terima: [ba-pembayaran]
     kontrak-melewati-tahun-anggaran: [sppbj, kontrak, spk, surat-pesanan, spmk, spp]

@@ -86,6 +86,7 @@ def _name_row(package: Package, form: Form, place: str) -> str:
     assert cell is not None  # only cells are grouped
     first = f"{cell['row']}.{entries_in(package, cell['table'])[0].name}"
     name = form.values[first].value if first in form.values else value_at(package.stored.file, first)
+    name = name or form.proposals.get(first)
     return f"{cell['number']}. {name}" if name else f"Butir ke-{cell['number']}"
 
 

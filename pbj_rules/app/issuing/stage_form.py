@@ -46,7 +46,7 @@ class StageForm:
         emptied: The tables of which it was said that they have no rows.
         added: A supplementary paper to add.
         new_row: A row to append among the fields of its only paper. ``old_row``: one to remove.
-        offered: The places of the inputs and tables that it had.
+        offered: The places of the inputs and tables that it asked for.
     """
 
     papers: tuple[str, ...]
@@ -161,7 +161,8 @@ class StageForm:
 
     def list_skipped_blanks(self, screen: StageScreen) -> dict[str, str]:
         """Return a message for each input that the form had and that must not stay empty, by place."""
-        offered = set(map(index_place, self.offered))
+        filled = tuple(f"{place}{step}" for place in (*self.pasted, *self.picked) for step in ".[")
+        offered = {index_place(place) for place in self.offered if not place.startswith(filled)}
         return {place: message for place, message in screen.required.items() if index_place(place) in offered}
 
     def list_obstacles(self, screen: StageScreen) -> dict[str, str]:

@@ -16,7 +16,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.policy import RIGHTS, Policy, Role, load_policy
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.permissions.duties import Duties, is_only_reworded, list_changed_places, list_rewordings
+from pbj_rules.app.permissions.duties import Duties, list_changed_places
 from pbj_rules.app.permissions.redaction import RedactedPackage, Redaction
 from pbj_rules.errors import InputError, Problem, reraise_outage
 from pbj_rules.inputs import UNPRINTABLE
@@ -24,6 +24,7 @@ from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.office.issuing.consent import NEEDS_REASON
 from pbj_rules.office.issuing.doubts import Viewer
 from pbj_rules.office.issuing.renamed_suppliers import find_mixed_suppliers
+from pbj_rules.office.issuing.rewordings import LEGAL_TEAM_ONLY, is_only_reworded, list_rewordings
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept, StoredCase
 from pbj_rules.office.store import Person as Account
@@ -292,8 +293,7 @@ class Access:
     def require_rewording(self, file: Mapping[str, Any]) -> None:
         """Raise NotAllowedError unless the caller may do so in this package."""
         if not self.may_reword:
-            message = "perubahan kata-kata templat hanya diterima oleh bagian hukum"
-            raise NotAllowedError.of(message, "minta peninjau menerimanya di halaman Tinjauan hukum")
+            raise NotAllowedError.of(LEGAL_TEAM_ONLY, "minta peninjau menerimanya di halaman Tinjauan hukum")
         if self.separated:
             self.require("meninjau", file)
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any
@@ -12,8 +11,6 @@ from attrs import frozen
 from pbj_rules.app.packages.issuers import find_issuers, list_actors
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import Policy
-from pbj_rules.documents.fields.declared import REWORDINGS
-from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.inputs.places import steps_to, strip_indexes, values_at_places
@@ -69,24 +66,3 @@ class Duties:
         with_inputs = self.package.regulation.with_inputs
         row = next((row for row in rows if any(symbol.name == fact for symbol in with_inputs(row.names))), None)
         return () if row is None else list_actors(row) or self.policy.lainnya
-
-
-def list_rewordings(file: Mapping[str, Any]) -> Counter[str]:
-    """Return the changes of wording in a case file, each with its paper, in a form that can be compared."""
-    found: Counter[str] = Counter()
-    for paper, given in (file.get("isian") or {}).items():
-        for number, entries in enumerate(given if isinstance(given, list) else [given], 1):
-            rows = (entries or {}).get(REWORDINGS) or ()
-            found.update(repr((paper, number, sorted(row.items()))) for row in rows)
-    return found
-
-
-def is_only_reworded(before: Mapping[str, Any], after: Mapping[str, Any]) -> bool:
-    """Return whether two case files differ in nothing but their changes of wording."""
-    return _list_other_values(before) == _list_other_values(after)
-
-
-def _list_other_values(file: Mapping[str, Any]) -> dict[str, Any]:
-    """A paper without entries gets an empty record, and one paper may become a list."""
-    values = ((index_place(place), value) for place, value in values_at_places(file))
-    return {place: value for place, value in values if value != {} and f".{REWORDINGS}" not in place}

@@ -191,6 +191,7 @@ class FindingTerms:
 
     need_reason: tuple[str, ...] = key(TupleOf(ID), name="perlu_alasan")
     hold_only: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), name="hanya_menahan")
+    before_bids: tuple[str, ...] = key(TupleOf(PAPER), default=(), name="sebelum_penawaran")
     general: tuple[str, ...] = key(TupleOf(ID), name="umum")
     unrelated: tuple[str, ...] = key(TupleOf(ID), default=(), name="tidak_mendiamkan")
     sanctions: tuple[str, ...] = key(TupleOf(ID), name="sanksi")

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, lru_cache, partial
 from itertools import accumulate
 from typing import Any, Final, TypeAlias
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.meanings import value_at
+from pbj_rules.documents.fields.meanings import Meaning, value_at
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Page
@@ -136,12 +136,20 @@ def _list_printed(
     for part in parts:
         if part.code is None:
             read.update(find_reachable(names, part.variables, part.keys))
+    printed = _list_places(names, read)
     read = set(templates.follow_names(paper, read))
-    found = (value_at(names, name) for name in read)
-    printed = {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
+    inputs = _list_places(names, read)
+    if paper in templates.definitions.findings.before_bids:
+        inputs = {place for place in inputs if not place.startswith("penyedia")}
+    printed |= inputs
     for alias, role in stand_ins:
         printed |= {f"pejabat.{role}{name.removeprefix(alias)}" for name in read if name.startswith(f"{alias}.")}
     return printed, {parent for key in printed for parent in _list_prefixes(key)}
+
+
+def _list_places(names: Mapping[str, Meaning], read: Iterable[str]) -> set[str]:
+    found = (value_at(names, name) for name in read)
+    return {_plain(value.key.removeprefix("disusun dari ")) for value in found if value is not None}
 
 
 @lru_cache(maxsize=4096)

@@ -79,7 +79,9 @@ class ReviewedText:
         given: dict[str, set[str]] = {}
         for place, number in self.nomor.items():
             if "[" in number:
-                given.setdefault(number, set()).add(" ".join(now.nomor.get(place, number).split()))
+                filled = " ".join(now.nomor.get(place, number).split())
+                given.setdefault(number, set()).add(filled)
+                given.setdefault(number.upper(), set()).add(filled.upper())  # a decree prints it in capitals
         if not given:
             return self.kata
         # Several numbers may have had the same blank, so the new text tells which stands where.

@@ -79,6 +79,7 @@ def _warn_of_unread(numbered: Numbered, numbers: NumberSource | None) -> None:
 
 def _issue_in_store(prepared: PreparedCase, numbers: Numbering, request: Request) -> dict[PaperKey, Paper]:
     """The doubts are listed after numbering: under its locks, and on the very papers that will leave."""
+    from pbj_rules.office.issuing.rewordings import require_accepted
     from pbj_rules.office.issuing.stored import StoredIssue
     from pbj_rules.office.store import Kept
     from pbj_rules.office.store.locks import run_issue
@@ -86,6 +87,7 @@ def _issue_in_store(prepared: PreparedCase, numbers: Numbering, request: Request
     kept, package, line = Kept(numbers.connection), None, None
     stored = kept.cases.find(prepared.typed.kasus)
     if stored is None:
+        require_accepted(kept, {}, prepared.typed.to_dict())
         prepared = prepared.refresh()
     else:
         package = StoredIssue.begin(prepared, stored, kept, request.only, request.originals, request.authorize)

@@ -180,6 +180,7 @@ def _parse_form(sent: FormData) -> StageForm:
             texts[evaluated] = ""
     added, extended = fields.get("tambah_naskah", ""), fields.get("tambah", "")
     is_row = extended.endswith("]")
+    inputs = [name.removeprefix("tempel:") for name in (*before, *fields)]
     return StageForm(
         tuple(dict.fromkeys(filter(None, (*map(str, sent.getlist("naskah")), added)))),
         int(fields["revisi"]),
@@ -194,7 +195,7 @@ def _parse_form(sent: FormData) -> StageForm:
         added,
         extended if is_row else "",
         fields.get("hapus", ""),
-        [name.removeprefix("tempel:") for name in (*before, *fields)],
+        fields["wajib"].split() if "wajib" in fields else inputs,
     )
 
 

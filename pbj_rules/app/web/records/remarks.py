@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse
 
 from pbj_rules.app.records.points import Point
 from pbj_rules.app.web.access import Asking, SignedIn, desk_of
-from pbj_rules.app.web.api import SeenRevision, sent
+from pbj_rules.app.web.api import Seen, parse_revision, sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.files import FILE_BODY, Upload, read_upload, take_single
 from pbj_rules.app.web.records.law_page import lead_to_review, render_law_page
@@ -84,9 +84,10 @@ def close_point(
 
 
 @ROUTES.delete("/api/kasus/{kasus}/naskah/{naskah}/ubah-kata/{ke}", responses=gives(_LIST) | WRITING)
-def undo_rewording(request: Request, who: SignedIn, kasus: int, naskah: str, ke: int, seen: SeenRevision) -> Response:
+def undo_rewording(request: Request, who: SignedIn, kasus: int, naskah: str, ke: int, seen: Seen = None) -> Response:
     """Undo a paper's nth change of wording, counted from 1. The point that made it is open again."""
-    desk_of(request).remarks.undo_rewording(kasus, who.name, naskah, ke, seen)
+    desk = desk_of(request)
+    desk.remarks.undo_rewording(kasus, who.name, naskah, ke, parse_revision(desk, kasus, seen))
     return list_points(request, who, kasus)
 
 
