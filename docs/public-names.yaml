@@ -78,7 +78,7 @@ names:
     Change: [revision, who, when, values, issued, undoes, act, reason, acting_for, key, to_dict]
     Consequences: [to_dict]
     Impact: [to_dict]
-    LegalReview: [seal, has_changed, sheet, to_dict]
+    LegalReview: [seal, state, has_changed, by_paper, arrivals, sheet, to_dict]
     back_up: []
     restore: []
     Inventory: [store, counts, files, notes, made, series, accounts]
@@ -127,7 +127,7 @@ services:
     methods: [list, list_slots, list_missing, find, read, load, add, remove, export, stream]
   remarks:
     class: pbj_rules.app.records.remarks.Remarks
-    methods: [list, read, upload, add, preview, accept, resolve, decline, authorize]
+    methods: [list, read, upload, add, preview, accept, undo_rewording, resolve, decline, authorize]
   parties:
     class: pbj_rules.app.editor.parties.Parties
     methods: [search, get, pick]
