@@ -58,6 +58,15 @@ def test_every_record_is_kept(home, folder):
         assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
 
 
+@pytest.mark.parametrize("release", ["8b91a20"])
+def test_the_review_of_one_paper_leaves_an_old_approval_alone(home):
+    desk, only = open_desk(home / "kantor"), ["pengumuman-tender"]
+    signed, review = desk.review(2).signed, desk.review(2, only)
+    assert review.state == "belum-ditinjau"
+    assert desk.sign(2, WHO, review.seal, agreed=False, note="Ubah judul", only=only).state == "dikembalikan"
+    assert (desk.review(2).state, desk.review(2).signed) == ("disetujui", signed)
+
+
 @pytest.mark.parametrize("release", ["e8163de"])
 def test_a_legal_approval_lapses_only_for_the_corrected_dates(folder):
     """An approval of 0.3.0 is left out: it rightly lapses when the wording of a draft changes."""

@@ -45,9 +45,13 @@ KINDS = {
     "number": ("mungkin sudah pernah terbit", "tick", None),
     "supplier": ("milik “Toko Contoh”", "reason", None),
     "overdraft": ("melebihi sisa rencana", "reason", "reason"),
+    "returned": ("dikembalikan Sari dalam tinjauan hukum", "tick", None),
+    "changed since approval": ("berubah sejak disetujui Sari", "tick", None),
+    "lost wording": ("tidak tercetak", "tick", None),
     "added tick": ("Keraguan percobaan", "tick", None),
     "added reason": ("Keraguan percobaan", "reason", "reason"),
 }
+AFTER_REVIEW = ("returned", "changed since approval", "lost wording")  # a new purchase cannot have these
 # Every route with each demand, and every kind for a person and a program. The trials run all pairs.
 COVERING = {*product(("added tick", "added reason"), ROUTES), *product(KINDS, ("stage_page", "api"))}
 
@@ -157,7 +161,12 @@ def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monke
         "date": {f"{ORDER}.tanggal": LATER.isoformat()},
         "supplier": {"penyedia[1].nama": "Warung Lain"},
         "overdraft": {f"{ORDER}.rincian[1].harga_satuan": 7_000_000, "paket.pagu": 7_000_000},
+        "changed since approval": {f"{ORDER}.rincian[1].uraian": "Tinta"},
+        "lost wording": {f"{ORDER}.ubah_kata": [{"semula": "kata yang hilang"}]},
     }
+    if kind in ("returned", "changed since approval"):
+        seal = work.desk.review(number, [work.paper]).seal
+        work.desk.sign(number, "Sari", seal, agreed=kind != "returned", note="Dibaca", only=[work.paper])
     work.desk.fill(number, WHO, changes.get(kind, {}))
     raise_everywhere(kind, work, monkeypatch)
     extra = (capsys,) if route == "command" else ()
@@ -173,7 +182,7 @@ def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monke
         assert (REASON in work.desk.history(number)[0].reason) == (needs == "reason")
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind not in AFTER_REVIEW])
 def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatch):
     line = work.plan(5_000_000)
     if kind == "supplier":

@@ -58,7 +58,7 @@ def test_open_points_block_approval_only(desk, draft):
 def test_accepting_spares_issued_papers_and_can_be_undone(desk, draft):
     issued = desk.issue(1, "Staf", "hps").content
     upload(desk, draft.edit("transpor", "darat"))
-    assert "sudah terbit dengan nilai lain" in desk.remarks.preview(1)[1][0]
+    assert "sudah terbit dengan nilai lama, jadi perlu dikoreksi" in desk.remarks.preview(1)[1][0]
     desk.remarks.accept(1, "Staf", 1)
     package = desk.package(1)
     assert (package.typed.paket["pagu"], [one.naskah for one in package.pending]) == (2_500_000_000, ["hps"])

@@ -153,6 +153,8 @@ def issue_and_review(call):
     call(f"POST {url}/catatan", {"teks": "Cek", "naskah": "hps"})
     for point in call(f"GET {url}/catatan")["catatan"]:
         call(f"POST {url}/catatan/{point['id']}", {"keadaan": "ditolak", "alasan": "uji"})
+    call(f"PATCH {url}", {"isian.hps.ubah_kata": [{"semula": "Rekapitulasi", "menjadi": "Ringkasan"}]})
+    call(f"DELETE {url}/naskah/hps/ubah-kata/1")
     call(f"POST {url}/tinjauan", {"setuju": True, "segel": call(f"GET {url}/tinjauan")["segel"]})
     call(f"POST {url}/naskah/hps/terbit")
     call(f"POST {url}/terbit", {"naskah": ["hps"]})

@@ -303,6 +303,8 @@ MATRIX = [
     ("POST /api/kasus/{kasus}/catatan/unggah", REMARKERS),
     ("POST /paket/{number}/catatan/{butir}", REMARKERS, {"keadaan": "ditolak", "alasan": "a"}),
     ("POST /api/kasus/{kasus}/catatan/{butir}", REMARKERS & STAFF, {"keadaan": "diterima"}),
+    ("DELETE /api/kasus/{kasus}/naskah/{naskah}/ubah-kata/{ke}", REMARKERS),
+    ("POST /paket/{number}/naskah/{paper}/ubah-kata", REMARKERS, {"ke": 1, "revisi": 1}),
     ("POST /paket/{number}/tinjauan", REVIEWERS, {"putusan": "setuju", "segel": "a"}),
     ("POST /api/kasus/{kasus}/tinjauan", REVIEWERS, {"setuju": True, "segel": "a"}),
 ]
@@ -321,6 +323,7 @@ def site(tmp_path_factory):
     facts = {"spek_rab_disetujui": True, "perlu_pendampingan": False}
     dated = {"tanggal": "2020-07-07"}
     isian = {"hps": case["isian"]["hps"] | dated, "persetujuan-spek-rab": {"nomor": "1", **dated}}
+    isian["hps"]["ubah_kata"] = [{"semula": "Sumber Data", "menjadi": "Sumber merek bulan Juni"}]
     desk.begin(case | {"sop": "persiapan-pengadaan", "fakta": facts, "isian": isian}, "Staf")
     code = desk.issue(1, "Staf", "hps").kode
     assert desk.attachments.add(1, "Staf", "HPS 512.000.000.pdf", b"%PDF-1.4 512000000", to=code).id == 3
@@ -349,6 +352,8 @@ def call(site, who, route, body):
         visit=1,
         fact=ANSWER["fakta"],
         paper="hps",
+        naskah="hps",
+        ke=1,
         kode=site.code,
         kunci=site.key,
         name=name,

@@ -1,0 +1,46 @@
+from datetime import UTC, datetime
+
+import pytest
+from attrs import evolve
+from starlette.testclient import TestClient
+
+from pbj_rules.office.layout import STORE
+from tests.app.offices import borrow_office, restore_store
+from tests.app.records.paper_review.steps import issue_until
+from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.reviewer import load_short_case
+from tests.staff import load_tender, staff_office
+
+
+@pytest.fixture
+def desk(tmp_path_factory, monkeypatch):
+    """An account for each role, and no package."""
+    with borrow_office(tmp_path_factory) as office:
+        yield evolve(staff_office(office, monkeypatch), now=lambda: datetime(2026, 12, 1, tzinfo=UTC))
+
+
+@pytest.fixture
+def client(desk):
+    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+
+
+@pytest.fixture
+def hps(desk):
+    """A short package whose HPS is ready to issue."""
+    desk.begin(load_short_case(), "Staf")
+
+
+@pytest.fixture(scope="session")
+def appointed_store(tmp_path_factory):
+    with borrow_office(tmp_path_factory) as office, pytest.MonkeyPatch.context() as patch:
+        desk, case = staff_office(office, patch), load_tender()
+        del case["fakta"]["administrasi_sesuai"]
+        desk.begin(case, "Staf")
+        issue_until(desk, "sppbj")
+        return (office.folder / STORE).read_bytes()
+
+
+@pytest.fixture
+def contract(appointed_store, desk):
+    """A tender that is issued as far as its SPPBJ."""
+    restore_store(desk.office().folder, appointed_store)

@@ -1,0 +1,36 @@
+"""What reviewers and staff do with package 1."""
+
+from tests.documents.reading_word import whole_text
+from tests.reviewer import Draft
+
+COPIES = ("2 (dua) rangkap", "3 (tiga) rangkap")
+DAYS = ("selama <90 (sembilan puluh)>", "120 (seratus dua puluh)")
+HEADING = {"semula": "Sumber Data", "menjadi": "Sumber Harga"}  # of the HPS
+REWORDED = {"isian.hps.ubah_kata": [HEADING]}
+
+
+def read(desk, paper, number=1, **options):
+    return " ".join(whole_text(desk.download(number, paper, **options)).split())
+
+
+def sign(desk, *papers, agreed=True, who="Sari"):
+    return desk.sign(1, who, desk.review(1, papers).seal, agreed=agreed, note="Sudah dibaca", only=papers)
+
+
+def propose(desk, paper, words, new):
+    draft = Draft(desk.download(1, paper, draft=True)).edit(words, new)
+    (point,) = desk.remarks.upload(1, "Sari", "draf.docx", draft.save())[1]
+    return point
+
+
+def reword(desk, paper="hps", words=HEADING["semula"], new=HEADING["menjadi"]):
+    return desk.remarks.accept(1, "Sari", propose(desk, paper, words, new).id)
+
+
+def issue_until(desk, last):
+    names = list(desk.package(1).produced)
+    return desk.paper_sets.issue(1, "Staf", names[: names.index(last) + 1])
+
+
+def list_warnings(paper, code):
+    return [warning.pesan for warning in paper.peringatan if warning.kode == code]
