@@ -228,7 +228,7 @@ def test_an_added_paper_inherits_nothing(desk):
     desk.drafts.add(1, "Staf", "daftar-hadir")
     reword(desk, "daftar-hadir", "DAFTAR <HADIR>", "PESERTA")
     sign(desk, "daftar-hadir")
-    desk.fill(1, "Staf", {"isian.daftar-hadir[2].acara": "Rapat kedua"})
+    desk.drafts.add(1, "Staf", "daftar-hadir.2")
     assert "DAFTAR PESERTA" not in read(desk, "daftar-hadir.2")
     review = desk.review(1, ["daftar-hadir"])
     assert [paper.state for paper in review.by_paper.values()] == ["disetujui", "belum-ditinjau"]

@@ -68,19 +68,24 @@ def test_the_issued_contract_is_the_approved_one(browser, tmp_path):  # noqa: F8
         expect(lawyer.locator(".banding ins")).to_contain_text(["120 (seratus dua", CLAUSE])
         inspect(lawyer, tmp_path / "banding")
         lawyer.get_by_role("button", name="Setujui").click()
+        lawyer.get_by_role("heading", name="Sudah disetujui").wait_for()
         approved = read_contract(desk)
 
-        staff.goto("/paket/2/tahap?hanya=kontrak&periksa=1")
+        staff.goto("/paket/2/tahap?hanya=kontrak")
+        staff.get_by_label("Apa yang dibeli").select_option("barang biasa")
+        staff.get_by_role("button", name="Periksa dan terbitkan").click()
+        staff.locator("#periksa").wait_for()
         expect(staff.locator(".putusan-hukum")).to_contain_text("Disetujui Sari")
         inspect(staff, tmp_path / "terbit")
         staff.get_by_role("button", name="Terbitkan").click()
+        staff.locator("#periksa").wait_for(state="detached")
         assert desk.verify(desk.download(2, "kontrak")).catatan_kantor == "terbit"
         assert read_contract(desk) == approved
         for words in (DAYS[1], COPIES[1], CLAUSE):
             assert words in approved
 
         account = {"bank": "Bank Contoh", "nomor": "000111"}
-        desk.fill(2, "Budi", {"isian.ba-pembayaran.tagihan": "15/TAG/2020", "penyedia[1].rekening": account})
+        desk.fill(2, "Budi", {"isian.ba-pembayaran.tagihan": "15/TAG/2020", "isian.kontrak.rekening": account})
         desk.paper_sets.issue(2, "Budi", ["spp", "ba-pemeriksaan-hasil.1", "ba-pemeriksaan-hasil.2", "bast"])
         desk.issue(2, "Budi", "ba-pembayaran")
         lawyer.reload()
