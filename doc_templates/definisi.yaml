@@ -34,11 +34,11 @@ pejabat:
 naskah:
   kalimat_tetap: # `ubah_kata` tidak mengubah, dan tidak menambahkan, kalimat yang memuat kata-kata ini
     keputusan: [dengan ini menetapkan, menetapkan …, sebagai pemenang, sebagai calon pemenang, ditunjuk sebagai, menunjuk …, kami nyatakan,
-      dinyatakan gagal, dinyatakan batal, dinyatakan lulus, dinyatakan gugur, dinyatakan sesuai, dinyatakan lengkap, dinyatakan kritis,
+      dinyatakan gagal, dinyatakan batal, dinyatakan lulus, dinyatakan gugur, dinyatakan sesuai, dinyatakan lengkap,
       dinyatakan diterima, dinyatakan ditolak, dinyatakan benar, dinyatakan selesai, dinyatakan memenuhi,
       dinyatakan tidak lulus, dinyatakan tidak sesuai, dinyatakan tidak lengkap, dinyatakan tidak benar, dinyatakan tidak memenuhi,
       # penetapan
-      … menetapkan, "…, menetapkan", menetapkan metode, hps ini ditetapkan, nilai hps yang ditetapkan, program mutu disetujui,
+      … menetapkan, "…, menetapkan", menetapkan metode, … ini ditetapkan, nilai hps yang ditetapkan, program mutu disetujui,
       # hasil pemilihan
       menyatakan gagal, menyatakan hasil, menolak hasil pemilihan, mengumumkan pemenang, mengumumkan hasil, pemenang pemilihan tersebut,
       pemenang cadangan, penyedia yang ditetapkan, penawaran yang gugur, tidak gugur, "… penawaran, yang lulus", dievaluasi dan tidak sesuai,
@@ -46,10 +46,11 @@ naskah:
       sepakat melaksanakan serah terima, menerima dari pihak kesatu, menerima dari penyedia, menerimanya dalam keadaan, menerimanya beserta,
       telah memeriksa dan menerima, menyatakannya sesuai, yang diterima sampai dengan pemeriksaan,
       # pemutusan dan sanksi
-      kami memutus, berencana memutus, telah diputus, untuk dikenai sanksi daftar hitam, sanksi daftar hitam selama …]
+      sehingga dinyatakan kritis, kritis dan ditindaklanjuti,
+      kami memutus, berencana memutus, telah diputus, diusulkan kepada … untuk dikenai, sanksi daftar hitam selama …]
     keputusan_utuh: [memenuhi, tidak memenuhi, lulus, tidak lulus, gugur, pemenang, calon pemenang, peserta yang lulus] # bila hanya itu isinya
     # Tetap dapat diubah, meskipun berada dalam bagian yang dipilih suatu keputusan.
-    biasa: [demikian laporan, demikian materi, pembayaran dilakukan setelah, tidak tercapai mufakat, selanjutnya disebut, dana dibayarkan,
+    biasa: [demikian laporan, demikian materi, demikian undangan, pembayaran dilakukan setelah, tidak tercapai mufakat, selanjutnya disebut, dana dibayarkan,
       disetor kembali, menyampaikan jawaban sebagai berikut, diselesaikan paling lambat, berlaku sampai dengan serah terima,
       berita acara ini dilampiri, menurut jadwal berikut, menyepakati perhitungan pembayaran, diarsipkan pada, kami mengharapkan]
     pajak: [termasuk ppn, termasuk pajak, seluruh pajak, semua pajak, segala pajak, sebelum ppn, sebelum pajak,

@@ -29,7 +29,7 @@ def find_refusal(sample, paper, old, new):
 @pytest.mark.parametrize(
     ("sample", "paper", "words", "reason"),
     [
-        (TENDER, "hps", "HPS ini ditetapkan", "keputusan"),
+        (TENDER, "hps", "ini ditetapkan", "keputusan"),
         (TENDER, "adendum", "menetapkan Adendum", "keputusan"),
         (TENDER, "bahp", "yang lulus evaluasi", "keputusan"),
         (TENDER, "bahp", "Calon Pemenang", "keputusan"),
