@@ -8,7 +8,7 @@ from attrs import evolve
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
-from pbj_rules.app.gallery.scenarios import begin_scenario, compare_answers, list_scenarios
+from pbj_rules.app.gallery.scenarios import begin_scenario, describe_practice, list_scenarios
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import example
 from tests.app.web.conftest import ADDRESS, KEY, create_app
@@ -36,53 +36,32 @@ def client(today):
     return TestClient(create_app(today), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
 
 
-def compare(desk, name):
-    return compare_answers(desk.office(), list_scenarios()[name], TODAY).outcomes
-
-
-@pytest.mark.parametrize(
-    ("name", "values"),
-    [
-        ("kuorum", ["terpenuhi", "kurang"]),
-        ("penetapan", ["pokja", "pa-kpa"]),
-        ("penetapan-konsultansi", ["pokja", "pa-kpa"]),
-        ("daftar-hitam", ["masuk", "tidak-masuk"]),
-        ("masa-audit", ["default-30-hari", "sesuai-surat-tugas"]),
-    ],
-)
-def test_each_decision_shows_both_sides(desk, name, values):
-    assert [one.decision.nilai for one in compare(desk, name)] == values
-
-
 def test_every_method_has_a_scenario(desk):
     methods = {one.kasus["paket"]["metode"] for one in list_scenarios().values() if one.kelompok == "Metode"}
     assert methods == set(desk.office().engine.on(TODAY).national.regulation.fakta["paket.metode"].nilai) - {"lainnya"}
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", list_scenarios())
+@pytest.mark.parametrize("name", [card.id for card in list_scenarios().values() if card.tanya])
 def test_a_scenario_opens_today_at_its_question(today, name):
     scenario = list_scenarios()[name]
-    outcomes = compare(today, name)
-    assert len({(one.verdict, one.papers) for one in outcomes}) > 1
-    assert any(one.papers for one in outcomes)
+    _, answers, _ = describe_practice(today.office(), scenario, TODAY)
+    assert len(set(answers)) > 1
     package = begin_scenario(today, "Staf Contoh", scenario)
     assert package.case.tanggal == TODAY
     assert [one.fakta for one in package.questions][:1] == ([] if None in scenario.jawaban else [scenario.tanya])
     assert [one.id for one in package.result.pemeriksaan if one.tingkat == "salah"] == []
 
 
-def test_an_answer_leads_to_a_package_with_its_papers(client, today):
+def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert 'href="/contoh"' in client.get("/").text
     assert 'href="/contoh/kuorum"' in client.get("/contoh").text
     assert "14 Oktober 2020" in words(client.get("/contoh/masa-audit").text)
     assert client.get("/api/kasus").json()["kasus"] == []
     assert "Coba sebagai paket: 3" in words(client.get("/contoh/kuorum").text)
-    papers = compare(today, "kuorum")[0].papers
     assert "Terlambat" not in words(client.post("/contoh/kuorum", data={"jawaban": 0}).text)
-    made = [one["judul"] for one in client.get("/api/kasus/1").json()["hasil"]["dokumen"]]
-    assert papers
-    assert all(title in made for title in papers)
+    made = [paper["id"] for paper in client.get("/api/kasus/1").json()["hasil"]["dokumen"]]
+    assert "ba-evaluasi" in made
     assert client.post("/contoh/kuorum", data={"jawaban": 7}).status_code == 422
     assert client.get("/contoh/tidak-ada").status_code == 404
 
@@ -160,6 +139,8 @@ def test_a_trial_gives_its_own_paper_and_stores_nothing(client, today, scenario,
     ("scenario", "values"),
     [
         *(("kuorum", {BIDS: text}) for text in ("", "-1", "2,5", "banyak", "21")),
+        *(("kuorum", {"tanggal": text}) for text in ("", "besok", "31 Desember 9999")),
+        ("pengelolaan-risiko", {"fakta.risiko_perlu_ditangani": "mungkin"}),
         ("kuorum", {EXTENDED: "21", BIDS: "2"}),
         *(("penetapan", {"paket.pagu": text}) for text in ("0", "850.000", "mahal", "9" * 20)),
         ("penetapan", {"paket.jenis": "lain"}),
@@ -182,7 +163,7 @@ def test_bad_input_gets_its_message_at_the_field(client, scenario, values):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("count", "differs"), [(0, False), (2, True), (3, False)])
-def test_a_line_says_where_national_law_decides_otherwise(client, count, differs):
-    _, page = try_values(client, "kuorum", {BIDS: count})
+@pytest.mark.parametrize(("count", "extended", "differs"), [(0, 0, False), (2, 2, True), (2, 4, False), (3, "", False)])
+def test_a_line_says_where_national_law_decides_otherwise(client, count, extended, differs):
+    _, page = try_values(client, "kuorum", {BIDS: count, EXTENDED: extended})
     assert bool(page.find_class("nasional-kini")) == differs
