@@ -29,6 +29,8 @@ dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, sepe
   - isian.ba-pembayaran.tahun_beban
   - isian.tanda-terima-surat.penyerah # menurut baris 1, auditor sendiri yang mengajukan suratnya
   - isian.kontrak.nilai
+  - isian.spk.bahpl
+  - isian.spk.undangan
   - isian.ba-uang-muka.nilai
   - isian.ba-pembayaran.persen
   - isian.ba-pemeriksaan-termin.pekerjaan.uraian
@@ -84,8 +86,18 @@ tenggat:
   - isian.*_hari
   - isian.*.tahapan
   - isian.*.jadwal
+  - isian.*.pukul
+  - isian.*_pukul
+  - isian.*.sanggah_akhir
+  - isian.*.berakhir
+  - isian.*.selesai_baru
+  - isian.*.jaminan_baru
+  - isian.*.rencana_tanda_tangan
+  - isian.*.cacat_mutu_bulan
+  - fakta.*_selesai
 pihak:
   - penyedia.nama
   - penyedia.wakil.nama
   - pejabat.*.nama
   - "*.rekening.nomor"
+  - "*.rekening_baru.nomor"

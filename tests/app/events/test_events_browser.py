@@ -22,7 +22,7 @@ def page(browser, desk):  # noqa: F811
 
 
 def issue_shown(clerk):
-    """Send the form again if it comes back with totals to look at."""
+    """Send the form again if it asks for more."""
     while not clerk.page.locator("#terbit").count():
         clerk.fill_stage()
         clerk.issue_stage()

@@ -45,7 +45,9 @@ def test_the_page_issues_no_evaluation_until_every_bidder_has_a_result(desk, cli
     screen = open_stage(client)
     assert "Gugur pada tahap kualifikasi: Sedang dikenai sanksi daftar hitam" in screen.text
     screen = screen.send()
-    assert "Pilih lulus atau gugur untuk setiap peserta" in screen.text
+    assert "Pilih lulus atau gugur" in screen.text
+    assert screen.page.xpath("//*[@aria-invalid]/@name") == screen.page.xpath("//*[@aria-required]/@name")
+    assert screen.page.get_element_by_id("penyedia[1].penawaran.memenuhi").get("aria-invalid")
     assert not desk.package(1).left
     screen = screen.send("simpan", RESULTS).send()
     assert screen.has("terbit"), screen.text

@@ -217,7 +217,8 @@ def test_only_a_person_must_choose_the_kind_of_spending(route, work, capsys):
     else:
         said = getattr(work, f"by_{route}")(number, False, *([capsys] if route == "command" else []))
     is_person = route.endswith("page")
-    assert ("Pilih dahulu apa yang dibeli" in said) == is_person
+    request = "apa yang dibeli: Pilih dahulu" if route == "stage_page" else "Pilih dahulu apa yang dibeli"
+    assert (request in said) == is_person
     assert work.has_issued(number) != is_person
     assert bool(work.office.store.numbers()) != is_person
 

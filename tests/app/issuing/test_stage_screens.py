@@ -49,7 +49,21 @@ class Screen:
     def read(self, name):
         return dict(self.page.get_element_by_id("tahap").form_values()).get(name)
 
+    def check(self, typed=()):
+        """Press the form's main button."""
+        return self.post("terbitkan", typed, "periksa")
+
     def send(self, button="terbitkan", typed=(), value=""):
+        """Press a button. By default issue, through the check page."""
+        if button != "terbitkan" or self.has("periksa"):
+            return self.post(button, typed, value)
+        answer = self.check(typed)
+        if answer.status != 200 or not answer.has("periksa"):
+            return answer
+        consent = {name: text for name, text in dict(typed).items() if name in ("pasti", "alasan_terbit")}
+        return answer.post(button, consent)
+
+    def post(self, button, typed=(), value=""):
         form, fields = self.page.get_element_by_id("tahap"), {}
         for name, text in form.form_values():
             fields.setdefault(name, []).append(text)
@@ -133,8 +147,8 @@ def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, scree
 
 
 def test_a_value_that_changes_proposals_is_saved_and_shown_first(desk, screen):  # noqa: F811
-    again = screen.send(typed={"penyedia[1].pkp": "tidak", "dulu": "penyedia[1].pkp=ya"})
-    assert "belum Anda lihat" in again.text
+    again = screen.send("simpan").post("terbitkan", {"penyedia[1].pkp": "tidak", "dulu": "penyedia[1].pkp=ya"})
+    assert again.has("periksa"), again.text
     assert not desk.package(1).left
     assert desk.package(1).stored.file["penyedia"][0]["pkp"] is False
 
@@ -173,7 +187,8 @@ def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program)
     desk.begin(file, WHO)
     screen = open_stage(program)
     (key,) = screen.page.xpath("//select[@name='pihak:penyedia[1]']/option[2]/@value")
-    assert screen.send(typed={"pihak:penyedia[1]": key}).read("penyedia[1].nama") == file["penyedia"][0]["nama"]
+    copied = screen.post("terbitkan", {"pihak:penyedia[1]": key})
+    assert copied.send("simpan").read("penyedia[1].nama") == file["penyedia"][0]["nama"]
     assert not desk.package(1).left
 
 

@@ -11,14 +11,15 @@ class StageClerk(Clerk):
     """Issues whatever the package has reached before answering its next question.
 
     ``values`` may hold a whole table as ``tempel:PLACE``. ``corrections``: what replaces a proposal, by place.
-    ``clicks`` counts links and buttons. ``shown``: the guesses on the screens from which papers were issued.
-    ``computed``: their other proposals, which are folded away.
+    ``clicks`` counts links and buttons. ``shown``: the guesses on the check pages.
+    ``refusals``: what each refusal said. ``checks`` counts the check pages; each must issue at the first press.
     """
 
     def __init__(self, page, values, answers, corrections=()):
         super().__init__(page, values, answers)
-        self.corrections, self.shown, self.computed = dict(corrections), set(), set()
-        self.clicks = self.loads = 0
+        self.corrections, self.shown = dict(corrections), set()
+        self.clicks = self.loads = self.checks = 0
+        self.refusals = []
         self._sent = ""
         page.on("load", self._count_load)
 
@@ -30,7 +31,7 @@ class StageClerk(Clerk):
         super().follow(control)
 
     def work(self, look=lambda: None):
-        """``look`` is called on each screen with papers, before it is sent."""
+        """``look`` is called on each form and check page, before it is sent."""
         for _ in range(40):
             if not self.take_step(look):
                 return
@@ -42,7 +43,7 @@ class StageClerk(Clerk):
         if page.locator("#tahap").count():
             self.fill_stage()
             look()
-            self.issue_stage()
+            self.issue_stage(look)
         elif (link := page.get_by_role("link", name="Isi dan terbitkan bersama")).count():
             self.follow(link)
         elif page.locator("#pertanyaan").count():
@@ -62,9 +63,13 @@ class StageClerk(Clerk):
         self.fill_results()
         for place in [*self.corrections]:
             if (field := page.locator(f'#usulan [name="{place}"]')).count():
+                self.unfold(field)
                 self.enter(field, place, self.corrections.pop(place))
-        if (box := page.locator('[name="pasti"]:not(:checked)')).count():
-            self.enter(box, "pasti", True)
+
+    def unfold(self, field):
+        if not field.is_visible():
+            self.clicks += 1
+            field.locator("xpath=ancestor::details/summary").click()
 
     def fill_results(self):
         """Pass each bidder that has no result, unless ``values`` says otherwise by exact place."""
@@ -74,16 +79,26 @@ class StageClerk(Clerk):
             if value and not field.input_value():
                 self.enter(field, place, value)
 
-    def issue_stage(self):
+    def issue_stage(self, look=lambda: None):
+        """Send the form, and issue if that leads to the check page."""
         page = self.page
-        shown = list_places(page.content(), "usulan")
-        computed = list_places(page.content(), "hitungan")
-        papers = page.locator('[name="naskah"]:checked').evaluate_all("boxes => boxes.map(box => box.value)")
         sent = page.locator("#tahap").evaluate("form => new URLSearchParams(new FormData(form)).toString()")
         assert sent != self._sent, page.locator("main").inner_text()
         self._sent = sent
+        self.follow(page.get_by_role("button", name="Periksa dan terbitkan"))
+        self.refusals += page.get_by_role("alert").all_inner_texts()
+        if page.locator("#periksa").count():
+            self.checks += 1
+            look()
+            self._confirm()
+
+    def _confirm(self):
+        page = self.page
+        shown = list_places(page.content(), "usulan")
+        papers = page.locator('[name="naskah"]').evaluate_all("fields => fields.map(field => field.value)")
+        if (box := page.locator('[name="pasti"]:not(:checked)')).count():
+            self.enter(box, "pasti", True)
         self.follow(page.get_by_role("button", name="Terbitkan bersama"))
-        if page.locator("#terbit").count():
-            self.shown.update(shown)
-            self.computed.update(computed)
-            self.issued += papers
+        assert page.locator("#terbit").count(), page.locator("main").inner_text()
+        self.shown.update(shown)
+        self.issued += papers

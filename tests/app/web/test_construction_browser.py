@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
+from lxml.html import fromstring
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
@@ -14,6 +15,7 @@ from tests.app.web import test_tender_browser as tender
 from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.conftest import KEY
 from tests.app.web.new_office import UNIT, set_up_office
+from tests.app.web.pages import list_places
 from tests.app.web.stage_clerk import StageClerk
 from tests.app.web.test_browser import browser, photograph  # noqa: F401
 
@@ -175,7 +177,7 @@ class SiteClerk(Clerk):
                         self.follow(unfold(add))
                 for cell, text in cells.items():
                     self.enter(unfold(page.locator(f'[name="{cell}"]')), cell, text)
-        self.click("button", "Simpan dan periksa")
+        self.click("button", "Simpan")
         expect(page.locator("main")).to_contain_text("Tersimpan.")
         page.goto(paper)
 
@@ -283,7 +285,15 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
         clerk.clicks += 1  # the link to the form
         clerk.choose_method("pengadaan-langsung")
 
+        guessed, computed = set(), set()
+
         def look():
+            if page.locator("#periksa").count():
+                form = page.request.get(page.locator("a.kembali").get_attribute("href")).text()
+                computed.update(list_places(form, "hitungan"))
+                for places in fromstring(form).xpath("//@data-usulan"):
+                    assert places.split()[0] in list_places(page.content(), "usulan")  # a table has one line
+                    guessed.update(places.split())
             if not clerk.issued and not page.get_by_role("alert").count():
                 check_screen(page, tmp_path / "tahap")
 
@@ -295,7 +305,7 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
     papers = desk.package(1).papers
     assert {one.id for one in papers if one.keadaan == "terbit"} == set(clerk.issued) == {one.id for one in papers}
     confirmed = {place for one in papers for place in one.usulan}
-    listed = clerk.shown | clerk.computed
+    listed = clerk.shown | guessed | computed
     assert {place.rpartition("[")[0] for place in confirmed - listed} <= listed  # cells of a shown table
     assert "Rp179.442." in tender.read_text(desk.download(1, "hps"))
     payment = tender.read_text(desk.download(1, "ba-pembayaran"))

@@ -44,6 +44,7 @@ def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(brows
         clerk.work()
         assert {"survei-harga", "undangan-langsung", "ba-hasil-langsung", "spk", "bast"} <= set(clerk.issued)
         assert clerk.issued[-1] == "ba-pembayaran"
+        assert (clerk.refusals, clerk.checks) == ([], 7)
         assert len(clerk.typed) <= 45, " ".join(clerk.typed)
         clerk.follow(page.locator("#terbit li a").last)
         expect(page.locator("#lembar")).to_contain_text("Rp128.760.000,00")

@@ -117,6 +117,13 @@ def test_a_letterhead_may_have_no_emblem(profile: dict[str, Any], tmp_path: Path
     made = render(full_case("auditor"), by=Profile.from_file(saved(profile, tmp_path), SHIPPED))
     content = paper(made, "surat-info-akun").content
     assert not list(body_of(content).iter("{*}drawing"))
+    letterhead = body_of(content).find(".//{*}tbl")
+    (cell,) = letterhead.iter("{*}tc")
+    (column,) = letterhead.iter("{*}gridCol")
+    assert profile["kop"]["nama"] in "".join(cell.itertext())
+    with_emblem = body_of(paper(render(full_case("auditor")), "surat-info-akun").content).find(".//{*}tbl")
+    widths = [int(part.values()[0]) for part in with_emblem.iter("{*}gridCol")]
+    assert int(column.values()[0]) == sum(widths)
 
 
 def test_a_wrong_profile_is_refused_with_every_fault(profile: dict[str, Any], tmp_path: Path) -> None:

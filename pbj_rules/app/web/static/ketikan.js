@@ -47,6 +47,7 @@
       document.querySelector("main").replaceWith(fresh.querySelector("main"));
       announce(findForm());
       keep(findForm());
+      reveal();
     } finally {
       form.inert = false;
     }

@@ -163,7 +163,8 @@ def test_a_colleagues_edit_is_shown_before_issuing(desk, program):
     desk.fill(1, OTHER, {"paket.lokasi": "Gudang"})
     held = screen.send(typed={"paket.nama": "Nama Baru"})
     assert (held.status, read(desk, "paket.nama"), len(desk.package(1).left)) == (409, "Nama Baru", 0)
-    assert OTHER in read_alert(held)
+    assert held.has("periksa")
+    assert f"berubah oleh {OTHER}" in held.text
     assert held.send().has("terbit")
 
 

@@ -22,8 +22,8 @@ def test_a_copy_leaves_the_applicant_behind(desk):
 
 def test_a_date_that_changes_the_decision_is_shown_before_issuing(desk, program):
     desk.begin(with_values(load_sample("mulai/daftar-hitam-ditolak"), {"daftar_hitam[1].selesai": "2020-09-21"}), WHO)
-    held = open_form(program).send(typed={"isian.hasil-daftar-hitam.tanggal": "22/9/2020"})
-    assert "mengubah keputusan" in read_alert(held)
+    held = open_form(program).post("terbitkan", {"isian.hasil-daftar-hitam.tanggal": "22/9/2020"})
+    assert "mengubah keputusan" in held.text
     assert not desk.package(1).left
 
 

@@ -6,12 +6,14 @@ import pytest
 from attrs import evolve
 from playwright.sync_api import expect
 
-from tests.app.packages_in_work import WHO
+from tests.app.packages_in_work import PURCHASE as PURCHASE_SAMPLE
+from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.web.forms import load_bidders
 from tests.app.web.test_browser import browser  # noqa: F401
+from tests.app.web.test_construction_browser import unfold
 from tests.app.web.test_separation_browser import check_screen
 from tests.app.web.test_tender_browser import serve
-from tests.app.web.workflow.test_purchases import FIRST, row
+from tests.app.web.workflow.test_purchases import FIRST, plan, row
 from tests.staff import PASSWORD, staff_office
 
 pytestmark = pytest.mark.needs("Chromium")
@@ -27,7 +29,7 @@ HOURS, MARK = "isian.bapp.waktu", "Ketikan saya"
 STAGE = Form(
     "/paket/1/tahap?hanya=bapp",
     {HOURS: MARK, "tempel:isian.bapp.tanya_jawab": "PT Contoh 1\tKapan?\tBesok"},
-    "Simpan dan periksa",
+    "Simpan",
 )
 PURCHASE = Form(
     "/belanja",
@@ -79,7 +81,7 @@ def sign_in(page, login):
 
 def type_in(page, typed):
     for name, text in typed.items():
-        control = page.locator(f'[name="{name}"]')
+        control = unfold(page.locator(f'[name="{name}"]'))
         if control.evaluate("one => one.tagName") == "SELECT":
             control.select_option(text)
         else:
@@ -182,3 +184,28 @@ def test_restored_typing_follows_its_bidder(desk, open_page):
     desk.fill(1, "Rekan", {"penyedia[1]": None})
     page.reload()
     check_restored(page, {"penyedia[1].penawaran.gugur": MARK, "penyedia[2].penawaran.gugur": ""})
+
+
+def test_typing_stays_with_its_plan_line(desk, open_page):
+    first = plan(desk, 9_000_000)
+    file = desk.package(first).stored.file
+    second = desk.begin(file | {"kasus": "kedua", "paket": file["paket"] | {"kode_rup": "71000002"}}, WHO).id
+    page, typed = open_page("ppk", f"/belanja?rencana={first}"), {"penyedia[1].nama": MARK}
+    type_in(page, typed)
+    page.goto(f"/belanja?rencana={second}")
+    assert read_fields(page)["rencana"] == str(second)
+    assert MARK not in read_fields(page).values()
+    page.goto(f"/belanja?rencana={first}")
+    check_restored(page, typed | {"rencana": str(first)})
+
+
+def test_typing_stays_with_its_papers(desk, open_page):
+    desk.begin(load_unnumbered(PURCHASE_SAMPLE), WHO)
+    page, typed = open_page("ppk", "/paket/2/tahap"), {"penyedia[1].nama": MARK}
+    type_in(page, typed)
+    page.goto("/paket/2/tahap?hanya=nota-pesanan")
+    assert MARK not in read_fields(page).values()
+    type_in(page, typed)
+    page.reload()
+    check_restored(page, typed)
+    expect(page.locator('[name="naskah"]:checked')).to_have_value("nota-pesanan")

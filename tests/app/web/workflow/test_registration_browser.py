@@ -39,6 +39,7 @@ class Registrar(StageClerk):
         while self.page.locator("#pertanyaan").count():
             self.answer_question()
         self.work(look)
+        assert (self.refusals, self.checks) == ([], 1)
 
     def click(self, control):
         self.clicks += 1
@@ -65,13 +66,13 @@ def look_at(page, folder):  # noqa: F811
         check_screen(page, folder / f"{'formulir' if '/tahap' in page.url else 'paket'}-{width}.png")
 
 
-def test_a_second_auditor_takes_at_most_8_clicks_and_15_fields(page):  # noqa: F811
+def test_a_second_auditor_takes_at_most_9_clicks_and_15_fields(page):  # noqa: F811
     for name in ("Auditor Satu", "Auditor Dua"):
         numbers = {"*tugas-audit.nomor": f"ST/{name}", "*.nomor": f"700/{name}"}
         clerk = Registrar(page, numbers | VALUES, ANSWERS)
         clerk.register("registrasi-auditor", name)
     assert "surat-info-akun" in clerk.issued
-    assert clerk.clicks <= 8
+    assert clerk.clicks <= 9
     assert len(clerk.typed) <= 15, clerk.typed
 
 

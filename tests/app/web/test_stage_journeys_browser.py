@@ -1,0 +1,53 @@
+"""In Chromium: lawful packages go through the stage form to their last papers, without a refusal."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from tests.app.web import test_tender_browser as tender
+from tests.app.web.stage_clerk import StageClerk
+from tests.app.web.test_browser import browser  # noqa: F401
+from tests.app.web.test_purchase_browser import CATALOGUE_VALUES, page  # noqa: F401
+
+pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
+
+BIDDERS = "\n".join(map("\t".join, (("Nama", "Harga penawaran"), *tender.BIDDERS)))
+TENDER_VALUES = tender.VALUES | {
+    "tempel:penyedia": BIDDERS,
+    "*.penawaran.tanggal": "2/2/2027",
+    "*.permohonan_tanggal": "12/4/2027",
+    "*.alamat": "Jalan Pinus 5, Sukarimba",
+}
+
+
+class TenderClerk(StageClerk):
+    """Answers by the fact's name, and otherwise accepts the proposed answer."""
+
+    def answer_question(self):
+        form = self.page.locator('form[action$="/jawaban"]')
+        answer = tender.ANSWERS.get(form.locator('[name="fakta"]').input_value())
+        if answer is None:
+            self.follow(form.locator("button.utama"))
+            return
+        self.answers = {"": answer}
+        super().answer_question()
+
+
+@pytest.mark.clock(datetime(2027, 6, 30, 9, tzinfo=UTC))  # the clerk records work that is finished
+def test_a_tender_reaches_payment(page):  # noqa: F811
+    clerk = TenderClerk(page, TENDER_VALUES, {})
+    clerk.begin(tender.PACKAGE | {"Tanggal mulai": "4/1/2027"})
+    clerk.choose_method("tender")
+    clerk.work()
+    assert clerk.issued[-1] == "ba-pembayaran"
+    assert clerk.refusals == []
+
+
+def test_an_order_reaches_payment(page):  # noqa: F811
+    values = {"*].jumlah": "", "*.kuantitas": "100", "*.satuan": "rim"} | CATALOGUE_VALUES
+    clerk = StageClerk(page, values, {"katalog elektronik": "tersedia", "?": "ya"})
+    clerk.begin({"Nama paket": "Kertas", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": "350 juta"})
+    clerk.choose_method("e-purchasing")
+    clerk.work()
+    assert clerk.issued[-1] == "ba-pembayaran"
+    assert clerk.refusals == []
