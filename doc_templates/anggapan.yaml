@@ -29,6 +29,7 @@ dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, sepe
   - isian.ba-pembayaran.tahun_beban
   - isian.tanda-terima-surat.penyerah # menurut baris 1, auditor sendiri yang mengajukan suratnya
   - isian.kontrak.nilai
+  - isian.kontrak.selesai # tanggal mulai ditambah masanya
   - isian.spk.bahpl
   - isian.spk.undangan
   - isian.ba-uang-muka.nilai
@@ -85,7 +86,6 @@ tenggat:
   - isian.*_sampai
   - isian.*_hari
   - isian.*.tahapan
-  - isian.*.jadwal
   - isian.*.pukul
   - isian.*_pukul
   - isian.*.sanggah_akhir

@@ -12,11 +12,15 @@ from tests.app.web.test_purchase_browser import CATALOGUE_VALUES, page  # noqa: 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 
 BIDDERS = "\n".join(map("\t".join, (("Nama", "Harga penawaran"), *tender.BIDDERS)))
-TENDER_VALUES = tender.VALUES | {
+TENDER_VALUES = {
+    "penyedia[2].wakil.nama": "Joko Bayu",
+    "penyedia[3].wakil.nama": "Kiki Candra",
+    **tender.VALUES,
     "tempel:penyedia": BIDDERS,
-    "*.penawaran.tanggal": "2/2/2027",
+    "*.penawaran.tanggal": "9/2/2027",
     "*.permohonan_tanggal": "12/4/2027",
-    "*.alamat": "Jalan Pinus 5, Sukarimba",
+    "penyedia[2].alamat": "Jalan Damar 5, Sukarimba",
+    "penyedia[3].alamat": "Jalan Ulin 7, Sukarimba",
 }
 
 

@@ -20,6 +20,7 @@ AUDITOR = {
     "*tugas-audit.nomor": "094/8",
     "*.nomor": "700/5",
     "*.admin_pbj.nama": "Petugas Uji",
+    "*.penerima.nama": "Petugas Uji",
     "*": "Uji",
 }
 DIRECT = {
@@ -43,9 +44,9 @@ def open_page(client, address):
     return Screen(client, client.get(address))
 
 
-def begin_auditor(desk, **more):
+def begin_auditor(desk):
     facts = {"berkas_lengkap": True, "sudah_pelatihan": True}
-    desk.begin({"kasus": "uji", "sop": "registrasi-auditor", "tanggal": "2020-04-01", "fakta": facts} | more, WHO)
+    desk.begin({"kasus": "uji", "sop": "registrasi-auditor", "tanggal": "2020-04-01", "fakta": facts}, WHO)
 
 
 def fill_auditor(form):
@@ -77,8 +78,9 @@ def test_a_copy_of_the_receiving_clerks_name_is_no_guess(desk, program):
     desk.settings.edit(lambda profile: profile["pejabat"].pop("admin_pbj"))
     begin_auditor(desk)
     form = open_form(program)
-    assert form.has("pejabat.admin_pbj.nama")
-    checked = form.check(fill_auditor(form))
+    typed = fill_auditor(form)
+    assert "Petugas Uji" in typed.values(), typed
+    checked = form.check(typed)
     assert (checked.has("periksa"), read_alert(checked)) == (True, "")
     assert not checked.page.xpath("//*[@data-usulan][contains(., 'Petugas Uji')]")
     assert not desk.package(1).left
@@ -135,7 +137,15 @@ def test_an_award_shows_no_reason_of_the_pa_and_no_unnamed_price(desk, program):
 def test_a_typed_schedule_is_among_the_deadlines(desk, program):
     desk.begin(load_sample("proses-utama/tender-jadwal-spse"), WHO)
     checked = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
-    assert "penawaran" in str(read_rows(checked, "Tenggat")).lower()
+    assert read_rows(checked, "Tenggat")["Tenggat pemasukan"].startswith("15 September 2026 pukul 08")
+
+
+def test_a_proposed_deadline_for_bids_is_changed_in_the_schedule(desk, program):
+    case = load_sample("proses-utama/tender-jadwal-spse")
+    desk.begin(case | {"isian": {"jadwal": {}}}, WHO)
+    checked = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
+    (link,) = checked.page.xpath("//li[div='Tenggat pemasukan']//@href")
+    assert open_page(program, link).has(link.partition("#")[2])
 
 
 def test_fields_that_follow_from_an_answer_are_the_next_step(desk, program):
@@ -160,7 +170,8 @@ def test_an_official_of_the_profile_is_changed_on_the_form(purchase, program):
     assert not changed.has("sisa")
 
 
-def test_an_address_opens_no_value_that_the_papers_do_not_print(purchase, program):
+@pytest.mark.usefixtures("purchase")
+def test_an_address_opens_no_value_that_the_papers_do_not_print(program):
     place = "isian.hps.rincian[1].harga_satuan"
     assert open_form(program, place=place).has(place)
     assert not open_form(program, "penilaian-katalog,bast-pembelian", place=place).has(place)
@@ -205,7 +216,7 @@ def test_a_clean_suppliers_paper_is_not_called_a_return(desk, program):
 
 
 def test_checks_that_cannot_run_are_not_named_by_their_ids(desk, program):
-    begin_direct(desk)
+    begin_direct(desk, penyedia=[{"nama": "CV Uji", "penawaran": {"harga": 111_000_000}}])
     form = open_form(program)
     assert form.page.xpath("//*[@id='tak-terperiksa']//a")
     assert "hps sebelum persetujuan rab" not in form.text

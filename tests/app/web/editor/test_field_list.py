@@ -35,7 +35,7 @@ def submit(client, page, values):
 
 def list_leaves(place, entries):
     for entry in entries:
-        if entry.name != "koreksi":  # begun on an issued paper: see test_papers.py
+        if entry.name not in ("koreksi", "ubah_kata"):  # begun on an issued paper, or by a reviewer's remark
             inner = f"{place}.{entry.name}"
             yield from list_leaves(inner, entry.columns) if entry.columns else [inner]
 

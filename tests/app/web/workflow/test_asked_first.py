@@ -71,7 +71,7 @@ def test_the_stage_form_issues_nothing_until_the_kind_is_chosen(desk, program):
     screen = open_stage(program, "?hanya=kuitansi")
     assert screen.page.xpath("//select/@name").count(KIND) == 1
     refused = screen.send(typed={KIND: ""})
-    assert "Pilih dahulu apa yang dibeli" in refused.text
+    assert "apa yang dibeli: Pilih dahulu" in refused.text
     assert list_issued(desk) == []
 
     refused.send(typed={KIND: "barang biasa"})
