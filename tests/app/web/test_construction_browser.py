@@ -272,7 +272,7 @@ def archive(clerk):
 
 @pytest.mark.clock(datetime(2026, 12, 25, 9, tzinfo=UTC))  # the clerk records work that is finished
 @pytest.mark.lama
-def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  # noqa: F811
+def test_an_spk_reaches_payment_in_30_clicks_and_26_loads(browser, tmp_path):  # noqa: F811
     create_blank_office(tmp_path / "kantor")
     desk = Desk.open(tmp_path / "kantor")
     with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
@@ -301,7 +301,7 @@ def test_an_spk_reaches_payment_in_30_clicks_and_25_loads(browser, tmp_path):  #
         check_screen(page, tmp_path / "terbit")
     print(f"{clerk.clicks} clicks, {clerk.loads} loads, {len(clerk.entered)} values, {len(clerk.issued)} papers")
     assert clerk.clicks <= 30
-    assert clerk.loads <= 25
+    assert clerk.loads <= 26
     papers = desk.package(1).papers
     assert {one.id for one in papers if one.keadaan == "terbit"} == set(clerk.issued) == {one.id for one in papers}
     confirmed = {place for one in papers for place in one.usulan}

@@ -25,25 +25,30 @@ TENDER_VALUES = {
 
 
 class TenderClerk(StageClerk):
-    """Answers by the fact's name, and otherwise accepts the proposed answer."""
+    """Answers by the fact's name, and otherwise says yes or accepts the proposed answer."""
 
     def answer_question(self):
         form = self.page.locator('form[action$="/jawaban"]')
         answer = tender.ANSWERS.get(form.locator('[name="fakta"]').input_value())
-        if answer is None:
+        if answer is None and not form.locator(".ya-tidak").count():
             self.follow(form.locator("button.utama"))
             return
-        self.answers = {"": answer}
+        self.answers = {"": answer or "ya"}
         super().answer_question()
 
 
 @pytest.mark.clock(datetime(2027, 6, 30, 9, tzinfo=UTC))  # the clerk records work that is finished
-def test_a_tender_reaches_payment(page):  # noqa: F811
+def test_a_tender_reaches_its_last_paper(page):  # noqa: F811
     clerk = TenderClerk(page, TENDER_VALUES, {})
     clerk.begin(tender.PACKAGE | {"Tanggal mulai": "4/1/2027"})
     clerk.choose_method("tender")
+    while "ba-pembayaran" not in clerk.issued:
+        assert clerk.take_step()
+    assert clerk.checks == 10
+    assert len(clerk.entered) <= 81
+    clerk.values |= {"*.ada": "ya", "*": "Contoh"}
     clerk.work()
-    assert clerk.issued[-1] == "ba-pembayaran"
+    assert "Tidak ada naskah yang menunggu terbit" in page.inner_text("main")
     assert clerk.refusals == []
 
 
@@ -54,4 +59,5 @@ def test_an_order_reaches_payment(page):  # noqa: F811
     clerk.choose_method("e-purchasing")
     clerk.work()
     assert clerk.issued[-1] == "ba-pembayaran"
-    assert clerk.refusals == []
+    assert (clerk.refusals, clerk.checks) == ([], 3)
+    assert len(clerk.entered) <= 44

@@ -84,7 +84,7 @@
   });
 
   sweep();
-  if (findForm() || location.pathname.endsWith("/jadwal")) reveal();
+  if (findForm()) reveal();
   const form = findForm();
   // Reload and Back must not send the form again.
   const sent = document.querySelector("form[data-ulang]");

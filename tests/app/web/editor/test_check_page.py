@@ -2,8 +2,9 @@
 
 import pytest
 
+from pbj_rules import Desk
 from tests.app.issuing.test_stage_screens import Screen
-from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered
 from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert, save
 from tests.app.web.places import KIND, find_value
 from tests.staff import UNIT
@@ -20,7 +21,6 @@ AUDITOR = {
     "*tugas-audit.nomor": "094/8",
     "*.nomor": "700/5",
     "*.admin_pbj.nama": "Petugas Uji",
-    "*.penerima.nama": "Petugas Uji",
     "*": "Uji",
 }
 DIRECT = {
@@ -73,9 +73,13 @@ def purchase(desk, program):
     return open_form(program)
 
 
-@pytest.mark.usefixtures("own_folder")
+@pytest.fixture
+def vacancy(own_folder):
+    Desk.open(own_folder).settings.edit(lambda profile: profile["pejabat"].pop("admin_pbj"))
+
+
+@pytest.mark.usefixtures("vacancy")
 def test_a_copy_of_the_receiving_clerks_name_is_no_guess(desk, program):
-    desk.settings.edit(lambda profile: profile["pejabat"].pop("admin_pbj"))
     begin_auditor(desk)
     form = open_form(program)
     typed = fill_auditor(form)
@@ -140,12 +144,13 @@ def test_a_typed_schedule_is_among_the_deadlines(desk, program):
     assert read_rows(checked, "Tenggat")["Tenggat pemasukan"].startswith("15 September 2026 pukul 08")
 
 
-def test_a_proposed_deadline_for_bids_is_changed_in_the_schedule(desk, program):
+def test_a_proposed_deadline_for_bids_is_changed_on_the_form(desk, program):
     case = load_sample("proses-utama/tender-jadwal-spse")
     desk.begin(case | {"isian": {"jadwal": {}}}, WHO)
     checked = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
     (link,) = checked.page.xpath("//li[div='Tenggat pemasukan']//@href")
-    assert open_page(program, link).has(link.partition("#")[2])
+    changed = open_page(program, link).check({link.partition("#")[2]: "20/10/2026"})
+    assert read_rows(changed, "Tenggat")["Tenggat pemasukan"].startswith("20 Oktober 2026")
 
 
 def test_fields_that_follow_from_an_answer_are_the_next_step(desk, program):
@@ -216,10 +221,10 @@ def test_a_clean_suppliers_paper_is_not_called_a_return(desk, program):
 
 
 def test_checks_that_cannot_run_are_not_named_by_their_ids(desk, program):
-    begin_direct(desk, penyedia=[{"nama": "CV Uji", "penawaran": {"harga": 111_000_000}}])
+    desk.begin(load_unnumbered(SPK), WHO)
     form = open_form(program)
     assert form.page.xpath("//*[@id='tak-terperiksa']//a")
-    assert "hps sebelum persetujuan rab" not in form.text
+    assert "pemenang dalam daftar hitam" not in form.text
     assert "Pemeriksaan “" not in form.text
 
 
