@@ -15,6 +15,7 @@ USER_ID = "isian.surat-info-akun.user_id"
 AUDITOR = {
     "*.ada": "ya",
     "*.bentuk": "asli",
+    "*.admin_pbj.nip": "199004042015011006",
     "*.nip": "198803032012011005",
     "*.jam": "09.15",
     "*.tanggal": "1/4/2020",
@@ -102,6 +103,12 @@ def test_a_refusal_links_and_marks_the_skipped_field(auditor):
     assert refused.page.xpath("//*[@aria-invalid][@aria-required]/@id") == [USER_ID]
 
 
+@pytest.mark.usefixtures("purchase")
+def test_a_refusal_marks_no_field_that_is_filled(desk, program):
+    desk.fill(1, WHO, {"penyedia[1].nama": None})
+    assert open_form(program).check().page.xpath("//*[@aria-invalid]/@id") == ["penyedia[1].nama"]
+
+
 def test_every_link_of_a_long_refusal_has_its_field(desk, program):
     begin_direct(desk)
     form = open_form(program)
@@ -149,7 +156,8 @@ def test_a_proposed_deadline_for_bids_is_changed_on_the_form(desk, program):
     desk.begin(case | {"isian": {"jadwal": {}}}, WHO)
     checked = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
     (link,) = checked.page.xpath("//li[div='Tenggat pemasukan']//@href")
-    changed = open_page(program, link).check({link.partition("#")[2]: "20/10/2026"})
+    save(open_page(program, link), {link.partition("#")[2]: "20/10/2026"})
+    changed = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
     assert read_rows(changed, "Tenggat")["Tenggat pemasukan"].startswith("20 Oktober 2026")
 
 
