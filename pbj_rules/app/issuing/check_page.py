@@ -14,6 +14,7 @@ from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.places import called, entry_of, quoted
 from pbj_rules.documents.fields.names import DEADLINES
+from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.case.bids import choose_price
@@ -70,7 +71,7 @@ class CheckPage:
             if all(value.lines != (amount.item.text,) for value in sections[_MONEY]):
                 sections[_MONEY].append(CheckedValue(amount.item.title, (amount.item.text,)))
         sections[_MONEY] = [value for value in sections[_MONEY] if value.is_guess or value.lines != (rupiah(0),)]
-        sections[_PARTIES] = _join_teams(sections[_PARTIES])
+        sections[_PARTIES] = [*dict.fromkeys(self._list_winners()), *_join_teams(sections[_PARTIES])]
         return sections
 
     def _list_proposed(self) -> Iterator[CheckedValue]:
@@ -109,6 +110,15 @@ class CheckPage:
                     (source,) = draft.values.variables.list_sources(name, None)
                     yield CheckedValue(name.replace("_", " "), (draft.context[name],), source.place, not source.stated)
 
+    def _list_winners(self) -> Iterator[CheckedValue]:
+        """Yield whom the papers name as the winner among several firms."""
+        templates = self.preview.package.office.templates
+        for draft in filter(None, (sheet.form.draft for sheet in self.preview.sheets)):
+            name = draft.context["pemenang"]["nama"]
+            is_named = "pemenang" in list_variables(draft.production, draft.compiled, templates)
+            if is_named and isinstance(name, str) and len(draft.values.case.penyedia) > 1:
+                yield CheckedValue("penyedia terpilih", (name,))
+
     def _find_winning_price(self) -> dict[str, object]:
         """Papers print it under a name of its own, which no form binds to its bid."""
         templates, found = self.preview.package.office.templates, {}
@@ -134,7 +144,7 @@ class CheckPage:
         if not value.is_guess or not is_listed(value.place, "didahulukan"):
             return ""
         if value.place.startswith("penyedia"):
-            return _PARTIES
+            return "" if value.place.endswith(".dokumen") else _PARTIES
         return _DEADLINES if entry is not None and entry.kind == "tanggal" else _MONEY
 
 

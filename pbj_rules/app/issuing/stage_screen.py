@@ -135,6 +135,8 @@ class StageScreen:
         unchosen = [place for sheet in self.preview.sheets for place in sheet.unchosen]
         optional = set(self._asked_first) - {blank.item for blank in self.preview.blanks}
         blanks = [place for place in self.blanks if place not in optional] if self.preview.blanks else []
+        file = self.preview.package.stored.file
+        blanks = [place for place in blanks if not (place.startswith("penyedia[") and value_at(file, place))]
         messages = dict.fromkeys(blanks, "Masih kosong.") | dict.fromkeys(unchosen, "Pilih dahulu.")
         return messages | dict.fromkeys(self.unstated, "Pilih lulus atau gugur.")
 

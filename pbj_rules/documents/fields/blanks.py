@@ -23,6 +23,7 @@ __all__ = [
     "Blanks",
     "Missing",
     "MissingList",
+    "NotReached",
     "PartlyBlank",
     "Undecided",
     "Withheld",
@@ -165,6 +166,15 @@ class Missing(Withheld):
 
     def __radd__(self, other: object) -> str:
         return f"{other}{self}" if isinstance(other, str) else self
+
+
+class NotReached(Missing):
+    """The text of an `Undecided`. It too is not known to differ from anything."""
+
+    __slots__ = ()
+
+    def __ne__(self, other: object) -> bool:
+        return False
 
 
 # What a filter makes of an optional value that was left out.

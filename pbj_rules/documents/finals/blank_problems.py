@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from html import unescape
 from zlib import crc32
 
+from pbj_rules.documents.fields.blanks import Undecided
 from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
 from pbj_rules.documents.ooxml.text import strip_tags
@@ -54,6 +55,8 @@ def list_blank_problems(bound: BoundTemplate) -> Iterator[Problem]:
             remedy += f". Bila sudah terbit di tempat lain, isi `{path}`"
         if path == NO_WINNER and blank.reason:
             remedy = _RECORD_FAILURE
+        if isinstance(blank, Undecided):
+            remedy = "kasus belum sampai pada langkah itu; lanjutkan kasusnya, atau beri `| default(…)` dalam templat"
         where = f" pada “{quotes[path]}”" if path in quotes else ""
         source = _whereabouts(path) + (_describe_unknown_names(bound.values) if path.startswith("pejabat.") else "")
         cells = {path: blank.title}

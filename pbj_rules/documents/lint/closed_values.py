@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from attrs import evolve
 
 from pbj_rules.documents.fields.declared import Fields, key_of
-from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
-from pbj_rules.documents.fields.names import known_names, package_name
+from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value, columns_of
+from pbj_rules.documents.fields.names import PACKAGE, known_names, package_name
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 
@@ -27,6 +27,10 @@ def checked_names(fields: Fields, paper: str, values: Mapping[str, tuple[str, ..
     names = known_names(fields, paper)
     kind = package_name("jenis")
     codes = values.get("paket.jenis", ())  # papers read it as it is, and in words
+    package = columns_of(names.get(PACKAGE))
+    if getattr(package.get("jenis"), "key", "") == "paket.jenis":  # else a paper's own field hides the package
+        choices = {key: values[f"paket.{key}"] for key in package if f"paket.{key}" in values}
+        names = {**names, PACKAGE: Parts({**package, **{key: _closed(package[key], choices[key]) for key in choices}})}
     return {
         **names,
         kind: _closed(names[kind], codes),
@@ -47,6 +51,8 @@ def _ruled(head: str, parts: Meaning, values: Mapping[str, tuple[str, ...]], fie
             names[name] = _closed(value, found)
         elif found := values.get(f"{head}.{name}[]"):
             names[name] = Items(_closed(value, _worded(found, fields)))
+        elif name in values.get(f"{head}.{Kind.FLAG.value}", ()) and isinstance(value, Value):
+            names[name] = evolve(value, kind=Kind.FLAG.value)
     return Parts(names)
 
 
@@ -55,7 +61,7 @@ def _worded(codes: tuple[str, ...], fields: Fields) -> tuple[str, ...]:
 
 
 def closed_values(regulations: Iterable[Regulation]) -> dict[str, tuple[str, ...]]:
-    """The values of every decision and fact that these regulations know."""
+    """The values of every decision and fact that these regulations know. ``fakta.ya-tidak`` lists the flags."""
     found: dict[str, dict[str, None]] = {}
     for name, value in (said for regulation in regulations for said in _said(regulation)):
         found.setdefault(name, {})[value] = None
@@ -69,5 +75,7 @@ def _said(regulation: Regulation) -> Iterator[tuple[str, str]]:
                 yield f"{_DECISIONS}.{key_of(decision.id)}", branch.nilai
     for fact in regulation.fakta.values():
         name = fact.id if fact.id.startswith("paket.") else f"{_FACTS}.{fact.id}"  # as a template calls it
+        if fact.tipe is Kind.FLAG:
+            yield f"{_FACTS}.{Kind.FLAG.value}", fact.id
         for value in fact.nilai:
             yield f"{name}[]" if fact.tipe is Kind.CHOICES else name, value

@@ -294,9 +294,13 @@ class Tracer:
         """Notes the texts of the other side of a comparison that a name can never have as its value."""
         path, kind = named
         of = kind.item if isinstance(kind, Items) else kind
+        listed = other.items if isinstance(other, nodes.List | nodes.Tuple) else [other]
+        is_text = all(isinstance(item, nodes.Const) and isinstance(item.value, str) for item in listed)
+        if of == Value("ya-tidak") and is_text:
+            remedy = f"tulis `if {path}` untuk ya, atau `if {path} == false` untuk tidak"
+            self._note(other, f"`{path}` adalah jawaban ya/tidak, dan tidak pernah sama dengan teks", remedy, path)
         if not isinstance(of, Value) or not of.choices:
             return
-        listed = other.items if isinstance(other, nodes.List | nodes.Tuple) else [other]
         for one in listed:
             if isinstance(one, nodes.Const) and isinstance(one.value, str) and one.value not in of.choices:
                 message = f"`{path}` tidak pernah bernilai {shown(one.value)}"

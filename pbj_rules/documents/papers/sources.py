@@ -143,8 +143,8 @@ def find_computed(sources: Iterable[ValueSource]) -> frozenset[str]:
     """Return the places of the proposals that are no guess of their own, because they follow from other values."""
     found: set[str] = set()
     for source in sources:
-        if source.formula is not None and source.proposals:
-            is_exact = _is_exact(source.formula, source.formulas)
+        if source.proposals:
+            is_exact = source.formula is not None and _is_exact(source.formula, source.formulas)
             found.update(place for place in source.proposals if is_exact or is_listed(place, "dihitung"))
     return frozenset(found)
 

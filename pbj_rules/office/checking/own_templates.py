@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 
 from pbj_rules.documents.fields.conclusions import Conclusions
+from pbj_rules.documents.fields.declared import key_of
 from pbj_rules.documents.fields.formulas.operands import is_known, is_same
 from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.documents.ooxml.packing import BODY, unpack
+from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
@@ -88,7 +92,7 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
             continue
         declared, place = templates.fields.papers[paper.id], graph.typed.locate(paper.id, paper.number)
         names = [*declared.serves, *list_unread_decisions(graph.profile, paper.id)]
-        for message in _list_ignored_entries(graph, paper):
+        for message in (*_list_ignored_entries(graph, paper), *_list_open_negations(templates, paper)):
             yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
         if gap := _describe_gap(templates, paper):
             message = f"Templat kantor untuk {paper.title} {gap}"
@@ -121,6 +125,24 @@ def _list_ignored_entries(graph: ValueGraph, paper: Production) -> Iterator[str]
             yield (
                 f"Templat kantor untuk {paper.title} mencetak data paket, padahal {node.entries[entry].title} "
                 f"“{value}”. Dalam templat itu, ganti `{usual}` dengan `{entry} or {usual}`."
+            )
+
+
+def _list_open_negations(templates: TemplateFolder, paper: Production) -> Iterator[str]:
+    """Yield a sentence where `!=` holds only because an optional decision was never taken."""
+    shipped = SHIPPED.fields.papers[paper.id].possible if paper.id in SHIPPED.files else ()
+    for decision in templates.fields.papers[paper.id].possible:
+        if decision in shipped or decision in paper.conclusions.decisions:
+            continue
+        name = f"keputusan.{key_of(decision)}"
+        try:
+            text = strip_tags(unpack(templates.files[paper.id].read_bytes())[BODY].decode())
+        except (OSError, ValueError):  # rendering reports a broken template
+            return
+        if re.search(rf"{name}\s*(!=|not in)", text):
+            yield (
+                f"Templat kantor untuk {paper.title} menguji `{name}` dengan “bukan”. Itu juga benar di sini, padahal "
+                "keputusan itu tidak diambil; pastikan isinya benar, atau sebut hasilnya dengan `==` atau `in`."
             )
 
 

@@ -35,7 +35,7 @@ PRINTED = {
     "{{ pemenang.penawaran.harga_terkoreksi | rupiah | atau('-') }}": "-",
     "{{ pemenang.penawaran.harga_terkoreksi | rupiah }}": "[]",
     "{{ pemenang.penawaran.gugur }}": "[]",
-    "{% if keputusan.daftar_hitam != 'masuk' %}bersih{% else %}?{% endif %}": "?",
+    "{{ keputusan.daftar_hitam }}": "[]",
     "{{ keputusan.daftar_hitam | default('belum') }}": "belum",
 }
 APPROVAL = """
@@ -131,6 +131,36 @@ def prepare_memo(folder, fields, line, **entries):
     return Office.open(folder).prepare(case)
 
 
+@pytest.mark.parametrize(
+    "condition", ["keputusan.daftar_hitam != 'masuk'", "keputusan.daftar_hitam in ['masuk']", "fakta.berkas_sesuai"]
+)
+def test_no_letter_chooses_by_what_the_case_has_not_come_to(folder, condition):
+    line = f"{{% if {condition} %}}ya{{% else %}}bukan{{% endif %}}"
+    with pytest.raises(UndefinedError, match="kasus belum sampai"):
+        render_as_host(line)
+    with pytest.raises(InputError, match="Kasus belum sampai"):
+        prepare_memo(folder, MEMO, line).render(only=["memo"], final=True)
+
+
+@pytest.mark.parametrize("condition", ["fakta.ada_sanggah == 'tidak'", "paket.jenis == 'Konstruksi'"])
+def test_a_comparison_that_never_holds_is_refused(folder, condition):
+    with pytest.raises(InputError, match="tidak pernah"):
+        prepare_memo(folder, MEMO, f"{{% if {condition} %}}ya{{% endif %}}").render(only=["memo"], final=True)
+
+
+@pytest.mark.parametrize(("operator", "warns"), [("!=", True), ("==", False)])
+def test_negating_an_optional_decision_that_was_not_taken_warns(folder, operator, warns):
+    line = f"{{% if keputusan.daftar_hitam {operator} 'masuk' %}}bersih{{% endif %}}"
+    findings = prepare_memo(folder, f"{MEMO}mungkin: [daftar-hitam]", line).findings
+    assert any("tidak diambil" in finding.pesan for finding in findings) is warns
+
+
+def test_a_hosts_letter_names_no_winner_of_a_failed_tender():
+    context = Office.open().context(load("kuorum-gagal"), "ba-tender-gagal")
+    assert context["pemenang"]["nama"] == "[tidak ada pemenang]"
+    assert Office.open().context(load("kuorum-terpenuhi"), "ba-evaluasi")["pemenang"]["nama"]
+
+
 def test_an_own_field_hides_the_package(folder):
     fields = MEMO.partition("turunan")[0] + "isian: {paket: {judul: paket, tipe: teks}}"
     (paper,) = prepare_memo(folder, fields, "{{ paket }}", paket="Kiriman pos").render(only=["memo"])
@@ -200,7 +230,7 @@ def test_the_listed_names_print_their_samples(folder):
     names = [name for group in listed.values() for name in group if name.sample and "butir." not in name.tag]
     assert {"{{ paket.nama }}", "{{ keputusan.penetap_pemenang }}"} <= {name.tag for name in names}
     write_letter(folder / f"naskah/{ANNOUNCEMENT}.docx", *(name.tag for name in names))
-    (draft,) = Office.open(folder).render(load("pemenang-oleh-pokja"), only=[ANNOUNCEMENT])
+    (draft,) = Office.open(folder).render(load("pemenang-oleh-pa"), only=[ANNOUNCEMENT])
     printed = [paragraph.text[:40] for paragraph in docx.Document(io.BytesIO(draft.content)).paragraphs]
     assert printed == [name.sample[:40] for name in names]
 

@@ -9,13 +9,14 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import cached_property, lru_cache, wraps
-from typing import Any, Final
+from typing import Any, Final, NoReturn
 
 from jinja2 import Environment, StrictUndefined, Template, TemplateSyntaxError, Undefined, nodes, pass_context
+from jinja2.exceptions import UndefinedError
 from jinja2.runtime import Context
 from jinja2.sandbox import ImmutableSandboxedEnvironment
 
-from pbj_rules.documents.fields.blanks import ABSENT, Blank, Missing, Withheld
+from pbj_rules.documents.fields.blanks import ABSENT, Blank, Missing, NotReached, Withheld
 from pbj_rules.documents.templates.jinja.printing import told
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.values.formatting import FILTERS, pilih, ya_tidak
@@ -112,10 +113,35 @@ def template_environment() -> Environment:
     """Return a Jinja environment for your own `DocxTemplate`, to use with `Office.context`.
 
     It has the papers' filters, and prints a missing value as a blank. An unknown name raises `jinja2.UndefinedError`.
+    So does a condition on a decision or fact that the case has not come to.
     """
-    jinja = Environment(autoescape=True, undefined=StrictUndefined, finalize=_mark_absent)
+    jinja = _HostEnvironment(autoescape=True, undefined=StrictUndefined, finalize=_mark_absent)
     jinja.filters |= template_filters() | {"d": _default_of_known, "default": _default_of_known}
     return jinja
+
+
+class _HostEnvironment(Environment):
+    def getattr(self, obj: Any, attribute: str) -> Any:
+        return _forbid_tests(super().getattr(obj, attribute))
+
+    def getitem(self, obj: Any, argument: Any) -> Any:
+        return _forbid_tests(super().getitem(obj, argument))
+
+
+class _Untestable(Missing):
+    """Our renderers refuse a final paper that tests it. A host's would print the `else` branch without a blank."""
+
+    __slots__ = ()
+
+    def _refuse(self, *_: object) -> NoReturn:
+        raise UndefinedError(f"kasus belum sampai pada {self}; pakai konteks naskah sesudahnya, atau `| default(…)`")
+
+    __bool__ = __eq__ = __ne__ = __contains__ = _refuse
+    __hash__ = str.__hash__
+
+
+def _forbid_tests(value: Any) -> Any:
+    return _Untestable(value) if isinstance(value, NotReached) else value
 
 
 def _mark_absent(value: Any) -> Any:
