@@ -226,7 +226,7 @@ def test_an_own_letter_of_a_deciding_row_is_asked_when_it_is_true(folder):
 
 
 def test_the_listed_names_print_their_samples(folder):
-    listed = list_template_names(Office.open(), ANNOUNCEMENT)
+    listed = list_template_names(Office.open(folder), ANNOUNCEMENT)
     names = [name for group in listed.values() for name in group if name.sample and "butir." not in name.tag]
     assert {"{{ paket.nama }}", "{{ keputusan.penetap_pemenang }}"} <= {name.tag for name in names}
     write_letter(folder / f"naskah/{ANNOUNCEMENT}.docx", *(name.tag for name in names))
