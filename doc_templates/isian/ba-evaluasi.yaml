@@ -57,8 +57,8 @@ turunan:
         tunggal_lolos:
           judul: satu-satunya calon tidak gugur
           tabel: {baris: [{bila: {bersaing: tidak, penawaran.gugur: {ada: tidak}}, maka: true}, {maka: false}]}
-        tercatat:
-          judul: hasil setiap tahap tercatat
+        tercatat_atau_tunggal_lolos:
+          judul: hasil setiap tahap tercatat, atau satu-satunya calon tidak gugur
           tabel: {baris: [{bila: {tahap_tercatat: {ada: ya, sama: [ya]}}, maka: true}, {maka: "{tunggal_lolos}"}]}
         lolos_kualifikasi:
           judul: lolos semua tahap

@@ -29,6 +29,13 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
         - {bila: {pagu: {ada: ya, di_atas: 100000000000}}, maka: 1}
         - {bila: {pagu: {ada: ya, di_atas: 10000000000}, jenis_paket: konsultansi}, maka: 1}
         - maka: 0
+  # Nama yang lebih jelas bagi kedua nilai di atas. Salinan lama milik kantor masih memakai nama asalnya.
+  sudah_ada_bahp_bertanggal:
+    judul: BAHP yang dibuat sebelum naskah ini dan sudah bertanggal
+    saring: {dari: bahp_dirujuk, kolom: tanggal, ada: true}
+  pagu_di_atas_ambang_pasal_9:
+    judul: pagu di atas ambang Pasal 9 Perpres 16/2018, juga bila paket hanya mengikuti Perbup
+    tabel: {baris: [{bila: {menurut_pasal_9: 1}, maka: true}, {maka: false}]}
   sebutan_perpres: {sertakan: perpres}
   penetapan: {sertakan: harga-penetapan}
   sebutan_pemilihan: {sertakan: tender-atau-seleksi}

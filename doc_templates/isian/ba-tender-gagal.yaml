@@ -59,7 +59,8 @@ isian:
     kolom:
       uraian: {judul: tindak lanjut, tipe: paragraf}
 turunan:
-  ditolak_pa: # menurut Perbup, yang menolak dapat juga KPA
+  ditolak_dan_hanya_pa_berwenang: # menurut Perbup, yang menolak dapat juga KPA
+    judul: usulan pemenang ditolak, dan hanya PA yang berwenang menetapkannya
     tabel: {baris: [{bila: {keputusan.jawaban_pa: ditolak, keputusan.penetap_pemenang: pa}, maka: 1}, {maka: 0}]}
   banyak_sebab: {banyak: {dari: sebab}}
   banyak_langkah: {banyak: {dari: tindak_lanjut}}
@@ -70,7 +71,7 @@ turunan:
         - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: "{fakta.sebab_gagal}"}
         - {bila: {keputusan.cepat_verifikasi: gagal, fakta.sebab_gagal_tender_cepat: tidak-ada-yang-lulus}, maka: tidak-lulus-verifikasi}
         - {bila: {keputusan.cepat_verifikasi: [gagal, gagal-oleh-pa-kpa]}, maka: "{fakta.sebab_gagal_tender_cepat}"}
-        - {bila: {ditolak_pa: 1}, maka: pemenang-ditolak-pa}
+        - {bila: {ditolak_dan_hanya_pa_berwenang: 1}, maka: pemenang-ditolak-pa}
         - {bila: {keputusan.jawaban_pa: ditolak}, maka: pemenang-ditolak-pa-kpa}
         - {bila: {keputusan.hasil_sanggah: diterima}, maka: sanggah-diterima}
         - {bila: {keputusan.sanggah_banding: diterima}, maka: banding-diterima}
@@ -126,6 +127,9 @@ turunan:
       baris:
         - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal, fakta.jumlah_penawaran_perpanjangan: {ada: ya, di_atas: 0}}, maka: 1}
         - maka: 0
+  gagal_kuorum_meski_ada_penawaran: # salinan lama milik kantor masih memakai nama di atas
+    judul: setelah perpanjangan ada penawaran, tetapi jumlahnya kurang dari kuorum
+    tabel: {baris: [{bila: {kurang_dari_kuorum: 1}, maka: true}, {maka: false}]}
   dinyatakan_pa_kpa: # tanda tangannya membaca keputusan ini langsung, seperti diminta `bercabang`
     judul: kegagalan dinyatakan oleh PA/KPA
     tabel:

@@ -33,7 +33,7 @@ turunan:
         prakualifikasi-ulang-satu-lulus: Hanya satu peserta lulus prakualifikasi ulang
         pemutusan-kontrak: Melanjutkan pekerjaan setelah pemutusan kontrak
         permintaan-berulang: Permintaan berulang kepada penyedia yang sama
-  melanjutkan_kontrak:
+  bertumpu_pada_kontrak_sebelumnya:
     judul: kriterianya bertumpu pada kontrak sebelumnya
     tabel:
       baris:
