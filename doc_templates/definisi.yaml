@@ -57,6 +57,7 @@ naskah:
       di luar ppn, di luar pajak, tanpa ppn, ditambah ppn, bebas ppn, tidak dikenai ppn,
       pajak pertambahan nilai, dasar pengenaan pajak, ppn yang dipungut, pph yang dipungut, termasuk pph, potongan ppn, potongan pph]
     pajak_bersama_nilai: [ppn, pph, pajak] # bila kalimatnya juga memuat sebuah nilai
+    syarat_bayar: [retensi, termin, sekaligus, uang muka, masa pemeliharaan] # dihitung menurut isiannya, jadi tidak ditambah atau diingkari
     satuan: [hari kalender, hari kerja, hari, bulan, tahun, "%", persen] # yang mengikuti sebuah nilai adalah bagian nilai itu
   bertanggal_kasus: [surat-info-akun, hasil-daftar-hitam] # bila tidak diketik, tanggalnya hari keputusannya diambil
   sesudah_penawaran: [kontrak] # naskah sejak tanggalnya tidak disalin ke paket baru, bila penawaran tidak bertanggal

@@ -46,7 +46,7 @@ def staff_with_examples(office: Office) -> Office:
     for name, unit in example.perangkat_daerah.items():
         known = own.perangkat_daerah.get(own.defaults.find_unit({"perangkat_daerah": name}) or "")
         letterhead = known.kop if known else evolve(own.kop, induk=own.kop.induk[:1], nama=unit.kop.nama)
-        units[name] = evolve(unit, kop=letterhead)
+        units[name] = evolve(known or unit, nama=unit.nama, kop=letterhead, pejabat=unit.pejabat, lazim=unit.lazim)
     profile = evolve(
         own,
         pejabat={**own.pejabat, **{role: holder for role, holder in example.pejabat.items() if holder}},

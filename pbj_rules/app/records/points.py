@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Final
+from typing import Any
 
 from attrs import asdict, evolve, fields_dict, frozen
 
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY
 from pbj_rules.documents.remarks.model import Remark, Source
 from pbj_rules.documents.templates.rewording import Rewording
+from pbj_rules.office.issuing.review_points import ACT, read_stored_points
 from pbj_rules.office.store import Change
 
 __all__ = ["ACT", "Point", "count_open", "describe_act", "read_points"]
-
-ACT: Final = "catatan-tinjauan"
 
 
 @frozen
@@ -62,12 +61,8 @@ class Point:
 
 def read_points(history: Sequence[Change]) -> tuple[Point, ...]:
     """Return the points in their latest state, the oldest first. Undoing an accepted value reopens its point."""
-    stored = (one for change in reversed(history) if change.act == ACT for one in change.details.get("butir", ()))
-    undone = {change.undoes for change in history if change.undoes}
-    return tuple(
-        one.reopen() if one.revisi in undone else one
-        for one in map(_parse_point, {one["id"]: one for one in stored}.values())
-    )
+    stored = read_stored_points(history)
+    return tuple(_parse_point(point).reopen() if is_undone else _parse_point(point) for point, is_undone in stored)
 
 
 def count_open(history: Sequence[Change]) -> int:

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from attrs import evolve
 
 from pbj_rules.documents.fields.declared import Fields, key_of
-from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value, columns_of
+from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of
 from pbj_rules.documents.fields.names import PACKAGE, known_names, package_name
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
@@ -27,7 +27,7 @@ def checked_names(fields: Fields, paper: str, values: Mapping[str, tuple[str, ..
     names = known_names(fields, paper)
     kind = package_name("jenis")
     codes = values.get("paket.jenis", ())  # papers read it as it is, and in words
-    package = columns_of(names.get(PACKAGE))
+    package = columns_of(names.get(PACKAGE, ANYTHING))
     if getattr(package.get("jenis"), "key", "") == "paket.jenis":  # else a paper's own field hides the package
         choices = {key: values[f"paket.{key}"] for key in package if f"paket.{key}" in values}
         names = {**names, PACKAGE: Parts({**package, **{key: _closed(package[key], choices[key]) for key in choices}})}

@@ -26,7 +26,7 @@ _LETTERS: Final = re.compile(r"[^\W\d_]+")
 _SPOKEN: Final = re.compile(r"(?![IVX]+$)(?:[^AEIOU]?[LR]?|S[KPTWY]R?|N[GY]|KH)[AEIOU](?:.*[AEIOU])?(?:N[GS]|KS|.)?")
 _CONJUNCTIONS: Final = ("dan", "atau", "di", "ke", "dari", "pada", "untuk", "yang", "dengan", "serta")
 _ELSEWHERE: Final = {
-    "hitungan": "Nilai ini dihitung program: ubah isian yang mendasarinya.",
+    "hitungan": "Nilai ini dihitung program: ubah isian yang mendasarinya, atau parameternya di halaman Peraturan.",
     "profil": "Nilai ini berasal dari profil kantor: ubah di sana.",
 }
 

@@ -38,6 +38,8 @@ def propose_rewording(remark: Remark, original: Original, part: str, chars: list
     """Return an edit with the changes that make it in this one paper, or with the reason why there are none."""
     if original.wording is None or remark.dahulu == remark.kini:
         return remark
+    if remark.usulan and remark.sumber[0].tempat.endswith((".nama", ".alamat")):
+        return remark  # the added words would outlast the name that they belong to
     span = chars[start:end]
     try:
         cells = {char.place.label for char in span if char.place.row and char.text.strip()}

@@ -21,6 +21,9 @@ _DECISION: Final = (
     "kalimat ini menyatakan keputusan; ubah jawabannya di halaman paket, atau bunyinya di halaman Templat"
 )
 _TAX: Final = "kalimat ini menyatakan dasar pajak suatu jumlah; ubah isian pajaknya, atau bunyinya di halaman Templat"
+_TERMS: Final = "cara bayar, uang muka, retensi, dan pemeliharaan menentukan pembayaran; ubah pada isian kontraknya"
+_QUALIFIERS: Final = re.compile(r"\b(?:tidak|tanpa|bukan)\b|[0-9,]+ ?(?:%|persen)")
+_DEGREES: Final = re.compile(rf"(\b(?:Dra?s?|dr|Ir|Hj?|Prof)\. ){VALUE_SIGN}|{VALUE_SIGN}(,? [A-Z][a-z]?\.[A-Z][\w.]*)")
 _LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
 _CONTEXT: Final = 8  # words and spaces that a change quotes on either side
 _PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
@@ -168,22 +171,34 @@ class Wording:
         if _find_neighbour(passage) is None:
             raise NotChangeableError(_LAYOUT)
         opening, closing = _find_sentence(words, start, end)
+        sentence, changed = (
+            spell(words[opening:closing]),
+            spell(words[opening:start]) + text + spell(words[end:closing]),
+        )
+        if self._list_terms(sentence) != self._list_terms(changed):
+            raise NotChangeableError(_TERMS)
         ends_sentence = before.rstrip()[-1:] in ("", ".") or text.startswith("\n")
         if not old and ends_sentence and (not after or text.rstrip().endswith(".")):  # a whole new sentence
             self._refuse_fixed(text)
             return
-        sentence = spell(words[opening:closing])
         is_ordinary = any(phrase.casefold() in sentence.casefold() for phrase in self.fixed.get("biasa", ()))
         if not is_ordinary and any(word.is_decided for word in words[opening:closing]):
             raise NotChangeableError(_DECISION)
         self._refuse_fixed(sentence)
-        self._refuse_fixed(spell(words[opening:start]) + text + spell(words[end:closing]))
+        self._refuse_fixed(changed)
+
+    def _list_terms(self, sentence: str) -> set[str]:
+        """Return the terms of payment that a sentence names, with the words that deny or measure them."""
+        terms = {
+            term for term in self.fixed.get("syarat_bayar", ()) if re.search(rf"(?i)\b{re.escape(term)}", sentence)
+        }
+        return terms and terms | set(_QUALIFIERS.findall(sentence.casefold()))
 
     def _list_units(self, text: str) -> list[tuple[str, ...]]:
-        """Return what belongs to each value: the figures that touch it, and its unit."""
+        """Return what belongs to each value: the figures that touch it, its unit, and a name's degrees."""
         units = "|".join(map(re.escape, self.fixed.get("satuan", ())))
         found = re.findall(rf"(\d[.,]?|\w|-)?{VALUE_SIGN}([.,]?\d|\w)? ?((?:{units})(?!\w))?", text)
-        return [parts for parts in found if any(parts)]
+        return [parts for parts in found if any(parts)] + _DEGREES.findall(text)
 
     def _refuse_fixed(self, sentence: str, unless: str = "") -> None:
         """``unless``: the words that it replaces, which may have had such a phrase already."""

@@ -150,7 +150,7 @@ class Differences:
                 latest = self.read_issued(self.issued.holders[place], place)
                 if self._is_computed_anew(place, issued, released):
                     differences[place] = Difference(issued, now)
-                elif latest not in (None, issued):
+                elif latest not in (None, issued) and not (place.startswith("pejabat.") and latest == stated):
                     differences[place] = Difference(issued, latest)
         if self.issued.screened:
             screened = self._screen(released)

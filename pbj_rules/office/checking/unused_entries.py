@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from pbj_rules.office.case_view import CaseView
 
 
+_PRESET: Final = "satu_lembar"  # every new package has it, before its method is known
 _LIKELY: Final = 0.55  # `spp` for `spmk` is just above it
 
 
@@ -77,7 +78,7 @@ class UnusedEntries:
             if extra is not None:
                 yield f"`{place}` (dibuat {extra.when})"
                 continue
-            typed = [name for name in entries if is_stated({name: entries[name]})]
+            typed = [name for name in entries if name != _PRESET and is_stated({name: entries[name]})]
             if paper in self._missed and "tanggal" not in typed and "nomor" not in typed:
                 continue
             names = [name for name in typed if self._made[paper] or not self._is_read(paper, name)]

@@ -31,6 +31,8 @@ from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.views import find_unnamed_contract
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
+from pbj_rules.office.issuing.former_officials import describe_former_officials
+from pbj_rules.office.issuing.review_points import count_open_points
 from pbj_rules.office.issuing.winner_changes import find_replaced_winner, list_carried_failures, list_inherited_details
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
@@ -59,6 +61,7 @@ SANCTION: Final = "sanksi"
 CHANGED: Final = "nilai-berubah"
 NEW_WINNER: Final = "pemenang-berganti"
 REVIEWED: Final = "tinjauan"
+OFFICIAL: Final = "pejabat-berganti"
 _NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
 
 
@@ -443,19 +446,30 @@ def _find_unapproved_texts(subject: Subject) -> Iterator[Doubt]:
     if subject.kept is None or subject.stored is None or not subject.new:
         return
     signed = subject.kept.signoffs.list_all(subject.stored.id)
+    open_points = count_open_points(subject.kept.cases.history(subject.stored.id))
+    # Corrections go first, so the new papers of their batch print the corrected values.
+    has_corrections = any(subject.binding.is_begun(paper.key) for paper in subject.new)
     for paper in subject.new:
         name = "{}.{}".format(*paper.key)
+        if count := open_points[name]:
+            yield Doubt(REVIEWED, Level.NOTE, f"{count} catatan peninjau masih terbuka", (paper.name,))
         latest = next((signature for signature in signed if name in signature.papers), None)
         if latest is None:
             continue
         who = f"{latest.who} dalam tinjauan hukum tanggal {tanggal_panjang(latest.when.date())}"
         if latest.agreed:
-            view = subject.get_view(paper)
+            view = subject.binding.corrected if has_corrections else subject.get_view(paper)
             (draft,) = view.render_drafts([name])
             if not latest.papers[name].holds(ReviewedText.of_draft(draft, view.evaluated), view.evaluated):
                 yield Doubt(REVIEWED, Level.CONFIRM, f"Naskah ini berubah sejak disetujui {who}", (paper.name,))
         elif not (latest.basis and subject.kept.access.is_separated()):  # a returned package then needs a reason
             yield Doubt(REVIEWED, Level.CONFIRM, f"Naskah ini dikembalikan {who}", (paper.name,))
+
+
+def _find_former_officials(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.new:
+        for text in describe_former_officials(subject.binding, paper.key, paper.day) if paper.day else ():
+            yield Doubt(OFFICIAL, Level.CONFIRM, text, (paper.name,))
 
 
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
@@ -476,4 +490,5 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_split_purchases,
     _find_renamed_suppliers,
     _find_unapproved_texts,
+    _find_former_officials,
 ]

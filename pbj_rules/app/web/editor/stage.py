@@ -39,6 +39,7 @@ ROUTES: Final = APIRouter(prefix="/paket/{number}/tahap", include_in_schema=Fals
 STALE: Final = "Paket ini baru saja berubah. Ketikan Anda masih ada di bawah; periksa lagi, lalu ulangi."
 _REPEAT: Final = "Ketikan Anda masih ada di bawah. Periksa, lalu simpan lagi untuk memakainya."
 _UNSEEN: Final = "Paket ini baru saja berubah oleh {}. Periksa lagi, lalu terbitkan."
+_OUTDATED: Final = "Belum terbit: isian berubah sejak halaman ini dibuka. Periksa nilai yang sekarang, lalu terbitkan."
 _QUOTED: Final = re.compile(r"`([^`]*)`")
 
 
@@ -69,6 +70,7 @@ def submit_stage(request: Request, who: Asking, package: Requested, sent: SentFo
     if package.faults or is_repeat:  # a second click
         return release_typing(_lead_to_issued(package, form), token)
     colleague = _name_colleague(desk, package, form.revision, who.name)
+    is_outdated = "diperiksa" in sent and form.revision != package.revision
     try:
         form, conflicts = form.merge(desk, package, who.name)
         if conflicts or "pulihkan" in sent:
@@ -81,6 +83,8 @@ def submit_stage(request: Request, who: Asking, package: Requested, sent: SentFo
         return _render_refusal(request, StageScreen(desk, package, form.papers, p), form, error, kiriman=form)
     notes = ["Tersimpan.", *notes] if saved.revision != form.revision else notes
     news = [_UNSEEN.format(colleague)] if colleague else form.list_changed_decisions(package, saved)
+    if is_outdated and not news:
+        news = [_OUTDATED]
     opened = form.new_row or form.old_row.rpartition("[")[0] or str(sent.get("buka", "")) or p
     screen = StageScreen(desk, saved, form.papers, opened)
     try:
