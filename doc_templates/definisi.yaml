@@ -224,6 +224,9 @@ tak_tercetak: # isian yang tidak dicetak templat bawaan `bila` demikian, atau ta
     - isian: [kontrak_sebelumnya]
       bila: {fakta.kriteria_penunjukan: {selain: [permintaan-berulang, pemutusan-kontrak, kesatuan-konstruksi]}}
       maka: kriterianya tidak merujuk kontrak lain
+  ba-penetapan-pemenang:
+    - {isian: [batas_jawaban_pa], bila: {keputusan.jawaban_pa: [ditetapkan, ditolak]}, maka: PA sudah menjawab}
+    - {isian: [batas_jawaban_pa], bila: {keputusan.penetap_pemenang: [pokja, pa-kpa]}, maka: diamnya PA tidak menetapkan pemenang ini}
   keputusan-reviu-hasil:
     - {isian: [alasan_penolakan, bukti_dukung], bila: {keputusan.reviu_hasil_pemilihan: disetujui}, maka: hasilnya disetujui}
   kontrak:

@@ -1918,7 +1918,7 @@ pemeriksaan:
   - id: tahun-anggaran-berbeda
     tingkat: salah
     dasar: [naskah]
-    bila: paket.sumber_dana memuat "tahun anggaran" dan tidak paket.sumber_dana memuat paket.tahun_anggaran
+    bila: ada paket.sumber_dana dan paket.sumber_dana memuat "tahun anggaran" dan tidak paket.sumber_dana memuat paket.tahun_anggaran
     pesan: "Sumber dana \"{paket.sumber_dana}\", tetapi tahun anggaran paket {paket.tahun_anggaran}."
 
   # ======== nomor dan rujukan

@@ -43,7 +43,7 @@ def test_what_staff_may_leave_out_is_not_called_required() -> None:
 @pytest.mark.parametrize(
     ("paper", "name"),
     [
-        ("ba-evaluasi", "penawar.penawaran.tahap_gugur"),
+        ("ba-evaluasi", "penawar_dinilai.penawaran.tahap_gugur"),
         ("ba-evaluasi", "fakta.jumlah_penawaran_perpanjangan"),
         ("pengumuman-tender", "pengumuman_kualifikasi.nomor"),
         ("hasil-daftar-hitam", "sanksi.nomor_sk"),

@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
 
+from attrs import evolve
+
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.papers.parties import holder_of
 from pbj_rules.engine.case.model import written_value
@@ -22,14 +24,21 @@ def find_post(package: Package, role: str) -> Post:
     if role not in defaults.roles:
         remedy = nearest(role, defaults.roles)
         raise InputError.of(f"peran `{role:.80}` tidak dikenal", remedy=remedy, kode="pilihan-tidak-dikenal")
-    return Post.parse(role, defaults.resolve_official(package.bound.case, role))
+    return Post.parse(role, _resolve_holders(package, role))
 
 
 def copy_terms(package: Package, place: str) -> list[Any]:
     """Return the dated holders at ``pejabat.ROLE`` as a case file has them; nothing for any other place."""
     part, _, role = place.partition(".")
-    given = package.prepared.profile.defaults.resolve_official(package.bound.case, role) if part == "pejabat" else None
+    given = _resolve_holders(package, role) if part == "pejabat" else None
     return [written_value(one) for one in list_people(given)] if has_terms(role, given) else []
+
+
+def _resolve_holders(package: Package, role: str) -> Any:
+    """Details that were typed without a name belong to whom the first issued paper gave them."""
+    case, issued = package.bound.case, package.binding.in_force.values()
+    days = [paper.letter.day for paper in issued if paper.values and f"pejabat.{role}" in paper.values.settled]
+    return package.prepared.profile.defaults.resolve_official(evolve(case, tanggal=min([*days, case.tanggal])), role)
 
 
 def plan_handover(

@@ -118,7 +118,8 @@ def match_printed(
 ) -> Callable[[str], bool]:
     """Return a test of whether a paper prints, or decides by, the value at a place of the case or a part of it."""
     signers = signers or Signers()
-    printed, parents = _list_printed(paper.id, template.parts, templates, templates.key, signers.stand_ins)
+    earlier = None if paper.index is None else frozenset(paper.earlier)
+    printed, parents = _list_printed(paper.id, template.parts, templates, templates.key, signers.stand_ins, earlier)
     return cache(partial(_is_printed, paper=paper, printed=printed, parents=parents, absent=signers.absent))
 
 
@@ -129,7 +130,12 @@ def list_variables(paper: Production, template: CompiledTemplate, templates: Tem
 
 @lru_cache(maxsize=256)  # a save asks three times
 def _list_printed(
-    paper: str, parts: tuple[Page, ...], templates: TemplateFolder, _: Hashable, stand_ins: tuple[tuple[str, str], ...]
+    paper: str,
+    parts: tuple[Page, ...],
+    templates: TemplateFolder,
+    _: Hashable,
+    stand_ins: tuple[tuple[str, str], ...],
+    earlier: frozenset[str] | None,
 ) -> tuple[set[str], set[str]]:
     names = templates.names(paper)
     read = {name for part in parts for site in part.sites for name in site}
@@ -141,6 +147,10 @@ def _list_printed(
     inputs = _list_places(names, read)
     if paper in templates.definitions.findings.before_bids:
         inputs = {place for place in inputs if not place.startswith("penyedia")}
+    if earlier is not None:  # a formula may ask for a paper that only another law's path makes before this one
+        of_rows = {name for name, declared in templates.fields.papers.items() if declared.extra is None}
+        later = tuple(f"isian.{name}." for name in of_rows - {paper, *earlier, *templates.fields.shared})
+        inputs = {place for place in inputs if not place.startswith(later)}
     printed |= inputs
     for alias, role in stand_ins:
         printed |= {f"pejabat.{role}{name.removeprefix(alias)}" for name in read if name.startswith(f"{alias}.")}

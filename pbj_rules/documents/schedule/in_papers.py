@@ -60,7 +60,8 @@ def with_planned_days(
 ) -> Case:
     """Return the case with the days of its schedule in its ``isian``; what is typed there stays."""
     outline = outline_case(case, engine.ruling(case).regulation, templates, [spacing for _, spacing in spacings])
-    scheduling = recall(_fit_dates, engine, calendar, templates, outline, result or engine.evaluate(case), spacings)
+    unfitted = Scheduling(engine, calendar, templates, outline, result or engine.evaluate(case), recall, spacings)
+    scheduling = recall(_fit_dates, unfitted)
     proposals = scheduling.proposals
     dates = proposals.dates
     isian = copy_values({**case.isian, SCHEDULE: None})  # what is given once is not asked for again
@@ -76,15 +77,7 @@ def with_planned_days(
     return _with_meeting_hours(case, dates.statements)
 
 
-def _fit_dates(
-    engine: Engine,
-    calendar: Calendar,
-    templates: TemplateFolder,
-    case: Case,
-    result: Result,
-    spacings: Sequence[tuple[str, Spacing]],
-) -> Scheduling:
-    scheduling = Scheduling(engine, calendar, templates, case, result, spacings=spacings)
+def _fit_dates(scheduling: Scheduling) -> Scheduling:
     _ = scheduling.proposals  # before other threads can see it
     return scheduling
 

@@ -38,12 +38,12 @@ def _strip(given: Any, entries: Sequence[Entry], read: Collection[str]) -> Any:
     """A table with dates stays whole: its texts name stages and hours."""
     if not isinstance(given, Mapping):
         return given and [_strip(row, entries, read) for row in given]
-    kept = dict(given)
+    kept, names = dict(given), {entry.name for entry in entries}
     for entry in entries:
         if entry.name in read or entry.name not in kept or any(column.kind == "tanggal" for column in entry.columns):
             continue
         if entry.columns:
             kept[entry.name] = _strip(kept[entry.name], entry.columns, read)
-        elif entry.kind in _UNREAD_KINDS:
+        elif entry.kind in _UNREAD_KINDS and f"{entry.name}_tanggal" not in names:  # a citation may hold its date
             del kept[entry.name]
     return kept

@@ -8,7 +8,7 @@ from functools import cached_property
 from operator import call
 from typing import TYPE_CHECKING, Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import DATE, STAGE, Dates, index_periods, name_edge
@@ -55,7 +55,7 @@ def schedule_of(
     return plan_rows(engine, calendar, case, result, givens, recall).schedule
 
 
-@frozen(eq=False)
+@frozen
 class Scheduling:
     """The dating of one case that has ``isian.jadwal``. Each step runs on first use."""
 
@@ -64,7 +64,7 @@ class Scheduling:
     templates: TemplateFolder
     case: Case
     result: Result
-    recall: Recall = call
+    recall: Recall = field(default=call, eq=False)
     spacings: Sequence[tuple[str, Spacing]] = ()  # as `Checks.list_spacings` gives them
 
     @cached_property

@@ -32,7 +32,10 @@ def describe_former_officials(binding: Binding, paper: PaperKey, day: date) -> I
                     "tanggal naskah. Pejabat dalam paket didahulukan; bila keliru, ganti di halaman pejabat paket"
                 )
             elif term.person != serving.get(name) and _is_inherited(binding, place, typed, name):
-                sentences.append(f"Data {title} yang diketik untuk pejabat sebelumnya kini tercetak pada {name}")
+                sentences.append(
+                    f"Data {title} yang diketik untuk pejabat sebelumnya kini tercetak pada {name}; "
+                    "bila keliru, ketik datanya sendiri pada naskah ini"
+                )
         drafts = view.render_drafts(["{}.{}".format(*paper)]) if sentences else ()
         if any(source.place == place for draft in drafts for source in draft.sources):
             yield from sentences

@@ -508,7 +508,7 @@ def test_a_derived_field_says_what_it_follows_from() -> None:
     found = value_at(known_names(SHIPPED.fields, REPORT), "efisiensi")
     assert found is not None
     assert (found.kind, found.origin, found.title) == ("rupiah", "program", "efisiensi")
-    assert found.key == "turunan dari hps_selesai, hasil_selesai"
+    assert found.key == "turunan dari hps_selesai, hasil_tanpa_hps, hasil_selesai"
 
 
 @pytest.mark.parametrize(("amount", "rounded"), [(249, 2), (250, 3), (251, 3), (350, 4)])

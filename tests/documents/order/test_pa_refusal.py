@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 
 LAWS = ("perbup-balangan-21-2020", "perpres-16-2018", "perpres-12-2021", "perpres-46-2025")
 AWARD = "ba-penetapan-pemenang"
-INPUT = "//main//@name[contains(., 'jawaban_pa')]"
+INPUT = "//main//@name[contains(., '.jawaban_pa')]"
 REFUSED = {"fakta.jawaban_pa": "menolak"}
 BY_POKJA = {"paket.pagu": 100_000_000_000}
 

@@ -11,12 +11,16 @@ from tests.app.offices import borrow_office
 pytestmark = pytest.mark.slow
 
 
-def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch):
+@pytest.mark.parametrize("is_dated", [True, False])
+def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch, is_dated):
     office = Office.open()
     files = [file for file in sorted(samples_directory().glob("*/*.yaml")) if b"\nisian:" in file.read_bytes()]
     cases = [office.engine.read(file).to_dict() for file in files]
     for case in cases:
         case["isian"].setdefault("jadwal", {})
+        for entries in case["isian"].values():
+            if isinstance(entries, dict) and not is_dated:
+                entries.pop("tanggal", None)
     outlined = [repr(office.prepare(case).case) for case in cases]
     monkeypatch.setattr(in_papers, "outline_case", lambda case, *_: case)
     assert len(cases) > 30

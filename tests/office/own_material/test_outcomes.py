@@ -144,7 +144,7 @@ def test_check_warns_until_the_templates_are_declared(tmp_path, capsys):
 
 
 BROKEN = [
-    "{{ paket.nama }}",
+    "{{ paket.namanya }}",
     "{% if user_id %}",
     "{{ user_id|tiada }}",
     "{{ 1 // 0 }}",
