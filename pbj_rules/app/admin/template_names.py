@@ -8,9 +8,11 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
+from pbj_rules.documents.checks.names import call_paper
 from pbj_rules.documents.fields.blanks import Missing
+from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.meanings import Items, Meaning, Value, columns_of
 from pbj_rules.documents.fields.names import GROUPS
 from pbj_rules.documents.lint.linting import read_template
@@ -31,11 +33,15 @@ _KINDS: Final[Mapping[type, str]] = {bool: "ya-tidak", date: "tanggal", list: "d
 
 @frozen
 class TemplateName:
-    """A tag, what it stands for, and what it prints in the sample; empty if the sample lacks it."""
+    """A tag, what it stands for, and what it prints in the sample; empty if the sample lacks it.
+
+    ``rows``: the list of which it is a column.
+    """
 
     tag: str
     title: str
     sample: str
+    rows: str
 
 
 def list_template_names(office: Office, paper: str) -> dict[str, list[TemplateName]]:
@@ -48,6 +54,13 @@ def list_template_names(office: Office, paper: str) -> dict[str, list[TemplateNa
     listed: dict[str, list[TemplateName]] = {title: [] for title in (_USED, _OWN, *_HEADINGS.values(), _OTHER, _CITED)}
     for name, rows, meaning, value in _walk(names, _find_sample(office, paper), "", ""):
         heading = _USED if name in used else headings.get(name.partition(".")[0], _OTHER)
+        if cited := templates.fields.citable.get(name.partition(".")[0]):
+            title = call_paper(cited, office.engine.regulation, templates.fields).replace(
+                cited, cited.replace("-", " ")
+            )
+            meaning = evolve(meaning, title=meaning.title.replace(cited, title)) if "-" in cited else meaning
+        if REWORDINGS in name:
+            continue
         if heading != _OTHER or not rows:  # every list of firms repeats the winner's names
             listed[heading].append(_describe(name, rows, meaning, value))
     for found in listed.values():
@@ -89,10 +102,10 @@ def _describe(name: str, rows: str, meaning: Value, value: Any) -> TemplateName:
     format_name = _FORMATS.get(meaning.kind or _KINDS.get(type(value), ""), "")
     title = meaning.title
     if rows:
-        name, title = f"butir{name.removeprefix(rows)}", f"{title} (daftar {rows})"
+        name = f"butir{name.removeprefix(rows)}"
     tag = f"{{{{ {name} | {format_name} }}}}" if format_name else f"{{{{ {name} }}}}"
     if value is None or isinstance(value, Missing):
-        return TemplateName(tag, title, "")
+        return TemplateName(tag, title, "", rows)
     if isinstance(value, Decimal) or (format_name and not isinstance(value, str)):
         value = FILTERS[format_name or "angka"](value)
-    return TemplateName(tag, title, shorten(str(value), 120))
+    return TemplateName(tag, title, shorten(str(value), 120), rows)
