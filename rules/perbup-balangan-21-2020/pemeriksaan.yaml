@@ -1985,7 +1985,9 @@ pemeriksaan:
     tingkat: salah
     dasar: [naskah]
     setiap: b dalam bast.hasil_pekerjaan, h dalam ba-pemeriksaan-hasil.hasil_periksa
-    bila: b.uraian = h.uraian dan b.volume != h.volume_diterima dan (tidak ada hasil_sesuai atau hasil_sesuai = ya)
+    bila: >- # butir yang senama dipasangkan menurut urutannya
+      b.uraian = h.uraian dan b.volume != h.volume_diterima dan (tidak ada hasil_sesuai atau hasil_sesuai = ya)
+      dan tidak ada s dalam ba-pemeriksaan-hasil.hasil_periksa dengan (s.ke = b.ke dan s.ke != h.ke dan s.uraian = b.uraian)
     pesan: "{b.uraian}: BAST menyebut {b.volume}, berita acara pemeriksaan {h.volume_diterima}."
   - id: hasil-reviu-dokumen-tidak-cocok
     tingkat: salah
