@@ -40,7 +40,7 @@ VALUES = tender.VALUES | {
     "*.tempat": "Sukarimba",
     "penyedia[1].nama": "CV Aruna",
     "*.penawaran.harga": "799.200.000",
-    "*.penawaran.tanggal": "4/3/2027",
+    "*.penawaran.tanggal": "25/2/2027",
     "*.alasan_tanpa_negosiasi": "harga sudah wajar",
     "*.masa_hari": "120",
     "*.justifikasi": "Batas tanah bergeser",

@@ -101,7 +101,7 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     clerk.open(SET[0])
     page.get_by_text("Ada yang salah pada naskah ini?").click()
     page.get_by_label("Apa yang salah?").fill("Kertas A4 hanya 35 rim")
-    expect(page.locator('[name="juga"]:checked')).to_have_count(2)
+    expect(page.locator('[name="juga"]:checked')).to_have_count(0)  # no value has changed yet
     photograph(page, tmp_path / "koreksi.png")
     clerk.follow(page.get_by_role("button", name="Buat koreksi"))
     clerk.overtype(f"{ROWS}[1].volume", "35 rim")
@@ -112,6 +112,7 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     expect(page.locator("#judul-akhir")).to_contain_text("Belum selesai")
     expect(page.locator("#pekerjaan .berikut.koreksi-tertunda")).to_be_visible()
     photograph(page, tmp_path / "tertunda.png")
+    clerk.follow(page.get_by_role("button", name="Buat koreksi").first)
     clerk.issue_papers()
     state, receipt = clerk.read_state(), clerk.read("kuitansi")
     assert not state.get("koreksi_tertunda")

@@ -179,7 +179,8 @@ def lead(package: Requested, p: str) -> Response:
         return _to(package, f"/pejabat?peran={post[1]}")
     if p.startswith("fakta."):
         fact, _bracket, visit = p.removeprefix("fakta.").rstrip("]").partition("[")
-        return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}")
+        is_answered = fact in package.typed.fakta  # else the package's page asks it, if its path needs it
+        return _to(package, f"/ubah/{quote(fact)}/{quote(visit) or 1}" if is_answered else "")
     if (paper := paper_with(package, p)) is not None:
         is_typed_in_place = not package.drafts[paper].compiled.needs_docxtpl
         editor = f"/naskah/{paper}" if is_typed_in_place else f"/tahap?hanya={paper}&p={quote(p)}"
