@@ -57,4 +57,5 @@ def _time_issue(case: CaseFile) -> float:
         desk = Desk.open(folder)
         package = desk.begin(case, WHO)
         papers = [paper.id for paper in package.papers]
-        return time_alone(partial(desk.paper_sets.issue, package.id, WHO, papers))
+        batches = [papers[start : start + 100] for start in range(0, len(papers), 100)]  # the most that one call takes
+    return sum(time_alone(partial(desk.paper_sets.issue, package.id, WHO, batch)) for batch in batches)

@@ -342,7 +342,7 @@ def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(br
         assert amount in texts[f"ba-pembayaran.{number}", 0]
         assert "Eka Kenari" in texts[f"ba-pembayaran.{number}", 0]
     # The proposed handover lies within the second addendum's term, and starts the maintenance period.
-    assert "13 Agustus 2027" in texts["kontrak", 0]
+    assert "1 April 2027 sampai dengan 29 Juli 2027" in texts["kontrak", 0]
     assert "(31/08/2027)" in texts["bast-pertama", 0]
     assert all("Rp41.558.400" in texts[name, 0] for name in ("bast-pertama", "bast-akhir", "ba-pembayaran.4"))
     assert [one.id for one in desk.package(1).result.pemeriksaan if one.tingkat == "salah"] == []
