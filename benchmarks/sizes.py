@@ -45,7 +45,7 @@ def sizes() -> Iterator[Measurement]:
             unit="ms",
             rounds=3,
             note="Each call has another case. Drafting and issuing cover all its papers; "
-            "issuing is one `paper_sets.issue` of a stored package, on SQLite.",
+            "issuing is `paper_sets.issue` of a stored package, up to 100 papers a call, on SQLite.",
         )
 
 
@@ -58,4 +58,4 @@ def _time_issue(case: CaseFile) -> float:
         package = desk.begin(case, WHO)
         papers = [paper.id for paper in package.papers]
         batches = [papers[start : start + 100] for start in range(0, len(papers), 100)]  # the most that one call takes
-    return sum(time_alone(partial(desk.paper_sets.issue, package.id, WHO, batch)) for batch in batches)
+        return sum(time_alone(partial(desk.paper_sets.issue, package.id, WHO, batch)) for batch in batches)
