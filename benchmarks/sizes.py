@@ -57,5 +57,6 @@ def _time_issue(case: CaseFile) -> float:
         desk = Desk.open(folder)
         package = desk.begin(case, WHO)
         papers = [paper.id for paper in package.papers]
+        papers.sort(key=lambda name: name.startswith("ba-pembayaran"))  # they cite the inspections
         batches = [papers[start : start + 100] for start in range(0, len(papers), 100)]  # the most that one call takes
         return sum(time_alone(partial(desk.paper_sets.issue, package.id, WHO, batch)) for batch in batches)
