@@ -116,7 +116,11 @@ def load_routes() -> dict[str, Any]:
 def list_query(operation: dict[str, Any]) -> dict[str, str]:
     """Return the description of each query parameter."""
     parameters = operation.get("parameters", ())
-    return {one["name"]: one.get("description", "") for one in parameters if one.get("in") == "query"}
+    return {
+        parameter["name"]: parameter.get("description", "")
+        for parameter in parameters
+        if parameter.get("in") == "query"
+    }
 
 
 def generate_routes() -> Iterator[str]:

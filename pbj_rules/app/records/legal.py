@@ -337,7 +337,11 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
     """The signed reviews of a package, the latest first."""
     with package.office.store.reading() as kept:
         signed = kept.signoffs.of(package.stored.id)
-    return tuple(evolve(one, note=HIDDEN, basis={}, papers={}) for one in signed) if package.withheld else signed
+    return (
+        tuple(evolve(signature, note=HIDDEN, basis={}, papers={}) for signature in signed)
+        if package.withheld
+        else signed
+    )
 
 
 def review_of(session: Session, number: int | str) -> LegalReview:

@@ -99,7 +99,7 @@ class Remark:
         """Return it as JSON values."""
         return {
             **asdict(self),
-            "sumber": [asdict(one) for one in self.sumber],
+            "sumber": [asdict(source) for source in self.sumber],
             "ubah_kata": [*map(asdict, self.ubah_kata)],
         }
 

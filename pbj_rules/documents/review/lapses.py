@@ -167,7 +167,7 @@ def _shows(change: Change, old: str | None, new: str) -> bool:
 def _count(value: str | None, words: str) -> int | None:
     """Count a JSON text in squeezed words; of a pattern, its rarest fixed piece. None for what is no text."""
     text = json.loads(value) if value and value.startswith('"') else ""
-    return min((words.count(one) for one in re.split(r"\{\w+\}", squeeze(text).casefold()) if one), default=None)
+    return min((words.count(part) for part in re.split(r"\{\w+\}", squeeze(text).casefold()) if part), default=None)
 
 
 def quote_change(old: str, new: str) -> tuple[str, str]:

@@ -14,6 +14,7 @@ from attrs import frozen
 from pbj_rules.documents.fields.declared import Extra, Fields, key_of
 from pbj_rules.documents.fields.definitions import IdleEntries
 from pbj_rules.documents.fields.records import LazyRecord
+from pbj_rules.documents.fields.single_sheet import SINGLE_SHEET
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import is_stated
@@ -26,7 +27,6 @@ if TYPE_CHECKING:
     from pbj_rules.office.case_view import CaseView
 
 
-_PRESET: Final = "satu_lembar"  # every new package has it, before its method is known
 _LIKELY: Final = 0.55  # `spp` for `spmk` is just above it
 
 
@@ -78,7 +78,7 @@ class UnusedEntries:
             if extra is not None:
                 yield f"`{place}` (dibuat {extra.when})"
                 continue
-            typed = [name for name in entries if name != _PRESET and is_stated({name: entries[name]})]
+            typed = [name for name in entries if name != SINGLE_SHEET and is_stated({name: entries[name]})]
             if paper in self._missed and "tanggal" not in typed and "nomor" not in typed:
                 continue
             names = [name for name in typed if self._made[paper] or not self._is_read(paper, name)]

@@ -62,7 +62,7 @@ def show_scenario(request: Request, _: Asking, skenario: str, unduh: str = "") -
 def show_outcome(request: Request, _: Asking, skenario: str, kasus: str, unduh: str = "") -> Response:
     """Show the filled paper that states one outcome of a scenario, or send its Word file."""
     scenario = _find(skenario)
-    if all(one.get("kasus") != kasus for one in scenario.hasil):
+    if all(outcome.get("kasus") != kasus for outcome in scenario.hasil):
         raise HTTPException(404)
     return _show_trial(request, scenario, kasus, unduh)
 
