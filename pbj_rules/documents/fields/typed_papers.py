@@ -19,11 +19,17 @@ __all__ = ["Before", "TypedPapers"]
 
 @define
 class TypedPapers:
-    """What a case types of its papers. ``made``: how many of each kind it makes, as far as that is known."""
+    """What a case types of its papers.
+
+    Attributes:
+        made: How many of each kind it makes, as far as that is known.
+        earlier: For each paper that every visit of its row makes, how many of each kind precede it.
+    """
 
     case: Case
     fields: Fields
     made: Mapping[str, int] = field(factory=dict)
+    earlier: Mapping[tuple[str, int], Mapping[str, int]] = field(factory=dict)
     _holders: dict[str, str] = field(factory=dict, init=False)
 
     def holder(self, paper: str) -> str:
@@ -96,8 +102,19 @@ class TypedPapers:
         day = self.get_date(paper, number)
         for at in order:
             own = self.get_date(other, at)
-            if day is None or own is None or own <= day:
+            if day is None or own is None or own == day:
+                is_before = not self._is_of_later_visit((other, at), (paper, number))
+            else:
+                is_before = own < day
+            if is_before:
                 yield other, at
+
+    def _is_of_later_visit(self, other: tuple[str, int], reader: tuple[str, int]) -> bool:
+        """Return whether the case came back to a row after ``reader``, and made ``other`` then."""
+        kind, number = other
+        if other not in self.earlier or reader not in self.earlier:
+            return False
+        return 0 < self.earlier[reader].get(kind, 0) < number
 
     def list_in_order(self, paper: str) -> list[int]:
         """Return the numbers of the papers of a kind: as typed, but by date where they amend shared entries."""

@@ -88,7 +88,11 @@ class ValueGraph:
     def typed(self) -> TypedPapers:
         # A triggered paper that nobody has filled in is not yet one that others can read or check.
         made = {one.id: one.number for one in self.papers if not one.is_unasked}
-        return TypedPapers(self.case, self.fields, made)
+        earlier = {}
+        for paper in self.papers:
+            if paper.index is not None and self.fields.papers[paper.id].extra is None:
+                earlier[paper.id, paper.number] = paper.earlier
+        return TypedPapers(self.case, self.fields, made, earlier)
 
     @cached_property
     def variables(self) -> CaseVariables:
