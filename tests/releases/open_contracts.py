@@ -1,6 +1,6 @@
 """Writes stores/open-VERSION.tar.xz: packages that a later release must finish or correct.
 
-Run ``python open_contracts.py VERSION`` with the Python of an installed 0.3.0 or 0.4.0, and `tests` importable.
+Run ``python open_contracts.py VERSION`` with the Python of an installed 0.3.0, 0.4.0 or 0.5.0, and `tests` importable.
 """
 
 import sys
@@ -16,6 +16,7 @@ from tests.releases.fixtures import HERE, pack
 
 LATE, PAID, NET_PRICES = 1, 2, 3  # of 0.3.0
 AWARD, WORKS, GOODS = 1, 2, 3  # of 0.4.0
+AMENDED = 1  # of 0.5.0
 
 
 def add_contracts(desk):
@@ -46,6 +47,13 @@ def add_award_and_orders(desk):
         desk.paper_sets.issue(package.id, WHO, names[: names.index(last) + 1])
 
 
+def add_addendum(desk):
+    amended = Story(desk, contract("Kursi", [("Kursi", 40, 2_220_000)]))
+    change = {"hal": "Nomor rekening", "semula": "111000111", "menjadi": "222000222"}
+    amended.issue(amended.add("adendum-kontrak", "2026-08-03", sebab="administrasi", perubahan=[change]))
+    amended.issue(amended.hand_over("2026-09-01", 40))
+
+
 def collect_samples():
     """Return the filled samples that issue, by their names in the archive."""
     office, files = Office.open(), {}
@@ -63,6 +71,8 @@ def write_archive(version, scratch):
     files = {"cadangan.sqlite": scratch / "cadangan.sqlite"}
     if version == "0.3.0":
         add_contracts(desk)
+    elif version == "0.5.0":
+        add_addendum(desk)
     else:
         add_award_and_orders(desk)
         files |= collect_samples()

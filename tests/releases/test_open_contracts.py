@@ -1,14 +1,16 @@
-"""Packages that 0.3.0 and 0.4.0 left unfinished are paid and corrected rightly under their older rules."""
+"""Packages that 0.3.0 to 0.5.0 left unfinished are paid and corrected rightly under their older rules."""
 
 import pytest
 
 from pbj_rules import Office
 from pbj_rules.engine.result import FALSE_PREMISE
+from tests.app.events.cases import NEW_ACCOUNT, NEW_BANK
+from tests.app.events.routes import StoredPackage
 from tests.app.workflow.money import CLERICAL, WHO
 from tests.documents.reading_word import whole_text
 from tests.office.answers.routes import list_levels, list_tasks
 from tests.releases.fixtures import unpack
-from tests.releases.open_contracts import AWARD, GOODS, LATE, NET_PRICES, PAID, WORKS
+from tests.releases.open_contracts import AMENDED, AWARD, GOODS, LATE, NET_PRICES, PAID, WORKS
 from tests.releases.test_decision_days import restore_desk
 
 pytestmark = pytest.mark.slow
@@ -74,3 +76,16 @@ def test_the_filled_samples_of_the_release_issue_unedited(tmp_path):
     assert len(files) == 39
     for file in files:
         assert office.render(file, final=True), file.name
+
+
+def test_an_account_typed_into_an_older_addendum_waits_for_its_correction(tmp_path):
+    package = StoredPackage(restore_desk("stores/open-0.5.0.tar.xz", tmp_path), AMENDED)
+    payment = package.add("ba-pembayaran", "2026-09-04")
+    assert package.pending == []
+    package.fill({"isian.adendum-kontrak[1].rekening_baru": NEW_BANK})
+    assert package.pending == ["adendum-kontrak"]
+    assert NEW_ACCOUNT not in package.read(payment)
+    package.correct("adendum-kontrak")
+    assert NEW_BANK["bank"] in package.read("adendum-kontrak")
+    assert NEW_ACCOUNT in package.issue_text(payment)
+    assert package.pending == []

@@ -13,7 +13,7 @@ from pbj_rules.documents.papers.printed_values import PrintedValues, find_paper,
 from pbj_rules.documents.papers.sources import is_assumed
 from pbj_rules.engine.case.bids import find_screened
 from pbj_rules.engine.case.exits import get_exit_day, has_exits
-from pbj_rules.office.binding.older_papers import recover_gross
+from pbj_rules.office.binding.older_papers import recover_gross, recover_unchanged
 from pbj_rules.office.binding.verdicts import collect_screened
 
 if TYPE_CHECKING:
@@ -95,6 +95,7 @@ class IssuedPapers:
 
     def _select_values(self, key: PaperKey, view: CaseView) -> PrintedValues:
         values = _complete_values(key, self.in_force[key])
+        values = recover_unchanged(key, values, view.profile.templates.fields)
         payments = view.profile.templates.definitions.payments.papers
         free = {place for place in values.stated if self._is_citation(place, values.get(place), key, view)}
         if key[0] in payments:

@@ -1,4 +1,4 @@
-"""Infers what papers from 0.5.0 and earlier did not store: their verdicts, and the gross amount of a payment."""
+"""Infers what papers from 0.5.0 and earlier did not store: verdicts, gross amounts, and what they left as it was."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve
 
 from pbj_rules.documents.fields.bid_results import SANCTIONED, list_verdicts
+from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues, locate_paper, write_places
 from pbj_rules.engine.case.bids import ScreenedBidder, find_failure
@@ -62,3 +63,13 @@ def recover_gross(key: tuple[str, int], values: PrintedValues) -> PrintedValues:
     if place not in values.stated or values.get(place) is not None or None in (total, before, excess):
         return values
     return evolve(values, settled={**values.settled, place: total - before + excess})
+
+
+def recover_unchanged(key: tuple[str, int], values: PrintedValues, fields: Fields) -> PrintedValues:
+    """An addendum changed none of the supplier's details that it did not read, so typing one needs its correction."""
+    unread: dict[str, None] = {}
+    for shared in fields.shared.values():
+        if shared.revision is not None and shared.revision.paper == key[0]:
+            for name in shared.revision.supplier.values():
+                unread[f"{locate_paper(key)}.{name}"] = None
+    return evolve(values, stated={**unread, **values.stated}) if unread else values

@@ -33,6 +33,7 @@ from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.corrected_values import list_changes
 from pbj_rules.office.issuing.former_officials import describe_former_officials
 from pbj_rules.office.issuing.review_points import count_open_points
+from pbj_rules.office.issuing.unprinted_changes import describe_unprinted_changes
 from pbj_rules.office.issuing.winner_changes import find_replaced_winner, list_carried_failures, list_inherited_details
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
@@ -62,6 +63,7 @@ CHANGED: Final = "nilai-berubah"
 NEW_WINNER: Final = "pemenang-berganti"
 REVIEWED: Final = "tinjauan"
 OFFICIAL: Final = "pejabat-berganti"
+UNPRINTED: Final = "adendum-tak-menyebut"
 _NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
 
 
@@ -472,6 +474,12 @@ def _find_former_officials(subject: Subject) -> Iterator[Doubt]:
             yield Doubt(OFFICIAL, Level.CONFIRM, text, (paper.name,))
 
 
+def _find_unprinted_changes(subject: Subject) -> Iterator[Doubt]:
+    for paper in subject.new:
+        for text in describe_unprinted_changes(subject.get_view(paper), paper.key):
+            yield Doubt(UNPRINTED, Level.CONFIRM, text, (paper.name,))
+
+
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_odd_numbers,
     _find_odd_dates,
@@ -491,4 +499,5 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     _find_renamed_suppliers,
     _find_unapproved_texts,
     _find_former_officials,
+    _find_unprinted_changes,
 ]

@@ -1,16 +1,20 @@
 """An addendum changes the supplier's account, representative or address from its date."""
 
+import docx
 import pytest
 
-from pbj_rules import InputError, ReasonRequiredError
+from pbj_rules import Desk, InputError, ReasonRequiredError
+from pbj_rules.cli.init import write_office
+from pbj_rules.runtime.resources import templates_directory
 from tests.app.events.cases import NEW_ACCOUNT, NEW_BANK, OLD_ACCOUNT, amend, monthly, two_deliveries
-from tests.app.events.routes import StoredPackage, plain_in_trials
+from tests.app.events.routes import PlainCase, StoredPackage, plain_in_trials
 from tests.app.workflow.money import CLERICAL, bond, contract
 from tests.documents.reading_word import whole_text
 
 pytestmark = pytest.mark.slow
 
 UNFOLLOWED = "pembayaran-tidak-mengikuti-adendum"
+UNPRINTED = "adendum-tak-menyebut"
 DIRECTOR = {"nama": "Nama Pengganti", "jabatan": "Direktur Utama"}
 
 
@@ -148,3 +152,35 @@ def test_an_advance_follows_the_addendum(begin):
     text = package.issue_text(advance)
     assert NEW_ACCOUNT in text
     assert "9/ADD" in text
+
+
+def is_warned_of_template(paper):
+    return UNPRINTED in [warning.kode for warning in paper.peringatan]
+
+
+@pytest.mark.parametrize("route", [StoredPackage, PlainCase])
+def test_an_account_that_the_offices_template_leaves_out_warns(route, tmp_path):
+    write_office(tmp_path / "kantor")
+    template = docx.Document(templates_directory() / "adendum-kontrak.docx")
+    (clause,) = (paragraph for paragraph in template.paragraphs if "rekening_baru" in paragraph.text)
+    clause.clear()
+    template.save(tmp_path / "kantor/naskah/adendum-kontrak.docx")
+    package = route.begin(Desk.open(tmp_path / "kantor"), monthly(1))
+    package.issue("spk")
+    assert not is_warned_of_template(package.issue(amend(package, "2026-01-20", alamat_baru="Jalan Pindah 9")))
+    assert is_warned_of_template(package.issue(amend(package, "2026-02-19", rekening_baru=NEW_BANK)))
+    assert not is_warned_of_template(package.issue("ba-pembayaran"))
+    assert is_warned_of_template(package.pay("2026-03-03"))
+
+
+def test_a_receipt_names_the_account_holder(desk):
+    package = PlainCase.begin(desk, two_deliveries())
+    package.fill({"penyedia[1].rekening": NEW_BANK | {"atas_nama": "Rina Rekaan"}})
+    assert f"{NEW_ACCOUNT} atas nama Rina Rekaan" in package.read("kuitansi")
+
+
+def test_a_pending_correction_names_the_changed_row(desk):
+    package = StoredPackage.begin(desk, two_deliveries())
+    package.issue("nota-pesanan")
+    package.fill({"isian.nota-pesanan.rincian[1].harga_satuan": 1_110})
+    assert "(baris 1): " in package.now.pending[0].pesan
