@@ -69,7 +69,7 @@ names:
       verify, verify_code, replace_official, preview_rules, move_rules, series, continue_series, rename_unit,
       alias_unit, waive_originals, back_up]
     create_app: []
-    Package: [id, revision, title, case, result, questions, papers, pending, warnings, withheld, to_dict]
+    Package: [id, revision, title, case, typed, result, questions, papers, pending, warnings, withheld, to_dict]
     PaperState: [id, judul, keadaan, kosong, usulan, nomor, kode]
     IssuedCopy: [name, paper, day, superseded_by]
     PackageList: [kasus, berikut, belum_dinilai, to_dict]

@@ -25,6 +25,8 @@ from pbj_rules.cli.commands import _COMMANDS, Parser, parse
 ROOT = Path(__file__).parents[1]
 PUBLIC_API = yaml.safe_load((ROOT / "docs/public-names.yaml").read_bytes())
 SCHEMAS = ("kasus", "sop", "fakta", "parameter", "pemeriksaan", "waktu", "rujukan", "lapisan", "harapan", "wewenang")
+LISTED_ELSEWHERE = ("`fakta.", "`parameter.", "`isian.", "`pejabat.", "`alasan.")  # the page says where
+KINDS = {"string": "text", "object": "mapping", "integer": "whole number", "boolean": "yes or no"}
 OUTCOME_BOOK = ROOT / "tests/documents/outcomes/__snapshots__/test_book"
 
 
@@ -137,31 +139,52 @@ def generate_recap() -> Iterator[str]:
     yield format_table(("Parameter", "Selects"), [(f"`{name}`", meaning) for name, meaning in query.items()])
 
 
-def list_keys(schema: object, prefix: str = "") -> Iterator[tuple[str, str, str]]:
-    """Yield the path, description and choices of each key of a JSON Schema, at any depth."""
+def describe_value(schema: dict[str, Any], shared: dict[str, Any]) -> str:
+    """Return a key's choices, or else its kind. Of several accepted forms, the first is the usual one."""
+    schema = resolve_shared(schema, shared)
+    if "enum" in schema:
+        if schema["enum"][0] is True:
+            return "yes or no"
+        return format_names(choice for choice in schema["enum"] if choice and isinstance(choice, str))
+    if schema.get("format") == "date":
+        return "date"
+    if "anyOf" in schema:
+        return describe_value(schema["anyOf"][0], shared)
+    kinds = schema.get("type", "")
+    kind = kinds if isinstance(kinds, str) else kinds[0]
+    if kind == "array":
+        return f"list: {describe_value(schema.get('items', {}), shared)}".removesuffix(": ")
+    return KINDS.get(kind, kind)
+
+
+def resolve_shared(schema: dict[str, Any], shared: dict[str, Any]) -> dict[str, Any]:
+    return {**shared.get(schema.get("$ref", "").removeprefix("#/$defs/"), {}), **schema}
+
+
+def list_keys(schema: object, shared: dict[str, Any], prefix: str = "") -> Iterator[tuple[str, str, str]]:
+    """Yield the path, description and value of each key of a JSON Schema, at any depth."""
     if not isinstance(schema, dict):
         return
+    schema = resolve_shared(schema, shared)
     for key, value in schema.get("properties", {}).items():
-        choices = value.get("items", value).get("enum", ())
-        words = [choice for choice in choices if choice and isinstance(choice, str)]
-        yield f"`{prefix}{key}`", value.get("description", ""), format_names(words)
+        yield f"`{prefix}{key}`", value.get("description", ""), describe_value(value, shared)
         if key != "ubah":  # a layer's changes repeat the keys of all other files
-            yield from list_keys(value, f"{prefix}{key}.")
+            yield from list_keys(value, shared, f"{prefix}{key}.")
     for part in (schema.get("items"), *schema.get("anyOf", ())):
-        yield from list_keys(part, prefix)
-    yield from list_keys(schema.get("additionalProperties"), f"{prefix}NAME.")
+        yield from list_keys(part, shared, prefix)
+    yield from list_keys(schema.get("additionalProperties"), shared, f"{prefix}NAME.")
 
 
 def generate_keys() -> Iterator[str]:
     for name in SCHEMAS:
         schema = json.loads((ROOT / f"rules/skema/{name}.schema.json").read_bytes())
-        if name == "kasus":  # `pbj facts` and `pbj fields` list its other parts
-            schema = {"properties": {key: schema["properties"][key] for key in ("paket", "penyedia")}}
-        rows = list(dict.fromkeys(list_keys(schema)))
+        rows = list(dict.fromkeys(list_keys(schema, schema.get("$defs", {}))))
+        if name == "kasus":
+            rows = [row for row in rows if not row[0].startswith(LISTED_ELSEWHERE)]
         if name == "harapan":  # its keys without a description are the ids of decisions and papers
             rows = [row for row in rows if row[1]]
         yield f"## {name}"
-        yield format_table(("Key", "Meaning", "Choices"), rows)
+        yield format_table(("Key", "Meaning", "Value"), rows)
 
 
 def list_chapters() -> list[Path]:

@@ -67,6 +67,8 @@ turunan:
     tabel:
       baris:
         - {bila: {pemenang.rekening.tertulis: {ada: ya}}, maka: "{pemenang.rekening.tertulis}"}
+        - bila: {pemenang.rekening.bank: {ada: ya}, pemenang.rekening.nomor: {ada: ya}, pemenang.rekening.atas_nama: {ada: ya}}
+          maka: "{pemenang.rekening.bank} {pemenang.rekening.nomor} atas nama {pemenang.rekening.atas_nama}"
         - {bila: {pemenang.rekening.bank: {ada: ya}, pemenang.rekening.nomor: {ada: ya}}, maka: "{pemenang.rekening.bank} {pemenang.rekening.nomor}"}
   rekening: {cadangan: true, pakai: {yang_ada: [rekening_dikenal]}}
   macam_pembayaran: {kalimat: {bunyi: pembelian}}

@@ -52,6 +52,9 @@ def run(options: argparse.Namespace, office: Office) -> int:
     )
     console.width = max(console.width, names + places + _OTHER_COLUMNS)
     console.print(table)
+    for field in fields:
+        if field.pilihan:
+            console.print(Text(f"Pilihan `{field.nama}`: {'; '.join(field.pilihan)}."))
     if any(field.asal == NUMBERED for field in fields):
         console.print(
             Text(

@@ -1575,7 +1575,7 @@ pemeriksaan:
     tingkat: periksa
     dasar: [pedoman-3-8-tawar]
     bila: hari dari bapp.tanggal sampai batas_pemasukan < dokumen_penawaran_hari
-    pesan: "Pemasukan penawaran ditutup {batas_pemasukan}, kurang dari {dokumen_penawaran_hari} hari setelah pemberian penjelasan {bapp.tanggal}."
+    pesan: "Pemasukan penawaran ditutup {batas_pemasukan}, padahal paling cepat {dokumen_penawaran_hari} hari setelah pemberian penjelasan {bapp.tanggal}."
   - id: adendum-terlalu-dekat-batas-akhir
     tingkat: salah
     dasar: [pedoman-4-2-4]

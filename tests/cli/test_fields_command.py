@@ -153,3 +153,8 @@ def test_the_command_prints_a_table_or_json(capsys: pytest.CaptureFixture[str]) 
 def test_an_unknown_paper_is_named_with_the_nearest_one(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["fields", "bpp"]) == 2
     assert "mungkin maksudnya `bapp`" in capsys.readouterr().err
+
+
+def test_a_choice_is_listed_with_its_values(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["fields", "adendum-kontrak"]) == 0
+    assert "pemberian kesempatan" in capsys.readouterr().out.partition("Pilihan `sebab`: ")[2]

@@ -15,6 +15,7 @@ from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.office.binding.differences import PendingCorrection
 
 _MOST_SHOWN: Final = 5  # values of one paper
+_ROW: Final = re.compile(r"isian\.[^.]+\.\w+\[(\d+)\]")
 _PAPER_NUMBER: Final = re.compile(r"isian\.[^.]+\.nomor")
 
 
@@ -115,7 +116,7 @@ def describe_pending(
     added: list[ChangedValue] = []
     for place, old, new in cells:
         words = ("", "") if is_secret else (say(place, old), say(place, new))
-        value = ChangedValue(place, called(package, place), *words)
+        value = ChangedValue(place, called(package, place) + _name_row(place), *words)
         changed.append(value)
         is_entered = value_at(package.stored.file, place) is not None and not _PAPER_NUMBER.fullmatch(place)
         if is_entered and new is not None and say(place, old) != say(place, new):
@@ -123,6 +124,12 @@ def describe_pending(
     causes = tuple((replaced or added)[:_MOST_SHOWN])
     overruled = pending.overruled.pesan if pending.overruled else ""
     return Pending(name, title, pending.paper.number, pending.is_begun, tuple(changed[:_MOST_SHOWN]), causes, overruled)
+
+
+def _name_row(place: str) -> str:
+    """Return the words that tell a cell of a paper's table from the others of its column."""
+    row = _ROW.match(place)
+    return f" (baris {row[1]})" if row else ""
 
 
 def _spell(package: Vocabulary, place: str) -> str:

@@ -21,6 +21,7 @@ class TemplateField:
 
     ``tipe``: its kind. ``asal``: where it comes from. ``isi``: the key to fill in, or what decides it. ``wajib``:
     whether every paper without it has a blank; ``bersyarat``: whether only one that reads it under a condition.
+    ``pilihan``: its choices, if it has a closed list.
     """
 
     nama: str
@@ -30,6 +31,7 @@ class TemplateField:
     wajib: bool
     judul: str
     bersyarat: bool = False
+    pilihan: tuple[str, ...] = ()
 
 
 def list_fields(paper: str, profile: Profile) -> tuple[TemplateField, ...]:
@@ -65,6 +67,7 @@ def fields_of(paper: str, templates: TemplateFolder) -> tuple[TemplateField, ...
             value.required and name in read.always,
             value.title,
             value.required and name not in read.always,
+            value.choices,
         )
         for name in sorted(read.used)
         if (value := value_at(names, name)) is not None
