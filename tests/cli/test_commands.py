@@ -14,7 +14,8 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.runtime.resources import cases_in, samples_directory
+from pbj_rules.runtime.resources import samples_directory
+from tests.covering_samples import COVERING, SAMPLES
 from tests.documents.cases import full_case
 from tests.documents.reading_word import whole_text
 from tests.totals import count_totals
@@ -161,19 +162,12 @@ def test_a_pipe_gets_no_colours_and_no_trailing_spaces(case_file: Path, capsys: 
     assert not [line for line in shown.splitlines() if line.startswith("      ") and line != line.rstrip()]
 
 
-SAMPLES = cases_in(samples_directory())
-
-
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "sample",
-    subset(SAMPLES, SAMPLES[::5]),
-    ids=lambda path: path.stem,
-)
-def test_every_sample_can_be_explained(sample: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert main(["explain", str(sample)]) == 0
+@pytest.mark.parametrize("sample", subset(COVERING, COVERING[::3]))
+def test_every_sample_can_be_explained(sample: str, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["explain", str(SAMPLES[sample])]) == 0
     shown = capsys.readouterr().out
-    assert shown.startswith(sample.stem)
+    assert shown.startswith(sample)
     assert "Status: " in shown
 
 

@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from pathlib import Path
 from typing import Any
 
 import pytest
 
 from pbj_rules import Form, Office, with_values
-from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests.covering_samples import COVERING, SAMPLES
 from tests.documents.forms.printed_text import read_page, read_word
 from tests.trials import subset
 
-SAMPLES = cases_in(samples_directory())
-SOME = SAMPLES[3::40]
 CASE = {
     "kasus": "contoh",
     "sop": "tender-seleksi",
@@ -35,13 +32,9 @@ def form_of(office: Office, case: dict[str, Any], paper: str) -> Form:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "path",
-    subset(SAMPLES, SOME),
-    ids=lambda path: path.stem,
-)
-def test_the_page_says_what_the_paper_says_word_for_word(shipped: Office, path: Path) -> None:
-    case = shipped.engine.read(path)
+@pytest.mark.parametrize("sample", subset(COVERING, COVERING[3::10]))
+def test_the_page_says_what_the_paper_says_word_for_word(shipped: Office, sample: str) -> None:
+    case = shipped.engine.read(SAMPLES[sample])
     result = shipped.engine.evaluate(case)
     papers = shipped.render(case, result)
     several, seen = Counter(paper.id for paper in papers), Counter[str]()

@@ -7,12 +7,11 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Office
+from tests.covering_samples import FILLED, SAMPLES
 from tests.documents.reading_word import W, body_of, text_of
 
 pytestmark = pytest.mark.slow
 
-# A sample without entries prints no dates, numbers or contract.
-SAMPLES = [file for file in sorted(Path("samples").rglob("*.yaml")) if "\nisian:" in file.read_text(encoding="utf-8")]
 DAY, MONEY = r"\d{1,2} [A-Z][a-z]+ \d{4}", r"Rp[\d.]+,\d\d"
 # A pattern's last group is the value; a group before it says of what.
 CONSTANT = {
@@ -96,7 +95,8 @@ def example():
     return Office.open()
 
 
-@pytest.mark.parametrize("file", SAMPLES, ids=lambda file: file.stem)
+# A sample without entries prints no dates, numbers or contract.
+@pytest.mark.parametrize("file", [SAMPLES[name] for name in FILLED], ids=lambda file: file.stem)
 def test_no_two_papers_disagree_on_one_fact_at_one_date(example, file):
     stated = collect_statements(example, file)
     assert {fact: dict(values) for fact, values in stated.items() if len(values) > 1} == {}

@@ -7,7 +7,6 @@ import zipfile
 from collections.abc import Mapping
 from html import unescape
 from html.parser import HTMLParser
-from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
@@ -20,7 +19,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.bundling import bundle, index_page
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
-from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests import covering_samples
 from tests.documents.cases import CASES, COVERING, full_case, minimal_case
 from tests.documents.reading_word import parts_of
 from tests.trials import subset
@@ -176,9 +175,9 @@ def test_every_paper_of_the_result_is_on_the_page(name: str, engine: Engine, mad
         assert entry.baris in text
 
 
-@pytest.mark.parametrize("file", cases_in(samples_directory()), ids=lambda file: file.stem)
-def test_every_sample_has_a_page_whose_references_lead_somewhere(file: Path, engine: Engine) -> None:
-    case = engine.read(file)
+@pytest.mark.parametrize("sample", covering_samples.COVERING)
+def test_every_sample_has_a_page_whose_references_lead_somewhere(sample: str, engine: Engine) -> None:
+    case = engine.read(covering_samples.SAMPLES[sample])
     page = Page(index_page(case, engine.evaluate(case), (), engine.ruling(case).regulation, SHIPPED))
     assert {link.removeprefix("#") for link in page.links} == set(page.anchors)
 

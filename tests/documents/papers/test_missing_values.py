@@ -11,12 +11,10 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.sources import Assumption, load_assumptions
 from pbj_rules.inputs.places import values_at_places
-from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests.covering_samples import COVERING, SAMPLES
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow
-
-SAMPLES = {path.stem: path for path in cases_in(samples_directory())}
 
 
 @pytest.fixture(scope="module")
@@ -56,7 +54,7 @@ def list_stated(file):
     return [place for place, _ in values_at_places(file) if place.startswith(parts)]
 
 
-@pytest.mark.parametrize("sample", subset(SAMPLES, ["pembelian-lengkap-kuitansi"]))
+@pytest.mark.parametrize("sample", subset(COVERING, ["pembelian-lengkap-kuitansi"]))
 def test_no_value_is_silently_replaced(office, sample):
     file = office.engine.read(SAMPLES[sample]).to_dict()
     assert find_silent_changes(office, file, list_stated(file)) == {}
@@ -152,6 +150,7 @@ def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
         ("swakelola-tipe-iv-lengkap", "isian.laporan-swakelola[1].tanggal"),
         ("pengadaan-lengkap-barang", "isian.ba-pembukaan-penawaran.waktu"),
         ("katalog-oleh-pokja", "isian.surat-pesanan.pelaksana"),
+        ("laporan-dikembalikan-lalu-disahkan", "isian.laporan-pelaksanaan-pemilihan[1].daftar_paket[1].hps"),
     ],
 )
 def test_an_unknown_outcome_attendee_or_order_is_not_guessed(office, sample, place):

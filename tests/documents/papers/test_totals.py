@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from pbj_rules.runtime.resources import samples_directory
+from tests.covering_samples import FILLED
 from tests.documents.cases import COVERING, full_case
 from tests.documents.papers.test_contract_terms import load_sample, open_office
 from tests.documents.reading_word import W, body_of, text_of
@@ -17,7 +17,6 @@ TOTAL = re.compile(r"Jumlah|Total|Nilai|Harga Kontrak|Kemajuan seluruh")
 NET = re.compile(r"Jumlah (yang )?diterima|Diterima bersih", re.IGNORECASE)
 GROSS = re.compile(r"Jumlah uang|Pembayaran Ini|Uang muka, termasuk|Jumlah pembayaran")
 DIFFERENCES = {"Prestasi yang dibayar sekarang": ("2", "3"), "Prestasi yang belum dibayar": ("1", "2")}
-FILLED = sorted(file.stem for file in samples_directory().glob("*/*.yaml") if b"\nisian:" in file.read_bytes())
 
 
 def parse(text):

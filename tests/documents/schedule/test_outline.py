@@ -5,8 +5,8 @@ import pytest
 from benchmarks.packages import make_tender
 from pbj_rules import Desk, Office
 from pbj_rules.documents.schedule import in_papers, scheduling
-from pbj_rules.runtime.resources import samples_directory
 from tests.app.offices import borrow_office
+from tests.covering_samples import FILLED, SAMPLES
 
 pytestmark = pytest.mark.slow
 
@@ -14,8 +14,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.parametrize("is_dated", [True, False])
 def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch, is_dated):
     office = Office.open()
-    files = [file for file in sorted(samples_directory().glob("*/*.yaml")) if b"\nisian:" in file.read_bytes()]
-    cases = [office.engine.read(file).to_dict() for file in files]
+    cases = [office.engine.read(SAMPLES[name]).to_dict() for name in FILLED]
     for case in cases:
         case["isian"].setdefault("jadwal", {})
         for entries in case["isian"].values():
