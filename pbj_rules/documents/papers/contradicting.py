@@ -20,6 +20,7 @@ from pbj_rules.errors import Problem
 
 __all__ = ["Signers", "SkippedCheck", "kept_back", "match_printed", "reasons_of", "touching"]
 
+_BID: Final = "penyedia.penawaran"
 _NO_REASON: Final = "perbaiki jawabannya, atau perbaiki atau hapus isian naskah itu; `alasan` tidak membebaskannya"
 
 # Gives a finding's level for one paper, from the test of what that paper prints.
@@ -145,6 +146,9 @@ def _list_printed(
     printed = _list_places(names, read)
     read = set(templates.follow_names(paper, read))
     inputs = _list_places(names, read)
+    if _BID in inputs:  # a formula that takes the final price says nothing of ranks or failures
+        inputs.remove(_BID)
+        inputs.update(f"{_BID}.{price}" for price in templates.definitions.prices.final)
     if paper in templates.definitions.findings.before_bids:
         inputs = {place for place in inputs if not place.startswith("penyedia")}
     if earlier is not None:  # a formula may ask for a paper that only another law's path makes before this one

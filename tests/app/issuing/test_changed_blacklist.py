@@ -243,4 +243,5 @@ def test_a_typed_account_is_questioned_once_after_the_winner_changed(desk, chang
     first = [*names[later : names.index("kontrak") + 1], "ba-uang-muka"]
     papers = desk.paper_sets.issue(1, WHO, first)
     papers += desk.paper_sets.issue(1, WHO, [name for name in names[later:] if name not in first])
-    assert [one.id for one in papers if "Pastikan rekening" in (one.catatan or "")] == ["ba-uang-muka"] * is_asked
+    questioned = [paper.id for paper in papers if "Pastikan rekening" in (paper.catatan or "")]
+    assert questioned == ["kontrak", "ba-uang-muka"] * is_asked  # both print it, and are issued together
