@@ -204,11 +204,11 @@ tak_tercetak: # isian yang tidak dicetak templat bawaan `bila` demikian, atau ta
     - {isian: [kewajaran_harga], bila: {keputusan.cepat_penawaran: {ada: tidak}}, maka: hanya untuk tender cepat}
   bast:
     - {isian: [hasil_pekerjaan], bila: {jenis_paket: barang, butir_tak_ternilai: 0}, maka: yang dicetak `isian.kontrak.barang`}
-  belanja: [{isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}]
-  jadwal: [{isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}]
-  pengulangan: [{isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}]
+  belanja: [{isian: [nomor, tanggal, koreksi, ubah_kata], maka: ini bukan naskah}]
+  jadwal: [{isian: [nomor, tanggal, koreksi, ubah_kata], maka: ini bukan naskah}]
+  pengulangan: [{isian: [nomor, tanggal, koreksi, ubah_kata], maka: ini bukan naskah}]
   penyelenggara:
-    - {isian: [nomor, tanggal, koreksi], maka: ini bukan naskah}
+    - {isian: [nomor, tanggal, koreksi, ubah_kata], maka: ini bukan naskah}
     - {isian: [pelaksana], dicetak: [kontrak-swakelola], maka: tanpa kontrak swakelola}
   checklist-berkas-auditor:
     - {isian: [sifat, kekurangan], bila: {keputusan.kelengkapan_berkas_auditor: lengkap}, maka: berkasnya lengkap}

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.declared import Extra, Fields, key_of
+from pbj_rules.documents.fields.declared import REWORDINGS, Extra, Fields, key_of
 from pbj_rules.documents.fields.definitions import IdleEntries
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.single_sheet import SINGLE_SHEET
@@ -91,8 +91,10 @@ class UnusedEntries:
         for _, place, entries in list_copies(self.view.entered.isian, paper):
             if is_stated(entries) and not self.view.evaluated.menunggu and not self._is_read(paper, "tanggal"):
                 yield f"`{place}` (tidak ada naskah yang merujuknya)"
-            elif is_stated({"koreksi": entries.get("koreksi")}):
-                yield f"`{place}.koreksi` (surat itu hanya dirujuk)"
+                continue
+            for name in ("koreksi", REWORDINGS):
+                if is_stated({name: entries.get(name)}):
+                    yield f"`{place}.{name}` (surat itu hanya dirujuk)"
 
     def _describe_idle(self, paper: str) -> Iterator[str]:
         """Yield the typed entries that a paper prints only in other cases."""
