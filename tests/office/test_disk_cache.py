@@ -127,3 +127,12 @@ def test_edit_that_is_reverted_during_a_build_leaves_no_trace(home, monkeypatch,
     assert misses
     assert cached == read(reopen(home))
     assert "nama_pakit" in str(cached)
+
+
+def test_a_reworded_template_shares_the_shipped_fields_and_a_new_paper_does_not(home):
+    key = reopen(home).templates.key
+    write_template(home, "nama_paket")
+    assert reopen(home).templates.key == key
+    (home / "naskah/bapp.docx").rename(home / "naskah/surat-baru.docx")
+    assert reopen(home).templates.key != key
+    assert "surat-baru" in reopen(home).templates.fields.papers

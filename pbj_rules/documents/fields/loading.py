@@ -17,6 +17,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.includes import drop_replaced, expand_includes, keep_decisions
+from pbj_rules.documents.fields.template_folder import select_declaring
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
@@ -62,9 +63,8 @@ def read_fields(folder: Path, own: Path | None = None) -> Fields:
     base = folder if list_files(folder / _PARTS, "*.yaml") else templates_directory()
     parts = tuple(file for home in (base, *homes[1:]) for file in list_files(home / _PARTS, "*.yaml"))
     files = [*common, *parts, *(file for layers in papers.values() for file in layers)]
-    key = make_key(
-        [b"isian", *files, *(str(file).encode() for file in own_files.values())]
-    )  # empty if one cannot be read
+    declaring = ascii(select_declaring(own_files, folder, own)).encode()
+    key = make_key([b"isian", *files, declaring])  # empty if one cannot be read
     kept = _kept if key else _kept.__wrapped__
     return kept(key, tuple(common), tuple(papers.items()), bare, parts)
 

@@ -76,7 +76,8 @@ class TemplateFolder:
                 require_folder(folder)
 
     def _list_inputs(self) -> Iterator[bytes | Path | Key]:
-        yield ascii((self._declaring, self.own_files, self.rules and self.rules.versi)).encode()
+        declaring = select_declaring(self.own_files, self._declaring, self.own)
+        yield ascii((self._declaring, declaring, self.rules and self.rules.versi)).encode()
         yield from (*self.field_files, *list_files(self._declaring, WORDINGS))
 
     @cached_property
@@ -236,6 +237,15 @@ class TemplateFolder:
             return _blocks_in(self.place / BLOCKS) | _blocks_in(self.own / BLOCKS)
         found = (folder / BLOCKS for folder in _near(template) if not is_absent(folder / BLOCKS))
         return _blocks_in(next(found, self.shipped / BLOCKS))
+
+
+def select_declaring(templates: Mapping[str, Path], folder: Path, own: Path | None) -> list[Path]:
+    """Return those of an office's templates that bear on the fields. One that only rewords a paper does not."""
+    if own is None or not templates:
+        return []
+    declared = {file.stem for file in list_files(folder / "isian", "*.yaml")}
+    changed = {file.stem for file in list_files(own / "isian", "*.yaml")}
+    return [file for paper, file in templates.items() if paper in changed or paper not in declared]
 
 
 def _near(place: Path) -> Iterable[Path]:
