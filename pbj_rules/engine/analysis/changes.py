@@ -164,6 +164,9 @@ def _of_answer(walks: Walks, guesses: Guesses, walk: Walk, asked: Asked, name: S
         distance = 0 if value is ABSENT else guesses.distance(name, before, value)
         at = number if len(given) > 1 or number > 1 else 0
         yield (Change(Source.ANSWER, name.name, at, "", before, value, asked.row.id, count, distance),)
+    if not name.wajib and len(given) > number:  # the later answers must go too, or they would move up
+        visits = range(len(given), number - 1, -1)
+        yield tuple(Change(Source.ANSWER, name.name, at, "", given[at - 1], ABSENT, asked.row.id) for at in visits)
 
 
 def _words_changed(before: tuple[str, ...], after: tuple[str, ...]) -> int:

@@ -116,6 +116,11 @@ def test_for_cases_drawn_at_random_nothing_smaller_gives_the_value(oracle: Engin
         check_against_all_smaller_changes(oracle, draw_case(oracle.regulation, sop, rng))
 
 
+def test_an_optional_answer_goes_with_those_after_it(oracle: Engine) -> None:
+    facts = {"berkas_lengkap": True, "sudah_pelatihan": True, "masa_audit_selesai": ["2020-05-04", "2020-05-25"]}
+    assert ask(oracle, case_of("registrasi-auditor", fakta=facts), "masa-audit=default-30-hari").perubahan == 2
+
+
 def test_the_smallest_sum_above_a_hundred_billion(engine: Engine) -> None:
     package = {"jenis": "barang", "pagu": 5 * 10**9}
     case = case_of("tender-seleksi", paket=package, fakta={"perubahan_dokumen": [], "jumlah_penawaran": 3})
