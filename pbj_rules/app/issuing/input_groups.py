@@ -80,5 +80,6 @@ def _name_owner(package: Package, owner: re.Match[str]) -> str:
         return "tanggal mulai"
     if part == "fakta":
         return "yang menentukan keputusan"
-    title = package.office.templates.fields.roles.get(name, name) if part == "pejabat" else called(package, owner[0])
+    roles = package.office.templates.fields.roles
+    title = roles.get(name, name) if part == "pejabat" else called(package, owner["name"])
     return f"{title} ke-{number}" if number > 1 else title

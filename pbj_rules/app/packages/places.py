@@ -11,6 +11,7 @@ from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.places import find_entry, list_entries
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
+from pbj_rules.documents.papers.printed_values import find_paper
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.saying import say_choice
 from pbj_rules.engine.language.tree import Kind
@@ -48,6 +49,8 @@ def called(package: Vocabulary, place: str) -> str:
         paper = rest.partition(".")[0]
         shared = package.office.templates.fields.shared.get(paper)
         title = package.names.paper(paper, shared.title if shared is not None else "") or _name_paper(package, paper)
+        if (key := find_paper(place)) and key[1] > 1:
+            title += f" ke-{key[1]}"
         if place.endswith(f".{FOLLOWS}"):
             return f"{title}: baris usulan"
         record = entry_of(package, place.rpartition(".")[0]) if rest.count(".") > 1 else None
