@@ -36,7 +36,7 @@ def issue_papers(
     Raises ReasonRequiredError for a missing reason, and InputError for whatever else the gate refuses.
     """
     with session.edit(number, who, seen) as (access, package):
-        joining = plan_joining(package, papers) if consent.caller is Caller.PROGRAM else {}
+        joining = plan_joining(access, package, papers) if consent.caller is Caller.PROGRAM else {}
         if not joining:
             return issue_opened(session, access, package, papers, consent)
     begun = fill_package(session, number, who, lambda _: joining, package.revision)

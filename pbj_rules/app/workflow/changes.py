@@ -40,11 +40,13 @@ def fill_package(
         return save_values(access, package, session.now(), values(access.view(package)))
 
 
-def save_values(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
+def save_values(
+    access: Access, package: Package, now: datetime, values: Mapping[str, Any], details: Mapping[str, Any] | None = None
+) -> Package:
     """Set values by their places, inside `Session.edit`. The rest of a proposed table stays."""
     access.refuse_secrets(package.stored, values)
     file = apply_values(package, values)
-    return save_change(access, package, now, carry_values(package, file, access.kept.cases))
+    return save_change(access, package, now, carry_values(package, file, access.kept.cases), details=details)
 
 
 def save_patch(access: Access, package: Package, now: datetime, values: Mapping[str, Any]) -> Package:
@@ -91,8 +93,15 @@ def require_visit(package: Package, fact: str, visit: int) -> None:
             raise InputError.of(message, path="kunjungan", expected=expected, kode="fakta-tidak-ditanyakan")
 
 
-def save_change(access: Access, before: Package, now: datetime, case: Case, undoes: int | None = None) -> Package:
-    """Validate, authorize and store a changed case with what follows from it."""
+def save_change(
+    access: Access,
+    before: Package,
+    now: datetime,
+    case: Case,
+    undoes: int | None = None,
+    details: Mapping[str, Any] | None = None,
+) -> Package:
+    """Validate, authorize and store a changed case with what follows from it. ``details``: for the history."""
     kept, stored = access.kept, before.stored
     entered, case = case, case if undoes else apply_follow_ups(access, before, case)
     after = Package(kept.cases.change(stored, case, access.who, now, undoes=undoes), access.office, case)
@@ -108,7 +117,7 @@ def save_change(access: Access, before: Package, now: datetime, case: Case, undo
             raise
     # What follows from an answer is nobody's act.
     own = after if case is entered else Package(evolve(after.stored, file=entered.to_dict()), access.office, entered)
-    kept.cases.annotate(after.stored, **access.authorize_change(before, own))
+    kept.cases.annotate(after.stored, details=details, **access.authorize_change(before, own))
     # Typing in a paper must stay fast and cannot move the turn; the next list updates the due date.
     is_typing = {**stored.file, "isian": None} == {**after.stored.file, "isian": None}
     shown = access.view(after if is_typing else save_summary(kept, after))

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from typing import Any
+from typing import Any, Final
 
 from attrs import frozen
 
 from pbj_rules.app.packages.copies import one_paper, paper_named
 from pbj_rules.app.packages.package import Package, PaperState
-from pbj_rules.app.permissions.access import require_reason
+from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.workflow.changes import fill_package
-from pbj_rules.documents.papers.printed_values import locate_paper
+from pbj_rules.app.workflow.changes import fill_package, save_values
+from pbj_rules.documents.papers.printed_values import find_paper, locate_paper
 from pbj_rules.errors import InputError
+from pbj_rules.office.binding.issued import PaperKey
 
 __all__ = ["Corrections", "list_repeating", "plan_joining"]
+
+_OF_ALL: Final = "semua_terdampak"  # in the history: the correction was begun for all affected papers
 
 
 @frozen
@@ -41,8 +44,7 @@ class Corrections:
     ) -> Package:
         """Begin the correction of a paper and of ``others``, by default all of `list_affected`. Raises InputError."""
 
-        def plan(package: Package) -> dict[str, Any]:
-            names = [one.id for one in list_repeating(package, paper)] if others is None else others
+        def plan(package: Package, names: Collection[str]) -> dict[str, Any]:
             values: dict[str, Any] = {}
             for name in (paper, *names):
                 package.require_paper(name)
@@ -56,7 +58,15 @@ class Corrections:
                     values |= package.plan_correction(key, require_reason(reason))
             return values
 
-        return fill_package(self.session, number, who, plan, seen)
+        with self.session.edit(number, who, seen) as (access, package):
+            visible = access.view(package)
+            visible.require_paper(paper)
+            affected = [state.id for state in list_repeating(visible, paper)]
+            names = affected if others is None else others
+            values = plan(visible, names)
+            is_of_all = set(map(paper_named, affected)) <= set(map(paper_named, names))
+            details = {_OF_ALL: True} if values and is_of_all else None
+            return save_values(access, package, self.session.now(), values, details)
 
     def withdraw(self, number: int | str, who: str, seen: int | None = None) -> Package:
         """Drop the corrections that are begun and not issued. Values that were edited meanwhile stay."""
@@ -84,7 +94,7 @@ def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
     )
 
 
-def plan_joining(package: Package, papers: Collection[str]) -> dict[str, Any]:
+def plan_joining(access: Access, package: Package, papers: Collection[str]) -> dict[str, Any]:
     """Return the values that add wrong papers to the correction of a paper which they cite.
 
     A program may begin a correction before its edit. Which other papers go wrong is only known afterwards.
@@ -99,6 +109,15 @@ def plan_joining(package: Package, papers: Collection[str]) -> dict[str, Any]:
         for corrected in (*begun, *binding.differences.issued.list_corrected_since(key)):
             place = locate_paper(corrected)
             reason = binding.differences.read_entered(f"{place}.koreksi.sebab")
-            if reason and printed and any(read.startswith(f"{place}.") for read in printed.stated):
+            is_cited = printed and any(read.startswith(f"{place}.") for read in printed.stated)
+            if reason and is_cited and _was_begun_for_all(access, package, corrected):
                 values |= package.plan_correction(key, reason)
     return values
+
+
+def _was_begun_for_all(access: Access, package: Package, key: PaperKey) -> bool:
+    """A caller that typed the correction, or left papers out, expects to get the others back as they were issued."""
+    for change in access.kept.cases.history(package.id):
+        if any(find_paper(place) == key and place.endswith(".koreksi.nomor") for place in change.values):
+            return _OF_ALL in change.details
+    return False

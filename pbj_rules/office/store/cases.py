@@ -238,9 +238,11 @@ class CaseFiles:
             lacking = update(CLOSED).where(CLOSED.c.kasus == stored.id, CLOSED.c.temuan.is_(None))
             self.connection.execute(lacking, {"temuan": findings})
 
-    def annotate(self, stored: StoredCase, reason: str = "", acting_for: str = "") -> None:
-        """Add a reason, and whom its author acted for, to the revision just written."""
-        self._write_act(stored, "", reason, acting_for, None)
+    def annotate(
+        self, stored: StoredCase, reason: str = "", acting_for: str = "", details: Mapping[str, Any] | None = None
+    ) -> None:
+        """Add a reason, whom its author acted for, and details to the revision just written."""
+        self._write_act(stored, "", reason, acting_for, details)
 
     def _write_act(
         self, now: StoredCase, act: str, reason: str, acting_for: str, details: Mapping[str, Any] | None

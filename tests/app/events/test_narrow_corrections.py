@@ -221,3 +221,16 @@ def test_a_whole_tender_is_corrected_paper_by_paper(desk):
     for name in names:
         assert "ambulans keliling" in package.issue_text(name).lower()
     assert package.pending == []
+
+
+@pytest.mark.parametrize("is_left_out", [False, True])
+def test_only_a_correction_of_all_affected_papers_takes_in_a_later_one(desk, is_left_out):
+    package = StoredPackage.begin(desk, two_deliveries())
+    package.issue("nota-pesanan")
+    handover = package.issue("bast-pembelian")
+    if is_left_out:
+        package.fill({"paket.nama": "Belanja Lain"})
+    package.begin_corrections("nota-pesanan")
+    package.fill({"paket.nama": "Belanja Lain"})
+    package.issue("nota-pesanan")
+    assert (package.issue("bast-pembelian").nomor == handover.nomor) == is_left_out
