@@ -32,6 +32,7 @@ def list_result_traits(result):
         yield "step", step.jenis, *sorted(step.kesimpulan)
     for decision in result.keputusan:
         yield "decision", decision.dasar, decision.sumber and decision.sumber.regulasi
+        yield "readings", len(decision.anomali)
 
 
 def collect_traits():

@@ -178,8 +178,10 @@ def test_every_paper_of_the_result_is_on_the_page(name: str, engine: Engine, mad
 @pytest.mark.parametrize("sample", covering_samples.COVERING)
 def test_every_sample_has_a_page_whose_references_lead_somewhere(sample: str, engine: Engine) -> None:
     case = engine.read(covering_samples.SAMPLES[sample])
-    page = Page(index_page(case, engine.evaluate(case), (), engine.ruling(case).regulation, SHIPPED))
+    result = engine.evaluate(case)
+    page = Page(index_page(case, result, (), engine.ruling(case).regulation, SHIPPED))
     assert {link.removeprefix("#") for link in page.links} == set(page.anchors)
+    assert page.links == [f"#{reading}" for decision in result.keputusan for reading in decision.anomali]
 
 
 def test_the_same_case_gives_the_same_page(engine: Engine, made: Any) -> None:

@@ -43,6 +43,3 @@
 - side: passed
   places: [fakta.*.tipe_swakelola, fakta.*.aset_dikuasai_pengguna, fakta.*.kebutuhan_strategis]
   reason: The sample does reach a decision that reads it, but the package's method or kind settles that decision alone.
-- side: reached
-  places: [isian.*.ubah_kata.menjadi, isian.*.ubah_kata.ke]
-  reason: It acts where `semula` matches the paper's words. Where it does not, a finding reports the whole change.

@@ -17,6 +17,8 @@ REACHED, PASSED, UNREAD = "reached", "passed", "unread"
 MARKED = 5  # samples in which all texts of a group are typed at once
 ALWAYS_TRIED = 2  # samples, in search of one that makes the paper and ignores the field
 MOST_TRIED = 5  # samples, before a field counts as dead
+# They act only beside a `semula` that the paper prints, which the tests of rewording type.
+DEPENDENT = (["ubah_kata", "menjadi"], ["ubah_kata", "ke"])
 
 HOUR = re.compile(r"^waktu$|(^|_)(jam|pukul)(_|$)")
 VALUES = {
@@ -56,7 +58,7 @@ def try_group(samples, group):
         return
     entries = _list_entries(samples.office, part, name)
     candidates = _list_candidates(samples, part, name)
-    chains = list(_list_leaves(entries))
+    chains = [chain for chain in _list_leaves(entries) if [step.name for step in chain] not in DEPENDENT]
     printed = {sample: _find_printed(sample, group, chains) for sample in candidates[:MARKED]}
     for chain in chains:
         printing = [sample for sample in printed if chain in printed[sample]]
