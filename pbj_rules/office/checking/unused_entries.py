@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.declared import REWORDINGS, Extra, Fields, key_of
+from pbj_rules.documents.fields.declared import REWORDINGS, Extra, Fields, PaperFields, key_of
 from pbj_rules.documents.fields.definitions import IdleEntries
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.single_sheet import SINGLE_SHEET
@@ -134,9 +134,11 @@ class UnusedEntries:
             return set()
         if not result.jalur:
             return set(self._fields.papers)
-        rows = map(regulation.row, list_rows_ahead(regulation, result.jalur))
+        rows = [regulation.row(row) for row in list_rows_ahead(regulation, result.jalur)]
         papers = {paper.id for row in rows for paper in row.dokumen}
-        return papers | {paper.id for paper in self._fields.papers.values() if paper.extra or paper.off_row}
+        decisions = {decision.id for row in rows for decision in row.keputusan}
+        decisions.update(decision.id for decision in result.keputusan)
+        return papers | {paper.id for paper in self._fields.papers.values() if _may_be_added(paper, decisions)}
 
     @cached_property
     def _missed(self) -> set[str]:
@@ -211,6 +213,15 @@ class UnusedEntries:
         """Return the share of a paper's own entries that another has too."""
         first, second = ({entry.name for entry in self._fields.papers[name].entries} for name in (paper, other))
         return len(first & second) / max(len(first), 1)
+
+
+def _may_be_added(paper: PaperFields, decisions: set[str]) -> bool:
+    """Return whether a case that takes these decisions can get a paper without a row."""
+    if paper.off_row is not None and decisions.issuperset(paper.off_row.after):
+        return True
+    if paper.extra is None or not paper.is_decided(dict.fromkeys(decisions, "")):
+        return False
+    return paper.extra.on_request or not decisions.isdisjoint(paper.extra.triggers)
 
 
 def _has_own_occasion(paper: str, extra: Extra | None) -> bool:

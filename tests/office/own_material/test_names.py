@@ -66,6 +66,10 @@ def read_papers(office, case):
     return {(one.id, line) for one in papers for line in whole_text(one.content).splitlines()}
 
 
+def is_named(paper, warnings):
+    return f"`{paper}` diminta" in warnings or f"`isian.{paper}`" in warnings
+
+
 def try_names(home, names, cases, fields=EXTRA + "tahap: bebas\n"):
     files = {}
     for name in names:
@@ -79,7 +83,7 @@ def try_names(home, names, cases, fields=EXTRA + "tahap: bebas\n"):
     prepared = office.prepare(TENDER | {"isian": {name: {} for name in names}})
     made = {one.id for one in prepared.render() if "Surat kami: Terminal" in whole_text(one.content)}
     warnings = " ".join(prepared.result.peringatan)
-    assert [name for name in names if name not in made and f"`{name}`" not in warnings] == []
+    assert [name for name in names if name not in made and not is_named(name, warnings)] == []
     return made
 
 
@@ -134,7 +138,7 @@ def test_the_command_copies_a_paper_under_a_derived_name(tmp_path):
 def test_an_unmet_request_is_told(tmp_path, name):
     office = Office.open(write_folder(tmp_path, describe_paper("memo", "{{ nama_paket }}")))
     prepared = office.prepare(TENDER | {"isian": {name: {"tanggal": "2020-09-15"}}})
-    assert f"`{name}` diminta" in " ".join(prepared.result.peringatan)
+    assert is_named(name, " ".join(prepared.result.peringatan))
     with pytest.raises(InputError, match=name):
         prepared.render([name])
 
