@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import blame_office
-from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.runtime.cache import Key, make_key, pin
 from pbj_rules.runtime.resources import (
     BLOCKS,
@@ -191,6 +190,7 @@ class TemplateFolder:
     @cached_property
     def usual(self) -> Mapping[str, Any]:
         """The default wordings for every office. Raises InputError for an invalid file."""
+        from pbj_rules.inputs.formats import read_versioned
         from pbj_rules.inputs.shapes import parse_shape
 
         with pin(self.key), blame_office():
