@@ -204,7 +204,7 @@ class PaperNode(Node):
         if "berkas_terdahulu" in read or graph.numbers is not None:  # the register takes note of all earlier numbers
             context["berkas_terdahulu"] = self.read("berkas_terdahulu")
         for name in sorted({*read, *(name for one in self._derived for name in one.variables)} - context.keys()):
-            if name in fields.shared or (name in fields.citable and name != "berkas_terdahulu"):
+            if name in fields.shared or (name in fields.citable and name not in ("berkas_terdahulu", GROUPS)):
                 context[name] = self.read_printed(name)
                 for key in ("nomor", "tanggal"):  # now, as numbers are taken in order
                     context[name].get(key)
