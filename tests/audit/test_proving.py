@@ -275,10 +275,10 @@ def place(regulation: Regulation, row: Row, number: int) -> tuple[Row, int, Deci
 @pytest.mark.parametrize(
     ("layer", "size"),
     [
-        ("perpres-16-2018", (44, 169)),
-        ("perpres-12-2021", (43, 164)),
-        ("perpres-46-2025", (44, 165)),
-        ("peraturan-lkpp-3-2026", (56, 176)),
+        ("perpres-16-2018", (45, 169)),
+        ("perpres-12-2021", (44, 164)),
+        ("perpres-46-2025", (45, 165)),
+        ("peraturan-lkpp-3-2026", (57, 176)),
     ],
 )
 def test_the_shipped_layers_leave_nothing_open(layer: str, size: tuple[int, int]) -> None:
