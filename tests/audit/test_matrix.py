@@ -423,7 +423,7 @@ def test_a_shipped_layer_has_no_orphan_by_its_id_or_by_its_folder(
     assert matrix_of(capsys, "--rules", rules_directory() / layer) == by_id
 
 
-@pytest.mark.slow
+@pytest.mark.lama  # `dev.py lint` looks for its orphans as well
 def test_the_newest_layer_has_no_orphan() -> None:
     assert shared_matrix("--regulasi", "peraturan-lkpp-3-2026")["yatim"] == []
 

@@ -237,7 +237,7 @@ def test_integrators_render_their_own_template(folder):
     ("build", "name"),
     subset(
         [(build, name) for build in (full_case, minimal_case) for name in CASES],
-        [*((full_case, name) for name in COVERING), (minimal_case, TYPICAL[0])],
+        [*((full_case, name) for name in COVERING[::3]), (minimal_case, TYPICAL[0])],
     ),
 )
 def test_both_renderers_give_the_same_text_blanks_and_code(build, name, monkeypatch):

@@ -90,7 +90,7 @@ Indah Jaya Karya Kencana Lestari Maju Makmur Mandiri Mitra Mulia Nusa Perkasa Pe
 Sarana Sejahtera Sentosa Sinar Utama"""
 
 
-@pytest.mark.slow
+@pytest.mark.lama
 def test_five_thousand_masked_entries():
     """Names come from forty common words, so 8 % of the unrelated firms have a namesake in the list."""
     random = Random(22)
