@@ -166,8 +166,8 @@ def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
     if isinstance(how, First):  # another name for a calculation, such as a total
         earlier = list(takewhile(lambda one: one is not formula, siblings))
         return all(any(one.name == term and _is_exact(one, earlier) for one in earlier) for term in how.terms)
-    if isinstance(how, Later):
-        return isinstance(how.days, str)
+    if isinstance(how, Later):  # the law's period is a limit, within which somebody chooses the day
+        return isinstance(how.days, str) and not how.days.startswith("menurut_aturan.")
     return isinstance(how, Calculated | Summed | Counted | Days)
 
 

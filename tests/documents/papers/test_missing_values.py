@@ -150,6 +150,7 @@ def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
         ("swakelola-tipe-iv-lengkap", "isian.laporan-swakelola[1].tanggal"),
         ("pengadaan-lengkap-barang", "isian.ba-pembukaan-penawaran.waktu"),
         ("katalog-oleh-pokja", "isian.surat-pesanan.pelaksana"),
+        ("surat-perintah-kerja", "isian.sppbj.batas_tanda_tangan"),
         ("laporan-dikembalikan-lalu-disahkan", "isian.laporan-pelaksanaan-pemilihan[1].daftar_paket[1].hps"),
     ],
 )
