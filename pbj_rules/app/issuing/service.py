@@ -15,8 +15,8 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
 from pbj_rules.app.permissions.session import Session, store_recovered
-from pbj_rules.app.workflow.changes import fill_package
-from pbj_rules.app.workflow.corrections import plan_joining
+from pbj_rules.app.workflow.changes import save_values
+from pbj_rules.app.workflow.corrections import OF_ALL, plan_joining
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal
@@ -39,7 +39,7 @@ def issue_papers(
         joining = plan_joining(access, package, papers) if consent.caller is Caller.PROGRAM else {}
         if not joining:
             return issue_opened(session, access, package, papers, consent)
-    begun = fill_package(session, number, who, lambda _: joining, package.revision)
+        begun = save_values(access, package, session.now(), joining, {OF_ALL: True})
     return issue_papers(session, number, who, papers, begun.revision, consent)
 
 

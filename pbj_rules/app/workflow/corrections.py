@@ -16,9 +16,9 @@ from pbj_rules.documents.papers.printed_values import find_paper, locate_paper
 from pbj_rules.errors import InputError
 from pbj_rules.office.binding.issued import PaperKey
 
-__all__ = ["Corrections", "list_repeating", "plan_joining"]
+__all__ = ["OF_ALL", "Corrections", "list_repeating", "plan_joining"]
 
-_OF_ALL: Final = "semua_terdampak"  # in the history: the correction was begun for all affected papers
+OF_ALL: Final = "semua_terdampak"  # in the history: the correction was begun for all affected papers
 
 
 @frozen
@@ -65,7 +65,7 @@ class Corrections:
             names = affected if others is None else others
             values = plan(visible, names)
             is_of_all = set(map(paper_named, affected)) <= set(map(paper_named, names))
-            details = {_OF_ALL: True} if values and is_of_all else None
+            details = {OF_ALL: True} if values and is_of_all else None
             return save_values(access, package, self.session.now(), values, details)
 
     def withdraw(self, number: int | str, who: str, seen: int | None = None) -> Package:
@@ -119,5 +119,5 @@ def _was_begun_for_all(access: Access, package: Package, key: PaperKey) -> bool:
     """A caller that typed the correction, or left papers out, expects to get the others back as they were issued."""
     for change in access.kept.cases.history(package.id):
         if any(find_paper(place) == key and place.endswith(".koreksi.nomor") for place in change.values):
-            return _OF_ALL in change.details
+            return OF_ALL in change.details
     return False

@@ -3,6 +3,7 @@
 import pytest
 from starlette.testclient import TestClient
 
+from pbj_rules.app.workflow.corrections import OF_ALL
 from tests.app.events.cases import (
     AWARD,
     MONTH,
@@ -234,3 +235,5 @@ def test_only_a_correction_of_all_affected_papers_takes_in_a_later_one(desk, is_
     package.fill({"paket.nama": "Belanja Lain"})
     package.issue("nota-pesanan")
     assert (package.issue("bast-pembelian").nomor == handover.nomor) == is_left_out
+    if not is_left_out:  # those that cite only the handover must be able to join in turn
+        assert sum(OF_ALL in change.details for change in desk.history(package.id)) == 2
