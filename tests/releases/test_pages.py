@@ -59,6 +59,8 @@ def open_page(tmp_path, monkeypatch):
         monkeypatch.setitem(PAGES, page, RELEASED[release, page])
         runner = PageRunner(page)
         shutil.copy(HERE / release / "tender-yang-diketik.yaml", "kasus.yaml")
+        if "audit.yaml" in RELEASED[release, page]:
+            shutil.copy(HERE / release / "audit-30-hari.yaml", "audit.yaml")
         if "027/1/HPS/2020" in RELEASED[release, page]:  # the example's number pattern, not that of `pbj init`
             shutil.copy(default_profile(), "kantor/profil.yaml")
         return runner
