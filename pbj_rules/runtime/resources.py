@@ -219,3 +219,12 @@ def cases_in(directory: Path) -> tuple[Path, ...]:
 def default_profile() -> Path:
     """The shipped office profile: a fictitious office whose people are roles."""
     return templates_directory() / "profil" / "contoh.yaml"
+
+
+def select_declaring(templates: dict[str, Path], folder: Path, own: Path | None) -> list[Path]:
+    """Return those of an office's templates that bear on the fields. One that only rewords a paper does not."""
+    if own is None or not templates:
+        return []
+    declared = {file.stem for file in list_files(folder / "isian", "*.yaml")}
+    changed = {file.stem for file in list_files(own / "isian", "*.yaml")}
+    return [file for paper, file in templates.items() if paper in changed or paper not in declared]

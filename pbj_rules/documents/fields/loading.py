@@ -17,7 +17,6 @@ from attrs import evolve
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.includes import drop_replaced, expand_includes, keep_decisions
-from pbj_rules.documents.fields.template_folder import select_declaring
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import Node, merge_nodes, read_file, shapes
 from pbj_rules.inputs.declarations import Made
@@ -31,6 +30,7 @@ from pbj_rules.runtime.resources import (
     holds_whole_regulation,
     is_file,
     list_files,
+    select_declaring,
     template_paths,
     templates_directory,
 )

@@ -23,6 +23,7 @@ from pbj_rules.runtime.resources import (
     list_files,
     list_word_files,
     require_folder,
+    select_declaring,
     template_paths,
     templates_directory,
 )
@@ -237,15 +238,6 @@ class TemplateFolder:
             return _blocks_in(self.place / BLOCKS) | _blocks_in(self.own / BLOCKS)
         found = (folder / BLOCKS for folder in _near(template) if not is_absent(folder / BLOCKS))
         return _blocks_in(next(found, self.shipped / BLOCKS))
-
-
-def select_declaring(templates: Mapping[str, Path], folder: Path, own: Path | None) -> list[Path]:
-    """Return those of an office's templates that bear on the fields. One that only rewords a paper does not."""
-    if own is None or not templates:
-        return []
-    declared = {file.stem for file in list_files(folder / "isian", "*.yaml")}
-    changed = {file.stem for file in list_files(own / "isian", "*.yaml")}
-    return [file for paper, file in templates.items() if paper in changed or paper not in declared]
 
 
 def _near(place: Path) -> Iterable[Path]:
