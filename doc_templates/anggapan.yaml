@@ -15,6 +15,10 @@ anggapan:
   isian.ba-pemeriksaan-termin.pengawas.jabatan: Pengawas Pekerjaan
   isian.ba-persiapan-pelaksanaan.pengawas.jabatan: Pengawas Pekerjaan
   isian.laporan-pelaksanaan-pemilihan.daftar_paket.hasil: belum ada hasil pemilihan
+  isian.laporan-pelaksanaan-pemilihan.daftar_paket.hps: tanpa HPS
+
+kecuali: # pada baris dengan nilai ini, kosong adalah hal biasa dan bukan anggapan
+  isian.laporan-pelaksanaan-pemilihan.daftar_paket.hps: {metode: Pengadaan Langsung} # belanja kecil tidak ber-HPS
 
 menurut: # isian yang ditetapkan aturan menurut nilai paket, sehingga ikut bersandar pada anggapannya
   isian.kontrak.bentuk: paket.bentuk_kontrak

@@ -105,12 +105,12 @@ class MarkingRecord(dict[str, Any]):
 
 
 @cache
-def load_assumptions(section: str = "anggapan") -> Mapping[str, Mapping[str, str]]:
+def load_assumptions(section: str = "anggapan") -> Mapping[str, Mapping[str, Any]]:
     """Return a section of ``anggapan.yaml``, by the place of a record and then by the name of its value."""
-    found: dict[str, dict[str, str]] = {}
+    found: dict[str, dict[str, Any]] = {}
     for place, node in read_file(templates_directory() / "anggapan.yaml", cached=True).value[section].value.items():
         record, _, name = place.rpartition(".")
-        found.setdefault(record, {})[name] = node.value
+        found.setdefault(record, {})[name] = node.plain()
     return found
 
 
@@ -129,8 +129,11 @@ def find_assumptions(place: str, stated: Any) -> Iterator[Assumption]:
         for number, row in enumerate(stated, 1):
             yield from find_assumptions(f"{place}[{number}]", row)
     elif stated:
-        for name, words in load_assumptions().get(strip_indexes(place), {}).items():
-            if stated.get(name) is None:
+        record = strip_indexes(place)
+        for name, words in load_assumptions().get(record, {}).items():
+            exceptions = load_assumptions("kecuali").get(record, {}).get(name, {})
+            is_usual = any(stated.get(column) == value for column, value in exceptions.items())
+            if stated.get(name) is None and not is_usual:
                 yield Assumption(f"{place}.{name}", None, words)
 
 

@@ -25,6 +25,8 @@ def describe_unprinted_changes(view: CaseView, key: PaperKey) -> Iterator[str]:
         addenda = [key] if key[0] == shared.revision.paper else []
         if key[0] in templates.definitions.payments.papers:
             addenda = [(shared.revision.paper, number) for number, _ in select_revisions(typed, name, *key)]
+        if not addenda:
+            continue
         for addendum in view.productions:
             if (addendum.id, addendum.number) not in addenda:
                 continue

@@ -151,6 +151,7 @@ def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
         ("pengadaan-lengkap-barang", "isian.ba-pembukaan-penawaran.waktu"),
         ("katalog-oleh-pokja", "isian.surat-pesanan.pelaksana"),
         ("surat-perintah-kerja", "isian.sppbj.batas_tanda_tangan"),
+        ("laporan-dikembalikan-lalu-disahkan", "isian.laporan-pelaksanaan-pemilihan[1].daftar_paket[1].hps"),
     ],
 )
 def test_an_unknown_outcome_attendee_or_order_is_not_guessed(office, sample, place):

@@ -36,6 +36,19 @@ def test_a_bank_account_follows_its_supplier_as_a_proposal_and_the_latest_wins(d
     assert desk.parties.get("penyedia", party.kunci).isi == firm | {"pkp": False, "rekening": {"tertulis": "BRI 777"}}
 
 
+def test_a_new_account_does_not_keep_the_holder_of_the_old(desk):
+    firm = {"nama": "CV Maju", "npwp": "00.555.666.7-735.000"}
+    old_account = {"bank": "Bank Lama", "nomor": "111", "atas_nama": "Rina Rekaan"}
+    begin(desk, SPK, "satu", firm | {"rekening": old_account}, {"isian.kontrak.rekening": ACCOUNT})
+    (party,) = desk.parties.search("penyedia", "maju")
+
+    begin(desk, PURCHASE, "dua", firm | {"rekening": old_account}, {"isian.kuitansi.rekening": None})
+    assert "111 atas nama Rina Rekaan" in read_words(desk, 2, "kuitansi")
+    desk.fill(2, WHO, party.plan_values(desk.package(2), "penyedia[1]"))
+    assert "Bank Kalsel 001.02.03" in read_words(desk, 2, "kuitansi")
+    assert "Rina Rekaan" not in read_words(desk, 2, "kuitansi")
+
+
 def test_namesakes_without_an_npwp_stay_two(desk):
     firms = [{"nama": "Toko Maju", "alamat": "Paringin", "pkp": True}, {"nama": "Toko Maju", "alamat": "Halong"}]
     for at, firm in enumerate(firms):
