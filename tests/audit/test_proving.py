@@ -337,6 +337,7 @@ def test_rules_that_cannot_be_chosen_are_refused(
 
 
 @pytest.mark.slow
+@pytest.mark.lama  # in CI, `dev.py lint` runs the command
 def test_plain_prove_covers_the_national_procedures(capsys) -> None:
     assert main(["prove", "--tanggal", "2025-06-02"]) == 0
     shown = " ".join(capsys.readouterr().out.split())

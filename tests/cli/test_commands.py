@@ -172,6 +172,7 @@ def test_every_sample_can_be_explained(sample: str, capsys: pytest.CaptureFixtur
 
 
 @pytest.mark.slow
+@pytest.mark.lama  # in CI, `dev.py lint` runs the command
 def test_check_without_a_file_checks_what_is_shipped(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check"]) == 0
     shown = " ".join(capsys.readouterr().out.split())

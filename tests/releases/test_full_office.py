@@ -1,7 +1,6 @@
 """An office and a backup written by each release since 0.2.0 open whole, and work in them goes on."""
 
 import json
-import shutil
 from collections import Counter
 from io import BytesIO
 
@@ -10,7 +9,6 @@ import pytest
 
 from pbj_rules import InputError, Office, restore
 from pbj_rules.cli.main import main
-from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.office.issuing.consent import Caller, Consent, Demand
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import (
@@ -38,12 +36,8 @@ def release():
 
 
 @pytest.fixture
-def home(release, tmp_path_factory):
-    """Each test unpacks to the same place, because the cache knows an office's rules and fields by their paths."""
-    folder = tmp_path_factory.getbasetemp() / f"office-{release}"
-    EDIT_CACHES.clear()
-    yield unpack(f"{release}/office.tar.xz", folder)
-    shutil.rmtree(folder)
+def home(release, same_path):
+    return unpack(f"{release}/office.tar.xz", same_path / release)
 
 
 @pytest.fixture(params=["kantor", "dipulihkan"])

@@ -14,6 +14,7 @@ from pbj_rules.runtime.resources import default_profile
 from tests.app.web.conftest import KEY
 from tests.docs.harness import FENCE, PAGES, PageRunner
 from tests.docs.test_data_engineers import CODE, run_beside
+from tests.trials import subset
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 
@@ -41,6 +42,7 @@ def read_released_pages():
 
 
 RELEASED = read_released_pages()
+RUNNABLE = [key for key in RELEASED if key[1] not in (HTTP, BULK) and key not in STOPPED]
 
 
 def list_releases(page):
@@ -51,9 +53,17 @@ def list_examples(release, page):
     return [code for _, _, code in FENCE.findall(RELEASED[release, page])]
 
 
+def select_distinct(keys):
+    """Keep one of the releases in which a page has the same examples. The trials run it on the others' samples."""
+    by_examples = {}
+    for release, page in keys:
+        by_examples.setdefault(tuple(list_examples(release, page)), (release, page))
+    return by_examples.values()
+
+
 @pytest.fixture
-def open_page(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
+def open_page(same_path, monkeypatch):
+    monkeypatch.chdir(same_path)
 
     def create_runner(release, page):
         monkeypatch.setitem(PAGES, page, RELEASED[release, page])
@@ -69,9 +79,7 @@ def open_page(tmp_path, monkeypatch):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("release", "page"), [key for key in RELEASED if key[1] not in (HTTP, BULK) and key not in STOPPED]
-)
+@pytest.mark.parametrize(("release", "page"), subset(RUNNABLE, select_distinct(RUNNABLE)))
 def test_released_page_runs(release, page, open_page):
     runner = open_page(release, page)
     runner.run()

@@ -28,6 +28,7 @@ def issue_shown(clerk):
         clerk.issue_stage()
 
 
+@pytest.mark.lama
 def test_a_sanctioned_winner_gives_way_to_the_reserve(desk, page, tmp_path):
     package, clerk = StoredPackage.begin(desk, tender()), StageClerk(page, {}, {})
     names = [paper.id for paper in package.now.papers]

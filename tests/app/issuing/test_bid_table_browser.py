@@ -13,6 +13,7 @@ from tests.documents.reading_word import whole_text
 
 
 @pytest.mark.needs("Chromium")
+@pytest.mark.lama
 def test_five_bidders_reach_the_right_winner_without_the_list_of_all_fields(browser, desk):  # noqa: F811
     unanswered = dict.fromkeys(("fakta.jumlah_penawaran", "fakta.sebab_gagal", "daftar_hitam", "penyedia"))
     desk.begin(load_award(unanswered), WHO)

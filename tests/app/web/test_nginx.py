@@ -15,6 +15,7 @@ import pytest
 from tests.app.web.test_prefix import CASE, crawl
 from tests.docs.harness import find_blocks
 from tests.programs import require
+from tests.trials import subset
 
 pytestmark = [pytest.mark.needs("nginx"), pytest.mark.needs("OpenSSL")]
 NAME = "pengadaan.example"
@@ -59,7 +60,7 @@ def cheap_passwords():
 
 
 @pytest.mark.usefixtures("own_folder")
-@pytest.mark.parametrize("prefix", ["", "/pbj"])
+@pytest.mark.parametrize("prefix", subset(["", "/pbj"], ["/pbj"]))
 def test_manual_configuration(prefix, desk, tmp_path):
     blocks = find_blocks("docs/kantor/server.md")
     command, site, sub_command, location = (block.code for block in blocks if block.tested_by.endswith("test_nginx.py"))

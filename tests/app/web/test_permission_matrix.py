@@ -2,6 +2,7 @@
 
 import re
 from pathlib import Path
+from random import Random
 from types import SimpleNamespace
 
 import pytest
@@ -13,6 +14,7 @@ from pbj_rules.office.model import Office
 from tests.app.admin.test_rule_changes import QUORUM
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
+from tests.trials import sizes
 
 pytestmark = pytest.mark.slow
 
@@ -378,12 +380,22 @@ def test_no_route_takes_the_unrestricted_desk():
     assert files == {"access.py", "app.py", "rendering.py"}, "use desk_of(request)"
 
 
+def choose_callers(route, allowed, most_trusted):
+    """Return everyone who must be refused or kept from a secret, and some of those who may see everything."""
+    trusted = sorted(allowed & SECRET_READERS & READERS)
+    Random(route).shuffle(trusted)
+    return PUBLIC - set(trusted[most_trusted:])
+
+
+@sizes("most_trusted", 2, len(PUBLIC))
 @pytest.mark.parametrize("entry", MATRIX, ids=lambda entry: entry[0])
-def test_a_route_lets_through_exactly_its_roles(site, entry, monkeypatch):
+def test_a_route_lets_through_exactly_its_roles(site, entry, most_trusted, monkeypatch):
     route, allowed, body = (*entry, {})[:3]
     for module in ("app.desk", "app.issuing.paper_sets", "app.web.editor.papers"):  # LibreOffice takes seconds a call
         monkeypatch.setattr(f"pbj_rules.{module}.to_pdf", lambda papers, **_: papers)
-    answers = {who: call(site, who, route, body) for who in sorted(PUBLIC)}
+    callers = choose_callers(route, allowed, most_trusted)
+    allowed = allowed & callers
+    answers = {who: call(site, who, route, body) for who in sorted(callers)}
     statuses = {who: answer.status_code for who, answer in answers.items()}
     assert {who for who, status in statuses.items() if status not in (401, 403, 404)} == allowed, statuses
     assert all(statuses[who] < (400 if route.startswith("GET") else 500) for who in allowed), statuses

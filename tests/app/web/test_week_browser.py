@@ -139,6 +139,7 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     assert "Rp2.625.000,00" in copier.read("kuitansi")
 
 
+@pytest.mark.lama
 def test_a_vehicle_service_is_typed_row_by_row(hire):
     rows = {"[1].uraian": "Ganti oli", "[1].volume": "1 paket", "[1].harga_satuan": "850.000"}
     rows |= {"[2].uraian": "Ganti ban", "[2].volume": "4 buah", "[2].harga_satuan": "875.000"}

@@ -36,9 +36,9 @@ SMALL["fakta"] = {"perubahan_dokumen": [], "jumlah_penawaran": 2}
 
 
 @pytest.fixture
-def folder(tmp_path):
-    write_office(tmp_path / "kantor")
-    return tmp_path / "kantor"
+def folder(same_path):
+    write_office(same_path / "kantor")
+    return same_path / "kantor"
 
 
 @pytest.fixture

@@ -173,7 +173,7 @@ SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(1, 12
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.parametrize("sample", subset(SAMPLES, [PURCHASE, SPK]))
+@pytest.mark.parametrize("sample", subset(SAMPLES, [PURCHASE]))
 def test_papers_in_force_agree(own_folder, sample, seed):
     walk = Walk(own_folder, sample, f"{sample}/{seed}")
     for _ in range(24):

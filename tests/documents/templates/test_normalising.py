@@ -26,10 +26,10 @@ JPEG = b"\xff\xd8\xff\xe0"
 
 
 @pytest.fixture
-def folder(tmp_path):
-    assert main(["init", str(tmp_path / "k")]) == 0
-    shutil.copy(FILES / "uji.yaml", tmp_path / "k/isian")
-    return tmp_path / "k"
+def folder(same_path):
+    assert main(["init", str(same_path / "k")]) == 0
+    shutil.copy(FILES / "uji.yaml", same_path / "k/isian")
+    return same_path / "k"
 
 
 def print_paper(folder, name):

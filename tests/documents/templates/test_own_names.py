@@ -65,9 +65,9 @@ turunan:
 
 
 @pytest.fixture
-def folder(tmp_path):
-    assert main(["init", str(tmp_path / "kantor")]) == 0
-    return tmp_path / "kantor"
+def folder(same_path):
+    assert main(["init", str(same_path / "kantor")]) == 0
+    return same_path / "kantor"
 
 
 def load(name):
@@ -236,6 +236,7 @@ def test_the_listed_names_print_their_samples(folder):
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_saving_in_libreoffice_changes_neither_font_nor_words(folder):
     profile = load_yaml((folder / "profil.yaml").read_bytes())
     profile["halaman"]["huruf"] = {"nama": "Arial", "ukuran": 12}

@@ -33,10 +33,10 @@ BOTH_RENDERERS = pytest.mark.parametrize("more", ["", line("{{ pagu * 2 }}")], i
 
 
 @pytest.fixture
-def template(tmp_path):
-    assert main(["init", str(tmp_path / "k")]) == 0
-    shutil.copy(FILES.with_name("office_files") / "uji.yaml", tmp_path / "k" / "isian")
-    return tmp_path / "k" / "naskah" / "uji.docx"
+def template(same_path):
+    assert main(["init", str(same_path / "k")]) == 0
+    shutil.copy(FILES.with_name("office_files") / "uji.yaml", same_path / "k" / "isian")
+    return same_path / "k" / "naskah" / "uji.docx"
 
 
 def issue(template, **case):

@@ -22,6 +22,7 @@ def inspect(page, picture):
     assert [one for one in violations if one["impact"] in ("serious", "critical")] == []
 
 
+@pytest.mark.lama
 def test_an_empty_folder_becomes_another_district(browser, tmp_path):  # noqa: F811
     with serve_empty_folder(tmp_path / "baru") as address:
         page = browser.new_page(base_url=address.partition("?")[0])

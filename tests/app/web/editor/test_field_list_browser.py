@@ -12,6 +12,7 @@ from tests.app.web.workflow.test_drafts import begin
 pytestmark = pytest.mark.needs("Chromium")
 
 
+@pytest.mark.lama
 def test_instalments_are_no_dead_end(browser, tmp_path):  # noqa: F811
     with serve_empty_folder(tmp_path / "kantor") as address:
         page = browser.new_page(base_url=address.partition("?")[0])

@@ -23,6 +23,7 @@ def close(page, number, button, reason):
     page.locator(f"#butir-{number}:not(.terbuka)").wait_for()
 
 
+@pytest.mark.lama
 def test_the_review_loop_closes(browser, tmp_path):  # noqa: F811
     with serving(tmp_path) as address:
         staff, lawyer = (browser.new_page(base_url=address.partition("?")[0]) for _ in range(2))
