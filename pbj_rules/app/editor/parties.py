@@ -18,6 +18,7 @@ from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.documents.fields.definitions import Definitions
+from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.case.exits import find_succession
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
@@ -56,7 +57,7 @@ class Party:
         definitions, file = package.office.templates.definitions, package.stored.file
         is_other = any(before.get(name) not in (None, self.isi.get(name)) for name in ("nama", "npwp"))
         if is_other and place == _locate_winner(definitions, file):  # or the new firm is paid into the old account
-            old |= {typed: None for _, typed, _ in _list_typed(definitions, file)}
+            old |= {typed: None for _, typed, _ in _list_typed(definitions.known.supplier.items(), file)}
         return old | {path: value for path, value in new if entry_of(package, path)}
 
 
@@ -108,7 +109,7 @@ def _load_parties(access: Access, place: str, key: str) -> list[Party]:
     if _is_mixed(access, key):
         return []
     redaction = Redaction(() if access.reads_all_secrets else tuple(access.policy.rahasia.values()))
-    amend = partial(_add_known, access.office.templates.definitions, redaction)
+    amend = partial(_add_known, access.office.templates, redaction)
     found = PartyIndex(access.kept.connection, access.scope).load_records(key, _MERGED, complete=True, amend=amend)
     by_address: dict[str, list[tuple[str, Mapping[str, Any]]]] = {}
     for source, values in found:
@@ -141,12 +142,12 @@ def _merge(found: Iterable[tuple[str, Mapping[str, Any]]], place: str, redaction
     return record
 
 
-def _add_known(definitions: Definitions, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
+def _add_known(templates: TemplateFolder, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a case file whose winner's record has what the papers say about that supplier."""
-    if not (winner := _locate_winner(definitions, file)):
+    if not (winner := _locate_winner(templates.definitions, file)):
         return file
     said: dict[str, Any] = {}
-    for name, place, value in _list_typed(definitions, file):
+    for name, place, value in _list_typed(_list_sources(templates), file):
         if not any(redaction.hides(path) for path, _ in values_at_places(value, place)):
             said[name] = value
     # A new account replaces the whole of the old one.
@@ -158,9 +159,18 @@ def _locate_winner(definitions: Definitions, file: Mapping[str, Any]) -> str:
     return "" if at is None else f"penyedia[{at + 1}]"
 
 
-def _list_typed(definitions: Definitions, file: Mapping[str, Any]) -> Iterator[tuple[str, str, Any]]:
-    """Yield name, place and value of what papers say about the winner: `diketahui.penyedia` in definisi.yaml."""
-    for name, source in definitions.known.supplier.items():
+def _list_sources(templates: TemplateFolder) -> Iterator[tuple[str, str]]:
+    """Yield each detail of the winner with an entry that states it. Addenda come last, since they replace it."""
+    yield from templates.definitions.known.supplier.items()
+    for shared in templates.fields.shared.values():
+        if shared.revision is not None:
+            for name, entry in shared.revision.supplier.items():
+                yield name, f"{shared.revision.paper}.{entry}"
+
+
+def _list_typed(sources: Iterable[tuple[str, str]], file: Mapping[str, Any]) -> Iterator[tuple[str, str, Any]]:
+    """Yield name, place and value of the details that are typed in these entries."""
+    for name, source in sources:
         paper, _, entry = source.partition(".")
         typed = value_at(file, own := f"isian.{paper}")
         for record in (f"{own}[{at}]" for at in range(1, len(typed) + 1)) if isinstance(typed, list) else (own,):

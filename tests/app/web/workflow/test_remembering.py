@@ -49,6 +49,23 @@ def test_a_new_account_does_not_keep_the_holder_of_the_old(desk):
     assert "Rina Rekaan" not in read_words(desk, 2, "kuitansi")
 
 
+def test_a_supplier_is_remembered_as_its_addenda_left_it(desk):
+    firm = {"nama": "CV Maju", "npwp": "00.555.666.7-735.000", "alamat": "Jalan Lama 1"}
+    representative = {"nama": "Umar Rekaan", "jabatan": "Direktur"}
+    addenda = [
+        {"rekening_baru": {"bank": "Bank Antara", "nomor": "222"}, "alamat_baru": "Jalan Pindah 9"},
+        {"rekening_baru": ACCOUNT, "wakil_baru": representative},
+    ]
+    old_account = {"bank": "Bank Lama", "nomor": "111", "atas_nama": "Rina Rekaan"}
+    begin(desk, SPK, "satu", firm, {"isian.kontrak.rekening": old_account, "isian.adendum-kontrak": addenda})
+    (party,) = desk.parties.search("penyedia", "maju")
+    assert party.isi == firm | {"rekening": ACCOUNT, "alamat": "Jalan Pindah 9", "wakil": representative}
+
+    begin(desk, PURCHASE, "dua", {"nama": "Toko Lain"})
+    desk.parties.pick(2, WHO, "penyedia[1]", party.kunci)
+    assert "Bank Kalsel 001.02.03" in read_words(desk, 2, "kuitansi")
+
+
 def test_namesakes_without_an_npwp_stay_two(desk):
     firms = [{"nama": "Toko Maju", "alamat": "Paringin", "pkp": True}, {"nama": "Toko Maju", "alamat": "Halong"}]
     for at, firm in enumerate(firms):
