@@ -57,7 +57,7 @@ class Party:
         definitions, file = package.office.templates.definitions, package.stored.file
         is_other = any(before.get(name) not in (None, self.isi.get(name)) for name in ("nama", "npwp"))
         if is_other and place == _locate_winner(definitions, file):  # or the new firm is paid into the old account
-            old |= {typed: None for _, typed, _ in _list_typed(definitions.known.supplier.items(), file)}
+            old |= {typed: None for _, typed, _ in _list_typed(package.office.templates, file)}
         return old | {path: value for path, value in new if entry_of(package, path)}
 
 
@@ -147,7 +147,7 @@ def _add_known(templates: TemplateFolder, redaction: Redaction, file: Mapping[st
     if not (winner := _locate_winner(templates.definitions, file)):
         return file
     said: dict[str, Any] = {}
-    for name, place, value in _list_typed(_list_sources(templates), file):
+    for name, place, value in _list_typed(templates, file):
         if not any(redaction.hides(path) for path, _ in values_at_places(value, place)):
             said[name] = value
     # A new account replaces the whole of the old one.
@@ -168,9 +168,9 @@ def _list_sources(templates: TemplateFolder) -> Iterator[tuple[str, str]]:
                 yield name, f"{shared.revision.paper}.{entry}"
 
 
-def _list_typed(sources: Iterable[tuple[str, str]], file: Mapping[str, Any]) -> Iterator[tuple[str, str, Any]]:
-    """Yield name, place and value of the details that are typed in these entries."""
-    for name, source in sources:
+def _list_typed(templates: TemplateFolder, file: Mapping[str, Any]) -> Iterator[tuple[str, str, Any]]:
+    """Yield name, place and value of what papers say about the winner."""
+    for name, source in _list_sources(templates):
         paper, _, entry = source.partition(".")
         typed = value_at(file, own := f"isian.{paper}")
         for record in (f"{own}[{at}]" for at in range(1, len(typed) + 1)) if isinstance(typed, list) else (own,):

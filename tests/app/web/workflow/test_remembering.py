@@ -66,6 +66,16 @@ def test_a_supplier_is_remembered_as_its_addenda_left_it(desk):
     assert "Bank Kalsel 001.02.03" in read_words(desk, 2, "kuitansi")
 
 
+def test_a_picked_supplier_takes_nothing_from_the_addendum_of_another(desk):
+    begin(desk, SPK, "satu", {"nama": "CV Lain"}, {"isian.kontrak.rekening": {"bank": "BNI", "nomor": "555"}})
+    addendum = {"rekening_baru": ACCOUNT, "alamat_baru": "Jalan Maju"}
+    begin(desk, SPK, "dua", {"nama": "CV Maju"}, {"isian.adendum-kontrak": [addendum]})
+    (party,) = desk.parties.search("penyedia", "lain")
+    picked = desk.parties.pick(2, WHO, "penyedia[1]", party.kunci)
+    assert ACCOUNT["nomor"] not in str(picked.stored.file)
+    assert desk.parties.search("penyedia", "lain") == (party,)
+
+
 def test_namesakes_without_an_npwp_stay_two(desk):
     firms = [{"nama": "Toko Maju", "alamat": "Paringin", "pkp": True}, {"nama": "Toko Maju", "alamat": "Halong"}]
     for at, firm in enumerate(firms):
