@@ -11,7 +11,7 @@ pemenang: # penawar peringkat 1 yang tidak gugur
   penunjukan: sppbj # satu untuk setiap pemenang yang sempat ditunjuk
   persiapan: [ba-rapat-persiapan-kontrak] # seperti penunjukannya, tetap benar dan tidak mengikat lagi sesudah pemenang itu keluar
   kontrak: kontrak # sesudah tanggalnya tidak ada yang dapat keluar
-  miliknya: [kontrak.jaminan, kontrak.akta] # seperti rekeningnya, ditanyakan lagi bila pemenangnya berganti
+  miliknya: [kontrak.jaminan, kontrak.akta, bast-pembelian.wakil, kuitansi.wakil] # seperti rekeningnya, ditanyakan lagi bila pemenangnya berganti
 
 harga: # yang pertama terisi berlaku; cara memeringkatnya ada dalam `penilaian` di isian.yaml
   dievaluasi: [harga_terkoreksi, harga]

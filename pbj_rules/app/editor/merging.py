@@ -12,7 +12,6 @@ from attrs import Factory, evolve, frozen
 from pbj_rules.app.editor.pasting import parse_table
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entries_in, entry_of, quoted
-from pbj_rules.app.workflow.changes import revert_changes
 from pbj_rules.app.workflow.rounds import ROUND_ACTS
 from pbj_rules.app.workflow.tables import list_rows
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
@@ -21,6 +20,7 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.store import Change
+from pbj_rules.office.store.cases import revert_changes
 from pbj_rules.values.parse import parse_value
 
 NO_ROWS: Final = "tidak ada"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Any, Final
 from zlib import crc32
@@ -17,13 +17,12 @@ from pbj_rules.app.permissions.loading import load_case
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
-from pbj_rules.documents.fields.definitions import Definitions
-from pbj_rules.documents.fields.template_folder import TemplateFolder
-from pbj_rules.engine.case.exits import find_succession
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
+from pbj_rules.office.issuing.winner_details import list_details, locate_ranked_winner
+from pbj_rules.office.model import Office
 from pbj_rules.office.store.package_list.parties import PartyIndex, pick_identity
 from pbj_rules.office.store.package_list.search import fold_words
 
@@ -54,10 +53,11 @@ class Party:
         before = pick_identity(self.kunci.split()[0], there) if isinstance(there, Mapping) else {}
         old = {f"{place}.{name}": None for name in before if name not in kept}
         new = values_at_places({name: value for name, value in self.isi.items() if name not in kept}, place)
-        definitions, file = package.office.templates.definitions, package.stored.file
+        office, file = package.office, package.stored.file
         is_other = any(before.get(name) not in (None, self.isi.get(name)) for name in ("nama", "npwp"))
-        if is_other and place == _locate_winner(definitions, file):  # or the new firm is paid into the old account
-            old |= {typed: None for _, typed, _ in _list_typed(package.office.templates, file)}
+        winner = locate_ranked_winner(office, file.get("penyedia") or ())
+        if is_other and place == winner:  # or the new firm is paid into the old account
+            old |= {detail.place: None for detail in list_details(office.templates, file) if detail.name}
         return old | {path: value for path, value in new if entry_of(package, path)}
 
 
@@ -109,7 +109,7 @@ def _load_parties(access: Access, place: str, key: str) -> list[Party]:
     if _is_mixed(access, key):
         return []
     redaction = Redaction(() if access.reads_all_secrets else tuple(access.policy.rahasia.values()))
-    amend = partial(_add_known, access.office.templates, redaction)
+    amend = partial(_add_known, access.office, redaction)
     found = PartyIndex(access.kept.connection, access.scope).load_records(key, _MERGED, complete=True, amend=amend)
     by_address: dict[str, list[tuple[str, Mapping[str, Any]]]] = {}
     for source, values in found:
@@ -142,40 +142,18 @@ def _merge(found: Iterable[tuple[str, Mapping[str, Any]]], place: str, redaction
     return record
 
 
-def _add_known(templates: TemplateFolder, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
+def _add_known(office: Office, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a case file whose winner's record has what the papers say about that supplier."""
-    if not (winner := _locate_winner(templates.definitions, file)):
+    # Ranking the bids anew could name another winner than the issued papers did.
+    winner = locate_ranked_winner(office, file.get("penyedia") or ())
+    if not winner:
         return file
     said: dict[str, Any] = {}
-    for name, place, value in _list_typed(templates, file):
-        if not any(redaction.hides(path) for path, _ in values_at_places(value, place)):
+    for name, place, value in list_details(office.templates, file):
+        if name and not any(redaction.hides(path) for path, _ in values_at_places(value, place)):
             said[name] = value
     # A new account replaces the whole of the old one.
     return with_values(file, {f"{winner}.{name}": value for name, value in with_values({}, said).items()})
-
-
-def _locate_winner(definitions: Definitions, file: Mapping[str, Any]) -> str:
-    at = find_succession(file.get("penyedia") or (), sole_bidder=definitions.winner.sole_bidder).supplier
-    return "" if at is None else f"penyedia[{at + 1}]"
-
-
-def _list_sources(templates: TemplateFolder) -> Iterator[tuple[str, str]]:
-    """Yield each detail of the winner with an entry that states it. Addenda come last, since they replace it."""
-    yield from templates.definitions.known.supplier.items()
-    for shared in templates.fields.shared.values():
-        if shared.revision is not None:
-            for name, entry in shared.revision.supplier.items():
-                yield name, f"{shared.revision.paper}.{entry}"
-
-
-def _list_typed(templates: TemplateFolder, file: Mapping[str, Any]) -> Iterator[tuple[str, str, Any]]:
-    """Yield name, place and value of what papers say about the winner."""
-    for name, source in _list_sources(templates):
-        paper, _, entry = source.partition(".")
-        typed = value_at(file, own := f"isian.{paper}")
-        for record in (f"{own}[{at}]" for at in range(1, len(typed) + 1)) if isinstance(typed, list) else (own,):
-            if value := value_at(file, f"{record}.{entry}"):
-                yield name, f"{record}.{entry}", value
 
 
 def _validate(place: str, text: str, name: str) -> None:

@@ -25,6 +25,7 @@ from pbj_rules.errors import InputError, Problem, Refusal, reraise_outage
 from pbj_rules.inputs.places import describe_shifted, list_dropped, value_at, values_at_places, with_values
 from pbj_rules.office.issuing.renamed_suppliers import list_supplier_names
 from pbj_rules.office.store import Change
+from pbj_rules.office.store.cases import revert_changes
 from pbj_rules.office.store.requests import KeyedRequest
 
 
@@ -140,14 +141,6 @@ def undo_change(
         return save_change(access, package, session.now(), case, undoes=change.revision)
 
     return session.edit_once(number, who, seen, KeyedRequest.parse(key, "urung"), undo)
-
-
-def revert_changes(file: Mapping[str, Any], changes: Sequence[Change]) -> dict[str, Any]:
-    """Return a file as it was before some changes, given the latest first."""
-    places = dict(values_at_places(file))
-    for change in changes:
-        places |= {place: old for place, (old, _) in change.values.items()}
-    return with_values({}, {place: value for place, value in places.items() if value is not None})
 
 
 def move_to_current_rules(

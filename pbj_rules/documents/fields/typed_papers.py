@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
 from functools import cached_property, partial
 from typing import Any
@@ -121,10 +121,7 @@ class TypedPapers:
         numbers = list(range(1, max(self.count(paper), self.made.get(paper, 0)) + 1))
         if not self.fields.is_amending(paper):
             return numbers
-        days = [date.min]
-        for number in numbers:  # an undated one stays behind those typed before it
-            days.append(self.get_date(paper, number) or max(days))
-        return sorted(numbers, key=days.__getitem__)
+        return sort_by_date([self.get_date(paper, number) for number in numbers])
 
     def choose_letterhead(self, paper: str, number: int, decisions: Mapping[str, str]) -> str:
         """Return whose letterhead a paper bears."""
@@ -152,3 +149,11 @@ class Before(TrackedDict):
     def __missing__(self, name: str) -> Any:
         found = self[name] = [self._said(*one) for one in self._find(self._names[name])]
         return found
+
+
+def sort_by_date(dates: Iterable[date | str | None]) -> list[int]:
+    """Return the numbers of papers with these dates, oldest first. An undated one stays behind those before it."""
+    days = [""]
+    for day in dates:
+        days.append(str(day or max(days)))
+    return sorted(range(1, len(days)), key=days.__getitem__)

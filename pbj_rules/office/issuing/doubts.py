@@ -14,6 +14,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from enum import Enum, auto
+from functools import cache, partial
 from typing import TYPE_CHECKING, Final
 
 from attrs import Factory, evolve, frozen
@@ -35,6 +36,7 @@ from pbj_rules.office.issuing.former_officials import describe_former_officials
 from pbj_rules.office.issuing.review_points import count_open_points
 from pbj_rules.office.issuing.unprinted_changes import describe_unprinted_changes
 from pbj_rules.office.issuing.winner_changes import find_replaced_winner, list_carried_failures, list_inherited_details
+from pbj_rules.office.issuing.winner_details import describe_detail, is_typed_for_rival
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
@@ -391,9 +393,10 @@ def _find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
 
 
 def _find_inherited_details(subject: Subject) -> Iterator[Doubt]:
+    is_rivals = cache(partial(is_typed_for_rival, subject.binding, subject.kept, subject.stored))
     for paper in subject.new:
-        for place in list_inherited_details(subject.binding, paper.key):
-            name = place.rpartition(".")[2].replace("_", " ")
+        for place in list_inherited_details(subject.binding, paper.key, is_rivals):
+            name = describe_detail(place)
             text = f"Pemenang paket ini telah berganti. Pastikan {name} yang diketik adalah milik pemenang yang baru"
             yield Doubt(NEW_WINNER, Level.CONFIRM, text, (paper.name,))
 

@@ -1,24 +1,28 @@
-"""Finds a supplier whose name was typed over, while the NPWP or bank account of the earlier one stayed."""
+"""Finds a supplier whose name was typed over, while the NPWP or other details of the earlier one stayed."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from itertools import takewhile
 from typing import TYPE_CHECKING, Any, Final
 
-from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
-from pbj_rules.office.store import Kept, StoredCase
+from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.office.issuing.winner_details import describe_detail, is_edited, list_details, locate_winner
+from pbj_rules.office.store import Change, Kept, StoredCase
 from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.package_list.parties import PartyIndex
+from pbj_rules.office.store.cases import revert_changes
+from pbj_rules.office.store.package_list.parties import PartyIndex, pick_identity
 from pbj_rules.office.store.package_list.search import fold_words
+from pbj_rules.values.formatting import rangkai
 
 if TYPE_CHECKING:
     from pbj_rules.office.model import Office
 
 
 _NAME: Final = re.compile(r"(penyedia\[[0-9]+\])\.nama")
+_OF_THE_FIRM: Final = ("rekening", "alamat", "wakil", "nib", "email")
 _SIMILAR: Final = 0.85
 _MOST_RECORDS: Final = 20
 
@@ -33,18 +37,25 @@ def find_mixed_suppliers(
     if not stored.file.get("penyedia") or not _has_renames(kept, stored):
         return {}
     recent = list(takewhile(lambda one: not one.issued, kept.cases.history(stored.id)))
-    renamed: dict[str, tuple[str, set[str]]] = {}  # the first name, and the places that were changed since
-    for change in reversed(recent):
+    renamed: dict[str, tuple[str, Sequence[Change]]] = {}  # the first name, and the changes since
+    for count, change in enumerate(recent, 1):
         for place, (old, _) in change.values.items():
             if old and (found := _NAME.fullmatch(place)):
-                renamed.setdefault(found[1], (str(old), set()))
-        for _, touched in renamed.values():
-            touched.update(change.values)
+                renamed[found[1]] = (str(old), recent[:count])
     index, mixed = PartyIndex(kept.connection, scope), {}
-    for place, (old, touched) in renamed.items():
-        if not hides(f"{place}.nama") and (text := _describe(office, kept, index, stored, place, old, touched)):
+    for place, (old, changes) in renamed.items():
+        if hides(f"{place}.nama") or _is_moved(stored.file, place, changes):
+            continue
+        if text := _describe(office, kept, index, stored, place, old, changes):
             mixed[place] = text
     return mixed
+
+
+def _is_moved(file: Mapping[str, Any], place: str, changes: Sequence[Change]) -> bool:
+    """Return whether the whole firm came from another row, as when a bidder before it is removed."""
+    firm = pick_identity("penyedia", value_at(file, place) or {})
+    earlier = revert_changes(file, changes).get("penyedia", ())
+    return any(firm == pick_identity("penyedia", bidder) for bidder in earlier)
 
 
 def _has_renames(kept: Kept, stored: StoredCase) -> bool:
@@ -71,40 +82,59 @@ def parse_npwp(text: object) -> str:
 
 
 def _describe(
-    office: Office, kept: Kept, index: PartyIndex, stored: StoredCase, place: str, old: str, touched: set[str]
+    office: Office, kept: Kept, index: PartyIndex, stored: StoredCase, place: str, old: str, changes: Sequence[Change]
 ) -> str:
     name, npwp = (str(value_at(stored.file, f"{place}.{one}") or "") for one in ("nama", "npwp"))
     if not fold_words(name).strip() or fold_words(name) == fold_words(old):
         return ""
-    stale = [f"NPWP {npwp}"] if npwp and f"{place}.npwp" not in touched else []
-    typed = tuple(f"isian.{one}" for one in office.templates.definitions.known.supplier.values())
-
-    def is_account(at: str) -> bool:
-        return at.startswith(f"{place}.rekening") or strip_indexes(at).startswith(typed)
-
-    if any(value and is_account(at) for at, value in values_at_places(stored.file)) and not any(
-        map(is_account, touched)
-    ):
-        stale.append("rekening")
+    known = list(_list_known(index, stored.id, name))
+    numbers = {parse_npwp(record.get("npwp")) for record in known}
+    issued = kept.numbers.issued_in(stored.id)
+    typed = [detail.place for detail in list_details(office.templates, stored.file)]
+    if typed and locate_winner(office, stored.file, issued) not in ("", place):
+        typed = []
+    stale = _list_stale(stored.file, place, typed, changes, known)
+    npwp_edits = [change.values[f"{place}.npwp"] for change in changes if f"{place}.npwp" in change.values]
+    is_known_pair = bool(npwp) and not npwp_edits and parse_npwp(npwp) in numbers
+    if npwp and not npwp_edits and not is_known_pair:
+        stale.insert(0, f"NPWP {npwp}")
     if not stale:
         return ""
-    numbers = {parse_npwp(one.get("npwp")) for one in _list_known(index, stored.id, name)}
-    if npwp and parse_npwp(npwp) in numbers and f"{place}.npwp" not in touched:  # the office knows this very pair
-        return ""
-    is_old_known = bool(kept.numbers.issued_in(stored.id)) or any(_list_known(index, stored.id, old))
-    is_other = bool(numbers - {""}) if is_respelled(old, name) else bool(numbers) or is_old_known
+    if is_respelled(old, name):
+        is_other = bool(numbers - {""}) and not is_known_pair
+    else:
+        is_npwp_replaced = any(before and parse_npwp(before) != parse_npwp(npwp) for before, _ in npwp_edits)
+        is_other = is_npwp_replaced or bool(numbers or issued) or any(_list_known(index, stored.id, old))
     if not is_other:
         return ""
     return (
-        f"Nama penyedia diganti dari “{old}” menjadi “{name}”, tetapi {' dan '.join(stale)} masih milik “{old}”. "
+        f"Nama penyedia diganti dari “{old}” menjadi “{name}”, tetapi {rangkai(stale)} masih milik “{old}”. "
         f"Bila penyedianya memang lain, ketik lagi namanya di naskah dan pilih “{name}” dari saran yang muncul, "
-        "atau ganti sendiri NPWP, rekening, dan status PKP-nya"
+        "atau ganti sendiri data itu dan status PKP-nya"
     )
+
+
+def _list_stale(
+    file: Mapping[str, Any], firm: str, typed: list[str], changes: Sequence[Change], known: Sequence[Mapping[str, Any]]
+) -> list[str]:
+    """Return the names of a firm's details that the changes left as they were.
+
+    ``typed``: the places of those in papers. ``known``: the new firm's records in other packages.
+    """
+    places = list(typed)
+    for name in _OF_THE_FIRM:
+        if name == "rekening" and name in map(describe_detail, typed):  # papers print the typed one
+            continue
+        value = value_at(file, f"{firm}.{name}")
+        if value and all(record.get(name) != value for record in known):
+            places.append(f"{firm}.{name}")
+    stale = [place for place in places if not any(is_edited(change, place) for change in changes)]
+    return list(dict.fromkeys(map(describe_detail, stale)))
 
 
 def _list_known(index: PartyIndex, case: int, name: str) -> Iterator[Mapping[str, Any]]:
     """Yield the suppliers of this name in the other packages that the caller sees."""
     for key in index.find_keys("penyedia", name, _MOST_RECORDS):
-        if set(index.list_cases(key, 2)) - {case}:
-            records = (one for _, one in index.load_records(key, 1))
-            yield from (one for one in records if fold_words(str(one.get("nama"))) == fold_words(name))
+        for package, (_, record) in zip(index.list_cases(key, 2), index.load_records(key, 2), strict=False):
+            if package != case and fold_words(str(record.get("nama"))) == fold_words(name):
+                yield record

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 from attrs import evolve
@@ -10,7 +10,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import index_place, read_place
+from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.case.bids import Failure, find_failure, find_screened, find_winner
 from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
@@ -19,6 +19,7 @@ from pbj_rules.errors import Problem
 from pbj_rules.office.binding.issued import PaperKey, describe_issued
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.older_papers import infer_verdicts
+from pbj_rules.office.issuing.winner_details import list_details
 
 
 def find_failed_winner(binding: Binding) -> Problem | None:
@@ -59,11 +60,13 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
     return None if paper is None else _compare_winners(binding, paper, binding.corrected.case)
 
 
-def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
-    """Return the places of typed details, such as an account, that a paper is the first to use for a new winner."""
-    definitions = binding.prepared.profile.templates.definitions
-    details = (*definitions.known.supplier.values(), *definitions.winner.belongings)
-    places = {index_place(f"isian.{name}") for name in details if read_place(binding.prepared.typed, f"isian.{name}")}
+def list_inherited_details(binding: Binding, key: PaperKey, is_rivals: Callable[[str], bool]) -> list[str]:
+    """Return the places of typed details, such as an account, that a paper is the first to use for a new winner.
+
+    ``is_rivals`` tells whether a place was filled in for another bidder, which no issued paper need show.
+    """
+    details = list_details(binding.prepared.profile.templates, {"isian": binding.prepared.typed.isian})
+    places = {index_place(detail.place) for detail in details}
     if not places:
         return []
     view = binding.get_view(key)
@@ -76,7 +79,7 @@ def list_inherited_details(binding: Binding, key: PaperKey) -> list[str]:
             places -= binding.differences.issued.values[own].stated.keys()
     else:
         if not has_exits(view.case.penyedia):
-            return []
+            places = set(filter(is_rivals, places))
     if not places:
         return []
     (draft,) = view.render_drafts(["{}.{}".format(*key)])

@@ -14,7 +14,7 @@ from pbj_rules.documents.papers.letters import Package
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs import UNPRINTABLE
-from pbj_rules.inputs.places import values_at_places
+from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.office.store.callers import Credential, dump_credential, get_caller, load_credential
 from pbj_rules.office.store.events import EventLog
 from pbj_rules.office.store.locks import Lock, is_shared, lock
@@ -360,3 +360,11 @@ def _changed(
 
 def _name_taken(name: str) -> Problem:
     return Problem(f"sudah ada kasus `{name}`", path="kasus", remedy="beri nama lain", kode="nama-kasus-sudah-dipakai")
+
+
+def revert_changes(file: Mapping[str, Any], changes: Sequence[Change]) -> dict[str, Any]:
+    """Return a file as it was before some changes, given the latest first."""
+    places = dict(values_at_places(file))
+    for change in changes:
+        places |= {place: old for place, (old, _) in change.values.items()}
+    return with_values({}, {place: value for place, value in places.items() if value is not None})

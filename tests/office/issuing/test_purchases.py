@@ -88,9 +88,13 @@ def test_another_name_is_doubted_while_the_npwp_stays(kept):
     issue_first(kept, purchase(), ORDER)
     (doubt,) = rename(kept, "Warung Lain")
     assert (doubt.level, doubt.papers) == (Level.EXPLAIN, ("kuitansi",))
-    assert "menjadi “Warung Lain”, tetapi NPWP 00.222.333.4-735.000 masih milik “CV Contoh Mebel”" in doubt.text
+    assert (
+        "“Warung Lain”, tetapi NPWP 00.222.333.4-735.000, alamat, dan wakil masih milik “CV Contoh Mebel”" in doubt.text
+    )
     assert rename(kept, "Warung Lain", viewer=Viewer(hides=lambda place: place == "penyedia[1].nama")) == []
-    assert rename(kept, "Warung Lain", {"penyedia[1].npwp": "00.555.666.7-735.000"}) == []
+    npwp = {"penyedia[1].npwp": "00.555.666.7-735.000"}
+    assert "tetapi alamat dan wakil masih milik" in rename(kept, "Warung Lain", npwp)[0].text
+    assert rename(kept, "Warung Lain", npwp | {"penyedia[1].alamat": "Halong", "penyedia[1].wakil.nama": "Umar"}) == []
 
 
 def test_three_letters_in_twenty_are_still_a_slip_of_the_pen(kept):
@@ -103,3 +107,4 @@ def test_three_letters_in_twenty_are_still_a_slip_of_the_pen(kept):
 def test_a_name_that_the_office_never_used_may_be_replaced(kept):
     save(kept, purchase())
     assert rename(kept, "Warung Lain") == []
+    assert len(rename(kept, "Warung Lain", {"penyedia[1].npwp": "00.555.666.7-735.000"})) == 1
