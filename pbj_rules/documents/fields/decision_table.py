@@ -96,6 +96,8 @@ class Condition:
         return not self.differs_from or self._differs(value, look_up(known, self.differs_from))
 
     def _matches(self, value: Any) -> bool:
+        if not (self.one_of or self.none_of or self.words or self.prefixes):
+            return True
         text = ("ya" if value else "tidak") if isinstance(value, bool) else str(value).casefold()
         spaced = _space_words(text) if self.words else ""
         return (
@@ -145,6 +147,14 @@ class TableRow:
         """The result by column; a single value has the empty name."""
         return self.result if isinstance(self.result, Mapping) else {"": self.result}
 
+    @cached_property
+    def _parsed(self) -> Mapping[str, Any]:
+        return {name: Worded(words=cell) if _is_text(cell) else _to_number(cell) for name, cell in self.cells.items()}
+
+    def compute_cells(self, known: Values) -> dict[str, Any]:
+        """Return the result by column, with the values that its texts name."""
+        return {name: cell.value(known) if isinstance(cell, Worded) else cell for name, cell in self._parsed.items()}
+
     def test(self, known: Values) -> bool | Blank:
         """Return whether all conditions hold, or the first blank that leaves this open."""
         blanks = []
@@ -185,14 +195,12 @@ class DecisionTable(Formula):
 
     def value(self, known: Values) -> Any:
         if self.lists_all:
-            rows = (row.cells for row in self.lines if row.test(known) is True)
-            return [{name or "nilai": _compute(cell, known) for name, cell in row.items()} for row in rows]
+            rows = (row.compute_cells(known) for row in self.lines if row.test(known) is True)
+            return [{name or "nilai": cell for name, cell in row.items()} for row in rows]
         cells = dict.fromkeys(self.lines[0].cells)
         for row in self.lines:
             if (outcome := row.test(known)) is not False:
-                cells = {
-                    name: _compute(cell, known) if outcome is True else outcome for name, cell in row.cells.items()
-                }
+                cells = row.compute_cells(known) if outcome is True else dict.fromkeys(row.cells, outcome)
                 break
         return cells.get("", cells)
 
@@ -226,7 +234,3 @@ def _name_kind(cell: Any) -> str:
 
 def _to_number(value: Any) -> Any:
     return quantity_amount(value) if isinstance(value, str) else value
-
-
-def _compute(cell: Any, known: Values) -> Any:
-    return Worded(words=cell).value(known) if _is_text(cell) else _to_number(cell)

@@ -49,7 +49,7 @@ class ValueSource:
     @property
     def known(self) -> Any:
         """The value as a case would hold it, without blanks and helper columns."""
-        return drop_blanks(self.value) if self.entry is None else _select(self.entry, drop_blanks(self.value))
+        return drop_blanks(self.value) if self.entry is None else _select(self.entry, self.value)
 
     @property
     def can_be_stated(self) -> bool:
@@ -195,11 +195,13 @@ def merge_typed(typed: Any, other: Any) -> Any:
 
 
 def _select(entry: Entry, value: Any) -> Any:
-    if value is None or not entry.columns:
-        return value
-    if entry.kind == "daftar":
+    if value is None or isinstance(value, (Blank, MissingList)):
+        return None
+    if not entry.columns:
+        return drop_blanks(value)
+    if entry.kind == "daftar":  # most cells of a long table are helper columns, so they are left out first
         return [_select_cells(entry, row) or {} for row in value] or None
-    return _select_cells(entry, value)
+    return _select_cells(entry, drop_blanks(value))
 
 
 def _select_cells(entry: Entry, record: Mapping[str, Any]) -> dict[str, Any] | None:
@@ -215,7 +217,10 @@ def _find_proposals(entry: Entry, place: str, stated: Any, value: Any, exact: se
             yield place, str(value) if isinstance(value, PlannedHour) else value
         return
     rows = enumerate(zip(stated, value, strict=False), 1) if entry.kind == "daftar" else [(0, (stated or {}, value))]
+    columns = [column for column in entry.columns if column.name not in exact]
     for number, (typed, row) in rows:
-        for one in (column for column in entry.columns if column.name not in exact):
-            cell = f"{place}[{number}].{one.name}" if number else f"{place}.{one.name}"
-            yield from _find_proposals(one, cell, typed.get(one.name), row.get(one.name), set())
+        record = f"{place}[{number}]" if number else place
+        for column in columns:
+            cell = row.get(column.name)
+            if cell is not None:
+                yield from _find_proposals(column, f"{record}.{column.name}", typed.get(column.name), cell, set())

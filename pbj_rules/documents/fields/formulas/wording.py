@@ -105,10 +105,12 @@ class Worded(Formula):
         parts = _AMONG_WORDS.split(self.words)
         if len(parts) == 1:
             return self.words
+        if len(parts) == 3 and parts[0] == parts[2] == "":  # a value alone keeps its type
+            return look_up(known, parts[1])
         words, values = parts[::2], [look_up(known, name) for name in parts[1::2]]
         if any(value is None for value in values):
             return None
-        if words == ["", ""] or (values and all(isinstance(value, Blank) for value in values)):
+        if all(isinstance(value, Blank) for value in values):
             return values[0]
         pieces = (*chain.from_iterable(zip(words, map(format_operand, values))), words[-1])  # noqa: B905  # one word more
         return "".join(pieces) if all(isinstance(one, str) for one in pieces) else PartlyBlank(pieces)
