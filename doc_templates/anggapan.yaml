@@ -60,6 +60,8 @@ dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, sepe
 didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - penyedia.*
   - paket.bentuk_kontrak
+  - paket.kode_rekening
+  - paket.sumber_dana
   - isian.belanja.*
   - isian.*.perlakuan_pp?
   - isian.*.cara_pembayaran

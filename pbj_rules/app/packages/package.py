@@ -29,6 +29,7 @@ from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.engine.explanation.short_names import ShortNames
@@ -414,8 +415,10 @@ class Package:
 
     @cached_property
     def typed_values(self) -> frozenset[object]:
-        """Every text and number in its file."""
-        return frozenset(value for _, value in values_at_places(self.stored.file) if isinstance(value, str | int))
+        """Every text and number in its file, apart from what earlier packages suggested."""
+        values = values_at_places(self.stored.file)
+        typed = (value for place, value in values if not place.startswith(f"paket.{PROPOSED}."))
+        return frozenset(value for value in typed if isinstance(value, str | int))
 
     def called(self, paper: str) -> str:
         """What people call one of its papers; the second of a kind says that it is."""

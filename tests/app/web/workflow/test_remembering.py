@@ -1,5 +1,6 @@
 """What earlier packages know of a supplier and a unit is not asked again."""
 
+from pbj_rules.app.issuing.check_page import CheckPage
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered, read_words
 
@@ -100,6 +101,8 @@ def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
     package = desk.answer(package.id, WHO, "katalog_elektronik", "tidak-tersedia")
     assert "paket.kode_rekening" in list_proposed(package)
     assert "5.1.02.01" in read_words(desk, package.id, "kuitansi")
+    money = CheckPage(desk.paper_sets.preview(package.id, ["nota-pesanan", "kuitansi"])).sections["Uang"]
+    assert {"paket.kode_rekening", "paket.sumber_dana"} <= {value.place for value in money if value.is_guess}
     desk.fill(package.id, WHO, {"paket.kode_rekening": "5.2.09"})
     assert "5.1.02.01" not in read_words(desk, package.id, "kuitansi")
 
