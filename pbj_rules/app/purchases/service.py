@@ -20,6 +20,7 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.drafting import LINE, Draft
 from pbj_rules.app.purchases.form import Form
 from pbj_rules.app.purchases.plan_lines import PlanLine, find_line
+from pbj_rules.app.purchases.renamed_shops import OWNERS, RENAMED
 from pbj_rules.app.purchases.screen import Screen, name_owner, review_draft
 from pbj_rules.app.workflow.beginning import store_package
 from pbj_rules.app.workflow.changes import fill_package
@@ -35,7 +36,7 @@ KEY: Final = "kunci"
 USED_KEY: Final = "kunci-ulang-sudah-dipakai"
 _KEY_FORM: Final = re.compile(r"[\w-]{16,64}", re.ASCII)
 _SHOWN: Final = "dilihat"
-_NOT_CONTENT: Final = (KEY, _SHOWN, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
+_NOT_CONTENT: Final = (KEY, _SHOWN, OWNERS, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
 
 
 @frozen
@@ -150,11 +151,14 @@ def _validate(screen: Screen, act: Act) -> None:
 
 
 def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
-    """Return the reasons by their fields. A draft already holds its share of the plan line, so it needs those too."""
+    """Return the reasons by their fields.
+
+    A draft needs some too: it already holds its share of the plan line, and it forgets the shop's earlier name.
+    """
     reasons, is_issuing = {}, act in ("terbit", "wakili")
-    for name in (one.field for one in screen.doubts if one.field):
+    for name, kind in ((doubt.field, doubt.kind) for doubt in screen.doubts if doubt.field):
         text = screen.draft.form.get_text(name)
-        if text or is_issuing or name.startswith(f"{LINE}."):
+        if text or is_issuing or kind == RENAMED or name.startswith(f"{LINE}."):
             with Refusal() as refusal:
                 reasons[name] = require_reason(text)
             if refusal.problems:

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 
 _NAME: Final = re.compile(r"(penyedia\[[0-9]+\])\.nama")
-_OF_THE_FIRM: Final = ("rekening", "alamat", "wakil", "nib", "email")
+OF_THE_FIRM: Final = ("rekening", "alamat", "wakil", "nib", "email")
 _SIMILAR: Final = 0.85
 _MOST_RECORDS: Final = 20
 
@@ -89,28 +89,23 @@ def _describe(
         return ""
     known = list(_list_known(index, stored.id, name))
     numbers = {parse_npwp(record.get("npwp")) for record in known}
-    issued = kept.numbers.issued_in(stored.id)
     typed = [detail.place for detail in list_details(office.templates, stored.file)]
-    if typed and locate_winner(office, stored.file, issued) not in ("", place):
+    if typed and locate_winner(office, stored.file, kept.numbers.issued_in(stored.id)) not in ("", place):
         typed = []
     stale = _list_stale(stored.file, place, typed, changes, known)
-    npwp_edits = [change.values[f"{place}.npwp"] for change in changes if f"{place}.npwp" in change.values]
-    is_known_pair = bool(npwp) and not npwp_edits and parse_npwp(npwp) in numbers
-    if npwp and not npwp_edits and not is_known_pair:
+    has_old_npwp = bool(npwp) and not any(is_edited(change, f"{place}.npwp") for change in changes)
+    is_known_pair = has_old_npwp and parse_npwp(npwp) in numbers
+    if has_old_npwp and not is_known_pair:
         stale.insert(0, f"NPWP {npwp}")
     if not stale:
         return ""
-    if is_respelled(old, name):
-        is_other = bool(numbers - {""}) and not is_known_pair
-    else:
-        is_npwp_replaced = any(before and parse_npwp(before) != parse_npwp(npwp) for before, _ in npwp_edits)
-        is_other = is_npwp_replaced or bool(numbers or issued) or any(_list_known(index, stored.id, old))
-    if not is_other:
+    is_known_other = bool(numbers - {""}) and not is_known_pair
+    if is_respelled(old, name) and not is_known_other:
         return ""
+    picking = f", atau ketik lagi namanya di naskah dan pilih “{name}” dari saran yang muncul" if known else ""
     return (
         f"Nama penyedia diganti dari “{old}” menjadi “{name}”, tetapi {rangkai(stale)} masih milik “{old}”. "
-        f"Bila penyedianya memang lain, ketik lagi namanya di naskah dan pilih “{name}” dari saran yang muncul, "
-        "atau ganti sendiri data itu dan status PKP-nya"
+        f"Bila penyedianya memang lain, ganti data itu dan status PKP-nya{picking}"
     )
 
 
@@ -122,7 +117,7 @@ def _list_stale(
     ``typed``: the places of those in papers. ``known``: the new firm's records in other packages.
     """
     places = list(typed)
-    for name in _OF_THE_FIRM:
+    for name in OF_THE_FIRM:
         if name == "rekening" and name in map(describe_detail, typed):  # papers print the typed one
             continue
         value = value_at(file, f"{firm}.{name}")

@@ -34,7 +34,7 @@ class Detail(NamedTuple):
 
 def list_details(templates: TemplateFolder, file: Mapping[str, Any]) -> Iterator[Detail]:
     """Yield the details in a case file. Addenda come last and by date, since they replace the others."""
-    for name, source in _list_sources(templates):
+    for name, source in list_sources(templates):
         paper, _, entry = source.partition(".")
         records = [f"isian.{paper}"]
         typed = value_at(file, records[0])
@@ -47,7 +47,8 @@ def list_details(templates: TemplateFolder, file: Mapping[str, Any]) -> Iterator
                 yield Detail(name, f"{record}.{entry}", value)
 
 
-def _list_sources(templates: TemplateFolder) -> Iterator[tuple[str, str]]:
+def list_sources(templates: TemplateFolder) -> Iterator[tuple[str, str]]:
+    """Yield the name of each kind of detail, with the paper and entry that state it."""
     yield from templates.definitions.known.supplier.items()
     for source in templates.definitions.winner.belongings:
         yield "", source

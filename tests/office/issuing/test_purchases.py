@@ -104,7 +104,7 @@ def test_three_letters_in_twenty_are_still_a_slip_of_the_pen(kept):
     assert len(rename(kept, "CV Contoh Mebel Elok")) == 1
 
 
-def test_a_name_that_the_office_never_used_may_be_replaced(kept):
+def test_a_rename_is_doubted_before_any_paper_is_issued(kept):
     save(kept, purchase())
-    assert rename(kept, "Warung Lain") == []
-    assert len(rename(kept, "Warung Lain", {"penyedia[1].npwp": "00.555.666.7-735.000"})) == 1
+    (doubt,) = rename(kept, "Warung Lain")
+    assert "saran" not in doubt.text  # the office has no such firm to suggest

@@ -347,6 +347,21 @@ def test_a_name_typed_over_another_shop_is_asked_about(client, desk):
     assert "Ganti nama" in desk.history(number)[0].reason
 
 
+def test_details_that_were_typed_for_another_shop_are_asked_about(client, desk):
+    details = {"penyedia[1].alamat": "Jalan Melati 2", "isian.kuitansi.rekening": "BRI 222"}
+    screen = Screen(client).fill(FIRST | details | {"penyedia[1].nama": "Tok"})
+    for name in ("Toko Contoh", "Toko Cnotoh", ""):
+        assert "diketik untuk" not in screen.fill({"penyedia[1].nama": name}).text
+    screen.fill({"penyedia[1].nama": "CV Cempaka"}).send("terbit")
+    assert "735.000”, “Jalan Melati 2”, dan “BRI 222” diketik untuk “Toko Contoh”" in screen.text
+    screen.fill({"penyedia[1].npwp": "00.555.666.7-735.000", "penyedia[1].alamat": ""}).send("terbit")
+    assert "“BRI 222” diketik untuk" in screen.text
+    screen.send("konsep")
+    assert not desk.packages()
+    number = screen.fill({"isian.kuitansi.rekening": "BNI 333"}).issue()
+    assert "BNI 333" in read_words(desk, number, "kuitansi")
+
+
 def test_a_correction_that_overdraws_the_line_needs_its_own_reason(client, desk):
     line = plan(desk, 5_000_000)
     number = draw(client, line, "6 juta").fill({"paket.pagu": "6 juta"}).issue({"rencana.melebihi": "Pagu ditambah"})
