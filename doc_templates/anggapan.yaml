@@ -9,6 +9,8 @@ anggapan:
   paket.bentuk_kontrak: yang paling sederhana
   isian.kontrak.bentuk: belum ditentukan, jadi disebut “Kontrak”
   isian.kontrak.uang_muka_persen: tidak diberikan
+  isian.kontrak.rekening.atas_nama: penyedia itu sendiri
+  isian.adendum-kontrak.rekening_baru.atas_nama: penyedia itu sendiri
   isian.hps.batas_akhir: belum direncanakan
   isian.surat-pesanan.pelaksana: pejabat yang berwenang menurut nilai paket
   isian.ba-pemeriksaan-bersama.pengawas.jabatan: Pengawas Pekerjaan
