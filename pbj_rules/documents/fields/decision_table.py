@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
+from functools import lru_cache
 from operator import ge, gt, le, lt
 from typing import Any, Final
 
@@ -63,8 +64,8 @@ class Condition:
         return frozenset(str(one).casefold() for one in self.none_of)
 
     @cached_property
-    def _phrases(self) -> tuple[str, ...]:
-        return tuple(map(_space_words, self.words))
+    def _phrases(self) -> re.Pattern[str]:
+        return re.compile("|".join(re.escape(_space_words(phrase)) for phrase in self.words))
 
     @cached_property
     def _prefixes(self) -> tuple[str, ...]:
@@ -103,7 +104,7 @@ class Condition:
         return (
             (not self.one_of or text in self._folded)
             and text not in self._excluded
-            and (not self.words or any(phrase in spaced for phrase in self._phrases))
+            and (not self.words or self._phrases.search(spaced) is not None)
             and (not self.prefixes or any(code.startswith(self._prefixes) for code in _list_codes(text)))
         )
 
@@ -219,6 +220,7 @@ def _list_codes(text: str) -> list[str]:
     return ["".join(f"{part.lstrip('0')}." for part in code.split(".")) for code in _CODES.findall(text)]
 
 
+@lru_cache(16)  # each row of a table tests the same text
 def _space_words(text: str) -> str:
     """Return the words of a text between single spaces, so that a phrase matches whole words only."""
     return f" {' '.join(_WORDS.findall(text.casefold()))} "

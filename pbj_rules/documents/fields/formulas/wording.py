@@ -101,8 +101,12 @@ class Worded(Formula):
     def uses(self) -> Iterator[Use]:
         yield from (Use("bunyi", name, "nilai") for name in _AMONG_WORDS.findall(self.words))
 
+    @cached_property
+    def _parts(self) -> list[str]:
+        return _AMONG_WORDS.split(self.words)
+
     def value(self, known: Values) -> Any:
-        parts = _AMONG_WORDS.split(self.words)
+        parts = self._parts
         if len(parts) == 1:
             return self.words
         if len(parts) == 3 and parts[0] == parts[2] == "":  # a value alone keeps its type

@@ -111,7 +111,10 @@ def with_runs(xml: str) -> str:
             return tab
         return f"</w:t></w:r><w:r>{_highlighted(properties)}{_TEXT}{found[1].replace(_TAB, tab)}{again}"
 
-    return _WAITING.sub(run, xml) if _TAB in xml or OPEN in xml else xml
+    if OPEN not in xml and _TAB not in xml:
+        return xml
+    end = max(xml.rfind(_TAB), xml.rfind(CLOSE)) + 1  # spares the pattern a long table after the last mark
+    return _WAITING.sub(run, xml[:end]) + xml[end:]
 
 
 def properties_at(xml: str, at: int) -> str:
