@@ -44,7 +44,7 @@ class Job(NamedTuple):
 
 JOBS: Final = {
     "tender": Job("The sample tender", 15, 1.15, "Checked, with all its drafts. Each round has another case."),
-    "items": Job(f"A tender of {ITEMS} items", 5, 0.45, "Checked, with all its drafts. Each round has another case."),
+    "items": Job(f"A tender of {ITEMS} items", 31, 0.45, "Checked, with all its drafts. Each round has another case."),
     "stage screen": Job("The stage screen", 5, 0.7, "`GET /paket/1/tahap` after an edit, with no paper issued."),
     "correction": Job(
         "Issuing one correction",
