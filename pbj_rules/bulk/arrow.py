@@ -9,6 +9,7 @@ import pyarrow as pa
 from attrs import evolve
 
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, CaseColumns, build_case
+from pbj_rules.bulk.evaluating import evaluate_case
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.documents.tables.cells import Row
 from pbj_rules.documents.tables.conversion import Converter
@@ -79,7 +80,7 @@ def _answer(
         name = record.values.get("kasus")
         case = build_case(record)
         name = case.get("kasus")
-        result = office.evaluate(case, perbedaan=perbedaan, pemeriksaan=pemeriksaan, issued=())
+        result = evaluate_case(office, case, perbedaan, pemeriksaan)
         result = evolve(result, peringatan=(*result.peringatan, *notes))
         decided = {decision.id: decision.nilai for decision in result.keputusan}
         return {"kasus": name, "status": result.status, "keputusan": decided, "hasil": result.to_json()}

@@ -11,6 +11,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.bulk.case_table import CaseTable
+from pbj_rules.bulk.evaluating import evaluate_case
 from pbj_rules.bulk.plan_rows import PlanJudge, PlanRow
 from pbj_rules.bulk.refusing import refused
 from pbj_rules.bulk.sources import Piece, Source
@@ -50,9 +51,7 @@ class Task:
         """The line of a case, as ``pbj run --json`` has it: its result, or why it is refused."""
         try:
             case = self._apply_defaults(self.source.file(content))
-            return self.office.evaluate(
-                case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan, issued=()
-            ).to_json()
+            return evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan).to_json()
         except (OSError, MemoryError):  # no fault of the case
             raise
         except Exception as error:  # a defect that one case brings to light stops none of the others
@@ -72,7 +71,7 @@ class Task:
             case = self.office.engine.read(self._apply_defaults(file))
             notes = reading.notes if reading else ()
             if self.perbedaan or self.pemeriksaan:
-                result = self.office.evaluate(case, perbedaan=self.perbedaan, pemeriksaan=self.pemeriksaan, issued=())
+                result = evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan)
                 line = evolve(result, peringatan=(*result.peringatan, *notes)).to_json()
             else:
                 walk, values = judge.walks.evaluate(case, notes)

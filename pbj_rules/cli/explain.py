@@ -126,6 +126,7 @@ class _Story:
         )
         self.hang(Text("◆ "), words, 4)
         self.details(teller.decision(decision), BASIS_STYLE[decision.dasar])
+        self.details({"naskahnya": ", ".join(decision.naskah)} if decision.naskah else {}, "")
         self.readings(decision)
         self.differences(one for one in self.here if one.nilai is not None and one.keputusan == decision.id)
 

@@ -35,7 +35,7 @@ def run(options: argparse.Namespace, _office: Office) -> int:
     elif sys.stdout.isatty():
         _print_overview(home, cases)
     else:
-        for file in cases:
+        for file in sorted(cases, key=lambda case: case.parent.name != _FIRST):
             print(file)
     return 0
 

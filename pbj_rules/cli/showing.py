@@ -8,6 +8,7 @@ from attrs import evolve
 from rich.console import Console
 from rich.text import Text
 
+from pbj_rules.cli.next_commands import NextCommands
 from pbj_rules.cli.screen import (
     basis_text,
     plain_table,
@@ -25,13 +26,15 @@ from pbj_rules.engine.result import Dokumen, NaskahTambahan, Result
 __all__ = ["show"]
 
 
-def show(regulations: list[Regulation], results: list[Result], folder: str | None, *, brief: bool = False) -> None:
+def show(
+    regulations: list[Regulation], results: list[Result], commands: list[NextCommands], *, brief: bool = False
+) -> None:
     """Print each result. ``brief`` omits reasons and the list of papers, but never a finding or a warning."""
     console = screen()
     for number, (regulation, result) in enumerate(zip(regulations, results, strict=True)):
         if number:
             console.print()
-        _show_one(console, regulation, result, folder, brief)
+        _show_one(console, regulation, result, commands[number], brief)
 
 
 def show_decisions(regulations: list[Regulation], results: list[Result], refusal: str) -> None:
@@ -49,7 +52,7 @@ def show_decisions(regulations: list[Regulation], results: list[Result], refusal
         console.print()
 
 
-def _show_one(console: Console, regulation: Regulation, result: Result, folder: str | None, brief: bool) -> None:
+def _show_one(console: Console, regulation: Regulation, result: Result, commands: NextCommands, brief: bool) -> None:
     print_heading(console, result)
     _print_way(console, regulation, result)
     if result.keputusan:
@@ -58,15 +61,15 @@ def _show_one(console: Console, regulation: Regulation, result: Result, folder: 
     print_differences(console, evolve(result, perbedaan=decided) if brief else result)
     if not brief and (result.dokumen or result.naskah_tambahan):
         _print_papers(console, result)
-    if folder is not None:
-        _print_written(console, result, folder)
+    if commands.folder is not None:
+        _print_written(console, result, commands.folder)
     if result.menunggu or result.peringatan:
         console.print()
         print_open_ends(console, regulation, result)
     if result.pemeriksaan:
         console.print()
         print_checks(console, result.pemeriksaan)
-    console.print("\n" + "\n".join(_hints(result, folder)), style="dim")
+    console.print("\n" + "\n".join(_hints(result, commands)), style="dim", soft_wrap=True)
 
 
 def _print_way(console: Console, regulation: Regulation, result: Result) -> None:
@@ -82,6 +85,14 @@ def _print_decisions(console: Console, regulation: Regulation, result: Result, b
     for decision in result.keputusan:
         reason = [] if brief else [CaseTeller(regulation).decision(decision)["karena"]]
         table.add_row(decision.baris, decision.id, Text(decision.nilai, style="bold"), *reason, basis_text(decision))
+    console.print(table)
+    with_papers = [decision for decision in result.keputusan if decision.naskah]
+    if not with_papers:
+        return
+    console.print()
+    table = plain_table("Keputusan", "Naskahnya (untuk --only)")
+    for decision in with_papers:
+        table.add_row(f"{decision.id}: {decision.nilai}", ", ".join(decision.naskah or ()))
     console.print(table)
 
 
@@ -103,15 +114,16 @@ def _print_written(console: Console, result: Result, folder: str) -> None:
     console.print(f"\n{written} naskah Word di {folder}{marked}", style="bold", soft_wrap=True)
 
 
-def _hints(result: Result, folder: str | None) -> Iterator[str]:
+def _hints(result: Result, commands: NextCommands) -> Iterator[str]:
     """What to call next."""
-    yield "Alasan tiap baris: pbj explain BERKAS"
+    yield f"Alasan tiap baris: {commands.spell('explain')}"
     if any(one.nilai_berlaku == "" for one in result.perbedaan or ()):
-        yield "Pertanyaan hukum nasional yang belum dijawab: pbj missing BERKAS"
+        yield f"Pertanyaan hukum nasional yang belum dijawab: {commands.spell('missing')}"
     blocking = [one for one in result.pemeriksaan or () if one.tingkat == "salah" and one.alasan is None]
     if any(one.takes_reason for one in blocking):
         yield "Yang salah menahan naskah final. Bila memang benar: `alasan: {ID: sebabnya}` dalam berkas kasus"
     if not all(one.takes_reason for one in blocking):
         yield "Naskah yang bertentangan dengan keputusan tidak dapat terbit, dengan alasan apa pun"
-    if folder is None and any(paper.templat for paper in result.dokumen):
-        yield "Naskah Word: pbj run BERKAS --out FOLDER"
+    has_papers = any(paper.templat for paper in result.dokumen) or any(taken.naskah for taken in result.keputusan)
+    if commands.folder is None and has_papers:
+        yield f"Naskah Word: {commands.spell('run')} --out keluaran"

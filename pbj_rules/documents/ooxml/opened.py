@@ -11,6 +11,7 @@ from os import PathLike
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from attrs import evolve
 from lxml import etree
 
 from pbj_rules.documents.ooxml.notes import read_notes
@@ -22,7 +23,7 @@ from pbj_rules.errors import InputError, PbjError, reason_of
 from pbj_rules.inputs import printable
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 
-__all__ = ["OpenedPaper", "open_paper", "refuse_broken_xml"]
+__all__ = ["OpenedPaper", "open_paper", "read_word_file", "refuse_broken_xml"]
 
 MAX_FILE_BYTES: Final = 20_000_000
 _END: Final = 22
@@ -64,6 +65,17 @@ def open_paper(file: str | PathLike[str] | bytes, name: str = "naskah") -> Opene
         pages += tuple(read_notes(parts, body)) if body else ()
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             return OpenedPaper(shown, parts, body, pages, _has_more(data, archive.infolist()))
+
+
+def read_word_file(file: str | PathLike[str] | bytes) -> bytes:
+    """Return the content of any Word file. Raises InputError as `open_paper` does."""
+    name = "templat" if isinstance(file, bytes) else printable(str(file))
+    try:
+        content = file if isinstance(file, bytes) else _read(Path(file), name)
+        open_paper(content, name)
+    except InputError as error:
+        raise InputError(evolve(problem, expected="berkas Word (.docx)") for problem in error.problems) from error
+    return content
 
 
 @contextmanager

@@ -7,6 +7,7 @@ from datetime import date
 from typing import Final
 
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.notices import LAW, Notice
 from pbj_rules.engine.regulation.citations import Override
 from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.engine.regulation.model import Regulation
@@ -14,7 +15,7 @@ from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME
 
-__all__ = ["IN_FORCE", "Ruling", "describe_discarded", "law_in_force", "out_of_force"]
+__all__ = ["IN_FORCE", "Ruling", "describe_discarded", "law_in_force", "list_lapses", "out_of_force"]
 
 # What a case names in place of a regulation.
 IN_FORCE: Final = "berlaku"
@@ -29,9 +30,14 @@ class Ruling:
     """
 
     regulation: Regulation
-    peringatan: tuple[str, ...]
+    notices: tuple[Notice, ...]
     menunggu: Fact | None = None
     sop: str = ""
+
+    @property
+    def peringatan(self) -> tuple[str, ...]:
+        """The sentences of its notices."""
+        return tuple([notice.pesan for notice in self.notices])
 
 
 def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Regulation) -> Ruling:
@@ -41,18 +47,19 @@ def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Reg
     """
     names = in_force(regulations, case.tanggal)
     base = regulations[names[-1]] if names else default
-    warnings = list(out_of_force(base, case.tanggal))
+    warnings = list_lapses(base, case.tanggal)
     if names and case.sop in default.sop and default.id not in in_force(regulations, date.max):
-        warnings.append(describe_discarded(default))
+        warnings.append(Notice("aturan-kantor-tak-dipakai", describe_discarded(default), LAW))
     if not names[:-1]:
-        warnings.append(f"pada hari kasus belum ada hukum nasional yang dimuat; `{base.id}` saja yang memutuskan")
+        text = f"pada hari kasus belum ada hukum nasional yang dimuat; `{base.id}` saja yang memutuskan"
+        warnings.append(Notice("hukum-tak-berlaku", text, LAW))
     for law in (regulations[name] for name in names[:-1]):  # each is built when it is its turn
         kept = [_kept_from(law, day, point) for point, day in _dates(law, case) if day and day < law.berlaku_sejak]
         if not kept:
             awaited = (point.peralihan for point, day in _dates(law, case) if day is None)
             asked = (law.fakta[one.fakta] for one in awaited if one is not None and case.sop in one.sop)
             return Ruling(law, tuple(warnings), next(asked, None))
-        warnings += kept
+        warnings += [Notice("", text) for text in kept]
     return Ruling(base, tuple(warnings))
 
 
@@ -63,6 +70,11 @@ def describe_discarded(own: Regulation) -> str:
         f"bawaan. Tulis `regulasi: {own.id}`; atau tulis `dasar: {DEFAULT_REGULATION}` dalam aturan/{HEAD_NAME}, dan "
         "sisakan hanya yang berbeda"
     )
+
+
+def list_lapses(regulation: Regulation, day: date) -> list[Notice]:
+    """Return the warnings of `out_of_force` as notices."""
+    return [Notice("hukum-tak-berlaku", text, LAW) for text in out_of_force(regulation, day)]
 
 
 def out_of_force(regulation: Regulation, day: date) -> Iterator[str]:

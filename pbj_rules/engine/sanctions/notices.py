@@ -7,12 +7,13 @@ from datetime import date
 from typing import Any
 
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.notices import BLACKLIST, Notice
 from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import screen_applicant
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
-__all__ = ["applicant_warnings", "describe_source", "list_warnings"]
+__all__ = ["applicant_warnings", "describe_source", "list_applicant_notices", "list_gaps", "list_warnings"]
 
 
 def describe_source(source: Mapping[str, Any], day: date) -> str | None:
@@ -27,24 +28,42 @@ def describe_source(source: Mapping[str, Any], day: date) -> str | None:
     return f"{dated}, sudah berumur {angka(age)} hari" if age else dated
 
 
-def list_warnings(source: Mapping[str, Any], day: date) -> Iterator[str]:
-    """Why a list may lack a sanction of that day."""
+def list_gaps(source: Mapping[str, Any], day: date) -> Iterator[Notice]:
+    """Yield why a list may lack a sanction of that day."""
     if source.get("jumlah") == 0:
-        yield "daftar hitam kosong: tidak ada entri yang dibandingkan"
+        yield Notice("daftar-hitam-kosong", "daftar hitam kosong: tidak ada entri yang dibandingkan", BLACKLIST)
     if _stale_days(source, day):
-        yield f"daftar hitam usang ({describe_source(source, day)}): sanksi sesudahnya tidak terperiksa"
+        text = f"daftar hitam usang ({describe_source(source, day)}): sanksi sesudahnya tidak terperiksa"
+        yield Notice("daftar-hitam-usang", text, BLACKLIST)
     if source.get("tak_terbaca"):
-        yield f"{angka(source['tak_terbaca'])} baris daftar hitam tidak terbaca dan tidak ikut dibandingkan"
-    yield from source.get("perubahan", ())
+        text = f"{angka(source['tak_terbaca'])} baris daftar hitam tidak terbaca dan tidak ikut dibandingkan"
+        yield Notice("daftar-hitam-tak-terbaca", text, BLACKLIST)
+    for change in source.get("perubahan", ()):
+        yield Notice("daftar-hitam-berubah", change, BLACKLIST)
 
 
-def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
-    """What the list leaves open about the applicant. ``answers``: the officer's, to whether the firm is listed."""
+def list_warnings(source: Mapping[str, Any], day: date) -> list[str]:
+    """Return the sentences of `list_gaps`."""
+    return [notice.pesan for notice in list_gaps(source, day)]
+
+
+def list_applicant_notices(case: Case, answers: tuple[bool, ...]) -> Iterator[Notice]:
+    """Yield what the list leaves open about the applicant. ``answers``: the officer's, to whether it is listed."""
     if case.daftar_hitam is None or not case.penyedia:
         return
-    firm, matches = case.penyedia[0], screen_applicant(case)
     if not case.daftar_hitam and "jumlah" not in case.sumber_daftar_hitam:
-        yield from list_warnings({"jumlah": 0}, case.tanggal)
+        yield from list_gaps({"jumlah": 0}, case.tanggal)
+    for text in _describe_matches(case, answers):
+        yield Notice("daftar-hitam-ragu", text, BLACKLIST)
+
+
+def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> list[str]:
+    """Return the sentences of `list_applicant_notices`."""
+    return [notice.pesan for notice in list_applicant_notices(case, answers)]
+
+
+def _describe_matches(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
+    firm, matches = case.penyedia[0], screen_applicant(case)
     if "npwp" in firm and not identify(firm).whole:
         yield f"`penyedia[1].npwp` ({firm['npwp']}) bukan NPWP utuh 15 atau 16 angka: periksa dulu penulisannya"
     name = firm.get("nama", "Pemohon")

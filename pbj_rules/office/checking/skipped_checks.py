@@ -88,7 +88,7 @@ class SkippedChecks:
         failed = {(one.id, one.tempat) for one in self.failed}  # a check that fails on a proposal still fails
         undecided = (one for one in dict.fromkeys(self.undecided) if (one.check, one.places) not in failed)
         unanswered = (one for one in undecided if one.check not in self.source.case.alasan)
-        return tuple(one for one in unanswered if all(map(self._is_expected, one.missing)))
+        return tuple(check for check in unanswered if all(self._is_expected(place, check) for place in check.missing))
 
     def _is_proposed_event(self, place: str) -> bool:
         entry, events = _ENTRY.fullmatch(place), self.source.profile.templates.definitions.events.proposed
@@ -96,17 +96,25 @@ class SkippedChecks:
             return False
         return isinstance(value_at(self.source.case.isian, f"{entry[1]}[{entry[2] or 1}].{entry[3]}"), PlannedDay)
 
-    def _is_expected(self, place: str) -> bool:
+    def _is_expected(self, place: str, check: Undecided) -> bool:
         """Return whether a complete file of this case could be expected to have a value."""
         if entry := _ENTRY.fullmatch(place):
             if not entry[3] or entry[3] == "nomor":  # a paper that is not there, or what the register will give
                 return False
-            is_made = self._locate(place) is not None or entry[1] in self._from_earlier_sops
-            return is_made or self._is_proposed_event(place)
+            if self._locate(place) is not None or self._is_proposed_event(place):
+                return True
+            return entry[1] in self._from_earlier_sops and self._quotes_law(check)
         if place == "daftar_hitam":
             return self.source.case.daftar_hitam is None
         part = place.partition(".")[0]
         return place == CALENDAR or part in ("paket", *self.source.case.bagian) or _PARTY.fullmatch(place) is not None
+
+    def _quotes_law(self, check: Undecided) -> bool:
+        """A law binds a case that starts after some paper. A check that only compares papers then has nothing to do."""
+        declared = self.regulation.pemeriksaan.get(check.check)
+        if declared is None:
+            return True
+        return any(self.regulation.dasar_pemeriksaan[ground].menurut for ground in declared.dasar)
 
     @cached_property
     def _located(self) -> list[tuple[Undecided, set[int], bool]]:

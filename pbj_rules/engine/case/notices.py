@@ -1,0 +1,21 @@
+"""A warning about a case, with what a paper needs in order to repeat it."""
+
+from __future__ import annotations
+
+from typing import Final, NamedTuple
+
+LAW: Final = "regulasi"
+BLACKLIST: Final = "daftar_hitam"
+
+
+class Notice(NamedTuple):
+    """A sentence of `Result.peringatan`.
+
+    Attributes:
+        kode: Its stable code in `Paper.peringatan`; empty if it only tells how the case was routed.
+        tempat: The place in the case that it is about. It reaches the papers that rest on that place.
+    """
+
+    kode: str
+    pesan: str
+    tempat: str = ""
