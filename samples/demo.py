@@ -1,59 +1,125 @@
-"""Run the first samples, and show each decision with its quotation and its Word file: ``python demo.py FOLDER``."""
+"""Show what each first sample decides, from which values, and its Word file: ``python demo.py FOLDER``."""
 
 import logging
 import sys
 import textwrap
 from pathlib import Path
 
-from pbj_rules import Office
+from pbj_rules import InputError, Keputusan, Office, Paper, PreparedCase
 from pbj_rules.documents import write_papers
+from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short
 
 SAMPLES = Path(__file__).parent / "mulai"
-# Under each question: a sample, the decision that answers it, and the paper that states the answer.
+# Each question, with the decisions that answer it and its two samples.
 QUESTIONS = {
-    "Cukupkah penawarannya?": [
-        ("kuorum-terpenuhi", "kuorum-penawaran", "ba-evaluasi"),
-        ("kuorum-gagal", "kuorum-penawaran-perpanjangan", "ba-tender-gagal"),
-    ],
-    "Siapa yang menetapkan pemenang?": [
-        ("pemenang-oleh-pokja", "penetap-pemenang", "ba-penetapan-pemenang"),
-        ("pemenang-oleh-pa", "penetap-pemenang", "ba-penetapan-pemenang"),
-    ],
-    "Masukkah pemohon dalam daftar hitam?": [
-        ("daftar-hitam-bersih", "daftar-hitam", "hasil-daftar-hitam"),
-        ("daftar-hitam-ditolak", "daftar-hitam", "hasil-daftar-hitam"),
-    ],
-    "Sampai kapan akun auditor berlaku?": [
-        ("audit-30-hari", "masa-audit", "surat-info-akun"),
-        ("audit-sesuai-surat-tugas", "masa-audit", "surat-info-akun"),
-    ],
+    "Cukupkah penawarannya? (Are there enough bids?)": (
+        ["kuorum-penawaran", "kuorum-penawaran-perpanjangan"],
+        ["kuorum-terpenuhi", "kuorum-gagal"],
+    ),
+    "Siapa yang menetapkan pemenang? (Who names the winner?)": (
+        ["penetap-pemenang"],
+        ["pemenang-oleh-pokja", "pemenang-oleh-pa"],
+    ),
+    "Masukkah pemohon dalam daftar hitam? (Is the applicant blacklisted?)": (
+        ["daftar-hitam"],
+        ["daftar-hitam-bersih", "daftar-hitam-ditolak"],
+    ),
+    "Sampai kapan akun auditor berlaku? (How long is the auditor's account valid?)": (
+        ["masa-audit"],
+        ["audit-30-hari", "audit-sesuai-surat-tugas"],
+    ),
+}
+# What each outcome means. No sentence holds a figure: those come from the result.
+IN_ENGLISH = {
+    ("kuorum-penawaran", "terpenuhi"): "The bids meet the quorum, so they are evaluated.",
+    ("kuorum-penawaran", "kurang"): "The bids fall short of the quorum, so the deadline is extended.",
+    ("kuorum-penawaran-perpanjangan", "terpenuhi"): "After the extension, the bids meet the quorum.",
+    ("kuorum-penawaran-perpanjangan", "gagal"): "Even after the extension the bids fall short, so the tender fails.",
+    ("penetap-pemenang", "pokja"): "The budget is within the threshold, so the working group (Pokja) names the winner.",
+    ("penetap-pemenang", "pa-kpa"): "The budget exceeds the threshold, so the budget holder (PA/KPA) names the winner.",
+    ("penetap-pemenang", "pa"): "The budget exceeds the threshold, so the budget holder (PA) names the winner.",
+    ("daftar-hitam", "tidak-masuk"): "The applicant is not blacklisted on that day, so registration goes on.",
+    ("daftar-hitam", "masuk"): "The applicant is blacklisted on that day, so registration is refused.",
+    ("masa-audit", "default-30-hari"): "The assignment letter gives no end date, so the default period applies.",
+    ("masa-audit", "sesuai-surat-tugas"): "The account is valid until the end date in the assignment letter.",
 }
 
 
-def show_sample(office: Office, folder: Path, name: str, decision_id: str, paper_id: str) -> None:
-    """Issue the papers of a sample, and print its opening comment, the quotation and the file."""
-    file = SAMPLES / f"{name}.yaml"
+def show_line(label: str, text: str) -> None:
+    """Print a text after its label, with further lines beneath its first word."""
+    lead = f"    {label + ':':<11}"
+    print(textwrap.fill(text, 110, initial_indent=lead, subsequent_indent=" " * len(lead), break_on_hyphens=False))
+
+
+def describe_lookups(prepared: PreparedCase, decision: Keputusan) -> list[str]:
+    """Return what the engine found in the blacklist, if it derived a fact of the decision from that."""
+    lookups = []
+    for step in prepared.result.jejak:
+        if step.jenis == "turunan" and step.baris == decision.baris and "daftar_hitam" in step.premis:
+            applicant = prepared.typed.penyedia[0]
+            matches = len(step.premis["daftar_hitam"])
+            lookups = [f"NPWP pemohon = {applicant.get('npwp', '-')}", f"entri yang cocok dan berlaku = {matches}"]
+    return lookups
+
+
+def show_decision(prepared: PreparedCase, decision: Keputusan) -> None:
+    """Print an outcome, its meaning, the values that it was decided from, and its quotation."""
+    told = CaseTeller(prepared.regulation).decision(decision)
+    show_line("Keputusan", f"{decision.id} = {decision.nilai}")
+    if meaning := IN_ENGLISH.get((decision.id, decision.nilai)):
+        show_line("English", meaning)
+    values = [told[part] for part in ("fakta", "parameter", "hasil") if part in told]
+    show_line("Nilai", "; ".join([*describe_lookups(prepared, decision), *values]))
+    show_line("Dasar", f"“{decision.kutipan}” ({decision.baris}, {basis_in_short(decision)})")
+    if decision.dasar == "tafsir":
+        show_line("English", "This outcome rests on an interpretation (tafsir) of the text.")
+
+
+def show_papers(prepared: PreparedCase, decision: Keputusan | None, folder: Path) -> None:
+    """Write the papers of a case, and print those of one decision. What cannot be issued is written as a draft."""
+    finals: tuple[Paper, ...] = ()
+    try:
+        finals = prepared.render(final=True)
+    except InputError as error:
+        show_line("Tertahan", error.problems[0].message)
+        show_line("English", "The case is incomplete or contradicts itself, so its papers are drafts.")
+    issued = {paper.name for paper in finals}
+    papers = [*finals, *(draft for draft in prepared.render() if draft.name not in issued)]
+    write_papers(papers, folder)
+    for paper in papers:
+        if decision is not None and paper.id in (decision.naskah or ()):
+            print(f"    {'Naskah:':<11}{folder / paper.name}{'' if paper.name in issued else ' (konsep, a draft)'}")
+
+
+def show_sample(office: Office, file: Path, decision_ids: list[str], folder: Path) -> None:
+    """Decide a sample, and print its answer to one question, or what it still waits for."""
     prepared = office.prepare(file)
-    papers = prepared.render(final=True)
-    write_papers(papers, folder / name)
-    decision = next(one for one in prepared.result.keputusan if one.id == decision_id)
-    paper = next(one for one in papers if one.id == paper_id)
-    opening = file.read_text("utf-8").partition("\n")[0].lstrip("# ")
-    print(textwrap.fill(opening, 100, initial_indent="  ", subsequent_indent="  "))
-    quotation = f"“{decision.kutipan}” ({decision.baris})"
-    print(textwrap.fill(quotation, 100, initial_indent="    Dasar:  ", subsequent_indent=" " * 12))
-    print(f"    Naskah: {folder / name / paper.name}")
+    taken = [decision for decision in prepared.result.keputusan if decision.id in decision_ids]
+    decision = taken[-1] if taken else None
+    if decision is not None:
+        show_decision(prepared, decision)
+    for waiting in prepared.result.menunggu:
+        show_line("Menunggu", f"fakta.{waiting.fakta} (the case waits for this answer)")
+    for warning in prepared.result.peringatan:
+        show_line("Catatan", warning)
+    show_papers(prepared, decision, folder)
 
 
 def main(folder: Path) -> None:
     # Its people are fictitious on purpose, so the warning about example values says nothing here.
     logging.getLogger("pbj_rules").setLevel(logging.ERROR)
     office = Office.open()
-    for question, samples in QUESTIONS.items():
+    for question, (decision_ids, samples) in QUESTIONS.items():
         print(f"\n{question}")
-        for sample in samples:
-            show_sample(office, folder, *sample)
-    print("\nSatu paket lengkap, dari perencanaan sampai serah terima:\n")
+        for name in samples:
+            print(f"  samples/mulai/{name}.yaml")
+            try:
+                show_sample(office, SAMPLES / f"{name}.yaml", decision_ids, folder / name)
+            except InputError as error:
+                for problem in error.problems:
+                    show_line("Ditolak", str(problem))
+                show_line("English", "The file is refused; the message says where, and how to mend it.")
+    print("\nSatu paket lengkap, dari perencanaan sampai serah terima (one whole package):\n")
 
 
 if __name__ == "__main__":
