@@ -19,7 +19,8 @@ from pbj_rules.bulk.summary import Counts, counted
 from pbj_rules.engine.regulation.library import key_of_rules
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
-from pbj_rules.office.model import Office, stamps_of
+from pbj_rules.office.layout import stamps_of
+from pbj_rules.office.model import Office
 from pbj_rules.runtime.cache import make_key
 
 __all__ = ["Task", "judge_rows", "lines", "take"]

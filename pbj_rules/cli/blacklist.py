@@ -9,7 +9,8 @@ from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import name_user
 from pbj_rules.engine.sanctions.notices import list_warnings
-from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.office.layout import BLACKLIST
+from pbj_rules.office.model import Office
 from pbj_rules.office.store.events import Actor
 from pbj_rules.values.parse import parse_value
 

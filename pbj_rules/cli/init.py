@@ -10,7 +10,8 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import PROFILE, STORE, Office
+from pbj_rules.office.layout import PROFILE, STORE
+from pbj_rules.office.model import Office
 from pbj_rules.office.setup import build_first_profile
 from pbj_rules.runtime.file_names import is_litter, quote_path
 from pbj_rules.runtime.files import write_files

@@ -17,7 +17,8 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Day, Host, parse_shape
-from pbj_rules.office.model import RULES, Office
+from pbj_rules.office.layout import RULES
+from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
 from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, is_absent, is_file, require_folder
 

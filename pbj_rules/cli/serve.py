@@ -18,8 +18,8 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.workers import MAX_WORKERS, Lifetime, require_shared_store, run_server
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
-from pbj_rules.office.layout import HAD_PROFILE, PROFILE, require_office, require_readable
-from pbj_rules.office.model import Office, is_office
+from pbj_rules.office.layout import HAD_PROFILE, PROFILE, is_office, require_office, require_readable
+from pbj_rules.office.model import Office
 from pbj_rules.runtime.browser import open_browser
 from pbj_rules.runtime.single_instance import Claim, claim_folder
 

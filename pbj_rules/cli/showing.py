@@ -29,7 +29,7 @@ __all__ = ["show"]
 def show(
     regulations: list[Regulation], results: list[Result], commands: list[NextCommands], *, brief: bool = False
 ) -> None:
-    """Print each result. ``brief`` omits reasons and the list of papers, but never a finding or a warning."""
+    """Print each result. ``brief`` omits reasons and the lists of papers, but never a finding or a warning."""
     console = screen()
     for number, (regulation, result) in enumerate(zip(regulations, results, strict=True)):
         if number:
@@ -87,7 +87,7 @@ def _print_decisions(console: Console, regulation: Regulation, result: Result, b
         table.add_row(decision.baris, decision.id, Text(decision.nilai, style="bold"), *reason, basis_text(decision))
     console.print(table)
     with_papers = [decision for decision in result.keputusan if decision.naskah]
-    if not with_papers:
+    if brief or not with_papers:
         return
     console.print()
     table = plain_table("Keputusan", "Naskahnya (untuk --only)")

@@ -12,8 +12,8 @@ from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.folders import Kind, find_rule_folders, upgrade_folder
-from pbj_rules.office.layout import require_readable
-from pbj_rules.office.model import PROFILE, RULES, STORE, Office, is_office
+from pbj_rules.office.layout import PROFILE, RULES, STORE, is_office, require_readable
+from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import FIELDS, list_files, require_folder, template_paths, templates_directory
 
 __all__ = ["arguments", "run"]

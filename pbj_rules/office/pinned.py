@@ -83,14 +83,14 @@ class PinnedOffice(Office):
         return _WidenedLibrary(self.pinned, self._today)
 
     @cached_property
-    def _asked(self) -> Engine:
+    def _bare_engine(self) -> Engine:
         return Engine.of(self.library)
 
     @cached_property
     def _today(self) -> Mapping[str, Regulation]:
         """The regulations that templates and profile are written for."""
         try:
-            return self.home._asked.regulations
+            return self.home._bare_engine.regulations
         except InputError:
             return shipped_regulations()
 
@@ -100,7 +100,7 @@ class PinnedOffice(Office):
             base = self.home.templates
         except InputError:
             base = TemplateFolder(templates_directory(), self.folder)
-        rules = self._asked.on(date.max).regulation
+        rules = self._bare_engine.on(date.max).regulation
         is_extended = self.pinned.has_own or base.rules is not None or rules.isian_kasus
         fields = base.fields.under(rules) if is_extended else base.fields
         adapted = _adapt_fields(fields, self.library, self._today)

@@ -8,7 +8,8 @@ from typing import Any
 
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.plan import Plan
-from pbj_rules.office.model import PROFILE, Office
+from pbj_rules.office.layout import PROFILE
+from pbj_rules.office.model import Office
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.names import fold_name
 

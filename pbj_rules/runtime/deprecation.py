@@ -80,7 +80,7 @@ class OldMember:
 
 
 def forward_old_names(package: str) -> Callable[[str], Any]:
-    """Return the ``__getattr__`` of a package that was a single module in an earlier release."""
+    """Return the ``__getattr__`` of a module that had more names in an earlier release."""
     return lambda name: _load("modules.find_name")(package, name)
 
 

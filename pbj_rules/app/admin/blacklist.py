@@ -18,7 +18,8 @@ from pbj_rules.engine.sanctions.notices import describe_source
 from pbj_rules.engine.sanctions.storage import serialize_blacklist
 from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import BLACKLIST, Office
+from pbj_rules.office.layout import BLACKLIST
+from pbj_rules.office.model import Office
 from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.store import Kept
 from pbj_rules.office.store.events import Actor

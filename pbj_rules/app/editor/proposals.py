@@ -10,6 +10,7 @@ from pbj_rules.app.editor.inputs import list_suggestions
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.known_values import load_latest
+from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.package_list.filters import Filter
@@ -53,9 +54,7 @@ def list_models(access: Access, kind: str, chosen: str) -> dict[str, str]:
 
 def _days(file: Mapping[str, Any]) -> dict[str, None]:
     """The latest days of the package's papers: papers follow each other."""
-    known = {
-        value for place, value in values_at_places(file) if re.fullmatch(r"isian\.[^.]+\.tanggal", place) and value
-    }
+    known = {value for place, value in values_at_places(file) if find_paper(place, "tanggal") and value}
     return {format_value("tanggal", day): None for day in sorted(known, reverse=True)}
 
 

@@ -11,7 +11,6 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.places import called, entry_of, quoted
 from pbj_rules.documents.fields.names import DEADLINES
 from pbj_rules.documents.papers.contradicting import list_variables
@@ -19,6 +18,7 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.model import written_value
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 _MONEY: Final = "Uang"
@@ -50,7 +50,7 @@ class CheckPage:
         for sheet in self.preview.sheets:
             assert sheet.form.draft is not None  # it is not issued
             day = sheet.form.draft.context["tanggal"]
-            place = sheet.form.draft.values.typed.locate_entry(*paper_named(sheet.name), "tanggal")
+            place = sheet.form.draft.values.typed.locate_entry(*PaperKey.from_name(sheet.name), "tanggal")
             lines = (tanggal_panjang(day),) if isinstance(day, date) else ()
             found[sheet.name] = CheckedValue(package.called(sheet.name), lines, place, index_place(place) in guessed)
         return found
@@ -107,7 +107,7 @@ class CheckPage:
                 if draft.context[name] and (
                     name in draft.compiled.variables or (has_schedule and name == DEADLINES[0])
                 ):
-                    (source,) = draft.values.variables.list_sources(name, None)
+                    (source,) = draft.values.variables.origins.list_sources(name, None)
                     yield CheckedValue(name.replace("_", " "), (draft.context[name],), source.place, not source.stated)
 
     def _list_winners(self) -> Iterator[CheckedValue]:

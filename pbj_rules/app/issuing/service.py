@@ -10,7 +10,6 @@ from attrs import evolve
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.issuing.preview import SetPreview, require_shown
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
@@ -20,7 +19,7 @@ from pbj_rules.app.workflow.corrections import OF_ALL, plan_joining
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal
-from pbj_rules.office.binding.issued import PaperKey
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord
@@ -53,14 +52,14 @@ def issue_opened(
         records = _authorize(access, package, papers, now)
     except ReasonRequiredError as error:
         raise _add_doubts(error, SetPreview(session, access.view(package), tuple(papers)), consent) from None
-    only = ["{}.{}".format(*key) for key in records]
+    only = [key.name for key in records]
     viewer = access.build_viewer(package.stored)
     visible = access.view(package)
     if visible.withheld:
         viewer = evolve(
             viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.result.pemeriksaan or ())
         )
-    request = Request(only, consent, now.date(), viewer, authorize=lambda name: records[paper_named(name)])
+    request = Request(only, consent, now.date(), viewer, authorize=lambda name: records[PaperKey.from_name(name)])
     with ask_reasons():
         issued = issue(package.prepared, access.kept.numbers, request)
     lost = [describe_missing_original(one.id) for one in issued.values() if one.dibuat_ulang]
@@ -77,7 +76,9 @@ def _authorize(access: Access, package: Package, papers: Sequence[str], now: dat
     is_returned = False
     for paper in papers:
         try:
-            records[paper_named(paper)] = IssueRecord(paper, access.who, now, **access.authorize_issue(package, paper))
+            records[PaperKey.from_name(paper)] = IssueRecord(
+                paper, access.who, now, **access.authorize_issue(package, paper)
+            )
         except ReasonRequiredError as error:
             problems += error.problems
             actors |= error.actors

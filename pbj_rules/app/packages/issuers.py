@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import Policy, load_policy
 from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.inputs.paper_keys import PaperKey
 
 __all__ = ["find_answerers", "find_issuers", "list_actors", "name_actor", "name_turn"]
 
 
 def find_issuers(policy: Policy, package: Package, paper: str) -> tuple[str, ...]:
     """Return who may issue a paper, named as for `--only`. None means anybody who works on the package."""
-    kind, number = paper_named(paper)
-    made = next((one for one in package.produced.values() if (one.id, one.number) == (kind, number)), None)
+    kind, number = PaperKey.from_name(paper)
+    made = next((one for one in package.produced.values() if one.key == (kind, number)), None)
     decisions = made.conclusions.decisions if made is not None else {}
     for outcome, actors in policy.naskah_menurut_hasil.get(kind, {}).items():
         decision, _, value = outcome.partition("=")

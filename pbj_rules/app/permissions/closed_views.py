@@ -35,9 +35,7 @@ def _dump_findings(package: Package, views: Mapping[frozenset[str], Package], la
     what is hidden in it, the fullest first. ``late``: today, if the package was closed earlier.
     """
     skipped = {
-        "{}.{}".format(*key): {one.id: list(one.kurang) for one in found}
-        for key, found in package.find_skipped().items()
-        if found
+        key.name: {one.id: list(one.kurang) for one in found} for key, found in package.find_skipped().items() if found
     }
     found = [
         {"tanpa": sorted(hidden), "temuan": [] if view.faults else view.result.to_dict()["pemeriksaan"]}

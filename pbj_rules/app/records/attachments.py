@@ -8,7 +8,6 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY
@@ -17,6 +16,7 @@ from pbj_rules.app.records.archive import stream_archive
 from pbj_rules.app.records.file_types import clean_name, validate_file
 from pbj_rules.app.records.package_files import Slot, load_files
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.store.attachments import Attachment, find_named
 
 MAX_PACKAGE_MB: Final = 2000
@@ -143,7 +143,7 @@ class Attachments:
         files = load_files(self.session, number)
         package, slots = files.package, files.slots
         package.require_paper(to)
-        wanted = {one.letter.place[:2]: one.code for one in package.left}.get(paper_named(to), to)
+        wanted = {one.letter.key: one.code for one in package.left}.get(PaperKey.from_name(to), to)
         found = next((slot for slot in slots if wanted == (slot.kode or slot.dokumen)), None)
         if found is None:
             message = f"`{to:.80}` bukan dokumen atau naskah terbit paket ini"

@@ -12,8 +12,8 @@ from typing import Any, Final
 from attrs import asdict, astuple, evolve, frozen
 
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.copies import paper_named
-from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.recovery import MOVED
 from pbj_rules.app.packages.refusals import NotAllowedError
@@ -36,6 +36,7 @@ from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.regulation.vocabulary import Anomaly
 from pbj_rules.engine.result import Pemeriksaan, Perbedaan
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.store import Change as Revision
 from pbj_rules.office.store import Kept, SignOff
@@ -130,11 +131,11 @@ class LegalReview:
         """Return the review of some papers, named as for ``--only``. Raises InputError."""
         package = self.package
         keys = chosen(list(package.produced.values()), only, package.typed.kasus)
-        names = tuple(name for name in package.produced if paper_named(name) in keys)
+        names = tuple(name for name in package.produced if PaperKey.from_name(name) in keys)
         if not names:
             raise InputError.of("belum ada naskah yang dipilih", remedy="pilih naskahnya", kode="pemakaian-salah")
-        others = set(map(paper_named, package.produced)) - keys
-        points = tuple(point for point in self.points if paper_named(point.paper) not in others)
+        others = set(map(PaperKey.from_name, package.produced)) - keys
+        points = tuple(point for point in self.points if PaperKey.from_name(point.paper) not in others)
         signed = {id(signature): signature for name in names for signature in self.by_paper[name].signed}
         latest_first = sorted(signed.values(), key=lambda signature: signature.when, reverse=True)
         return evolve(self, signed=tuple(latest_first), points=points, only=names)
@@ -278,7 +279,7 @@ class LegalReview:
     def _call_paper(self, file: str, *, is_gone: bool = False) -> str:
         files = key_papers((self.signed[0].basis if is_gone else self.basis)["naskah"])
         paper = next(key for key, name in files.items() if name == file)
-        name = next((name for name in self.package.produced if paper_named(name) == paper), None)
+        name = next((name for name in self.package.produced if PaperKey.from_name(name) == paper), None)
         return self.package.called(name) if name else self.package.names.paper(paper[0], paper[0].replace("-", " "))
 
     def _describe(self, change: Change) -> Difference:

@@ -8,10 +8,10 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.documents.review.word_changes import Stretch, compare_words
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.store import SignOff
 
 
@@ -29,7 +29,7 @@ class PaperReview:
     @property
     def key(self) -> str:
         """Its name with its position, which a second paper of its kind does not change."""
-        return "{}.{}".format(*paper_named(self.name))
+        return PaperKey.from_name(self.name).name
 
     @property
     def state(self) -> str:
@@ -41,7 +41,7 @@ class PaperReview:
     @cached_property
     def text(self) -> ReviewedText:
         """The paper as it was issued, or as it would be issued now."""
-        package, paper = self.package, paper_named(self.name)
+        package, paper = self.package, PaperKey.from_name(self.name)
         (draft,) = package.get_prepared(paper).render_drafts([self.key])
         text, issued = ReviewedText.of_draft(draft, package.evaluated), package.binding.in_force.get(paper)
         if issued is None or package.binding.is_begun(paper):
@@ -87,7 +87,7 @@ def list_paper_reviews(package: Package, signed: Sequence[SignOff] | None = None
             signed = kept.signoffs.list_all(package.id)
     reviews = {}
     for name, paper in package.produced.items():
-        covering = tuple(signature for signature in signed if f"{paper.id}.{paper.number}" in signature.papers)
+        covering = tuple(signature for signature in signed if paper.key.name in signature.papers)
         reviews[name] = PaperReview(package, name, covering)
     return reviews
 

@@ -11,7 +11,6 @@ from attrs import asdict, evolve, frozen
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in
 from pbj_rules.app.permissions.access import Access, Note, require_reason
@@ -39,6 +38,7 @@ from pbj_rules.documents.templates.rewording import Rewording
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.shapes import Text, parse_shape
 
 __all__ = ["MAX_TEXT", "Remarks"]
@@ -151,7 +151,11 @@ class Remarks:
             if not 0 < position <= len(changes):
                 raise InputError.of(f"perubahan kata ke-{position} tidak ada dalam naskah ini", kode="tidak-ada")
             points = read_points(access.kept.cases.history(package.id))
-            own = (point for point in points if point.di_naskah_ini and paper_named(point.paper) == paper_named(paper))
+            own = (
+                point
+                for point in points
+                if point.di_naskah_ini and PaperKey.from_name(point.paper) == PaperKey.from_name(paper)
+            )
             source = next((point for point in own if changes[position - 1] in point.remark.ubah_kata), None)
             undone = source.remark.ubah_kata if source else [changes[position - 1]]
             after = self._save_words(access, package, paper, [change for change in changes if change not in undone])

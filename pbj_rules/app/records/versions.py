@@ -10,12 +10,12 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.recovery import MOVED, build_earlier, list_earlier
 from pbj_rules.documents.remarks.reader import Versions
 from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.lookup import find_package
@@ -44,7 +44,7 @@ def _list_earlier(package: Package, history: Sequence[Change], numbers: dict[str
         (one for one in pairs if one[0].values or one[0].issued or one[0].act == MOVED), MAX_CHANGES
     ):
         if change.issued:
-            numbers.pop(f"{package.place_of(*paper_named(change.issued))}.nomor", None)
+            numbers.pop(f"{package.place_of(*PaperKey.from_name(change.issued))}.nomor", None)
         for cited in (numbers, {}) if numbers else ({},):
             with suppress(InputError):  # the package was broken then
                 stored = build_earlier(before)

@@ -13,8 +13,10 @@ from fastapi.responses import HTMLResponse
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from pbj_rules.app.packages.issuers import name_turn
+from pbj_rules.app.packages.loose_ends import list_open_choices, list_unused, propose_reason
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import name_quoted
+from pbj_rules.app.packages.winners import ask_decree, may_replace_winner
 from pbj_rules.app.records.paper_reviews import list_paper_reviews
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB
@@ -63,6 +65,13 @@ def moment(when: datetime) -> str:
 _PAGES.globals["giliran"] = name_turn
 _PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
 _PAGES.globals["tinjauan_naskah"] = list_paper_reviews
+_PAGES.globals |= {
+    "ask_decree": ask_decree,
+    "may_replace_winner": may_replace_winner,
+    "list_unused": list_unused,
+    "list_open_choices": list_open_choices,
+    "propose_reason": propose_reason,
+}
 _PAGES.filters |= FILTERS | {
     "kalimat": kapital_awal,
     "lugas": _say_plainly,

@@ -7,7 +7,6 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.work import find_work
@@ -15,6 +14,7 @@ from pbj_rules.app.permissions.access import Access, ask_reasons, require_reason
 from pbj_rules.app.permissions.closed_views import collect_findings
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
 from pbj_rules.office.issuing.plan_lines import describe_overdraft, load_purchases, read_spent
@@ -128,7 +128,7 @@ def list_payments(package: Package) -> dict[str, str]:
     terms = package.office.templates.definitions.payments
     found = {}
     for one in package.left:  # a correction replaces its original
-        paper, position = one.letter.place[:2]
+        paper, position = one.letter.key
         if paper in terms.papers and not one.letter.ended_round:
             found[f"{paper}.{position}"] = f"{terms.titles.get(paper, 'Pembayaran')} {one.number or ''}".strip()
     return found
@@ -138,7 +138,7 @@ def _read_answers(payments: Mapping[str, str], paid: bool | Mapping[str, bool] |
     """Raises InputError unless every payment, and nothing else, is answered."""
     if not isinstance(paid, Mapping):
         return dict.fromkeys(payments, paid is not False)
-    answers = {"{}.{}".format(*paper_named(name)): answer for name, answer in paid.items()}
+    answers = {PaperKey.from_name(name).name: answer for name, answer in paid.items()}
     if unknown := sorted(answers.keys() - payments.keys()):
         message = f"`{unknown[0]}` bukan pembayaran yang terbit dalam paket ini"
         raise InputError.of(message, path="dibayar", kode="pilihan-tidak-dikenal")

@@ -7,14 +7,15 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.app.packages.copies import one_paper, paper_named
-from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.copies import one_paper
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_states import PaperState
+from pbj_rules.app.packages.standing import plan_correction
 from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package, save_values
-from pbj_rules.documents.papers.printed_values import find_paper, locate_paper
 from pbj_rules.errors import InputError
-from pbj_rules.office.binding.issued import PaperKey
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
 __all__ = ["OF_ALL", "Corrections", "list_repeating", "plan_joining"]
 
@@ -48,14 +49,16 @@ class Corrections:
             values: dict[str, Any] = {}
             for name in (paper, *names):
                 package.require_paper(name)
-                key, place = paper_named(name), package.place_of(*paper_named(name))
+                key, place = PaperKey.from_name(name), package.place_of(*PaperKey.from_name(name))
                 if key not in package.binding.in_force:
                     one_paper(package, name)
                     raise InputError.of(
                         f"`{name}` belum terbit, jadi cukup diubah", path=place, kode="naskah-belum-terbit"
                     )
                 if not package.binding.is_begun(key):  # else somebody began already, or clicked twice
-                    values |= package.plan_correction(key, require_reason(reason))
+                    values |= plan_correction(
+                        package.stored.file, package.binding.in_force[key], require_reason(reason)
+                    )
             return values
 
         with self.session.edit(number, who, seen) as (access, package):
@@ -64,7 +67,7 @@ class Corrections:
             affected = [state.id for state in list_repeating(visible, paper)]
             names = affected if others is None else others
             values = plan(visible, names)
-            is_of_all = set(map(paper_named, affected)) <= set(map(paper_named, names))
+            is_of_all = set(map(PaperKey.from_name, affected)) <= set(map(PaperKey.from_name, names))
             details = {OF_ALL: True} if values and is_of_all else None
             return save_values(access, package, self.session.now(), values, details)
 
@@ -75,7 +78,7 @@ class Corrections:
             values = {}
             for key, issued in package.binding.differences.issued.values.items():
                 for name in ("koreksi", "nomor") if package.binding.is_begun(key) else ():
-                    values[f"{package.place_of(*key)}.{name}"] = issued.stated[f"{locate_paper(key)}.{name}"]
+                    values[f"{package.place_of(*key)}.{name}"] = issued.stated[f"{key.place}.{name}"]
             return values
 
         return fill_package(self.session, number, who, plan, seen)
@@ -83,9 +86,11 @@ class Corrections:
 
 def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
     """Return the issued papers, other than this one, that disagree with the case or will after its correction."""
-    binding, key = package.binding, paper_named(paper)
+    binding, key = package.binding, PaperKey.from_name(paper)
     states = {
-        paper_named(one.id): one for one in package.papers if one.keadaan == "terbit" and one.id in package.produced
+        PaperKey.from_name(one.id): one
+        for one in package.papers
+        if one.keadaan == "terbit" and one.id in package.produced
     }
     return tuple(
         states[one]
@@ -101,17 +106,17 @@ def plan_joining(access: Access, package: Package, papers: Collection[str]) -> d
     """
     binding = package.binding
     values: dict[str, Any] = {}
-    for key in map(paper_named, papers):
+    for key in map(PaperKey.from_name, papers):
         if key not in binding.in_force or key not in binding.pending or binding.is_begun(key):
             continue
         printed = binding.in_force[key].values
         begun = filter(binding.is_begun, binding.pending)
         for corrected in (*begun, *binding.differences.issued.list_corrected_since(key)):
-            place = locate_paper(corrected)
+            place = corrected.place
             reason = binding.differences.read_entered(f"{place}.koreksi.sebab")
             is_cited = printed and any(read.startswith(f"{place}.") for read in printed.stated)
             if reason and is_cited and _was_begun_for_all(access, package, corrected):
-                values |= package.plan_correction(key, reason)
+                values |= plan_correction(package.stored.file, package.binding.in_force[key], reason)
     return values
 
 

@@ -124,10 +124,10 @@ def compare_packages(package: Package, then: Package) -> Consequences:
         for _, was, becomes in differing(before, after)
     )
     gone, standing = [], []
-    produced = {(one.id, one.number): one for one in then.produced.values()}  # a name changes with a second of its kind
+    produced = {one.key: one for one in then.produced.values()}  # a name changes with a second of its kind
     for name, paper in package.produced.items():
-        made_then = produced.get((paper.id, paper.number))
-        left = (paper.id, paper.number) in package.issued
+        made_then = produced.get(paper.key)
+        left = paper.key in package.issued
         if made_then is None and not left:
             gone.append(package.called(name))
         elif left and (made_then is None or made_then.conclusions.decisions != paper.conclusions.decisions):

@@ -74,8 +74,8 @@ class Impact:
     @property
     def new_papers(self) -> tuple[str, ...]:
         """The titles of the papers that only the other rules produce."""
-        old = {(one.id, one.number) for one in self.before.produced.values()}
-        new = (name for name, one in self.after.produced.items() if (one.id, one.number) not in old)
+        old = {one.key for one in self.before.produced.values()}
+        new = (name for name, one in self.after.produced.items() if one.key not in old)
         return tuple(map(self.after.called, new))
 
     @property
@@ -93,11 +93,11 @@ class Impact:
 
     @cached_property
     def _reworded(self) -> dict[str, tuple[Paper, Paper]]:
-        old = {(one.production.id, one.production.number): one for one in self.before.drafts.values()}
+        old = {one.production.key: one for one in self.before.drafts.values()}
         return {
             name: (old[key].paper, draft.paper)
             for name, draft in self.after.drafts.items()
-            if (key := (draft.production.id, draft.production.number)) in old
+            if (key := draft.production.key) in old
             and self.before.place_of(*key) not in self.before.standing
             and old[key].paper.kode != draft.paper.kode
         }

@@ -6,7 +6,8 @@ from collections.abc import Mapping
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.work import Work
 from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.route_papers import list_route_papers

@@ -7,11 +7,12 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.app.packages.endings import ROUND, Ending, Step
 from pbj_rules.app.packages.issued import IssuedCopy, load_copies
-from pbj_rules.app.packages.package import Package, PaperState
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.policy import load_policy
+from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.app.permissions.access import GROUP, UNIT, Access, require_reason
 from pbj_rules.app.permissions.redaction import hide_reasons
 from pbj_rules.app.permissions.session import Session
@@ -19,6 +20,7 @@ from pbj_rules.app.workflow.decided import decisions
 from pbj_rules.app.workflow.restart import Restart, plan_restart
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.store.rounds import Round, RoundBook
 
@@ -48,7 +50,7 @@ class Rounds:
     def find_ending(self, number: int | str) -> Ending | None:
         """Return how the walk ended, with the next steps; None while the package waits or is closed."""
         package = self.session.package(number)
-        return None if package.stored.closed else package.ending
+        return None if package.stored.closed else find_package_ending(package)
 
     def list(self, number: int | str) -> tuple[Round, ...]:
         """Return the ended rounds in order. `Desk.list_issued` has their papers."""
@@ -143,16 +145,16 @@ def filter_readable(session: Session, package: Package, papers: Iterable[IssuedP
         if number not in views:
             views[number] = Rounds(session).load_package(package.id, number)
         compare = number > 0 and paper.letter.paper not in load_policy(package.home).naskah_terbuka
-        name = "{}.{}".format(*paper.letter.place)
+        name = paper.letter.key.name
         is_dropped = compare and (
-            views[number].faults or paper_named(name) not in map(paper_named, views[number].produced)
+            views[number].faults or PaperKey.from_name(name) not in map(PaperKey.from_name, views[number].produced)
         )
         if not is_dropped and not views[number].withholds(name, issuing=compare):
             yield paper
 
 
 def _find_step(package: Package, name: str) -> tuple[Ending, Step]:
-    ending = package.ending
+    ending = find_package_ending(package)
     offered = {key: step for key, step in (ending.steps if ending else {}).items() if step.jenis == ROUND}
     if ending is None or name not in offered:
         expected = ", ".join(offered) or "paket yang pemilihannya gagal atau harus diulang"
@@ -167,7 +169,7 @@ def _find_step(package: Package, name: str) -> tuple[Ending, Step]:
 
 
 def _sort_papers(package: Package, step: Step, restart: Restart) -> RoundPreview:
-    kept = tuple(one for one in package.papers if restart.keeps(*paper_named(one.id)))
+    kept = tuple(one for one in package.papers if restart.keeps(*PaperKey.from_name(one.id)))
     issued = tuple(one for one in package.papers if one not in kept and one.keadaan == "terbit")
     return RoundPreview(step, kept, issued, tuple(one for one in package.papers if one not in (*kept, *issued)))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from pbj_rules.app.packages.package import evaluate_case
+from pbj_rules.app.packages.evaluating import evaluate_case
 from pbj_rules.engine.case.model import Case
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.model import Office

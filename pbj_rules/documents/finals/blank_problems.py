@@ -13,16 +13,15 @@ from pbj_rules.documents.fields.places import find_entry, list_entries
 from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.parties import FIRST_RANK, NO_WINNER
-from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import BoundTemplate
 from pbj_rules.documents.templates.case_pictures import ATTACHMENTS
 from pbj_rules.engine.case.parts import PACKAGE_CHOICES
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import Problem
+from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import value_at
 
-_CITED = re.compile(r"isian\.([a-z0-9-]+)\[(\d+)\]\.nomor")
 _TAG = "\ufdef"  # a noncharacter, which no text of a case may hold
 _AROUND = 40  # characters quoted of a paragraph's start, and on each side of a blank
 _RECORD_FAILURE = (
@@ -47,10 +46,10 @@ def list_blank_problems(bound: BoundTemplate) -> Iterator[Problem]:
     quotes = _quote_blanks(bound) if first else {}
     told: set[str] = set()
     for path in bound.blanks.paths():
-        blank, cited = first[path], _CITED.fullmatch(index_place(path))
+        blank, cited = first[path], find_paper(path, "nomor")
         remedy = _ATTACH if path == ATTACHMENTS else ""
-        if cited and blank.reason and (cited[1], int(cited[2])) != (paper.id, paper.number):  # the register lacks it
-            name = cited[1] if cited[2] == "1" else f"{cited[1]}.{cited[2]}"
+        if cited and blank.reason and cited != paper.key:  # the register lacks it
+            name = cited.id if cited.number == 1 else cited.name
             remedy = f"terbitkan `{name}` dahulu; naskah itu mendapat nomornya ketika terbit"
             remedy += f". Bila sudah terbit di tempat lain, isi `{path}`"
         if path == NO_WINNER and blank.reason:

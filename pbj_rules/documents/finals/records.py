@@ -18,6 +18,7 @@ from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, refuse_argument
 from pbj_rules.inputs.formats import current_tag, parse_version
+from pbj_rules.inputs.paper_keys import PaperKey
 
 ADVICE: Final = "simpan `Paper.record` setiap naskah, lalu berikan semuanya lewat `prepare(…, issued=…)`"
 _KIND: Final = "terbit"
@@ -102,9 +103,9 @@ class RecordKeeper:
 
     numbers: NumberSource
     given: Sequence[Record]
-    unread: set[tuple[str, int]] = field(factory=set, init=False)
-    _new: dict[tuple[str, int], Record] = field(factory=dict, init=False)
-    _reprinted: set[tuple[str, int]] = field(factory=set, init=False)
+    unread: set[PaperKey] = field(factory=set, init=False)
+    _new: dict[PaperKey, Record] = field(factory=dict, init=False)
+    _reprinted: set[PaperKey] = field(factory=set, init=False)
 
     @contextmanager
     def issue(self) -> Iterator[Callable[[Letter], str | None]]:
@@ -114,7 +115,7 @@ class RecordKeeper:
                 known = self.numbers.given_before(letter)
                 if not known:
                     return give(letter)
-                self._reprinted.add(letter.place[:2])
+                self._reprinted.add(letter.key)
                 # A function may ignore `new`, and would skip a number if it were asked again.
                 return known if isinstance(self.numbers, FunctionSource) else give(letter)
 
@@ -123,7 +124,7 @@ class RecordKeeper:
     def given_before(self, letter: Letter, /) -> str | None:
         number = self.numbers.given_before(letter)
         if number:
-            self.unread.add(letter.place[:2])
+            self.unread.add(letter.key)
         return number
 
     def holder(self, office: str, paper: str, year: int, number: str, /) -> Letter | None:
@@ -140,9 +141,9 @@ class RecordKeeper:
         return next(record.content for record in (*self.given, *self._new.values()) if record.paper is paper)
 
     def keep_paper(self, paper: IssuedPaper, content: bytes, /) -> None:
-        self._new[paper.letter.place[:2]] = Record(len(self.given) + len(self._new), paper, content)
+        self._new[paper.letter.key] = Record(len(self.given) + len(self._new), paper, content)
 
-    def attach_record(self, key: tuple[str, int], paper: Paper) -> Paper:
+    def attach_record(self, key: PaperKey, paper: Paper) -> Paper:
         """Return a paper with its record, if this call issued it."""
         if key not in self._new:
             return paper

@@ -67,7 +67,7 @@ class DraftInputs:
                 values.setdefault(name, []).append(value)
         texts, inputs = list_free_texts(graph.fields), dict[str, object]()
         for name, found in values.items():
-            proposed = tuple(list_proposals(graph.variables.list_sources(name, None)))
+            proposed = tuple(list_proposals(graph.variables.origins.list_sources(name, None)))
             spelled = {key: _spell(one) for key, one in {id(one): one for one in found}.items()}
             inputs[f"{VARIABLE}.{name}"] = proposed, [spelled[id(one)] for one in found]
             if name in texts:
@@ -78,7 +78,7 @@ class DraftInputs:
             [(one.id, one.number, one.index is None, graph.register.letter(one, None).office) for one in self.papers],
             (case.tanggal, case.paket.get("metode"), list(defaults.find_wordings(case.paket))),
             [one.place for one in find_assumptions("paket", case.paket)],
-            list(graph.variables.problems),
+            list(graph.variables.common.problems),
             case.timeline and case.timeline.unasked,
         )
         return common, inputs

@@ -27,8 +27,10 @@ from pbj_rules.documents.papers.paper_numbers import Numbers, PaperNumbers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import ValueSource
+from pbj_rules.documents.papers.variables.common import CommonVariables
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.runtime.tracking import Memo, drop_origins, isolate, note_origins, note_read, track
 from pbj_rules.values.arithmetic import use_own_arithmetic
 
@@ -82,7 +84,7 @@ class ValueGraph:
     @property
     def blanks(self) -> Blanks:
         """The blanks that the latest paper met."""
-        return self.variables.blanks
+        return self.variables.common.blanks
 
     @cached_property
     def typed(self) -> TypedPapers:
@@ -91,25 +93,27 @@ class ValueGraph:
         earlier = {}
         for paper in self.papers:
             if paper.index is not None and self.fields.papers[paper.id].extra is None:
-                earlier[paper.id, paper.number] = paper.earlier
+                earlier[paper.key] = paper.earlier
         return TypedPapers(self.case, self.fields, made, earlier)
 
     @cached_property
     def variables(self) -> CaseVariables:
-        return CaseVariables(self.case, self.profile, self.typed, self._memo)
+        return CaseVariables(CommonVariables(self.case, self.profile, self.typed, self._memo))
 
     @cached_property
     def register(self) -> PaperNumbers:
         return PaperNumbers(self.typed, self.profile, self.blanks)
 
     @cached_property
-    def produced(self) -> dict[tuple[str, int], Production]:
-        return {(one.id, one.number): one for one in self.papers}
+    def produced(self) -> dict[PaperKey, Production]:
+        return {one.key: one for one in self.papers}
 
     def get_paper(self, paper: str, number: int = 1, made: Production | None = None) -> PaperNode:
         """Return the values of a paper. One that is only typed counts as made last."""
         if (paper, number) not in self._papers:
-            self._papers[paper, number] = PaperNode(self, paper, number, made or self.produced.get((paper, number)))
+            self._papers[paper, number] = PaperNode(
+                self, paper, number, made or self.produced.get(PaperKey(paper, number))
+            )
         return self._papers[paper, number]
 
     def get_shared(self, name: str) -> SharedNode:
@@ -122,7 +126,7 @@ class ValueGraph:
     def compute(self, read: Callable[..., T], *arguments: Any) -> Computation[T]:
         """Run something that reads values of this graph."""
         tracked = track(read, *arguments)
-        problems = [*self.variables.problems, *self.problems.select(tracked.dependencies)]
+        problems = [*self.variables.common.problems, *self.problems.select(tracked.dependencies)]
         return Computation(tracked.value, tracked.dependencies, list(tracked.origins), list(dict.fromkeys(problems)))
 
     def build_context(self, production: Production, read: Collection[str]) -> Computation[dict[str, Any]]:
@@ -142,7 +146,7 @@ class ValueGraph:
 
     def get_numbers(self) -> Numbers | None:
         """Return the source of running numbers; None once a paper is sure to be refused."""
-        is_refused = self.problems.stops_numbering or self.variables.problems
+        is_refused = self.problems.stops_numbering or self.variables.common.problems
         return None if is_refused else self.numbers
 
     def read_amended(self, name: str, reader: Production, *, printed: bool = False) -> Mapping[str, Any]:
@@ -179,7 +183,7 @@ class ValueGraph:
     def read_number(self, paper: str, number: int, reader: Production) -> Any:
         """Return a paper's number as another cites it. One that comes later has no running number yet."""
         node = self.get_paper(paper, number)
-        made = (paper, number) == (reader.id, reader.number) or number <= reader.earlier.get(paper, 0)
+        made = (paper, number) == reader.key or number <= reader.earlier.get(paper, 0)
         # Supplementary papers are not listed in order of time, so a later one may have its number already.
         return node.read("nomor") if made or (node.made and node.made.index is None) else node.read_later_number()
 
@@ -217,7 +221,7 @@ class PaperNode(Node):
         if name in self.graph.fields.shared and name not in self.names:
             return self._memo.get((name, "cetak"), partial(self.graph.read_amended, printed=True), name, self._reader)
         if name not in self.names and name in (variables := self.get_variables()):
-            note_origins(*self.graph.variables.list_sources(name, self._reader))
+            note_origins(*self.graph.variables.origins.list_sources(name, self._reader))
             return variables[name]  # whoever caches by the template notes how that depends on it
         try:
             return self.read(name)
@@ -298,7 +302,7 @@ class PaperNode(Node):
             return LazyRecord(variables, lambda key: self._read_outer(variables[key]))
         if name not in graph.fields.citable or name in self.get_variables():
             note_read(VARIABLE, name)
-            note_origins(*graph.variables.list_sources(name, reader))
+            note_origins(*graph.variables.origins.list_sources(name, reader))
             return self.get_variables()[name]
         paper = graph.typed.holder(graph.fields.citable[name])
         number = reader.earlier.get(paper) or graph.typed.count(paper) or 1  # the latest so far, else as typed
@@ -345,7 +349,7 @@ class SharedNode(Node):
             other = graph.get_shared(name)
             return LazyRecord(other.names, other.read)
         note_read(VARIABLE, name)
-        note_origins(*graph.variables.list_sources(name, None))
+        note_origins(*graph.variables.origins.list_sources(name, None))
         return self.get_variables()[name]
 
     def get_variables(self) -> dict[str, Any]:

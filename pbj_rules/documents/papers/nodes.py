@@ -68,7 +68,7 @@ class Node(ABC):
         self.paper, self.path = paper, path
         self.entries = {one.name: one for one in variables.fields.entries_of(paper)}
         self.names = {**self.entries, **dict.fromkeys(one.name for one in derived)}
-        self.usual = variables.get_usual(paper)
+        self.usual = variables.common.get_usual(paper)
         self._derived = derived
         self._order = {one.name: at for at, one in enumerate(derived)}
         self._memo = Memo()
@@ -115,7 +115,7 @@ class Node(ABC):
         return value
 
     def _find_assumptions(self, name: str, stated: Any, value: Any) -> Iterator[Assumption]:
-        record, package = f"isian.{self.paper}", self.variables.case.paket
+        record, package = f"isian.{self.paper}", self.variables.common.case.paket
         if name not in load_assumptions().get(record, ()):
             yield from find_assumptions(self._locate(name), stated)
         elif value is None:
@@ -148,17 +148,17 @@ class Node(ABC):
     def _fill(self, name: str) -> Any:
         given, entry = self._find_stated(name), self.entries.get(name)
         if entry is None:  # an issued paper states its amounts; a formula may also complete a variable of the case
-            is_variable = given.get(name) is None and self.variables.is_common(name)
+            is_variable = given.get(name) is None and name in self.variables.common.names
             return self._read_outer(name) if is_variable else given.get(name)
         if entry.required_if is not None:
             self._find_stated(entry.required_if.entry)
-        filler = Filler(self.variables.blanks)
+        filler = Filler(self.variables.common.blanks)
         value = filler.record([entry], given, self.path)[name]
         self.problems.add(self.paper, name, filler.problems)
         return self._complete(entry, value) if name in self.usual and not self._waits_for_formula(entry) else value
 
     def _complete(self, entry: Entry, value: Any) -> Any:
-        filler, given = Filler(self.variables.blanks), self._find_stated(entry.name)
+        filler, given = Filler(self.variables.common.blanks), self._find_stated(entry.name)
         value = filler.completed([entry], {entry.name: value}, given, self.usual, self.path)[entry.name]
         self.problems.add(self.paper, entry.name, filler.problems)
         return value

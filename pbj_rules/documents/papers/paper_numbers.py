@@ -17,6 +17,7 @@ from pbj_rules.documents.papers.printed_values import join_number
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import Problem
+from pbj_rules.inputs.paper_keys import PaperKey
 
 __all__ = ["Numbers", "PaperNumbers"]
 
@@ -33,7 +34,7 @@ class Numbers:
     holder: Callable[[str, str, int, str], Letter | None]
     issued: Mapping[tuple[str, int, str], str]
     note: Callable[[Letter, int, str], None] | None = None
-    wanted: Collection[tuple[str, int]] | None = None
+    wanted: Collection[PaperKey] | None = None
 
 
 @frozen
@@ -55,7 +56,7 @@ class PaperNumbers:
             return paper_number(self.profile, paper, stated, day, unit=unit)
         if issued := numbers.issued.get((made.id, made.number, self.corrects(made))):
             return issued if isinstance(stated, Blank) else stated
-        is_cited = numbers.wanted is not None and (made.id, made.number) not in numbers.wanted
+        is_cited = numbers.wanted is not None and made.key not in numbers.wanted
         if is_cited and isinstance(day, Blank):  # no register can know it, so its number is asked along with its day
             return paper_number(self.profile, paper, stated, day, unit=unit)
         if isinstance(stated, Blank):
@@ -75,7 +76,7 @@ class PaperNumbers:
 
     def _check_correction(self, numbers: Numbers, made: Production, corrected: str, own: str, filler: Filler) -> None:
         """A correction has a number of its own, and names a paper that was issued, as far as that is known."""
-        issued = [number for place, number in numbers.issued.items() if place[:2] == (made.id, made.number)]
+        issued = [number for place, number in numbers.issued.items() if place[:2] == made.key]
         path = self.typed.given(made.id, made.number)[1]
         if own == corrected:
             remedy = "hapus isian ini supaya register memberi nomor berikutnya, atau tulis nomor yang baru"

@@ -128,7 +128,7 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     texts = [""] * len(printed)
     stories = [_read_marks(one, texts) for one in read_stories({**made.compiled.unpack(), **pages}, BODY)]
     of = made.production
-    name = of.id if of.number == 1 else f"{of.id}.{of.number}"
+    name = of.id if of.number == 1 else of.key.name
     rows = Counter(row.rpartition("[")[0] for row in {one.place.rpartition("]")[0] for one in printed} if row)
     values = [
         PrintedValue(_describe_value(one, origins), text, name, one, rows[one.place.rpartition("[")[0]])

@@ -141,7 +141,7 @@ def _narrow(pages: SheetPages) -> SheetPages:
 def record_texts(reviews: Sequence[Review], result: Result) -> dict[str, ReviewedText]:
     """Return what an approval of each paper rests on, by ``ID.N``."""
     drafts = (review.rendered for review in reviews)
-    return {f"{made.production.id}.{made.production.number}": ReviewedText.of_draft(made, result) for made in drafts}
+    return {made.production.key.name: ReviewedText.of_draft(made, result) for made in drafts}
 
 
 def stated(words: str, code: str) -> list[str]:

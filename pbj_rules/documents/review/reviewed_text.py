@@ -14,12 +14,12 @@ from pbj_rules.documents.ooxml.page_text import PageText, page_text
 from pbj_rules.documents.ooxml.seal import CODE_MARK
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import index_place, locate_paper
+from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
 from pbj_rules.engine.result import Keputusan, Result
+from pbj_rules.inputs.paper_keys import find_paper
 
-_NUMBER: Final = re.compile(r"isian\.[^.]+\.nomor")
 _BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
 
 
@@ -42,7 +42,7 @@ class ReviewedText:
     def of_draft(cls, draft: Rendered, result: Result) -> ReviewedText:
         """Return the record of a draft."""
         paper, templates = draft.production, draft.context[VOCABULARY].graph.profile.templates
-        cited = (source for source in draft.sources if _NUMBER.fullmatch(source.place) and source.value is not None)
+        cited = (source for source in draft.sources if find_paper(source.place, "nomor") and source.value is not None)
         numbers = {index_place(source.place): MARKED.sub(r"\1", str(source.value)) for source in cited}
         reads = match_printed(paper, draft.compiled, templates)
         declared = {*templates.fields.collect_premises(paper.id), *templates.fields.papers[paper.id].decisions}
@@ -60,8 +60,8 @@ class ReviewedText:
         from pbj_rules.documents.ooxml.opened import open_paper
 
         stored = {**paper.values.stated, **paper.values.settled} if paper.values else {}
-        numbers = {place: number for place, number in stored.items() if _NUMBER.fullmatch(place) and number}
-        numbers[f"{locate_paper((paper.letter.paper, paper.letter.production))}.nomor"] = paper.number
+        numbers = {place: number for place, number in stored.items() if find_paper(place, "nomor") and number}
+        numbers[f"{paper.letter.key.place}.nomor"] = paper.number
         text = _join_pages(open_paper(content).pages, paper.code)
         return ReviewedText(self.judul, text, {**self.nomor, **numbers}, self.keputusan)
 

@@ -10,13 +10,14 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
 from pbj_rules.engine.result import LOST_REWORDING, Pemeriksaan
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 
 
-def find_lost_rewordings(graph: ValueGraph, issued: Collection[tuple[str, int]]) -> Iterator[Pemeriksaan]:
+def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Iterator[Pemeriksaan]:
     """Yield a finding for each. A later template does not concern a paper that is ``issued``."""
     for paper in graph.papers:
         given, place = graph.typed.given(paper.id, paper.number)
-        if not given or not given.get(REWORDINGS) or ((paper.id, paper.number) in issued and not given.get("koreksi")):
+        if not given or not given.get(REWORDINGS) or (paper.key in issued and not given.get("koreksi")):
             continue
         outcomes = []
         with suppress(InputError):  # rendering reports what cannot be printed

@@ -23,11 +23,12 @@ from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper, parse_place
 from pbj_rules.inputs.places import value_at
 
 __all__ = ["SkippedChecks", "StoredChecks"]
 
-_ENTRY: Final = re.compile(r"isian\.([^.\[]+)(?:\[([0-9]+)\])?(?:\.(.+))?")
+
 # A field of an official whom the case names, who a bidder is, or its price. Scores and verdicts are optional.
 _PARTY: Final = re.compile(
     r"pejabat\.[^.]+\..+|penyedia\[[0-9]+\]\.(?:nama|npwp|wakil\.nama|penawaran\.(?:harga|tanggal))"
@@ -59,11 +60,11 @@ class SkippedChecks:
 
     def set_blanks(self, paper: Production, blanks: tuple[str, ...]) -> None:
         """Take the blanks of a paper that was just printed, so that it is not printed again."""
-        self._blanks[self._positions[paper.id, paper.number]] = blanks
+        self._blanks[self._positions[paper.key]] = blanks
 
     def find(self, paper: Production, is_printed: Callable[[str], bool]) -> tuple[SkippedCheck, ...]:
         """Return the checks that would hold this paper back if they failed, in the order of the rules."""
-        here = self._positions[paper.id, paper.number]
+        here = self._positions[paper.key]
         due = [
             one
             for one, papers, is_general in self._located
@@ -91,19 +92,19 @@ class SkippedChecks:
         return tuple(check for check in unanswered if all(self._is_expected(place, check) for place in check.missing))
 
     def _is_proposed_event(self, place: str) -> bool:
-        entry, events = _ENTRY.fullmatch(place), self.source.profile.templates.definitions.events.proposed
-        if entry is None or f"{entry[1]}.{entry[3]}" not in events:
+        parsed, events = parse_place(place), self.source.profile.templates.definitions.events.proposed
+        if parsed is None or f"{parsed.key.id}.{parsed.entry}" not in events:
             return False
-        return isinstance(value_at(self.source.case.isian, f"{entry[1]}[{entry[2] or 1}].{entry[3]}"), PlannedDay)
+        return isinstance(value_at({"isian": self.source.case.isian}, f"{parsed.key.place}.{parsed.entry}"), PlannedDay)
 
     def _is_expected(self, place: str, check: Undecided) -> bool:
         """Return whether a complete file of this case could be expected to have a value."""
-        if entry := _ENTRY.fullmatch(place):
-            if not entry[3] or entry[3] == "nomor":  # a paper that is not there, or what the register will give
+        if parsed := parse_place(place):
+            if parsed.entry in ("", "nomor"):  # a paper that is not there, or what the register will give
                 return False
             if self._locate(place) is not None or self._is_proposed_event(place):
                 return True
-            return entry[1] in self._from_earlier_sops and self._quotes_law(check)
+            return parsed.key.id in self._from_earlier_sops and self._quotes_law(check)
         if place == "daftar_hitam":
             return self.source.case.daftar_hitam is None
         part = place.partition(".")[0]
@@ -154,15 +155,15 @@ class SkippedChecks:
         return self._blanks[at]
 
     @cached_property
-    def _positions(self) -> dict[tuple[str, int], int]:
-        return {(one.id, one.number): at for at, one in enumerate(self.source.productions)}
+    def _positions(self) -> dict[PaperKey, int]:
+        return {one.key: at for at, one in enumerate(self.source.productions)}
 
     def _locate(self, place: str) -> int | None:
         """Return the position of the paper that a place belongs to, if the case makes it."""
-        if (entry := _ENTRY.fullmatch(place)) is None:
+        if (key := find_paper(place)) is None:
             return None
-        paper = self.source.profile.templates.fields.standing_for(entry[1], self.source.case.isian)
-        return self._positions.get((paper, int(entry[2] or 1)))
+        paper = self.source.profile.templates.fields.standing_for(key.id, self.source.case.isian)
+        return self._positions.get(PaperKey(paper, key.number))
 
     def _is_later(self, at: int, here: int) -> bool:
         """Compare by date where that decides: supplementary papers are listed last whenever they were written."""

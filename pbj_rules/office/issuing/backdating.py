@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from datetime import date, timedelta
 
-from pbj_rules.documents.papers.printed_values import locate_paper
-from pbj_rules.office.binding.issued import PaperKey, describe_issued
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.trials import Trials
 
@@ -20,7 +20,7 @@ def list_overtaken(binding: Binding, paper: PaperKey, day: date) -> list[str]:
     later = [one for key, one in binding.in_force.items() if key[0] in kinds and one.letter.day > day]
     if not later:
         return []
-    place = f"{locate_paper(paper)}.tanggal"
+    place = f"{paper.place}.tanggal"
     afterwards = max(one.letter.day for one in later) + timedelta(days=1)
     trials = Trials(binding.prepared)
     overtaken = []

@@ -9,9 +9,8 @@ from typing import Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.meanings import Value
 from pbj_rules.documents.fields.places import find_entry
-from pbj_rules.documents.papers.printed_values import locate_paper
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import values_at_places
-from pbj_rules.office.binding.issued import PaperKey
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.parse import parse_text
@@ -31,7 +30,7 @@ def list_changes(binding: Binding, key: PaperKey, hides: Callable[[str], bool]) 
     old = binding.in_force[key].values
     if old is None:
         return []
-    (draft,) = binding.corrected.render_drafts(["{}.{}".format(*key)])
+    (draft,) = binding.corrected.render_drafts([key.name])
     new = draft.collect_values(binding.corrected.entered)
     is_secret = any(map(hides, new.stated))
     changes: dict[Change, None] = {}
@@ -52,7 +51,7 @@ def _describe_place(binding: Binding, key: PaperKey, place: str) -> tuple[str, b
     """Return the title of an entry or of a computed value, and whether it is money."""
     templates = binding.prepared.office.templates
     name = place.rpartition(".")[2]
-    meaning = templates.names(key[0]).get(name) if place == f"{locate_paper(key)}.{name}" else None
+    meaning = templates.names(key[0]).get(name) if place == f"{key.place}.{name}" else None
     declared = find_entry(templates.fields, place) or (meaning if isinstance(meaning, Value) else None)
     if declared is None:
         return name.replace("_", " "), False

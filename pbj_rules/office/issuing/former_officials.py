@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from pbj_rules.engine.case.terms import Post, has_terms
-from pbj_rules.office.binding.issued import PaperKey
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.model import Binding
 
 
@@ -36,7 +36,7 @@ def describe_former_officials(binding: Binding, paper: PaperKey, day: date) -> I
                     f"Data {title} yang diketik untuk pejabat sebelumnya kini tercetak pada {name}; "
                     "bila keliru, ketik datanya sendiri pada naskah ini"
                 )
-        drafts = view.render_drafts(["{}.{}".format(*paper)]) if sentences else ()
+        drafts = view.render_drafts([paper.name]) if sentences else ()
         if any(source.place == place for draft in drafts for source in draft.sources):
             yield from sentences
 

@@ -16,7 +16,8 @@ from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Peserta
 from pbj_rules.errors import Problem
-from pbj_rules.office.binding.issued import PaperKey, describe_issued
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.older_papers import infer_verdicts
 from pbj_rules.office.issuing.winner_details import list_details
@@ -71,7 +72,7 @@ def list_inherited_details(binding: Binding, key: PaperKey, is_rivals: Callable[
         return []
     view = binding.get_view(key)
     for paper in reversed(binding.issued):
-        own = paper.letter.place[:2]
+        own = paper.letter.key
         is_replaced = own == key or binding.in_force[own] != paper
         if is_replaced and _compare_winners(binding, paper, view.case):
             break
@@ -82,7 +83,7 @@ def list_inherited_details(binding: Binding, key: PaperKey, is_rivals: Callable[
             places = set(filter(is_rivals, places))
     if not places:
         return []
-    (draft,) = view.render_drafts(["{}.{}".format(*key)])
+    (draft,) = view.render_drafts([key.name])
     return sorted(places & {index_place(source.place) for source in draft.sources})
 
 
@@ -114,7 +115,7 @@ def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
         return paper.values.verdicts
     until = binding.issued[: binding.issued.index(paper) + 1]
     evaluations = [earlier for earlier in until if earlier.letter.paper == binding.prepared.evaluation_paper]
-    if not evaluations and not _names_winner(binding, paper.letter.place[:2]):
+    if not evaluations and not _names_winner(binding, paper.letter.key):
         return ()
     evaluated = evaluations[-1].values if evaluations else None
     if evaluated is not None and evaluated.verdicts:
@@ -124,10 +125,10 @@ def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
 
 def _names_winner(binding: Binding, key: PaperKey) -> bool:
     view = binding.corrected
-    is_made = any((one.id, one.number) == key for one in view.productions)
+    is_made = any(one.key == key for one in view.productions)
     if not is_made:
         return False
-    draft = view.papers.bind("{}.{}".format(*key))
+    draft = view.papers.bind(key.name)
     return "pemenang" in list_variables(draft.production, draft.compiled, view.profile.templates)
 
 

@@ -5,6 +5,7 @@ from contextlib import suppress
 import pytest
 
 from pbj_rules import InputError, ReasonRequiredError
+from pbj_rules.app.packages.winners import find_package_ending
 from tests.app.events.cases import (
     AWARD,
     OLD_ACCOUNT,
@@ -288,7 +289,7 @@ def test_without_a_reserve_the_tender_is_repeated(desk):
     package.issue(*AWARD, "sppbj")
     number = package.binding.in_force["ba-penetapan-pemenang", 1].number
     package.fill(leave(1, "2026-10-02") | leave(2, "2026-10-02") | leave(3, "2026-10-02"))
-    assert list(package.now.ending.steps) == ["tender-ulang", "batalkan"]
+    assert list(find_package_ending(package.now).steps) == ["tender-ulang", "batalkan"]
     desk.rounds.start(package.id, WHO, "tender-ulang")
     text = package.read("pengumuman-tender")
     assert "tidak ada pemenang cadangan" in text
@@ -303,7 +304,7 @@ def test_other_methods_are_repeated_too(desk, sample, winner):
     day = desk.office().context(case, "sppbj")["tanggal"]
     package = StoredPackage.begin(desk, case)
     package.fill(leave(winner, day))
-    assert list(package.now.ending.steps) == ["pemilihan-ulang", "batalkan"]
+    assert list(find_package_ending(package.now).steps) == ["pemilihan-ulang", "batalkan"]
 
 
 def test_with_separate_duties_the_ppk_records_the_exit(desk, monkeypatch):

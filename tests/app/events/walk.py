@@ -6,6 +6,7 @@ from collections import Counter
 from datetime import date, timedelta
 
 from pbj_rules import InputError, ReasonRequiredError, with_values
+from pbj_rules.app.packages.winners import may_replace_winner
 from tests.app.events.cases import PRICE, amend, leave, load_sample, monthly, tender, two_deliveries
 from tests.app.events.routes import REASON, StoredPackage, name_paper, split_name, with_position
 from tests.app.workflow.money import WHO
@@ -219,7 +220,7 @@ class TenderWalk(Walk):
 
     def lose_winner(self):
         now = self.package.now
-        if self.undo or not now.may_replace_winner:  # an event is never put back, so it must not rest on an edit
+        if self.undo or not may_replace_winner(now):  # an event is never put back, so it must not rest on an edit
             return
         day = max(paper.letter.day for paper in now.binding.in_force.values())
         day = self.random.choice([day, next_weekday(day)])

@@ -6,8 +6,8 @@ What a paper depends on is found by giving every answer, not from `menunggu_jawa
 import pytest
 
 from pbj_rules import InputError
-from pbj_rules.documents.papers.printed_values import find_paper
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
+from pbj_rules.inputs.paper_keys import find_paper
 from tests.documents.outcomes.choosing import FIELDS, choose_walks, list_values
 from tests.documents.outcomes.showing import render_walk
 from tests.documents.outcomes.stories import CHAPTERS, LAWS

@@ -29,7 +29,9 @@ EXCEPTIONS = {
     ("issuing.py", "nomor-ganda"): "the code of a warning, not the check",
     ("check_terms.py", "kontrak"): "a key of definisi.yaml, which names the paper",
     ("names.py", "pemenang-keluar"): "a template variable, not the check",
-    ("case_variables.py", "pemenang-keluar"): "a template variable, not the check",
+    ("common.py", "pemenang-keluar"): "a template variable, not the check",
+    ("firms.py", "pemenang-keluar"): "the same variable",
+    ("origins.py", "pemenang-keluar"): "the same variable",
     ("reports.py", "daftar-paket"): "a table of the periodic report, not the document",
     ("headings.py", "rab"): "a section of impor.yaml, not the paper",
 }

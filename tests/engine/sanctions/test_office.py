@@ -13,7 +13,8 @@ from pbj_rules import InputError, Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
-from pbj_rules.office.model import BLACKLIST, Offices
+from pbj_rules.office.layout import BLACKLIST
+from pbj_rules.office.offices import Offices
 from tests.app.web.answers import validate_answers
 from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, verdict
 

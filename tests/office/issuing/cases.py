@@ -5,7 +5,8 @@ from datetime import UTC, date, datetime
 from pbj_rules import Office, with_values
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import Candidate, Subject, list_doubts
+from pbj_rules.office.issuing.doubts import Candidate, Subject
+from pbj_rules.office.issuing.finders.listing import list_doubts
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.runtime.resources import samples_directory
 from tests.yaml_files import load_yaml

@@ -7,7 +7,8 @@ import pytest
 from pbj_rules import InputError, with_values
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.issuing.consent import Caller
-from pbj_rules.office.issuing.doubts import BACKDATED, DATE, Candidate, Doubt, Level, Subject, list_doubts
+from pbj_rules.office.issuing.doubts import BACKDATED, DATE, Candidate, Doubt, Level, Subject
+from pbj_rules.office.issuing.finders.listing import list_doubts
 from tests.office.issuing.cases import (
     CATALOGUE,
     OFFICE,

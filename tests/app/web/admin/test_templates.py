@@ -10,7 +10,7 @@ from starlette.testclient import TestClient
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
-from pbj_rules.office.model import Offices
+from pbj_rules.office.offices import Offices
 from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.conftest import NOW
 from tests.app.web.pages import words_of

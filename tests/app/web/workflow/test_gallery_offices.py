@@ -9,9 +9,9 @@ from lxml.html import fromstring
 from pbj_rules import Desk, Office
 from pbj_rules.app.gallery.scenarios import list_scenarios
 from pbj_rules.app.gallery.trials import list_texts, try_sample
-from pbj_rules.app.packages.copies import paper_named
 from pbj_rules.documents.papers.production import list_names
 from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.admin.test_settings import connect
 from tests.app.web.workflow.cards import list_edits, open_real_office
@@ -102,7 +102,7 @@ def test_one_input_reaches_every_outcome_with_filled_papers(real, name, is_real,
         trial = try_sample(office, card, card.contoh, list_texts(card, card.contoh, day) | {place: text}, TODAY)
         assert not trial.problems
         assert trial.decisions[-1].kutipan
-        expected = [paper_named(paper)[0] for paper in unreached.pop(trial.verdict)]
+        expected = [PaperKey.from_name(paper).id for paper in unreached.pop(trial.verdict)]
         assert [paper.id for paper in trial.papers] == expected
         for paper in trial.papers:
             words = whole_text(paper.content)

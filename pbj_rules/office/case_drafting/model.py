@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from pbj_rules.office.case_drafting.planning import plan_case
 from pbj_rules.runtime.tracking import Memo, Recall
 from pbj_rules.values.arithmetic import use_own_arithmetic
 
@@ -21,14 +22,14 @@ if TYPE_CHECKING:  # imported where they are used: a command that only evaluates
     from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.engine.result import Result
     from pbj_rules.office.edit_cache import EditCache
-    from pbj_rules.office.model import Office
+    from pbj_rules.office.parts import OfficeParts
 
 
 @frozen(eq=False)
 class CaseDrafting:
     """Each step runs on first use. `CaseView` publishes and describes them."""
 
-    office: Office
+    office: OfficeParts
     typed: Case
     evaluated: Result
     confirmed: Collection[str]
@@ -59,8 +60,8 @@ class CaseDrafting:
     @use_own_arithmetic
     def case(self) -> Case:
         if self.cache is None:
-            return self.office.planned(self.typed, self.evaluated)
-        return self.cache.plan(self.view, self.typed, self.evaluated, self.office._plan)
+            return plan_case(self.office, self.typed, self.evaluated).note_typed(self.typed)
+        return self.cache.plan(self.view, self.typed, self.evaluated, partial(plan_case, self.office))
 
     @cached_property
     def papers(self) -> CasePapers:

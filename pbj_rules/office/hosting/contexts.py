@@ -1,15 +1,12 @@
-"""What a host's own docxtpl gets: variables without the marks that only our renderers understand, and templates."""
+"""The variables of a case or a paper for a host's own docxtpl, without the marks that only our renderers understand."""
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Mapping
-from os import PathLike
-from typing import IO, TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, Blanks, Missing, NotReached, PartlyBlank, Undecided
 from pbj_rules.documents.fields.conclusions import Walk
-from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse
 from pbj_rules.documents.fields.meanings import Meaning, columns_of
@@ -19,18 +16,20 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.parties import blank_winner
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader
+from pbj_rules.engine.evaluation.decision_days import list_applicant_checks
 from pbj_rules.engine.regulation.flow import list_rows_ahead
-from pbj_rules.errors import refuse_argument
 from pbj_rules.office.case_view import CaseView
-
-if TYPE_CHECKING:  # imported where it is used: a context needs no docxtpl
-    from pbj_rules.documents.templates.case_template import CaseTemplate
-
-__all__ = ["build_case_context", "build_paper_context", "open_own_template", "open_paper_template"]
 
 _WINNER: Final = "pemenang"  # the variable, and the stage from which it holds
 # These mean something only on a paper.
 _OF_PAPERS: Final = ("nomor", "tanggal", "judul", "penetap", "pasal", "dasar_setelan", "dasar_syarat", GROUPS)
+
+
+class _Nobody(dict[str, Any]):
+    """A winner of blanks. It is false, so that ``{% if pemenang %}`` means what it says."""
+
+    def __bool__(self) -> bool:
+        return False
 
 
 def build_case_context(view: CaseView) -> dict[str, Any]:
@@ -59,33 +58,8 @@ def build_paper_context(view: CaseView, name: str) -> dict[str, Any]:
     return context
 
 
-def open_paper_template(view: CaseView, name: str) -> CaseTemplate:
-    """Return the template of a paper with the variables of its draft. Raises InputError."""
-    from pbj_rules.documents.templates.case_template import PaperTemplate
-
-    paper = view.papers.select([name])[0]
-    context = build_paper_context(view, name)
-    if context.get(REWORDINGS):
-        text = "Peringatan: `template` tidak menerapkan `isian.%s.%s`; naskah dengan kata-kata itu dibuat oleh `render`"
-        logging.getLogger("pbj_rules").warning(text, paper.id, REWORDINGS)
-    context["kode_verifikasi"] = "tidak ada"  # its footer must not suggest that a code was lost
-    return PaperTemplate(make_loader(view.profile)(paper), context, paper.title)
-
-
-def open_own_template(source: str | PathLike[str] | bytes | IO[bytes], context: dict[str, Any]) -> CaseTemplate:
-    """Return a host's Word file as a template with these variables. Raises InputError if it is no safe Word file."""
-    from pbj_rules.documents.ooxml.opened import read_word_file
-    from pbj_rules.documents.templates.case_template import CaseTemplate
-
-    if hasattr(source, "read"):
-        source.seek(0)  # type: ignore[union-attr]
-        source = source.read()
-    if not isinstance(source, str | PathLike | bytes):
-        raise refuse_argument("source", source, "id satu naskah, atau berkas .docx Anda")
-    return CaseTemplate(read_word_file(source), context)
-
-
 def _compute_variables(view: CaseView, paper: Production, names: Mapping[str, Meaning]) -> dict[str, Any]:
+    """Return the plain values of these variables on a paper. Raises InputError for one that cannot be printed."""
     variables = ValueGraph(view.case, view.profile, None, view.productions).build_context(paper, names)
     variables.require_printable()
     context = variables.value
@@ -98,8 +72,8 @@ def _compute_variables(view: CaseView, paper: Production, names: Mapping[str, Me
 
 
 def _has_winner(view: CaseView) -> bool:
-    """The lowest bidder has not won a tender that failed, or whose evaluation is still ahead."""
-    if _is_evaluation_ahead(view):
+    """Return whether a case has a winner: not an applicant, nor the lowest bidder of a failed or unevaluated tender."""
+    if list_applicant_checks(view.typed, view.regulation, view.evaluated.jalur) or _is_evaluation_ahead(view):
         return False
     premises = view.profile.templates.fields.stages.get(_WINNER, {})
     latest = {decision.id: decision.nilai for decision in view.evaluated.keputusan}
@@ -110,6 +84,7 @@ def _has_winner(view: CaseView) -> bool:
 
 
 def _is_evaluation_ahead(view: CaseView) -> bool:
+    """Return whether a waiting case has yet to reach the row whose paper records who passed."""
     scoring = view.profile.templates.fields.scoring
     if scoring is None or not view.evaluated.menunggu or view.evaluation_paper is not None:
         return False
@@ -120,11 +95,13 @@ def _is_evaluation_ahead(view: CaseView) -> bool:
 
 
 def _blank_winner(view: CaseView) -> dict[str, Any]:
+    """Return the variables of the winner and its reserves for a case that has none."""
     nobody = blank_winner(Filler(Blanks()), view.profile.templates.definitions.prices, "tidak ada pemenang")
-    return {_WINNER: _simplify(nobody), "cadangan": []}
+    return {_WINNER: _Nobody(_simplify(nobody)), "cadangan": []}
 
 
 def _simplify(value: Any) -> Any:
+    """Return a value with each blank as a false text, such as ``[nama paket ............]``."""
     if isinstance(value, Undecided):
         return NotReached(value.text)
     if isinstance(value, Blank):

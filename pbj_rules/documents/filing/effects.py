@@ -127,10 +127,7 @@ def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile:
 def _reworded(case: Case, first: Result, second: Result, profile: Profile, render: Render) -> tuple[str, ...]:
     """The papers of both results with other words; only those are rendered that state something else."""
     fields, files = profile.templates.fields, frozenset(profile.templates.files)
-    made = (
-        {(one.id, one.number): one for one in productions(result, fields, files, case.isian)}
-        for result in (first, second)
-    )
+    made = ({one.key: one for one in productions(result, fields, files, case.isian)} for result in (first, second))
     before, after = made
     changed = {
         name for name in before.keys() & after.keys() if _stated(before[name], profile) != _stated(after[name], profile)

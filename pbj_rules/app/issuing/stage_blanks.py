@@ -1,0 +1,112 @@
+"""What must still be typed or chosen before the ticked papers of a stage can be issued."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from functools import cached_property
+from typing import Final
+
+from attrs import frozen
+
+from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows, spread_over_bidders
+from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.issuing.stage_tables import find_table
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.permissions.access import GROUP
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.engine.case.terms import TEAM
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.inputs.places import value_at
+
+_MAX_BLANKS: Final = 400  # shown at once, to keep a form small
+
+
+@frozen
+class StageBlanks:
+    """The open places of the papers in ``preview``.
+
+    Attributes:
+        only_group: The office's only working group, if the form may fill it in; else empty.
+    """
+
+    package: Package
+    preview: SetPreview
+    only_group: str
+
+    @cached_property
+    def places(self) -> tuple[str, ...]:
+        """The places to ask for, without those that are computed from other blanks."""
+        blanks = [blank.item for blank in self.preview.blanks]
+        roots = self._select_roots(blanks)
+        following = self._list_carried() | self._list_inherited(roots)
+        needed = [place for place in roots if place not in following] or blanks
+        spread = spread_over_bidders(self.package, needed, asks_results=bool(self.bids), is_decided=not self.unstated)
+        places = list(dict.fromkeys((*self.asked_first, *spread)))
+        if GROUP in places and self.only_group and TEAM not in self.package.typed.pejabat:
+            places = [place for place in places if not place.startswith(f"pejabat.{TEAM}")]  # the group brings them
+        return tuple(places[:_MAX_BLANKS])
+
+    def _select_roots(self, blanks: Iterable[str]) -> list[str]:
+        """Return the blanks that a draft lacks itself, or whose table it lacks; the others are computed from those."""
+        lacking = {index_place(place) for sheet in self.preview.sheets for place in sheet.form.lacks}
+        roots = []
+        for place in blanks:
+            owners = (place, find_table(place), place.split("[")[0])
+            if not lacking.isdisjoint(map(index_place, owners)):
+                roots.append(place)
+        return roots
+
+    def _list_carried(self) -> set[str]:
+        """Return the totals that saving one of the chosen papers fills in, such as the package's HPS."""
+        totals = self.package.office.templates.definitions.known.totals
+        return {place for place, source in totals.items() if source.partition(".")[0] in self.preview.papers}
+
+    def _list_inherited(self, blanks: Collection[str]) -> set[str]:
+        """Return the cells that follow from another table, which this screen asks for as well."""
+        causes = {place: cause for sheet in self.preview.sheets for place, cause in sheet.form.causes.items()}
+        tables = {place: index_place(find_table(place)) for place in blanks if find_table(place)}
+        asked_tables = set(tables.values())
+        inherited = set()
+        for place, table in tables.items():
+            cause = index_place(causes.get(place, ""))
+            if cause != table and cause in asked_tables:
+                inherited.add(place)
+        return inherited
+
+    @cached_property
+    def asked_first(self) -> dict[str, str]:
+        """The places that the papers ask for even if they are optional, each with its hint."""
+        return {question.place: question.hint for sheet in self.preview.sheets for question in sheet.asked_first}
+
+    @cached_property
+    def unstated(self) -> tuple[str, ...]:
+        """The places of the bidders' results that the chosen papers print although nobody gave them."""
+        return tuple(dict.fromkeys(place for sheet in self.preview.sheets for place in sheet.unstated))
+
+    @cached_property
+    def bids(self) -> tuple[BidRow, ...]:
+        """The rows for the bidders' results, if a chosen paper records them or lacks one."""
+        scoring = self.package.office.templates.fields.scoring
+        kinds = {PaperKey.from_name(name).id for name in self.preview.papers}
+        is_recorded = scoring is not None and not kinds.isdisjoint(scoring.recorded_in)
+        if self.unstated or (is_recorded and len(self.package.typed.penyedia) > 1):
+            return list_bid_rows(self.package)
+        return ()
+
+    @cached_property
+    def required(self) -> dict[str, str]:
+        """What a refusal says of each input that issuing waits for, by place."""
+        optional = self.asked_first.keys() - {blank.item for blank in self.preview.blanks}
+        messages = {}
+        for place in self.places if self.preview.blanks else ():
+            is_typed_for_bidder = place.startswith("penyedia[") and value_at(self.preview.package.stored.file, place)
+            if place not in optional and not is_typed_for_bidder:
+                messages[place] = "Masih kosong."
+        for sheet in self.preview.sheets:
+            messages |= dict.fromkeys(sheet.unchosen, "Pilih dahulu.")
+        return messages | dict.fromkeys(self.unstated, "Pilih lulus atau gugur.")
+
+    @property
+    def is_open(self) -> bool:
+        """Whether something must still be typed or chosen."""
+        return bool(self.required or self.preview.blanks)

@@ -1,0 +1,82 @@
+"""The drafts of a package, each made from the view of its case that it would be issued from."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping
+from functools import cached_property
+from operator import attrgetter
+from typing import TypeVar
+
+from attrs import frozen
+
+from pbj_rules.app.packages.repeats import Repeat, predict_repeats
+from pbj_rules.documents.papers.contradicting import SkippedCheck
+from pbj_rules.documents.papers.draft_states import DraftState
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.case_view import CaseView
+
+_Draft = TypeVar("_Draft", Rendered, DraftState)
+
+
+@frozen(eq=False)
+class PackageDrafts:
+    """All its mappings are by the names that ``--only`` has for the papers.
+
+    Attributes:
+        binding: Says which issued papers wait for a correction.
+        bound: The view that new papers read.
+        load_corrected: Returns the view that corrections read, which most packages never need.
+    """
+
+    binding: Binding
+    bound: CaseView
+    load_corrected: Callable[[], CaseView]
+
+    def choose_view(self, paper: PaperKey) -> CaseView:
+        """Return the view that a paper's draft is made from."""
+        return self.load_corrected() if paper in self.binding.pending else self.bound
+
+    @cached_property
+    def productions(self) -> Mapping[str, Production]:
+        """The papers that the case makes. Only those of which it makes several have a position in their name."""
+        counts = Counter(paper.id for paper in self.bound.productions)
+        return {paper.id if counts[paper.id] == 1 else paper.key.name: paper for paper in self.bound.productions}
+
+    @cached_property
+    def rendered(self) -> Mapping[str, Rendered]:
+        """The drafts as they would be printed now."""
+        return self._collect(attrgetter("drafts"))
+
+    @cached_property
+    def states(self) -> Mapping[str, DraftState]:
+        """What each draft lacks and proposes, which is cheaper than printing it."""
+        return self._collect(attrgetter("draft_states"))
+
+    def _collect(self, list_drafts: Callable[[CaseView], Iterable[_Draft]]) -> dict[str, _Draft]:
+        """Return each paper's draft from the bound view, or from the corrected one if it waits for a correction."""
+        drafts = {draft.production.key: draft for draft in list_drafts(self.bound)}
+        if self.binding.pending:
+            for draft in list_drafts(self.load_corrected()):
+                if draft.production.key in self.binding.pending:
+                    drafts[draft.production.key] = draft
+        return {name: drafts[paper.key] for name, paper in self.productions.items()}
+
+    def find_skipped(self, name: str) -> tuple[SkippedCheck, ...]:
+        """Return the blocking checks on a paper that cannot run."""
+        draft = self.states[name]
+        return self.choose_view(draft.production.key).find_skipped(draft)
+
+    def predict_repeats(self, names: Iterable[str]) -> dict[str, Repeat]:
+        """Return which of these complete drafts would get a number that another paper prints already."""
+        by_view: dict[CaseView, dict[str, DraftState]] = {}
+        for name in names:
+            view = self.choose_view(self.productions[name].key)
+            by_view.setdefault(view, {})[name] = self.states[name]
+        repeats: dict[str, Repeat] = {}
+        for view, drafts in by_view.items():
+            repeats |= predict_repeats(view, drafts)
+        return repeats

@@ -1,0 +1,37 @@
+"""What a package allows once a winner is named: replacing it, lifting its sanction, and ending without one."""
+
+from __future__ import annotations
+
+from pbj_rules.app.packages.endings import Ending, find_ending, find_ending_without_reserve
+from pbj_rules.app.packages.package import Package
+from pbj_rules.engine.case.exits import has_exits
+from pbj_rules.inputs.paper_keys import PaperKey
+
+
+def may_replace_winner(package: Package) -> bool:
+    """Return whether an open package has named a winner, and has not issued its contract yet."""
+    templates, bidders = package.office.templates, package.list_bidders()
+    terms = templates.definitions.winner
+    contract = PaperKey(templates.fields.standing_for(terms.contract, package.typed.isian))
+    if package.stored.closed or contract in package.issued:
+        return False
+    is_named = any(bidder.hasil in ("pemenang", "keluar") and not bidder.usulan for bidder in bidders)
+    is_awarded = any(paper.id in terms.selection for paper in package.issued)
+    return is_named and (is_awarded or len(bidders) > 1)
+
+
+def find_package_ending(package: Package) -> Ending | None:
+    """Return how a package's walk ended; None while it goes on. Once the last reserve has left, no answer can help."""
+    result = package.evaluated
+    if has_exits(package.typed.penyedia) and result.status in ("menunggu", "selesai"):
+        outcomes = {bidder.hasil for bidder in package.binding.bound.verdicts}
+        if "keluar" in outcomes and "pemenang" not in outcomes:
+            return find_ending_without_reserve(result)
+    return find_ending(result)
+
+
+def ask_decree(package: Package, check: str) -> str:
+    """Return the question that a page asks instead of "why", for a check that only a decree can lift; else nothing."""
+    if check not in package.office.templates.definitions.findings.sanctions:
+        return ""
+    return "Keputusan mana yang mencabut atau menunda sanksi itu? Tulis nama, nomor, dan tanggalnya"

@@ -1,0 +1,36 @@
+"""Verifies a Word file against whichever register keeps the issued papers."""
+
+from __future__ import annotations
+
+from os import PathLike
+
+from attrs import evolve
+
+from pbj_rules.documents.filing.verifying import Verification, verify_paper
+from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.errors import refuse_argument
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import RegisteredCase
+
+
+def verify_in_office(
+    office: OfficeParts, file: str | PathLike[str] | bytes, reference: CaseReference | None
+) -> Verification:
+    """Compare a file with what an office's store issued, else with ``reference``. Raises InputError."""
+    if not office.keeps_numbers:
+        return verify_paper(file, reference)
+    from pbj_rules.office.verification import Verifier  # the example office needs no store
+
+    return Verifier(office.store).verify_file(file, reference)
+
+
+def verify_for_case(case: RegisteredCase, file: str | PathLike[str] | bytes) -> Verification:
+    """Compare a file with what was issued for a case, else with what the case makes now. Raises InputError."""
+    if not isinstance(file, str | PathLike | bytes):
+        raise refuse_argument("file", file, "nama berkas, atau isinya: `paper.content`")
+    if not case.is_kept_by_host:
+        return verify_in_office(case.view.office, file, case.build_numbered_reference())
+    from pbj_rules.office.verification import verify_recorded
+
+    unnumbered = evolve(case.build_reference(), register={})  # a number without a record proves nothing
+    return verify_recorded(file, case.records) or verify_paper(file, unnumbered)

@@ -1,0 +1,1 @@
+"""The finders of doubts, by subject. `listing` asks them all."""

@@ -1,0 +1,105 @@
+"""Doubts about what a correction or a later event changes: amounts, contract terms, the winner and its details."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache, partial
+
+from pbj_rules.documents.fields.definitions import ContractTerms
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.views import find_unnamed_contract
+from pbj_rules.office.issuing.corrected_values import list_changes
+from pbj_rules.office.issuing.doubts import (
+    CHANGED,
+    NEW_TERMS,
+    NEW_WINNER,
+    SANCTION,
+    UNPRINTED,
+    Candidate,
+    Doubt,
+    Level,
+    Subject,
+)
+from pbj_rules.office.issuing.unprinted_changes import describe_unprinted_changes
+from pbj_rules.office.issuing.winner_changes import find_replaced_winner, list_carried_failures, list_inherited_details
+from pbj_rules.office.issuing.winner_details import describe_detail, is_typed_for_rival
+
+
+def find_replaced_terms(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for a correction that would give an issued contract today's shipped general terms."""
+    terms = subject.templates.definitions.papers.terms
+    if terms is None:
+        return
+    for paper in subject.new:
+        if _has_older_terms(subject, paper, terms) and subject.templates.is_shipped(paper.key.id, terms.blocks):
+            text = "Koreksi ini mengganti syarat umum kontrak yang sudah terbit dengan syarat bawaan yang baru"
+            advice = "Bila para pihak tidak menyepakatinya, batalkan koreksi ini dan buat adendum"
+            yield Doubt(NEW_TERMS, Level.EXPLAIN, f"{text}. {advice}", (paper.name,))
+
+
+def _has_older_terms(subject: Subject, paper: Candidate, terms: ContractTerms) -> bool:
+    """Return whether a contract was issued with earlier general terms: it then read none of the fields they added."""
+    if paper.key == find_unnamed_contract(subject.binding.differences):
+        return True
+    issued = subject.binding.in_force.get(paper.key)
+    if issued is None or issued.values is None or paper.key.id not in terms.noticed:
+        return False
+    (draft,) = subject.get_view(paper).render_drafts([paper.name])
+    newly_read = {index_place(source.place) for source in draft.sources} - issued.values.stated.keys()
+    return any(f"{PaperKey(terms.paper).place}.{name}" in newly_read for name in terms.added)
+
+
+def find_changed_values(subject: Subject) -> Iterator[Doubt]:
+    """Yield, for each correction, the issued values that it changes. A change of money must be confirmed."""
+    for paper in subject.new:
+        if paper.key not in subject.binding.in_force:
+            continue
+        changes = list_changes(subject.binding, paper.key, subject.viewer.hides)
+        if changes:
+            level = Level.CONFIRM if any(change.is_money for change in changes) else Level.NOTE
+            text = f"Koreksi ini mengubah {'; '.join(change.text for change in changes)}"
+            yield Doubt(CHANGED, level, text, (paper.name,))
+
+
+def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each correction that names another winner than its issued paper."""
+    for paper in subject.new:
+        names = find_replaced_winner(subject.binding, paper.key)
+        if names is None:
+            continue
+        former, current = names
+        firms = "" if subject.viewer.hides_bidders else f" dari {former} menjadi {current}"
+        text = (
+            f"Koreksi ini mengganti pemenang{firms}. Bila belum, sesuaikan dahulu tanggal naskah, hasil klarifikasi, "
+            "masa sanggah, jawaban tentang sanggah, serta rekening dan jumlah yang diketik sendiri: "
+            "semuanya tidak ikut berganti"
+        )
+        yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
+
+
+def find_inherited_details(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each detail, such as a bank account, that may have been typed for an earlier winner."""
+    is_for_rival = cache(partial(is_typed_for_rival, subject.binding, subject.kept, subject.stored))
+    for paper in subject.new:
+        for place in list_inherited_details(subject.binding, paper.key, is_for_rival):
+            name = describe_detail(place)
+            text = f"Pemenang paket ini telah berganti. Pastikan {name} yang diketik adalah milik pemenang yang baru"
+            yield Doubt(NEW_WINNER, Level.CONFIRM, text, (paper.name,))
+
+
+def find_carried_failures(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each bidder who still fails for a sanction that today's blacklist no longer confirms."""
+    for paper in subject.new:
+        for name in list_carried_failures(subject.binding, paper.key):
+            who = "Seorang peserta" if subject.viewer.hides_bidders else name
+            text = f"{who} tetap gugur karena daftar hitam, meskipun daftar yang sekarang tidak memastikan sanksinya"
+            advice = "Bila sanksi itu tidak berlaku pada hari evaluasi, nyatakan dahulu hasil peserta itu"
+            yield Doubt(SANCTION, Level.CONFIRM, f"{text}. {advice}", (paper.name,))
+
+
+def find_unprinted_changes(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each new detail of a supplier that payments follow, and that its addendum does not print."""
+    for paper in subject.new:
+        for text in describe_unprinted_changes(subject.get_view(paper), paper.key):
+            yield Doubt(UNPRINTED, Level.CONFIRM, text, (paper.name,))

@@ -1,0 +1,84 @@
+"""Doubts about the number and the date of a paper, and about who held office on that date."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import PROPOSED
+from pbj_rules.office.issuing.backdating import list_overtaken
+from pbj_rules.office.issuing.doubts import (
+    BACKDATED,
+    DATE,
+    NUMBER,
+    OFFICIAL,
+    Doubt,
+    Level,
+    Subject,
+)
+from pbj_rules.office.issuing.former_officials import describe_former_officials
+from pbj_rules.office.purchase_terms import load_definition
+from pbj_rules.values.budget_years import find_budget_year
+from pbj_rules.values.formatting import tanggal_panjang
+
+
+def find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
+    """Yield what the register says against each paper's number."""
+    for paper in subject.papers:
+        if paper.number_doubt:
+            yield Doubt(NUMBER, Level.CONFIRM, paper.number_doubt, (paper.name,))
+
+
+def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each paper that is dated in the future, or outside its budget year."""
+    view = subject.binding.prepared
+    payments = subject.templates.definitions.payments.papers
+    purchase_order = load_definition()["butir"]["naskah"]
+    is_purchase = any(production.id == purchase_order for production in view.productions)
+    new_names = subject.new_names
+    for paper in subject.papers:
+        if paper.day is None:
+            continue
+        needs_budget = is_purchase or paper.key.id in payments
+        oddities = _list_oddities(paper.day, subject.today, view.typed, needs_budget=needs_budget)
+        if oddities:
+            text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
+            level = Level.CONFIRM if paper.name in new_names else Level.NOTE
+            yield Doubt(DATE, level, text, (paper.name,), paper.day.isoformat())
+
+
+def _list_oddities(day: date, today: date, case: Case, *, needs_budget: bool) -> list[str]:
+    """Return what is odd about a paper's date. ``needs_budget``: it spends money, so it cannot precede the year."""
+    oddities = ["sesudah hari ini"] if day > today else []
+    if not (case.paket.get("tahun_anggaran") or case.paket.get(PROPOSED)):  # its papers print no budget year
+        return oddities
+    year = find_budget_year(case.paket, case.tanggal)
+    is_early_tender = day.year == year - 1 and case.tanggal.year < year and not needs_budget
+    if day.year < year and not is_early_tender:
+        oddities.append(f"sebelum Tahun Anggaran {year}")
+    if day.year > year and not case.paket.get("tahun_jamak"):
+        oddities.append(f"di luar Tahun Anggaran {year} (wajar untuk serah terima akhir dan retensi)")
+    return oddities
+
+
+def find_backdated_papers(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each first issue that is dated before issued papers whose values it changes."""
+    for paper in subject.papers:
+        if paper.day is None or paper.key in subject.binding.in_force:
+            continue
+        overtaken = list_overtaken(subject.binding, paper.key, paper.day)
+        if overtaken:
+            names = "; ".join(overtaken)
+            text = f"Tanggal {tanggal_panjang(paper.day)} mendahului naskah terbit yang nilainya ikut berubah: {names}"
+            advice = "Bila tanggalnya keliru, perbaiki; naskah yang sudah terbit tetap seperti ketika terbit"
+            yield Doubt(BACKDATED, Level.JUSTIFY, f"{text}. {advice}", (paper.name,))
+
+
+def find_former_officials(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each official whom a paper names although the profile has them out of office on its date."""
+    for paper in subject.new:
+        if paper.day is None:
+            continue
+        for text in describe_former_officials(subject.binding, paper.key, paper.day):
+            yield Doubt(OFFICIAL, Level.CONFIRM, text, (paper.name,))

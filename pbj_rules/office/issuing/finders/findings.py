@@ -1,0 +1,117 @@
+"""Doubts about failed checks that do not stop a paper, but that its signer must not pass over."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.engine.result import AWAITED_ANSWER, LOST_REWORDING, MISDATED_DECISION, UNCERTAIN_TEMPLATE, Pemeriksaan
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
+from pbj_rules.office.issuing.doubts import (
+    BLOCKED_STEP,
+    FINDING,
+    SANCTION,
+    UNANSWERED,
+    Candidate,
+    Doubt,
+    Level,
+    Subject,
+)
+from pbj_rules.values.spellings import find_mention
+
+_NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
+_DECREE_NUMBER: Final = re.compile(r"(?i)\b(no|nomor)\b\W*\S*\d|\w/\S*\d{4}|\d tahun \d{4}")
+
+
+def find_open_findings(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each warning about a paper's own entries that a person must answer. None stops a program."""
+    definitions = subject.templates.definitions
+    for paper in subject.new:
+        for finding in subject.get_view(paper).findings:
+            if finding.tingkat != "periksa" or not finding.tempat or find_paper(finding.tempat[0]) != paper.key:
+                continue
+            if finding.id == AWAITED_ANSWER:
+                level = Level.FIX if paper.key.id in definitions.papers.awaits else Level.EXPLAIN
+                yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
+            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING):
+                yield Doubt(FINDING, Level.CONFIRM, subject.quote(finding), (paper.name,))
+            elif finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
+                level = Level.NOTE if finding.alasan else Level.EXPLAIN
+                yield Doubt(FINDING, level, subject.quote(finding), (paper.name,))
+
+
+def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for papers that are issued while an error holds back the record of an earlier decision."""
+    issued = {*subject.binding.in_force, *(paper.key for paper in subject.papers)}
+    if all(paper.index is None or paper.key in issued for paper in subject.binding.prepared.productions):
+        return  # spares a correction the other view's checks
+    fields, view = subject.templates.fields, subject.binding.bound
+    productions = {production.key: production for production in view.productions}
+    for finding in view.findings:
+        key = _find_blocked_paper(finding)
+        if key is None or key in issued or key not in productions:
+            continue
+        blocked = productions[key]
+        records_decision = blocked.index is not None and fields.papers[blocked.id].premises
+        if not records_decision:
+            continue
+        produced = [paper for paper in subject.new if paper.key in productions]
+        later = [paper.name for paper in produced if _follows(productions[paper.key], blocked, fields)]
+        if later:
+            text = f"Naskah sebelumnya, {blocked.title}, masih tertahan: {subject.quote(finding)}"
+            yield Doubt(BLOCKED_STEP, Level.EXPLAIN, text, tuple(later))
+
+
+def _find_blocked_paper(finding: Pemeriksaan) -> PaperKey | None:
+    """Return the paper that an error without a reason is about, if its places lie in just one."""
+    if finding.tingkat != "salah" or finding.alasan is not None:
+        return None
+    papers = {find_paper(place) for place in finding.tempat} - {None}
+    return papers.pop() if len(papers) == 1 else None
+
+
+def _follows(paper: Production, earlier: Production, fields: Fields) -> bool:
+    """Return whether a paper comes after another: on the path, or, for a supplementary one, by sharing a premise."""
+    if paper.index is not None:
+        return paper.order > earlier.order
+    return not fields.collect_premises(paper.id).keys().isdisjoint(fields.papers[earlier.id].premises)
+
+
+def find_lifted_blocks(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each error that lets a paper through: a later paper's error, or a sanction with a reason."""
+    sanctions = subject.templates.definitions.findings.sanctions
+    for paper in subject.new:
+        view = subject.get_view(paper)
+        errors = [finding for finding in view.findings if finding.tingkat == "salah" and finding.takes_reason]
+        errors = [finding for finding in errors if finding.alasan is None or finding.id in sanctions]
+        if not errors:
+            continue
+        draft = view.papers.bind(paper.key.name)
+        for finding in errors:
+            if not any(map(draft.is_printed, finding.tempat)):
+                continue
+            is_lowered = view.weigh_finding(finding, draft.production, draft.is_printed) is not finding
+            if is_lowered:
+                yield Doubt(FINDING, Level.NOTE, subject.quote(finding), (paper.name,))
+            elif finding.alasan is not None:
+                yield _doubt_lifted_sanction(subject, paper, finding, finding.alasan)
+
+
+def _doubt_lifted_sanction(subject: Subject, paper: Candidate, finding: Pemeriksaan, reason: str) -> Doubt:
+    """Return the doubt about a sanction that a reason set aside. A person's reason must cite the decree."""
+    text = f"{subject.quote(finding)}. Alasan yang ditulis: “{reason}”"
+    if _cites_decree(reason, subject.templates.definitions.findings.decree_words):
+        return Doubt(SANCTION, Level.NOTE, text, (paper.name,))
+    advice = "Sebutkan dalam alasan itu keputusan yang mencabut sanksinya, dengan nomor dan tanggalnya"
+    return Doubt(SANCTION, Level.FIX, f"{text}. {advice}", (paper.name,))
+
+
+def _cites_decree(reason: str, words: Sequence[str]) -> bool:
+    """Return whether a reason has a document number, and one of the ``words`` for a decree."""
+    without_dates = _NUMERIC_DATE.sub("", reason)
+    if _DECREE_NUMBER.search(without_dates) is None:
+        return False
+    return find_mention(reason, [(word, word) for word in words]) is not None
