@@ -40,6 +40,9 @@ nav:
       - Overview: README.md
       - installation.md
       - concepts.md
+      - rules/README.md
+      - doc_templates/README.md
+      - samples/README.md
       - reference/scope.md
       - reference/compatibility.md
       - CHANGELOG.md

@@ -18,7 +18,16 @@ if TYPE_CHECKING:  # the tests import this file without MkDocs
     from mkdocs.structure.files import Files
     from mkdocs.structure.pages import Page
 
-ROOT_PAGES = ("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "benchmarks/README.md")
+ROOT_PAGES = (
+    "README.md",
+    "CONTRIBUTING.md",
+    "CHANGELOG.md",
+    "benchmarks/README.md",
+    "rules/README.md",
+    "doc_templates/README.md",
+    "samples/README.md",
+)
+DATA_LINK = re.compile(r"\[([^]]+)\]\(([\w./-]+\.(?:yaml|docx))\)")
 INDONESIAN = ("staf/", "kantor/", "hukum/")
 
 
@@ -28,12 +37,14 @@ def on_files(files: Files, config: MkDocsConfig) -> None:
     for name in ROOT_PAGES:
         text = (ROOT / name).read_text(encoding="utf-8")
         text = text.replace("](docs/", "](").replace("](../docs/", "](../")
+        text = DATA_LINK.sub(r"`\1`", text)  # the site holds no rules, samples or templates
         files.append(File.generated(config, name, content=text))
 
 
 def on_page_markdown(markdown: str, **_: object) -> str:
     markdown = fill_section(markdown, "api", generate_api)
     markdown = fill_section(markdown, "outcomes", generate_outcomes)
+    markdown = markdown.replace("](../../rules/README.md", "](../rules/README.md")
     return markdown.replace("](../../benchmarks/", "](../benchmarks/")
 
 

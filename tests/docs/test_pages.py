@@ -1,11 +1,12 @@
 """Commands, paths and counts in the manual's prose match the project. The site build checks links."""
 
 import re
+import textwrap
 import tomllib
 
 import pytest
 
-from docs.hooks import generate_outcomes
+from docs.hooks import DATA_LINK, generate_outcomes
 from docs.references import (
     SECTIONS,
     fill_section,
@@ -19,7 +20,7 @@ from docs.references import (
 )
 from pbj_rules import Office
 from pbj_rules.cli.commands import _COMMANDS
-from tests.docs.harness import PAGES, ROOT
+from tests.docs.harness import PAGES, ROOT, find_blocks
 from tests.totals import update_totals
 
 TEXT = "\n".join(PAGES.values())
@@ -89,6 +90,19 @@ def test_contributing_lists_the_layers_in_order():
 
 def test_readme_is_short():
     assert len(PAGES["README.md"].split()) <= 600
+
+
+def test_readme_quotes_a_real_rule():
+    (excerpt,) = [block.code for block in find_blocks("README.md") if block.language == "yaml"]
+    rules = (ROOT / "rules/perbup-balangan-21-2020/06-tender-seleksi.yaml").read_text("utf-8")
+    assert textwrap.indent(excerpt, " " * 10) in rules
+
+
+def test_table_of_decisions_links_to_real_files():
+    """The site drops these links, so its build cannot check them."""
+    links = DATA_LINK.findall((ROOT / "rules/README.md").read_text("utf-8"))
+    assert links
+    assert [path for _, path in links if not (ROOT / "rules" / path).is_file()] == []
 
 
 def test_counts_are_current():
