@@ -35,8 +35,9 @@ def lock(office: str, name: str) -> StoredCase:
 
 
 def prepare(stored: StoredCase) -> PreparedCase:
+    """This application keeps the register, so the office's own store is never opened."""
     records = Record.objects.filter(case=stored).values_list("text", flat=True)
-    return OFFICES[stored.office].prepare(stored.file, issued=records)
+    return OFFICES[stored.office].prepare(stored.file, issued=records, numbers=partial(number, stored))
 
 
 def keep(office: str, case: Case) -> JsonResponse:
@@ -92,7 +93,7 @@ def number(stored: StoredCase, letter: Letter, new: bool) -> int | None:
 def issue(office: str, name: str, only: list[str] | None) -> None:
     with transaction.atomic():
         stored = lock(office, name)
-        made = prepare(stored).render(only, final=True, numbers=partial(number, stored))
+        made = prepare(stored).render(only, final=True)
         Record.objects.bulk_create(Record(case=stored, text=paper.record) for paper in made if paper.record)
     folder = DATA / office / name
     write_papers(made, folder)  # after the commit: if this fails, the next run gets the same files from the records

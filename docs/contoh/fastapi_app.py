@@ -11,7 +11,7 @@ from basis_data import NotStoredError, load, load_records, register, save, save_
 from fastapi import Body, Depends, FastAPI, Query, Response
 from fastapi.responses import JSONResponse
 
-from pbj_rules import Case, InputError, Office, OfficeError, Offices, Paper, with_values
+from pbj_rules import Case, InputError, Office, OfficeError, Offices, Paper, PreparedCase, with_values
 from pbj_rules.documents import bundle
 
 OFFICES = Offices(Path(__file__).parent)
@@ -40,8 +40,14 @@ def opened(office: str) -> Office:
 Opened = Annotated[Office, Depends(opened)]
 
 
+def prepare(database: Connection, office: Office, name: str, case: Case | dict[str, Any]) -> PreparedCase:
+    """This application keeps the register, so the office's own store is never opened."""
+    records = load_records(database, office.name, name)
+    return office.prepare(case, issued=records, numbers=register(database, office.name))
+
+
 def keep(database: Connection, office: Office, case: Case) -> dict[str, Any]:
-    prepared = office.prepare(case, issued=load_records(database, office.name, case.kasus))
+    prepared = prepare(database, office, case.kasus, case)
     save(database, office.name, case.kasus, prepared.typed.to_dict())
     questions = [question.to_dict() for question in office.engine.questions(case)]
     return {"pertanyaan": questions, "peringatan": prepared.result.peringatan}
@@ -75,8 +81,8 @@ def edit(office: Opened, name: str, values: dict[str, Any]) -> dict[str, Any]:
 @app.get("/{office}/{name}/naskah")
 def preview(office: Opened, name: str) -> list[dict[str, Any]]:
     with transaction() as database:
-        file, records = load(database, office.name, name), load_records(database, office.name, name)
-    return [describe(paper) for paper in office.prepare(file, issued=records).render()]
+        prepared = prepare(database, office, name, load(database, office.name, name))
+    return [describe(paper) for paper in prepared.render()]  # drafts ask for no number, so they need no lock
 
 
 @app.post("/{office}/{name}/naskah")
@@ -86,8 +92,8 @@ def papers(office: Opened, name: str, hanya: Annotated[list[str] | None, Query()
 
 def issue(office: str, name: str, only: list[str] | None) -> bytes:
     with transaction() as database:
-        prepared = OFFICES[office].prepare(load(database, office, name), issued=load_records(database, office, name))
-        made = prepared.render(only, final=True, numbers=register(database, office))
+        prepared = prepare(database, OFFICES[office], name, load(database, office, name))
+        made = prepared.render(only, final=True)
         save_records(database, office, name, made)
     files = {paper.name: paper.content for paper in made}
     files["naskah.json"] = json.dumps([describe(paper) for paper in made]).encode()
