@@ -45,7 +45,7 @@ def says(office: Office) -> tuple[str, str]:
 def test_files_are_opened_again_only_when_one_differs(offices: Offices, tmp_path: Path, monkeypatch: Any) -> None:
     checks: list[str] = []
     monkeypatch.setattr(Offices, "_read", lambda self, name: self._opened.setdefault(name, (None, Office()))[1])
-    monkeypatch.setattr("pbj_rules.office.model.require_readable", checks.append)
+    monkeypatch.setattr("pbj_rules.office.offices.require_readable", checks.append)
     home = tmp_path / "andai"
     offices["andai"]
     for change in (
@@ -112,7 +112,7 @@ def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) 
 
 
 def test_thirty_two_requests_at_once_read_a_new_office_once(offices, caplog, monkeypatch):
-    monkeypatch.setattr("pbj_rules.office.model._PATIENCE", 120)  # a busy machine must not end the wait
+    monkeypatch.setattr("pbj_rules.office.offices._PATIENCE", 120)  # a busy machine must not end the wait
     with caplog.at_level(logging.INFO, "pbj_rules"), ThreadPoolExecutor(32) as threads:
         found = list(threads.map(lambda _: offices["andai"], range(32)))
     assert found == [found[0]] * 32

@@ -17,6 +17,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.issuing import doubts, plan_lines
 from pbj_rules.office.issuing.consent import DEMANDS, Caller
 from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.finders import listing
 from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.issuing.test_stage_screens import Screen as Stage
 from tests.app.offices import borrow_office
@@ -147,7 +148,7 @@ def raise_everywhere(kind, work, monkeypatch):
         def find(subject):
             yield Doubt("percobaan", level, "Keraguan percobaan", subject.new_names)
 
-        monkeypatch.setattr(doubts, "FINDERS", [*doubts.FINDERS, find])
+        monkeypatch.setattr(listing, "FINDERS", [*listing.FINDERS, find])
 
 
 @pytest.mark.parametrize(("kind", "route"), subset(product(KINDS, ROUTES), COVERING))
