@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 from collections.abc import Iterable
 from functools import cache
@@ -52,9 +53,14 @@ def spoilt_table(folder: Path, table: str, *changes: tuple[str, str], beside: It
     return folder
 
 
+def read_rule_file(file: Path) -> str:
+    """Return a file's text without the generated comments that name an outcome's papers."""
+    return re.sub(r" # (?:memicu|dinyatakan dalam) naskah .*", "", file.read_text(encoding="utf-8"))
+
+
 def reword(file: Path, *changes: tuple[str, str]) -> None:
     """Replaces words of a file where they first stand."""
-    text = file.read_text(encoding="utf-8")
+    text = read_rule_file(file)
     for old, new in changes:
         assert old in text, f"{file.name} no longer holds {old!r}"
         text = text.replace(old, new, 1)

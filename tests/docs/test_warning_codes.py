@@ -4,8 +4,9 @@ import re
 
 from tests.docs.harness import PAGES, ROOT
 
-# A code is the first argument of a warning or doubt, or the first half of a register's trouble.
-CODE = re.compile(r'(?:\bPeringatan|\bDoubt|\btrouble=)\(\s*(?:"([\w.-]+)"|([A-Z_]+),)')
+# A code is the first argument of a warning, notice or doubt, or the first half of a register's trouble.
+CODE = re.compile(r'(?:\bPeringatan|\bNotice|\bDoubt|\btrouble=)\(\s*(?:"([\w.-]+)"|([A-Z_]+),)')
+WARNS = re.compile(r"Peringatan\(|\bNotice\(|trouble=")
 CONSTANT = re.compile(r'^([A-Z_]+): Final = "([\w.-]+)"', re.MULTILINE)
 FROM_REFUSALS = {"koreksi-tertunda"}
 NEVER_RETURNED = {"belum-dipilih", "catatan"}  # only a page asks for the choice; `Paper.add_notes` is private
@@ -18,7 +19,7 @@ def test_the_manual_lists_every_code():
     codes = set(FROM_REFUSALS)
     for file in (ROOT / "pbj_rules").rglob("*.py"):
         source = file.read_text("utf-8")
-        if "Peringatan(" not in source and "trouble=" not in source and file.parent.name != "issuing":
+        if not WARNS.search(source) and file.parent.name != "issuing":
             continue
         constants = shared | dict(CONSTANT.findall(source))
         for literal, name in CODE.findall(source):

@@ -184,6 +184,7 @@ def said_by(result: Result) -> dict[str, Any]:
     assert said.pop("peserta") == []
     for decision in said["keputusan"]:
         assert decision.pop("sumber") is None
+        assert decision.pop("naskah") is None
     return said
 
 

@@ -110,6 +110,13 @@
 - pemeriksaan: jumlah-lulus-tidak-cocok
   salah: {kasus: konsultansi, ubah: {fakta.jumlah_lulus: 4}}
   boleh: {kasus: konsultansi, hapus: ['penyedia[3].pembuktian'], karena: penyedia yang sudah terkualifikasi dalam SIKaP tidak perlu pembuktian}
+- pemeriksaan: lulus-melebihi-peserta
+  salah: {kasus: konsultansi, ubah: {fakta.jumlah_lulus: 5}}
+  boleh: {kasus: konsultansi, ubah: {fakta.jumlah_peserta: 3}, karena: semua peserta boleh lulus}
+- pemeriksaan: lulus-melebihi-peserta
+  pokok: lulus-melebihi-peserta-perpanjangan
+  salah: {kasus: konsultansi, ubah: {fakta.jumlah_peserta: 2, fakta.jumlah_peserta_perpanjangan: 4, fakta.jumlah_lulus: 5}}
+  boleh: {kasus: konsultansi, ubah: {fakta.jumlah_peserta: 2, fakta.jumlah_peserta_perpanjangan: 4}, karena: pesertanya bertambah selama perpanjangan}
 - pemeriksaan: penawar-tidak-lulus-kualifikasi
   salah: {kasus: konsultansi, ubah: {'penyedia[4].penawaran': {nomor: 9/CEK/VII/2020, tanggal: 2020-07-24, harga: 11000000000, peringkat: 4}}}
   boleh: {kasus: konsultansi, hapus: ['penyedia[3].penawaran'], karena: peserta yang lulus boleh tidak menawar}

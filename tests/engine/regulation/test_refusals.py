@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import Problem, RuleError
 from pbj_rules.engine.regulation.loading import load_regulation
-from tests.spoiling import SHIPPED, excerpt
+from tests.spoiling import SHIPPED, excerpt, read_rule_file
 
 REPORT = "11-laporan-pemilihan.yaml"
 AUDIT = "12-registrasi-auditor.yaml"
@@ -44,7 +44,7 @@ def rules(tmp_path: Path, request: pytest.FixtureRequest) -> Path:
 
 def spoil(rules: Path, file: str, old: str, new: str) -> int:
     """Replaces the first occurrence in a file; returns its line."""
-    text = (rules / file).read_text(encoding="utf-8")
+    text = read_rule_file(rules / file)
     assert old in text, f"{file} no longer holds {old!r}"
     (rules / file).write_text(text.replace(old, new, 1), encoding="utf-8")
     return text[: text.index(old)].count("\n") + 1
