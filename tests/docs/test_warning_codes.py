@@ -14,12 +14,12 @@ NEVER_RETURNED = {"belum-dipilih", "catatan"}  # only a page asks for the choice
 
 def test_the_manual_lists_every_code():
     shared = {}
-    for file in (ROOT / "pbj_rules/office/issuing").glob("*.py"):
+    for file in (ROOT / "pbj_rules/office/issuing").rglob("*.py"):
         shared.update(CONSTANT.findall(file.read_text("utf-8")))
     codes = set(FROM_REFUSALS)
     for file in (ROOT / "pbj_rules").rglob("*.py"):
         source = file.read_text("utf-8")
-        if not WARNS.search(source) and file.parent.name != "issuing":
+        if not WARNS.search(source) and "issuing" not in file.relative_to(ROOT).parts:
             continue
         constants = shared | dict(CONSTANT.findall(source))
         for literal, name in CODE.findall(source):
