@@ -1,4 +1,4 @@
-"""The README's calls: in a warm process, and as the first call of a new one."""
+"""A decision and a tender: in a warm process, and as the first call of a new one."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from benchmarks.packages import CaseFile, make_decision, make_tender
 from pbj_rules import Office
 
 REPEATS: Final = 4  # so that a turn bears its share of garbage collection
-README_PROGRAM: Final = """
+FIRST_PROGRAM: Final = """
 import json, sys
 from pbj_rules import Office
 case = Office.open().prepare(json.loads(sys.argv[1]))
@@ -34,10 +34,10 @@ def calls() -> Iterator[Measurement]:
     for turn in turns.values():
         turn()  # loads the rules and templates
     yield Measurement(
-        "The README's calls",
+        "Calls in a warm process",
         turns,
         unit="ms",
-        note="`Office.prepare(mapping).result` for the README's example and for `tender-yang-diketik.yaml`, in a warm "
+        note="`Office.prepare(mapping).result` for a prequalification and for `tender-yang-diketik.yaml`, in a warm "
         "process. The Word files are `prepare(mapping).render()` of that tender, from scratch. "
         "Each call has another name, date and amounts.",
     )
@@ -54,7 +54,7 @@ def first_call() -> Iterator[Measurement]:
     cases = map(make_decision, count())
 
     def run(cache: str) -> float:
-        return python(README_PROGRAM, json.dumps(next(cases)), PBJ_CACHE=cache)()
+        return python(FIRST_PROGRAM, json.dumps(next(cases)), PBJ_CACHE=cache)()
 
     def run_with_empty_cache() -> float:
         with TemporaryDirectory() as empty:
@@ -67,6 +67,6 @@ def first_call() -> Iterator[Measurement]:
             {"empty cache": run_with_empty_cache, "warm cache": partial(run, warm)},
             unit="ms",
             rounds=5,
-            note="The README's example with its Word files, as a whole process. The disk cache of rules and templates "
+            note="A prequalification with its Word files, as a whole process. The disk cache of rules and templates "
             "is empty after an installation or upgrade, and in a new container.",
         )

@@ -16,7 +16,7 @@ CaseFile = dict[str, Any]
 
 
 def make_decision(turn: int) -> CaseFile:
-    """Return the README's example."""
+    """Return a prequalification that only two participants pass."""
     day = date(2020, 4, 1) + timedelta(turn)
     facts = {"jumlah_peserta": 5 + turn, "jumlah_lulus": 2}
     return {"kasus": f"contoh-{turn}", "sop": "prakualifikasi", "tanggal": str(day), "fakta": facts}
