@@ -56,6 +56,12 @@ def test_code_selects_its_own_tests(file, is_selected):
     assert Selection(None, [file]).selects(*TRIALS["store"]) == is_selected
 
 
+@pytest.mark.parametrize("file", ["README.md", "rules/README.md", "doc_templates/README.md", "samples/README.md"])
+def test_a_readme_selects_only_the_trials_of_the_manual(file):
+    assert Selection(None, [file]).selects("tests/docs/test_examples.py", ())
+    assert select(file) == set()
+
+
 @pytest.mark.parametrize(
     "file", ["setup.cfg", "pbj_rules/errors.py", "tests/staff.py", "doc_templates/isian.yaml", "rules/hari-libur.yaml"]
 )
