@@ -95,7 +95,7 @@ class StageBlanks:
 
     @cached_property
     def required(self) -> dict[str, str]:
-        """What a refusal says of each input that issuing waits for, by place."""
+        """The inputs that must be answered before issuing, by place, each with the error to show while it is not."""
         optional = self.asked_first.keys() - {blank.item for blank in self.preview.blanks}
         messages = {}
         for place in self.places if self.preview.blanks else ():

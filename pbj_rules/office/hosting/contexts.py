@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Final
 
 from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, Blanks, Missing, NotReached, PartlyBlank, Undecided
@@ -20,6 +20,8 @@ from pbj_rules.engine.evaluation.decision_days import list_applicant_checks
 from pbj_rules.engine.regulation.flow import list_rows_ahead
 from pbj_rules.office.case_view import CaseView
 
+_Spelling = Callable[[Blank], Missing]
+
 _WINNER: Final = "pemenang"  # the variable, and the stage from which it holds
 # These mean something only on a paper.
 _OF_PAPERS: Final = ("nomor", "tanggal", "judul", "penetap", "pasal", "dasar_setelan", "dasar_syarat", GROUPS)
@@ -32,6 +34,29 @@ class _Nobody(dict[str, Any]):
         return False
 
 
+class DistinctBlank(Missing):
+    """The text of a blank that, as in a draft, equals no other blank: two unnamed firms are not the same firm."""
+
+    def __init__(self, _text: str) -> None:
+        self.blank: Blank | None = None
+
+    @classmethod
+    def of(cls, blank: Blank) -> DistinctBlank:
+        """Return the text of a blank."""
+        text = cls(blank.text)
+        text.blank = blank
+        return text
+
+    def __eq__(self, other: object) -> bool:
+        return other.blank is self.blank if isinstance(other, DistinctBlank) else str.__eq__(self, other)
+
+    __hash__ = str.__hash__
+
+
+def _spell_blank(blank: Blank) -> Missing:
+    return Missing(blank.text)
+
+
 def build_case_context(view: CaseView) -> dict[str, Any]:
     """Return the variables of a case as it stands, after its latest decision. Raises InputError."""
     walk = Walk(view.evaluated)
@@ -40,7 +65,8 @@ def build_case_context(view: CaseView) -> dict[str, Any]:
     # A letter that declares no fields, and follows every paper of the case.
     letter = Production(None, "", "", 1, earlier, (), view.productions, conclusions)
     names = view.profile.templates.names(letter.id)
-    context = _compute_variables(view, letter, {name: names[name] for name in names if name not in _OF_PAPERS})
+    of_case = {name: names[name] for name in names if name not in _OF_PAPERS}
+    context = _compute_variables(view, letter, of_case, _spell_blank)
     context["parameter"] = dict(conclusions.parameters)
     context["hasil"] = dict(conclusions.outcomes)
     if not _has_winner(view):
@@ -48,26 +74,32 @@ def build_case_context(view: CaseView) -> dict[str, Any]:
     return context
 
 
-def build_paper_context(view: CaseView, name: str) -> dict[str, Any]:
-    """Return every variable that a paper's template could read. Raises InputError."""
+def build_paper_context(view: CaseView, name: str, spell: _Spelling = _spell_blank) -> dict[str, Any]:
+    """Return every variable that a paper's template could read, with blanks as ``spell`` writes them.
+
+    Raises InputError.
+    """
     paper = view.papers.select([name])[0]
-    context = _compute_variables(view, paper, view.profile.templates.names(paper.id))
+    context = _compute_variables(view, paper, view.profile.templates.names(paper.id), spell)
     # A paper that names a refused candidate keeps that name.
     if not _has_winner(view) and _WINNER not in make_loader(view.profile)(paper).variables:
         context |= _blank_winner(view)
     return context
 
 
-def _compute_variables(view: CaseView, paper: Production, names: Mapping[str, Meaning]) -> dict[str, Any]:
+def _compute_variables(
+    view: CaseView, paper: Production, names: Mapping[str, Meaning], spell: _Spelling
+) -> dict[str, Any]:
     """Return the plain values of these variables on a paper. Raises InputError for one that cannot be printed."""
-    variables = ValueGraph(view.case, view.profile, None, view.productions).build_context(paper, names)
+    graph = ValueGraph(view.case, view.profile, None, view.productions)  # without a register, so it takes no number
+    variables = graph.build_context(paper, names)
     variables.require_printable()
     context = variables.value
-    for head in ("keputusan", "fakta"):
+    for head in ("keputusan", "fakta"):  # these compute a value only when it is read; a host gets them all
         if isinstance(context[head], Concluded):
             context[head] = {key: context[head][key] for key in columns_of(names[head])}
-    plain = {name: _simplify(value) for name, value in context.items() if name in names}
-    plain["kode_verifikasi"] = ""
+    plain = {name: _simplify(value, spell) for name, value in context.items() if name in names}
+    plain["kode_verifikasi"] = ""  # only a file that we seal has a code
     return plain
 
 
@@ -97,20 +129,20 @@ def _is_evaluation_ahead(view: CaseView) -> bool:
 def _blank_winner(view: CaseView) -> dict[str, Any]:
     """Return the variables of the winner and its reserves for a case that has none."""
     nobody = blank_winner(Filler(Blanks()), view.profile.templates.definitions.prices, "tidak ada pemenang")
-    return {_WINNER: _Nobody(_simplify(nobody)), "cadangan": []}
+    return {_WINNER: _Nobody(_simplify(nobody, _spell_blank)), "cadangan": []}
 
 
-def _simplify(value: Any) -> Any:
+def _simplify(value: Any, spell: _Spelling) -> Any:
     """Return a value with each blank as a false text, such as ``[nama paket ............]``."""
     if isinstance(value, Undecided):
         return NotReached(value.text)
     if isinstance(value, Blank):
-        return Missing(value.text)
+        return spell(value)
     if isinstance(value, PartlyBlank) or (isinstance(value, str) and OPEN in value):
         return MARKED.sub(r"\1", str(value))
     if isinstance(value, Mapping):
-        record = {key: _simplify(part) for key, part in value.items()}
+        record = {key: _simplify(part, spell) for key, part in value.items()}
         return Sparse(record) if isinstance(value, Sparse) else record
     if isinstance(value, list | tuple):
-        return [_simplify(item) for item in value]
+        return [_simplify(item, spell) for item in value]
     return value

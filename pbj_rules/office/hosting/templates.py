@@ -12,13 +12,13 @@ from pbj_rules.documents.papers.rendering import make_loader
 from pbj_rules.documents.templates.case_template import CaseTemplate, PaperTemplate
 from pbj_rules.errors import refuse_argument
 from pbj_rules.office.case_view import CaseView
-from pbj_rules.office.hosting.contexts import build_paper_context
+from pbj_rules.office.hosting.contexts import DistinctBlank, build_paper_context
 
 
 def open_paper_template(view: CaseView, name: str) -> CaseTemplate:
     """Return the template of a paper with the variables of its draft. Raises InputError."""
     paper = view.papers.select([name])[0]
-    context = build_paper_context(view, name)
+    context = build_paper_context(view, name, DistinctBlank.of)
     if context.get(REWORDINGS):
         text = "Peringatan: `template` tidak menerapkan `isian.%s.%s`; naskah dengan kata-kata itu dibuat oleh `render`"
         logging.getLogger("pbj_rules").warning(text, paper.id, REWORDINGS)

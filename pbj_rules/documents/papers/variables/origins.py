@@ -99,12 +99,12 @@ class VariableOrigins:
         if name == "pemenang" and production is not None:
             for change in list_supplier_changes(self.common, production):
                 amended.append(ValueSource(change.place, change.value, change.value))
-        return memo.get("sumber", self._list_bidders) + terms + assumed + amended
+        return memo.get("sumber", self._trace_bidders) + terms + assumed + amended
 
-    def _list_bidders(self) -> list[ValueSource]:
-        """Return the list of bidders, and each field of a bidder for which the office has a default."""
+    def _trace_bidders(self) -> list[ValueSource]:
+        """Return a source for the list of bidders, and one for each of their fields that has a default."""
         bidders, usual = self.common.case.penyedia, self.common.get_usual("penyedia")
-        sources = [ValueSource("penyedia", bidders, bidders)]
+        sources = [ValueSource("penyedia", stated=bidders, value=bidders)]
         for number, bidder in enumerate(bidders, 1):
             printed = self.common.values["peserta"][number - 1]
             for entry in BIDDERS:

@@ -49,10 +49,11 @@ def find_split_purchases(subject: Subject) -> Iterator[Doubt]:
 
 def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each supplier that was renamed, and may still have another firm's details."""
-    if subject.kept is None or subject.stored is None or not subject.new:
+    transaction, package = subject.kept, subject.stored
+    if transaction is None or package is None or not subject.new:
         return
     from pbj_rules.office.issuing.renamed_suppliers import find_mixed_suppliers
 
     office, viewer = subject.binding.prepared.office, subject.viewer
-    for text in find_mixed_suppliers(office, subject.kept, subject.stored, viewer.scope, viewer.hides).values():
+    for text in find_mixed_suppliers(office, transaction, package, viewer.scope, viewer.hides).values():
         yield Doubt(SUPPLIER, Level.EXPLAIN, text, subject.new_names)
