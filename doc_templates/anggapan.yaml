@@ -25,14 +25,52 @@ kecuali: # pada baris dengan nilai ini, kosong adalah hal biasa dan bukan anggap
 menurut: # isian yang ditetapkan aturan menurut nilai paket, sehingga ikut bersandar pada anggapannya
   isian.kontrak.bentuk: paket.bentuk_kontrak
 
-# Halaman hanya menanyakan usulan yang berupa dugaan. Dalam dua daftar ini, * berarti apa saja.
-dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, seperti halnya hitungan
+# Halaman hanya menandai usulan yang berupa dugaan. Hitungan, `lazim`, `bawaan`, dan yang `dihitung` bukan dugaan.
+# Dalam daftar-daftar di bawah ini, * berarti apa saja.
+bawaan: # berlaku di setiap paket selama tidak diketik lain; halaman penyiapan kantor menampilkannya
+  paket.bentuk_kontrak: Bentuk kontrak adalah yang paling sederhana menurut nilainya.
+  isian.kontrak.bentuk: Selama bentuknya belum ditentukan, naskah menyebutnya “Kontrak”.
+  isian.kontrak.jenis: Kontrak konstruksi adalah kontrak harga satuan; yang lain lumsum.
+  isian.kontrak.cara_bayar: Kontrak tanpa termin dibayar sekaligus.
+  isian.kontrak.uang_muka_persen: Uang muka tidak diberikan.
+  isian.kontrak.pemeliharaan_hari: Hanya konstruksi yang mempunyai masa pemeliharaan, 180 hari.
+  isian.kontrak.retensi_persen: Retensi hanya ditahan bila ada masa pemeliharaan, sebesar yang ditetapkan aturan.
+  isian.kontrak.denda: Denda keterlambatan dihitung dari nilai seluruh kontrak.
+  isian.*.cacat_mutu_bulan: Masa tanggung jawab atas cacat mutu 6 bulan.
+  isian.kontrak.edisi_syarat: Kontrak memakai syarat umum bawaan, kecuali kantor mengganti templatnya.
+  isian.*.cara_pembayaran: Kontrak dibayar langsung (LS), dan kuitansi dari uang persediaan (UP).
+  isian.*.atas_nama: Rekening adalah atas nama penyedia itu sendiri.
+  penyedia.penawaran.harga_terkoreksi: Koreksi aritmetik tidak mengubah harga penawaran.
+  penyedia.penawaran.harga_negosiasi: Tanpa harga negosiasi, harga penawaran berlaku.
+  isian.surat-pesanan.pelaksana: Pesanan katalog dibuat pejabat yang berwenang menurut nilainya.
+
+ditawarkan: # tetap dugaan meskipun berasal dari lazim.yaml, dan tidak wajib dijawab meskipun sebuah tabel `menduga`-nya
+  - penyedia.perorangan
+  - penyedia.pembuktian.dokumen
+  - isian.penetapan-metode.*
+  - isian.*.pukul
+
+dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naskah terdahulu, seperti halnya hitungan
+  - paket.tahun_anggaran
+  - pejabat.* # pangkat dan golongan yang pernah terbit untuk orang yang sama
+  - isian.*.perlakuan_ppn
+  - isian.*.tanggal_faktur
+  - isian.*.tahun_beban
+  - isian.ba-pembayaran.kemajuan
+  - isian.kuitansi.jumlah_pembayaran
+  - isian.perhitungan-denda.diserahkan
+  - isian.hps.batas_akhir
+  - isian.penilaian-katalog.ditelusuri
+  - isian.survei-harga.harga.dilihat
+  - isian.undangan-langsung.pukul_kualifikasi
+  - isian.undangan-langsung.tanggal_negosiasi
+  - isian.sppbj.batas_tanda_tangan
+  - isian.dok-persiapan-pengadaan.isi_bundel*
   - isian.*.ppn
   - isian.*.pph
   - isian.*.pph_persen
   - isian.*.jenis_pph
   - isian.*.pemungut_pajak
-  - isian.ba-pembayaran.tahun_beban
   - isian.tanda-terima-surat.penyerah # menurut baris 1, auditor sendiri yang mengajukan suratnya
   - isian.kontrak.nilai
   - isian.kontrak.selesai # tanggal mulai ditambah masanya
@@ -58,6 +96,43 @@ dihitung: # mengikuti nilai lain menurut tabel pajak atau naskah terdahulu, sepe
   - isian.register-risiko.risiko.probabilitas
   - isian.register-risiko.risiko.tingkat_dampak
   - isian.register-risiko.risiko.pengendalian
+  # Salinan dari isian lain dalam paket yang sama.
+  - isian.*.tempat
+  - isian.adendum-kontrak.volume*
+  - isian.adendum.perubahan*
+  - isian.ba-hasil-langsung.sebab_gagal
+  - isian.ba-klarifikasi-negosiasi.rincian_negosiasi*
+  - isian.ba-pembayaran.kode_rekening_beban
+  - isian.ba-pemeriksaan-bersama.pengukuran*
+  - isian.bast*.hasil_pekerjaan*
+  - isian.bast-akhir.perbaikan.uraian
+  - isian.bast-pembelian.rincian*
+  - isian.bast-pembelian.wakil
+  - isian.bast-swakelola.keluaran
+  - isian.hasil-daftar-hitam.sanksi*
+  - isian.jawaban-sanggah*.alamat_penyanggah
+  - isian.kontrak.barang.satuan
+  - isian.kontrak.barang.uraian
+  - isian.kontrak.lingkup
+  - isian.kuitansi.wakil
+  - isian.nota-pesanan.alamat_penyedia
+  - isian.nota-pesanan.rincian.uraian
+  - isian.nota-pesanan.rincian.volume
+  - isian.pemutusan-kontrak.uraian
+  - isian.pengumuman-tender.uraian_singkat
+  - isian.sk-*.beban_biaya
+  - isian.surat-jaminan.jenis
+  - isian.surat-jaminan.mulai
+  - isian.surat-jaminan.nilai
+  - isian.surat-jaminan.nomor_jaminan
+  - isian.surat-jaminan.penerbit
+  - isian.surat-jaminan.selesai
+  - isian.surat-pesanan.jaminan_*
+  - isian.surat-pesanan.produk.uraian
+  - isian.survei-harga.harga.uraian
+  - isian.undangan-langsung.uraian
+  - isian.usulan-daftar-hitam.*_pemutusan
+  - penyedia.pembuktian.wakil
 
 didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - penyedia.*

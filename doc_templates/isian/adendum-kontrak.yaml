@@ -23,6 +23,10 @@ isian:
       hal: {judul: hal yang berubah, tipe: teks}
       semula: {judul: semula, tipe: paragraf}
       menjadi: {judul: menjadi, tipe: paragraf}
+      mengubah:
+        judul: apa yang diubah baris ini
+        tipe: pilihan
+        pilihan: [nilai kontrak, waktu pelaksanaan, rekening penyedia, wakil penyedia, alamat penyedia, bukan salah satunya]
   volume: # bila tidak diisi dan sebabnya kondisi lapangan: yang berubah pada pemeriksaan bersama
     judul: volume yang berubah
     tipe: daftar
@@ -69,23 +73,25 @@ turunan:
     setiap:
       dari: perubahan
       turunan:
-        menyebut: # nilai dan waktu mempunyai isiannya sendiri
+        dinyatakan:
+          menurut:
+            nilai: mengubah
+            isi: {nilai kontrak: nilai, waktu pelaksanaan: waktu, rekening penyedia: rekening, wakil penyedia: wakil, alamat penyedia: alamat}
+            lain: lain
+        menyebut: # nilai, waktu, dan data penyedia mempunyai isiannya sendiri
           tabel:
             baris:
-              - {bila: {hal: {ada: ya, sama: [nilai, harga, nilai kontrak, harga kontrak, nilai pekerjaan, nilai spk, biaya pekerjaan, total harga]}}, maka: nilai}
+              - {bila: {mengubah: {ada: ya}}, maka: "{dinyatakan}"}
+              - {bila: {hal: {ada: tidak}}, maka: lain}
+              - bila: {hal: [nilai, harga, nilai kontrak, harga kontrak, nilai pekerjaan, nilai spk, biaya pekerjaan, total harga]}
+                maka: nilai
+                menduga: {mengubah: nilai kontrak}
               - bila:
-                  hal:
-                    ada: ya
-                    sama: [waktu, jangka waktu, tanggal selesai, tanggal penyelesaian, waktu penyelesaian, waktu pelaksanaan, masa pelaksanaan,
-                           jangka waktu pelaksanaan, masa kontrak]
+                  hal: [waktu, jangka waktu, tanggal selesai, tanggal penyelesaian, waktu penyelesaian, waktu pelaksanaan, masa pelaksanaan,
+                        jangka waktu pelaksanaan, masa kontrak]
                 maka: waktu
-              - {bila: {hal: {ada: ya, kata: [kode rekening, rekening belanja, PPK, pejabat, pengiriman, jaminan, garansi]}}, maka: lain}
-              - {bila: {hal: {ada: ya, kata: [rekening, rek, norek, bank, tujuan pembayaran]}}, maka: rekening}
-              - {bila: {hal: {ada: ya, kata: [wakil, direktur, direksi, pimpinan, pengurus, kuasa, penandatangan, penanda tangan]}}, maka: wakil}
-              - {bila: {hal: {ada: ya, kata: [alamat, domisili, kedudukan]}}, maka: alamat}
-              - {bila: {menjadi: {ada: ya, kata: [rekening, rek, norek, bank]}}, maka: rekening}
-              - {bila: {sebab: administrasi, justifikasi: {ada: ya, kata: [rekening]}}, maka: rekening}
-              - maka: lain
+                menduga: {mengubah: waktu pelaksanaan}
+              - {maka: belum dinyatakan, menduga: {mengubah: bukan salah satunya}}
   karena_lapangan: {menurut: {nilai: sebab, isi: {kondisi lapangan: 1}, lain: 0}}
   # Yang dipakai pemeriksaan bersama terakhir, kecuali adendum terdahulu sudah memuatnya.
   lapangan_terdahulu: {saring: {dari: sebelumnya.adendum_kontrak, kolom: sebab, sama: [kondisi lapangan]}}

@@ -23,6 +23,7 @@ isian:
       mutu: {judul: mutu, tipe: paragraf, dinilai: true}
       sesuai: {judul: sesuai dengan kontrak, tipe: ya-tidak}
       cacat: {judul: cacat atau kekurangan, tipe: paragraf, dinilai: true, wajib: false}
+      setara: {judul: yang diterima dalam satuan kontrak, tipe: bilangan, dinilai: true} # hanya ditanyakan bila satuannya lain
   batas_perbaikan: {judul: batas waktu perbaikan, tipe: tanggal, wajib: false}
 turunan:
   pemeriksaan_terdahulu:
@@ -43,4 +44,14 @@ turunan:
         kuantitas_kini: {ambil: {dari: senama, kolom: kuantitas, ke: butir_ke}}
         volume_kini: {kalimat: {bunyi: "{kuantitas_kini} {senama.satuan}"}}
         volume_kontrak: {pakai: {yang_ada: [volume_kini, lalu.volume_kontrak, volume_butir]}}
+        satuan_tertulis: {satuan: {dari: volume_diterima}}
+        satuan_dipesan: {satuan: {dari: volume_kontrak}}
+        satuan_acuan: {baris: {isi: [{nama: "{satuan_dipesan}"}]}}
+        sesatuan: {saring: {dari: satuan_acuan, kolom: nama, seperti: satuan_tertulis}} # tanpa membedakan huruf besar dan spasi
+        satuan_lain:
+          tabel:
+            baris:
+              - {bila: {volume_diterima: {ada: ya, sama: ["100%", "100 %"]}}, maka: 0}
+              - {bila: {satuan_tertulis: {bukan: satuan_dipesan}, sesatuan.nama: {ada: tidak}}, maka: 1, menduga: {setara: sebanyak angka yang tertulis}}
+              - maka: 0
   tempat: {cadangan: true, pakai: {yang_ada: [lokasi]}}

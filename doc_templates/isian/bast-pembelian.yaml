@@ -15,6 +15,7 @@ isian:
       uraian: {judul: uraian dan spesifikasi, tipe: paragraf}
       volume: {judul: volume dan satuan, tipe: ukuran}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
+      setara: {judul: jumlahnya dalam satuan pesanan, tipe: bilangan, dinilai: true} # hanya ditanyakan bila satuannya lain
   wakil: {judul: nama penanda tangan dari penyedia, tipe: teks, wajib: false}
 turunan:
   rincian_terdahulu: {gabung: {dari: sebelumnya.bast_pembelian, kolom: rincian}}
@@ -22,7 +23,8 @@ turunan:
     setiap:
       dari: rincian_terdahulu
       turunan:
-        kuantitas: {hitung: {tambah: [1], kali: [volume], desimal: 6}}
+        volume_dinilai: {pakai: {yang_ada: [setara, volume]}}
+        kuantitas: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 6}}
         jumlah: {pakai: {yang_ada: [0]}}
   rincian:
     setiap:
@@ -42,7 +44,18 @@ turunan:
           tabel: {baris: [{bila: {naskah_ke: {di_atas: 1}, volume_pesanan: {ada: ya}, sisa: {ada: ya}, satuan_pesanan: {ada: ya}}, maka: "{sisa} {satuan_pesanan}"}]}
         volume: {pakai: {yang_ada: [volume_sisa, pesanan.volume]}}
         harga_satuan: {judul: harga satuan dalam nota pesanan, pakai: {yang_ada: [pesanan.harga_satuan, senama.harga_satuan]}}
-        hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume]}}
+        satuan_datang: {satuan: {dari: volume}}
+        satuan_acuan: {baris: {isi: [{nama: "{satuan_pesanan}"}]}}
+        sesatuan: {saring: {dari: satuan_acuan, kolom: nama, seperti: satuan_datang}} # tanpa membedakan huruf besar dan spasi
+        volume_dinilai:
+          tabel:
+            baris:
+              - {bila: {setara: {ada: ya}}, maka: "{setara}"}
+              - bila: {satuan_datang: {bukan: satuan_pesanan}, sesatuan.nama: {ada: tidak}}
+                maka: "{volume}"
+                menduga: {setara: sebanyak angka yang tertulis}
+              - maka: "{volume}"
+        hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai]}}
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`
   nilai: {judul: nilai yang diserahterimakan, jumlah: {dari: rincian, kolom: jumlah}}
   nilai_terdahulu: {judul: nilai serah terima sebelumnya, jumlah: {dari: butir_terdahulu, kolom: jumlah}}

@@ -22,7 +22,7 @@ isian:
       jumlah: {judul: jumlah harga (sebelum PPN), tipe: rupiah}
   keuntungan_overhead: {judul: keuntungan dan biaya tidak langsung (sebelum PPN), tipe: rupiah, wajib: false}
   diskon: {judul: diskon sebelum PPN, tipe: rupiah, wajib: false}
-  ppn: {judul: Pajak Pertambahan Nilai, tipe: rupiah}
+  ppn: {judul: Pajak Pertambahan Nilai, tipe: rupiah, utama: true}
   batas_akhir: {judul: batas akhir pemasukan, tipe: tanggal, wajib: false}
 turunan:
   rincian: {setiap: {dari: rincian, turunan: {jumlah: {hitung: {tambah: [harga_satuan], kali: [volume]}}}}}

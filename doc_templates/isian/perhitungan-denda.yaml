@@ -26,7 +26,7 @@ turunan:
         - maka: sementara
   hari_terlambat: {judul: hari terlambat seluruhnya, hari: {dari: harus_selesai, sampai: diserahkan}}
   atas_bagian: # dasarnya ditetapkan kontrak: Lampiran II 6.21 Peraturan LKPP 3/2026
-    tabel: {baris: [{bila: {nilai_bagian: {ada: ya}, kontrak.denda_atas_bagian: 1}, maka: 1}, {maka: 0}]}
+    tabel: {baris: [{bila: {kontrak.denda_atas_bagian: 1, nilai_bagian: {ada: ya}}, maka: 1}, {maka: 0}]}
   sudah_didenda: {hitung: {tambah: [hari_didenda]}}
   hari: {hitung: {tambah: [hari_terlambat], kurang: [sudah_didenda], paling_sedikit: 0}}
   nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}

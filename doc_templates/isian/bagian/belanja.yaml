@@ -86,7 +86,7 @@ turunan:
         - {bila: {dugaan: "-", jenis_paket: barang}, maka: barang biasa}
         - {bila: {dugaan: "-"}, maka: jasa biasa}
         - {bila: {dugaan: sewa kendaraan atau alat, jenis_paket: jasa-lainnya}, maka: "{dugaan}"} # pajaknya seperti jasa biasa
-  # ======== petunjuk lain: hanya menjadi temuan, selama jenisnya tidak diketik
+  # ======== petunjuk lain: hanya untuk pemeriksaan dalam folder aturan dan paket dari rilis 0.6 dan sebelumnya
   petunjuk_rekening:
     tabel:
       baris:
@@ -103,7 +103,7 @@ turunan:
   dugaan_bos:
     tabel:
       baris:
-        - {bila: {sumber_dana: {ada: ya, kata: &bos [BOS, BOSP, BOSDA, BOP, bantuan operasional sekolah, bantuan operasional satuan pendidikan]}}, maka: 1}
+        - {bila: {sumber_dana: {ada: ya, kata: &bos [BOS, BOSP, BOSREG, BOSDA, BOP, bantuan operasional sekolah, bantuan operasional satuan pendidikan]}}, maka: 1}
         - {bila: {nama_paket: {ada: ya, kata: *bos}}, maka: 1}
         - {bila: {kode_rekening: {ada: ya, awalan: [5.1.02.88, 5.1.02.89]}}, maka: 1}
         - maka: 0

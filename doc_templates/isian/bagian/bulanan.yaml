@@ -64,14 +64,56 @@ turunan:
   bulan_utuh: {hitung: {tambah: [banyak_bulan, banyak_bulan], kurang: [1], bagi: [2], desimal: 0, paling_sedikit: 0}} # dibulatkan ke bawah
   pecahan_bulan: {hitung: {tambah: [banyak_bulan], kurang: [bulan_utuh]}}
   hari_ditagih: {hari: {dari: kontrak.mulai, sampai: tanggal}}
-  sebab_tak_rata:
-    judul: sebab nilai setiap bulan tidak sama
+  butir_tak_rata:
     tabel:
       baris:
         - {bila: {berbulan: {ada: ya}, banyak_rutin: {bukan: banyak_butir_bulanan}}, maka: butir yang belum tentu ditagih setiap bulan}
         - {bila: {berbulan: {ada: ya}, pecahan_bulan: {di_atas: 0}}, maka: bulan yang tidak penuh}
         - bila: {berbulan: {ada: ya}, ke: 1, kontrak.masa_hari: {bukan: hari_bulan_penuh, toleransi: 5}, hari_ditagih: {ada: ya, sampai: 24}}
           maka: bulan yang tidak penuh
+
+  # ======== sesudah tagihan yang tidak sebesar satu bulan, atau adendum nilai. Tagihan yang lebih kecil bukan utang: hanya koreksi yang disusulkan.
+  bulan_lalu: {hitung: {tambah: [dibayar_sebelumnya], kali: [banyak_bulan], bagi: [nilai_kontrak], desimal: 0}}
+  nilai_bulan_lalu: {hitung: {tambah: [nilai_kontrak], kali: [bulan_lalu], bagi: [banyak_bulan]}}
+  harga_kini: {hitung: {tambah: [nilai_kontrak], bagi: [banyak_bulan]}}
+  bulan_awal: {hitung: {tambah: [kontrak.masa_awal], kali: [12], bagi: [365], desimal: 0, paling_sedikit: 1}}
+  harga_awal: {hitung: {tambah: [kontrak.nilai_awal], bagi: [bulan_awal]}}
+  harga_terendah: {hitung: {tambah: [harga_awal], paling_banyak: harga_kini}}
+  harga_diubah:
+    tabel:
+      baris:
+        - {bila: {berbulan: {ada: ya}, kontrak.nilai: {bukan: kontrak.nilai_awal}, harga_kini: {bukan: harga_awal, toleransi: 1000}}, maka: 1}
+        - maka: 0
+  harga_sebulan: # adendum tidak menyebut sejak bulan apa harganya berlaku, jadi harga baru dipakai sesudah pernah ditagih
+    tabel:
+      baris:
+        - {bila: {harga_diubah: 1, sebelumnya.ba_pembayaran.bruto: {bukan: harga_kini, toleransi: 1000}}, maka: "{harga_terendah}"}
+        - maka: "{harga_kini}"
+  tagihan_terdahulu:
+    setiap:
+      dari: sebelumnya.ba_pembayaran
+      bila_ada: berbulan
+      turunan:
+        bulan_dicakup: {hitung: {tambah: [bruto], bagi: [harga_sebulan], desimal: 0, paling_sedikit: 1}}
+        harga_dicakup: {hitung: {tambah: [harga_sebulan], kali: [bulan_dicakup]}}
+        lain_sendiri:
+          tabel:
+            baris:
+              - {bila: {koreksi.sebab: {ada: ya}}, maka: 0}
+              - {bila: {bruto: {di_atas: 0, bukan: harga_dicakup, toleransi: 1000}}, maka: 1}
+              - maka: 0
+        dikurangi: {hitung: {tambah: [harga_sebulan], kurang: [bruto], kali: [lain_sendiri], paling_sedikit: 0}}
+  banyak_lain_sendiri: {jumlah: {dari: tagihan_terdahulu, kolom: lain_sendiri}}
+  jumlah_dikurangi: {jumlah: {dari: tagihan_terdahulu, kolom: dikurangi}}
+  tagihan_berselisih:
+    tabel: {baris: [{bila: {berbulan: {ada: ya}, dibayar_sebelumnya: {bukan: nilai_bulan_lalu, toleransi: 1000}}, maka: 1}, {maka: 0}]}
+  tagihan_tak_rata:
+    tabel:
+      baris:
+        - {bila: {berbulan: {ada: ya}, bruto: {ada: tidak}, butir_tak_rata: {ada: tidak}, harga_diubah: 1}, maka: adendum yang mengubah nilainya}
+        - bila: {berbulan: {ada: ya}, bruto: {ada: tidak}, butir_tak_rata: {ada: tidak}, tagihan_berselisih: 1, banyak_lain_sendiri: {ada: ya, di_atas: 0}}
+          maka: tagihan terdahulu yang tidak sebesar satu bulan
+  sebab_tak_rata: {judul: sebab nilai setiap bulan tidak sama, pakai: {yang_ada: [butir_tak_rata, tagihan_tak_rata]}}
   bulan_ditagih:
     tabel:
       baris:
@@ -81,7 +123,15 @@ turunan:
   awal_tagihan: {tabel: {baris: [{bila: {bulan_ke: {ada: ya, bukan: ke}}, maka: 0}, {maka: "{dibayar_sebelumnya}"}]}}
   # Sebanding dengan nilai kontrak, karena harga butirnya mungkin belum termasuk PPN.
   nilai_rutin: {hitung: {tambah: [nilai_kontrak], kali: [jumlah_rutin], bagi: [kontrak.jumlah_barang]}}
-  tagihan_rutin: {hitung: {tambah: [nilai_rutin], kali: [bulan_ditagih], bagi: [banyak_bulan]}}
+  tagihan_butir: {hitung: {tambah: [nilai_rutin], kali: [bulan_ditagih], bagi: [banyak_bulan]}}
+  tagihan_sebulan: {hitung: {tambah: [harga_sebulan], kali: [bulan_ditagih]}}
+  tagihan_sejak_awal: {hitung: {tambah: [tagihan_sebulan], kurang: [jumlah_dikurangi]}}
+  tagihan_rutin:
+    tabel:
+      baris:
+        - {bila: {tagihan_tak_rata: {ada: tidak}}, maka: "{tagihan_butir}"}
+        - {bila: {bulan_ke: {ada: ya, bukan: ke}}, maka: "{tagihan_sejak_awal}"}
+        - maka: "{tagihan_sebulan}"
   prestasi_rutin: {hitung: {tambah: [awal_tagihan, tagihan_rutin], paling_banyak: nilai_kontrak, paling_sedikit: dibayar_sebelumnya}}
   persen_rutin: {hitung: {tambah: [prestasi_rutin], kali: [100], bagi: [nilai_kontrak], desimal: 2}}
   kemajuan_tak_rata:
@@ -89,9 +139,10 @@ turunan:
       baris:
         - {bila: {sebab_tak_rata: {ada: ya}, bruto: {ada: ya}}, maka: "{persen_menurut_bruto}"}
         - {bila: {sebab_tak_rata: {ada: ya}, nilai_rutin: {ada: ya, di_atas: 0}}, maka: "{persen_rutin}"}
+        - {bila: {tagihan_tak_rata: {ada: ya}}, maka: "{persen_rutin}"}
   # Di sini jumlah yang sudah dibayar tidak menunjukkan bulannya.
   bulan_terendah: {tabel: {baris: [{bila: {sebab_tak_rata: {ada: ya}, bulan_ke: {ada: ya}}, maka: "{bulan_ke}"}]}}
-  bulan_tertinggi: {tabel: {baris: [{bila: {sebab_tak_rata: {ada: ya}}, maka: "{ke}"}]}}
+  bulan_tertinggi: {tabel: {baris: [{bila: {butir_tak_rata: {ada: ya}}, maka: "{ke}"}]}}
   bulan_diduga:
     judul: nilai prestasi hanya diduga dari bulannya
     tabel:
@@ -110,12 +161,11 @@ turunan:
         - {bila: {bulan_ke: {ada: ya}, berbulan: {ada: ya}, banyak_bulan: {sampai: bulan_ke}, bruto: {ada: tidak}}, maka: 100}
         - {bila: {bulan_ke: {ada: ya}, kemajuan_tak_rata: {ada: ya}}, maka: "{kemajuan_tak_rata}"}
         - {bila: {bulan_ke: {ada: ya}, banyak_bulan: {di_atas: 0}}, maka: "{persen_bulan_diketik}"}
-  bulan_lalu: {hitung: {tambah: [dibayar_sebelumnya], kali: [banyak_bulan], bagi: [nilai_kontrak], desimal: 0}}
-  nilai_bulan_lalu: {hitung: {tambah: [nilai_kontrak], kali: [bulan_lalu], bagi: [banyak_bulan]}}
   persen_bulan_berikut: {hitung: {tambah: [bulan_lalu, 1], kali: [100], bagi: [banyak_bulan], desimal: 2, paling_banyak: 100}}
   kemajuan_bulan_diusulkan:
     tabel:
       baris:
         - {bila: {kemajuan_tak_rata: {ada: ya}}, maka: "{kemajuan_tak_rata}"}
-        - {bila: {banyak_bulan: {di_atas: 0}, bruto: {ada: ya}}, maka: "{persen_menurut_bruto}"}
+        - {bila: {bulanan: {ada: ya}, bruto: {ada: ya}}, maka: "{persen_menurut_bruto}"}
         - {bila: {banyak_bulan: {di_atas: 0}}, maka: "{persen_bulan_berikut}"}
+        - {bila: {bulanan: {ada: ya}, kontrak.nilai: {bukan: kontrak.nilai_awal}}, maka: "{persen_menurut_bruto}"} # menanyakan `bruto`

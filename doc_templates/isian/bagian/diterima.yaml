@@ -6,11 +6,13 @@ turunan:
       dari: sebelumnya.ba_pemeriksaan_hasil.hasil_periksa
       turunan:
         dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
-        datang: {hitung: {tambah: [1], kali: [volume_diterima], desimal: 12}}
+        volume_dinilai: {pakai: {yang_ada: [setara, volume_diterima]}}
+        datang: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 12}}
         kurang: {hitung: {tambah: [dipesan], kurang: [datang], desimal: 12}}
         tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
-        satuan_datang: {satuan: {dari: volume_diterima}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
+        satuan_tertulis: {satuan: {dari: volume_diterima}}
+        satuan_datang: {tabel: {baris: [{bila: {setara: {ada: ya}}, maka: "{satuan_dipesan}"}, {maka: "{satuan_tertulis}"}]}}
         dalam_kontrak: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
         dikenal: {tabel: {baris: [{bila: {dalam_kontrak.uraian: {ada: ya}}, maka: 1}, {maka: 0}]}}
         tak_ternilai:

@@ -47,7 +47,17 @@ turunan:
         - {bila: {pemungut_pajak: {ada: ya, sama: [bendahara]}}, maka: "{cara_lazim}"}
         - {bila: {pemungut_pajak: {ada: ya}, jumlah_pembayaran: {di_atas: 50000000}}, maka: LS} # di atas batas kuitansi
   pemungut_pajak:
-    tabel: {baris: [{bila: {lewat_katalog: 1, cara_pembayaran: {selain: [LS]}}, maka: lokapasar}, {maka: bendahara}]}
+    tabel:
+      baris:
+        - {bila: {metode: {ada: ya, sama: [e-purchasing]}, cara_pembayaran: {selain: [LS]}}, maka: lokapasar}
+        # Metode pemilihan yang ditulis dengan kata-kata sendiri tidak menyatakan apakah belanjanya lewat lokapasar.
+        - {bila: {lewat_katalog: 1, cara_pembayaran: {selain: [LS]}}, maka: lokapasar, menduga: {pemungut_pajak: lokapasar}}
+        - bila:
+            metode_pemilihan: {ada: ya, selain: [Pengadaan Langsung, Penunjukan Langsung, Tender, Tender Cepat, Seleksi, Swakelola]}
+            cara_pembayaran: {selain: [LS]}
+          maka: bendahara
+          menduga: {pemungut_pajak: bendahara}
+        - maka: bendahara
   oleh_lokapasar: # hanya pada uang persediaan: Pasal 4 ayat (1) huruf e angka 1 butir h PMK 51/2025
     tabel: {baris: [{bila: {pemungut_pajak: lokapasar, cara_pembayaran: {selain: [LS]}}, maka: 1}, {maka: 0}]}
 
@@ -143,7 +153,9 @@ turunan:
   bentuk_penyedia:
     tabel:
       baris:
-        - {bila: {pemenang.perorangan: {ada: tidak}, pemenang.nama: {kata: [PT, CV, Firma, Koperasi, Yayasan, Perum, Perumda]}}, maka: badan}
+        - bila: {pemenang.perorangan: {ada: tidak}, pemenang.nama: {kata: [PT, CV, Firma, Koperasi, Yayasan, Perum, Perumda]}}
+          maka: badan
+          menduga: {pemenang.perorangan: tidak}
         - {bila: {pemenang.perorangan: ya}, maka: perorangan}
         - maka: badan
   status_penyedia: {tabel: {baris: [{bila: {pemenang.status_pph: {ada: ya}}, maka: "{pemenang.status_pph}"}, {maka: tarif umum}]}}

@@ -12,6 +12,7 @@ from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows, spread_over_b
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.issuing.stage_tables import find_table
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import GROUP
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.engine.case.terms import TEAM
@@ -75,8 +76,25 @@ class StageBlanks:
 
     @cached_property
     def asked_first(self) -> dict[str, str]:
-        """The places that the papers ask for even if they are optional, each with its hint."""
-        return {question.place: question.hint for sheet in self.preview.sheets for question in sheet.asked_first}
+        """The places that the papers ask for even if they are optional or filled, each with its hint."""
+        hints = {question.place: question.hint for sheet in self.preview.sheets for question in sheet.asked_first}
+        hints |= dict.fromkeys(self.inherited, "Dari paket terdahulu; periksa")
+        return hints | dict.fromkeys(self.copied, "Disalin dari paket lain; periksa")
+
+    @cached_property
+    def copied(self) -> tuple[str, ...]:
+        """The places of the values from another package that nobody has saved. Saving the form confirms them."""
+        return tuple(dict.fromkeys(place for sheet in self.preview.sheets for place in sheet.copied))
+
+    @cached_property
+    def inherited(self) -> dict[str, str]:
+        """What the papers take from the unit's earlier packages, by place."""
+        return {place: text for sheet in self.preview.sheets for place, text in sheet.inherited.items()}
+
+    @cached_property
+    def unchosen(self) -> tuple[str, ...]:
+        """The guessed places that a person must answer."""
+        return tuple(dict.fromkeys(place for sheet in self.preview.sheets for place in sheet.unchosen))
 
     @cached_property
     def unstated(self) -> tuple[str, ...]:
@@ -102,11 +120,13 @@ class StageBlanks:
             is_typed_for_bidder = place.startswith("penyedia[") and value_at(self.preview.package.stored.file, place)
             if place not in optional and not is_typed_for_bidder:
                 messages[place] = "Masih kosong."
-        for sheet in self.preview.sheets:
-            messages |= dict.fromkeys(sheet.unchosen, "Pilih dahulu.")
+        for place in self.unchosen:
+            entry = entry_of(self.package, place)
+            is_choice = entry is not None and entry.kind in ("pilihan", "ya-tidak")
+            messages[place] = "Pilih dahulu." if is_choice else "Masih kosong."
         return messages | dict.fromkeys(self.unstated, "Pilih lulus atau gugur.")
 
     @property
     def is_open(self) -> bool:
-        """Whether something must still be typed or chosen."""
-        return bool(self.required or self.preview.blanks)
+        """Whether something must still be typed, chosen or saved."""
+        return bool(self.required or self.preview.blanks or self.copied)

@@ -8,7 +8,7 @@ from urllib.parse import parse_qsl, urlencode
 from zlib import crc32
 
 from pbj_rules.app.purchases.form import Form
-from pbj_rules.office.issuing.renamed_suppliers import is_respelled
+from pbj_rules.office.issuing.renamed_suppliers import is_same_name
 from pbj_rules.values.formatting import rangkai
 
 OWNERS: Final = "milik"
@@ -35,7 +35,7 @@ def describe_renames(form: Form, name: str, owners: Mapping[str, str]) -> Iterat
     """Yield a sentence for each earlier shop whose details are still in the form."""
     texts: dict[str, list[str]] = {}
     for place, owner in owners.items():
-        if name and not is_respelled(owner, name):
+        if name and not is_same_name(owner, name):
             texts.setdefault(owner, []).append(f"“{form.get_text(place)}”")
     for owner, typed in texts.items():
         yield f"{rangkai(typed)} diketik untuk “{owner}”. Ganti atau kosongkan bila bukan milik “{name}”"

@@ -174,5 +174,5 @@ def _build_consent(screen: Screen, reasons: Mapping[str, str]) -> Consent:
         confirmed=tuple(by_key),
         reasons=by_key,
         reason=screen.draft.access.reasons.returned,
-        as_program=(UNCHOSEN,) if screen.draft.unsent else (),
+        as_program=(UNCHOSEN,),  # its form requires those values, or shows their proposals in open fields
     )

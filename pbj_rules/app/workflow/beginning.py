@@ -15,6 +15,7 @@ from pbj_rules.app.packages.summaries import save_summary
 from pbj_rules.app.packages.work import EXAMPLE
 from pbj_rules.app.permissions.access import Access, add_reason
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.workflow.copied_places import list_places, mark_copied
 from pbj_rules.app.workflow.copying import like_earlier
 from pbj_rules.app.workflow.known_values import find_only_unit, list_presets, propose_budget
 from pbj_rules.app.workflow.route_papers import add_route_papers
@@ -113,14 +114,16 @@ def new_package(
             file["regulasi"] = law
         if access.separated:  # assigning is an act of its own
             file["paket"].pop("kelompok_kerja", None)
-    file["paket"] = file.get("paket", {}) | {key: value for key, value in told.items() if value not in ("", None)}
+    told = {key: value for key, value in told.items() if value not in ("", None)}
+    copied = [place for place in list_places(file) if place.removeprefix("paket.") not in told]
+    file["paket"] = file.get("paket", {}) | told
     if file["sop"] == next(iter(session.office().engine.sops)):
         file = with_values(file, list_presets(session.office(), file))
         with session.open_access(who, "mengisi") as access:
             unit = file["paket"].get("perangkat_daerah") or find_only_unit(access)
             proposed = propose_budget(access, unit, file["paket"].get("jenis", ""), year or start.year)
         file["paket"] |= {PROPOSED: proposed} | ({"perangkat_daerah": unit} if unit else {})
-    return begin_named(session, who, file, name)
+    return begin_named(session, who, mark_copied(file, copied), name)
 
 
 def begin_named(session: Session, who: str, file: dict[str, Any], name: str) -> Package:

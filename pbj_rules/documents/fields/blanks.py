@@ -8,7 +8,7 @@ path the moment a template prints or tests it, so values that a paper does not u
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, Final
 
 from attrs import frozen
@@ -37,10 +37,14 @@ DOTS: Final = "............"
 
 
 class Blanks:
-    """The blanks of one paper, in the order in which they were met."""
+    """The blanks of one paper, in the order in which they were met.
 
-    def __init__(self) -> None:
+    ``note_guess``: is told the path of a blank that a formula passes over, and the value that it goes by.
+    """
+
+    def __init__(self, note_guess: Callable[[str, str], None] | None = None) -> None:
         self.met: list[Blank] = []
+        self.note_guess = note_guess
 
     def blank(self, path: str, title: str, *, reason: str = "") -> Blank:
         """A blank for ``path``; ``reason`` says what is wrong with a value that was given."""
@@ -66,6 +70,11 @@ class Blank:
 
     def note(self) -> None:
         self._blanks.met.append(self)
+
+    def guess(self, value: str) -> None:
+        """Record that a computation goes on as if this value had been stated here."""
+        if self._blanks.note_guess is not None:
+            self._blanks.note_guess(self.path, value)
 
     def as_operand(self) -> Blank:
         """The same blank within a calculation: it keeps its title, as typing there does not state the result."""

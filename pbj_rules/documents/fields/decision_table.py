@@ -1,6 +1,7 @@
 """The ``tabel`` operation of derived values: the first row whose conditions hold gives the result.
 
 A row that only a missing value leaves open gives that value's blank, so a fact is asked only where it decides.
+A row with ``menduga`` gives its result in spite of a missing value, which the page then asks and programs are told.
 """
 
 from __future__ import annotations
@@ -142,6 +143,7 @@ _RESULT: Final = shapes.Either(
 class TableRow:
     conditions: Mapping[str, Condition] = key(MapOf(_ConditionShape(), NAME.pattern), default={}, name="bila")
     result: Any = key(_RESULT, name="maka")
+    guesses: Mapping[str, str] = key(MapOf(Text(), NAME.pattern), default={}, name="menduga")
 
     @cached_property
     def cells(self) -> Mapping[str, Any]:
@@ -155,6 +157,14 @@ class TableRow:
     def compute_cells(self, known: Values) -> dict[str, Any]:
         """Return the result by column, with the values that its texts name."""
         return {name: cell.value(known) if isinstance(cell, Worded) else cell for name, cell in self._parsed.items()}
+
+    def note_guesses(self, known: Values) -> None:
+        """Record the missing values that its result takes for granted."""
+        for name, value in self.guesses.items():
+            missing = look_up(known, name)
+            # Where the whole record is missing, its blank is asked anyway.
+            if isinstance(missing, Blank) and missing.path.endswith(f".{name.rpartition('.')[2]}"):
+                missing.guess(value)
 
     def test(self, known: Values) -> bool | Blank:
         """Return whether all conditions hold, or the first blank that leaves this open."""
@@ -191,6 +201,7 @@ class DecisionTable(Formula):
         for row in self.lines:
             for name, condition in row.conditions.items():
                 yield from condition.list_uses(name)
+            yield from (Use("menduga", name, "nilai") for name in row.guesses)
             for cell in row.cells.values():
                 yield from (Use("maka", use.name, use.kind) for use in Worded(words=str(cell)).uses())
 
@@ -200,8 +211,13 @@ class DecisionTable(Formula):
             return [{name or "nilai": cell for name, cell in row.items()} for row in rows]
         cells = dict.fromkeys(self.lines[0].cells)
         for row in self.lines:
-            if (outcome := row.test(known)) is not False:
-                cells = row.compute_cells(known) if outcome is True else dict.fromkeys(row.cells, outcome)
+            outcome = row.test(known)
+            if outcome is True:
+                row.note_guesses(known)
+                cells = row.compute_cells(known)
+                break
+            if outcome is not False:
+                cells = dict.fromkeys(row.cells, outcome)
                 break
         return cells.get("", cells)
 

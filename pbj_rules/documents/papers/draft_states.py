@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.names import package_name
 from pbj_rules.documents.papers.graph import VARIABLE, ValueGraph
+from pbj_rules.documents.papers.open_places import list_copied
 from pbj_rules.documents.papers.printed_values import drop_confirmed
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
@@ -78,6 +79,7 @@ class DraftInputs:
             [(one.id, one.number, one.index is None, graph.register.letter(one, None).office) for one in self.papers],
             (case.tanggal, case.paket.get("metode"), list(defaults.find_wordings(case.paket))),
             [one.place for one in find_assumptions("paket", case.paket)],
+            list(list_copied(case)),
             list(graph.variables.common.problems),
             case.timeline and case.timeline.unasked,
         )

@@ -109,7 +109,12 @@ class Node(ABC):
             return self._apply_formula(name)[0]
         computed = track(self._apply_formula, name)
         value, formula = computed.value
-        note_origins(ValueSource(self._locate(name), stated, value, entry, formula, self._derived, computed.origins))
+        is_from_formula = formula is not None and (
+            entry is None or not formula.widens or self._waits_for_formula(entry)
+        )
+        usual = "" if is_from_formula else self._find_usual_origin(name)
+        place = self._locate(name)
+        note_origins(ValueSource(place, stated, value, entry, formula, self._derived, computed.origins, usual))
         if name in _list_assuming(self.paper):
             note_origins(*self._find_assumptions(name, stated, value))
         return value
@@ -128,8 +133,12 @@ class Node(ABC):
         value = self._fill(name)
         if name in self.entries:
             stated = self._find_stated(name).get(name)
-            note_origins(ValueSource(self._locate(name), stated, value, self.entries[name]))
+            usual = self._find_usual_origin(name)
+            note_origins(ValueSource(self._locate(name), stated, value, self.entries[name], usual=usual))
         return value
+
+    def _find_usual_origin(self, name: str) -> str:
+        return self.variables.common.find_usual_origin(self.paper, name) if name in self.usual else ""
 
     @use_own_arithmetic
     def _apply_formula(self, name: str) -> tuple[Any, Derived | None]:

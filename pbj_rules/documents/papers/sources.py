@@ -23,6 +23,8 @@ from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.runtime.resources import templates_directory
 from pbj_rules.runtime.tracking import note_origins
 
+OFFICE: Final = "kantor"
+SHIPPED: Final = "bawaan"
 _ASSUMED: Final = (".penawaran.gugur", ".penawaran.tahap_gugur", ".penawaran.dievaluasi", ".pembuktian.wakil")
 
 
@@ -36,6 +38,7 @@ class ValueSource:
         entry: Its declaration; None for a value that is never proposed.
         formula: The one of ``formulas`` that gave the value, or its missing cells.
         inputs: The origins of what it was computed from.
+        usual: `OFFICE` or `SHIPPED` if that `lazim` supplies what is not stated; else empty.
     """
 
     place: str
@@ -45,6 +48,7 @@ class ValueSource:
     formula: Derived | None = None
     formulas: Sequence[Derived] = ()
     inputs: Collection[ValueSource] = ()
+    usual: str = ""
 
     @property
     def known(self) -> Any:
@@ -89,6 +93,17 @@ class Assumption(ValueSource):
     @property
     def proposals(self) -> Mapping[str, Any]:
         return {self.place: self.value}
+
+
+class Guess(Assumption):
+    """A missing value that a table's row passed over with `menduga`. ``value`` is what the row goes by."""
+
+    __slots__ = ()
+
+
+def note_guess(place: str, value: str) -> None:
+    """Make the running computation rest on a guess."""
+    note_origins(Guess(place, None, value))
 
 
 class MarkingRecord(dict[str, Any]):
@@ -143,13 +158,23 @@ def list_proposals(sources: Iterable[ValueSource]) -> dict[str, Any]:
 
 
 def find_computed(sources: Iterable[ValueSource]) -> frozenset[str]:
-    """Return the places of the proposals that are no guess of their own, because they follow from other values."""
-    found: set[str] = set()
+    """Return the places of the proposals that are no guess: they follow from other values, or are a default."""
+    settled: set[str] = set()
+    guessed: set[str] = set()
     for source in sources:
-        if source.proposals:
-            is_exact = source.formula is not None and _is_exact(source.formula, source.formulas)
-            found.update(place for place in source.proposals if is_exact or is_listed(place, "dihitung"))
-    return frozenset(found)
+        if isinstance(source, Guess):
+            guessed.add(source.place)
+        elif source.proposals:
+            settled.update(place for place in source.proposals if _is_settled(source, place))
+    return frozenset(settled - guessed)
+
+
+def _is_settled(source: ValueSource, place: str) -> bool:
+    if source.formula is not None and _is_exact(source.formula, source.formulas):
+        return True
+    if source.usual and not isinstance(source.proposals[place], PlannedValue):
+        return source.usual == OFFICE or not is_listed(place, "ditawarkan")
+    return is_listed(place, "dihitung") or is_listed(place, "bawaan")
 
 
 def is_listed(place: str, section: str) -> bool:
@@ -161,6 +186,13 @@ def is_listed(place: str, section: str) -> bool:
 def _load_patterns(section: str) -> re.Pattern[str]:
     patterns = read_file(templates_directory() / "anggapan.yaml", cached=True).value[section].plain()
     return re.compile("|".join(map(fnmatch.translate, patterns)))
+
+
+def load_defaults() -> Mapping[str, str]:
+    """Return what holds in every package until something else is typed, in words, by the pattern of its place."""
+    file = read_file(templates_directory() / "anggapan.yaml", cached=True)
+    defaults: Mapping[str, str] = file.value["bawaan"].plain()
+    return defaults
 
 
 def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:

@@ -30,6 +30,7 @@ __all__ = [
     "BIDDER",
     "BLACKLISTED",
     "COLLECTIONS",
+    "COPIED",
     "LATER_FIELDS",
     "LINE",
     "MAX_AMOUNT",
@@ -110,6 +111,8 @@ _BUDGET: Final = {
     "kode_rekening": Field(Text(), False, "kode rekening"),
 }
 PROPOSED: Final = "usulan"  # the package's own `lazim`: papers print it as a proposal, and rules never read it
+COPIED: Final = "disalin"  # under `PROPOSED`
+_COPIED_PLACES: Final = Field(TupleOf(Text()), False, "tempat yang nilainya disalin dari paket lain dan belum disimpan")
 _GUESSED_BUDGET: Final = Field(AMOUNT, False, "pagu yang hanya mengikuti pesanannya")
 _REMEMBERED: Final = Field(MapOf(OFFICIAL), False, "data pejabat dari paket terdahulu, selama profil belum memuatnya")
 # A title also names the blank that a draft leaves where the value is missing.
@@ -134,7 +137,7 @@ PACKAGE: Final = Given(
         "konsultansi_konstruksi": Field(Flag(), False, "jasa konsultansi konstruksi"),
         "tahun_jamak": Field(Flag(), False, "kontrak tahun jamak"),
         PROPOSED: Field(
-            Given({**_BUDGET, "pagu": _GUESSED_BUDGET, "pejabat": _REMEMBERED}),
+            Given({**_BUDGET, "pagu": _GUESSED_BUDGET, "pejabat": _REMEMBERED, COPIED: _COPIED_PLACES}),
             False,
             "yang diusulkan selama tidak diketik",
         ),

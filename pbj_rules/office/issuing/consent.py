@@ -23,9 +23,8 @@ class Caller(Enum):
 
 
 class Demand(Enum):
-    """What lifts a doubt. Unless it is ignored, the issued papers carry it as a warning."""
+    """What lifts a doubt. The issued papers carry it as a warning."""
 
-    IGNORE = auto()  # it concerns only a person
     NOTHING = auto()
     TICK = auto()
     REASON = auto()
@@ -38,7 +37,7 @@ DEMANDS: Final = {
     Level.EXPLAIN: {Caller.PERSON: Demand.REASON, Caller.PROGRAM: Demand.NOTHING, Caller.LIBRARY: Demand.NOTHING},
     Level.JUSTIFY: {Caller.PERSON: Demand.REASON, Caller.PROGRAM: Demand.REASON, Caller.LIBRARY: Demand.NOTHING},
     Level.FIX: {Caller.PERSON: Demand.CHANGE, Caller.PROGRAM: Demand.NOTHING, Caller.LIBRARY: Demand.NOTHING},
-    Level.CHOOSE: {Caller.PERSON: Demand.CHANGE, Caller.PROGRAM: Demand.IGNORE, Caller.LIBRARY: Demand.IGNORE},
+    Level.CHOOSE: {Caller.PERSON: Demand.CHANGE, Caller.PROGRAM: Demand.NOTHING, Caller.LIBRARY: Demand.NOTHING},
 }
 
 
@@ -63,7 +62,8 @@ class Consent:
 
     def get_demand(self, doubt: Doubt) -> Demand:
         """Return what a doubt asks of this caller."""
-        caller = Caller.PERSON if doubt.kind in self.as_person else self.caller
+        is_asked_as_person = doubt.kind in self.as_person and not doubt.spares_programs
+        caller = Caller.PERSON if is_asked_as_person else self.caller
         return DEMANDS[doubt.level][Caller.PROGRAM if doubt.kind in self.as_program else caller]
 
     def list_unexplained(self, doubts: Iterable[Doubt]) -> list[Problem]:

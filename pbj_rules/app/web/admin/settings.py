@@ -17,6 +17,7 @@ from pbj_rules.app.web.rendering import page
 from pbj_rules.documents.fields.declared import MEMBERS, OFFICIALS
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.profile import MAX_LOGO_BYTES
+from pbj_rules.documents.papers.sources import load_defaults
 from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.engine.case.terms import TEAM, Post, list_people
 from pbj_rules.errors import InputError, Refusal
@@ -259,6 +260,7 @@ def _render(request: Request, name: str, form: _Form, status: int = 200, **shown
         "hukum": desk.laws.list_choices(),
         "sebutan": desk.office().templates.fields.roles,
         "upaya": list_upkeep(desk.office(), desk.now().date()) if name == "kantor" else (),
+        "bawaan_paket": load_defaults().values(),
         "jabatan": Post.parse,
         "tersimpan": "tersimpan" in request.query_params,
     }

@@ -75,7 +75,8 @@ class VariableOrigins:
         """Return the field of the package behind a variable, as stated and as printed."""
         entry = self._package_entries[name]
         stated = self.common.case.paket.get(entry.name)
-        return ValueSource(f"paket.{entry.name}", stated, self.common.values[name], entry)
+        usual = self.common.find_usual_origin("paket", entry.name)
+        return ValueSource(f"paket.{entry.name}", stated, self.common.values[name], entry, usual=usual)
 
     def _list_followed(self, name: str) -> Iterator[ValueSource]:
         """Yield the typed entries of papers by which the office's default for an untyped package field is worded."""
@@ -110,9 +111,9 @@ class VariableOrigins:
             for entry in BIDDERS:
                 if entry.name in usual:
                     value = _select_usual_parts(printed[entry.name], usual[entry.name])
-                    sources.append(
-                        ValueSource(f"penyedia[{number}].{entry.name}", bidder.get(entry.name), value, entry)
-                    )
+                    place = f"penyedia[{number}].{entry.name}"
+                    origin = self.common.find_usual_origin("penyedia", entry.name)
+                    sources.append(ValueSource(place, bidder.get(entry.name), value, entry, usual=origin))
         return sources
 
     def _list_ranking_assumptions(self, name: str) -> list[ValueSource]:

@@ -21,6 +21,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     dates.find_odd_dates,
     unstated.find_unstated_results,
     unstated.find_unchosen_values,
+    unstated.find_copied_values,
     dates.find_backdated_papers,
     corrections.find_replaced_terms,
     findings.find_open_findings,

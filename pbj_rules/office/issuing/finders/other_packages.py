@@ -52,8 +52,10 @@ def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
     transaction, package = subject.kept, subject.stored
     if transaction is None or package is None or not subject.new:
         return
-    from pbj_rules.office.issuing.renamed_suppliers import find_mixed_suppliers
+    from pbj_rules.office.issuing.renamed_suppliers import find_renames
 
     office, viewer = subject.binding.prepared.office, subject.viewer
-    for text in find_mixed_suppliers(office, transaction, package, viewer.scope, viewer.hides).values():
-        yield Doubt(SUPPLIER, Level.EXPLAIN, text, subject.new_names)
+    for place, rename in find_renames(office, transaction, package, viewer.scope, viewer.hides).items():
+        level = Level.CONFIRM if rename.may_be_slip else Level.EXPLAIN
+        places = (f"{place}.npwp",)
+        yield Doubt(SUPPLIER, level, rename.question, subject.new_names, "", places, spares_programs=rename.may_be_slip)

@@ -3,15 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Final
 
 from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.papers.open_places import select_copied
+from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.issuing.doubts import (
+    COPIED,
     UNCHOSEN,
     UNSTATED,
     Doubt,
     Level,
     Subject,
 )
+
+_CHOICES: Final = ("pilihan", "ya-tidak")
+_MOST_NAMED: Final = 12  # in the sentence; a warning's `tempat` has them all
 
 
 def find_unstated_results(subject: Subject) -> Iterator[Doubt]:
@@ -23,9 +31,39 @@ def find_unstated_results(subject: Subject) -> Iterator[Doubt]:
 
 
 def find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each value that the definitions want chosen, and that is only proposed."""
-    for place in subject.templates.definitions.papers.chosen:
-        names = tuple(paper.name for paper in subject.new if place in paper.proposed)
+    """Yield a doubt for each value that a person must answer, and that is only guessed."""
+    papers_by_place: dict[str, list[str]] = {}
+    for paper in subject.new:
+        for place in paper.unchosen:
+            papers_by_place.setdefault(place, []).append(paper.name)
+    for place, names in papers_by_place.items():
         entry = find_entry(subject.templates.fields, place)
-        if names and entry is not None:
-            yield Doubt(UNCHOSEN, Level.CHOOSE, f"Pilih dahulu {entry.title}", names)
+        if entry is None:
+            continue
+        warning = f"Naskah ini hanya menduga {entry.title}; isi `{place}`"
+        if is_closed(subject.binding, place):
+            text = f"Naskah ini hanya menduga {entry.title}, yang tidak disebut dalam naskah yang sudah terbit"
+            yield Doubt(UNCHOSEN, Level.CONFIRM, text, tuple(names), places=(place,), warning=warning)
+        else:
+            text = f"{'Pilih' if entry.kind in _CHOICES else 'Isi'} dahulu {entry.title}"
+            yield Doubt(UNCHOSEN, Level.CHOOSE, text, tuple(names), places=(place,), warning=warning)
+
+
+def is_closed(binding: Binding, place: str) -> bool:
+    """Return whether a place belongs to an issued paper, so that nobody should be made to type there."""
+    owner = find_paper(place)
+    return owner is not None and owner in binding.in_force and not binding.is_begun(owner)
+
+
+def find_copied_values(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each paper with values of another package that nobody has saved."""
+    for paper in subject.new:
+        places = tuple(select_copied(subject.binding.prepared.typed, paper.proposed))
+        if not places:
+            continue
+        named = ", ".join(f"`{place}`" for place in places[:_MOST_NAMED])
+        if len(places) > _MOST_NAMED:
+            named += f", dan {len(places) - _MOST_NAMED} lainnya"
+        warning = f"Nilai ini disalin dari paket lain dan belum diperiksa: {named}; isi lagi untuk memastikannya"
+        text = "Periksa dan simpan dahulu nilai yang disalin dari paket lain"
+        yield Doubt(COPIED, Level.CHOOSE, text, (paper.name,), places=places, warning=warning)

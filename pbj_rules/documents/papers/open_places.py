@@ -1,0 +1,55 @@
+"""The places of a paper that a person must look at before it is issued: unchosen ones, and those of another package."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Sequence
+from typing import Any, Final
+
+from pbj_rules.documents.papers.printed_values import index_place, read_place
+from pbj_rules.documents.papers.sources import OFFICE, Guess, ValueSource, is_listed
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import COPIED, PROPOSED
+from pbj_rules.inputs.places import strip_indexes
+
+_STEP: Final = re.compile(r"[.\[]|$")
+
+
+def list_copied(case: Case) -> Sequence[str]:
+    """Return the places whose values came from another package, and that nobody has saved since."""
+    places: Sequence[str] = (case.paket.get(PROPOSED) or {}).get(COPIED, ())
+    return places
+
+
+def select_copied(case: Case, places: Iterable[str]) -> list[str]:
+    """Return those of some places that are copied."""
+    copied = set(map(index_place, list_copied(case)))
+    return [place for place in places if index_place(place) in copied] if copied else []
+
+
+def find_copied(case: Case, sources: Iterable[ValueSource]) -> dict[str, Any]:
+    """Return the copied values that a computation read, by place. Reading a table reads all its cells."""
+    copied = list_copied(case)
+    if not copied:
+        return {}
+    read = {index_place(source.place): source.place for source in sources}
+    found = {}
+    for place in map(index_place, copied):
+        owners = (place[: step.start()] for step in _STEP.finditer(place))
+        owner = next((owner for owner in owners if owner in read), None)
+        if owner is not None and (value := read_place(case, place)) is not None:
+            found[read[owner] + place.removeprefix(owner)] = value
+    return found
+
+
+def list_unchosen(sources: Iterable[ValueSource], proposals: Collection[str], chosen: Collection[str]) -> list[str]:
+    """Return the places among ``proposals`` that a person must answer. ``chosen``: `dipilih_petugas`."""
+    places: dict[str, None] = {}
+    for source in sources:
+        if isinstance(source, Guess):
+            is_asked = not is_listed(source.place, "ditawarkan")
+        else:
+            is_asked = strip_indexes(source.place) in chosen and source.usual != OFFICE and bool(source.proposals)
+        if is_asked and source.place in proposals:
+            places[source.place] = None
+    return list(places)
