@@ -54,3 +54,4 @@ isian:
   bast: {nomor: 027/42/BAST/2026, tanggal: 2026-11-03}
   penyerahan-ke-pa: {nomor: 027/42/PENYERAHAN/2026, tanggal: 2026-11-04}
   ba-pembayaran: {nomor: 027/42/BAP/2026, tanggal: 2026-11-05, tagihan: 42/CK/2026 tanggal 4 November 2026, pemungut_pajak: bendahara}
+  belanja: {jenis: barang biasa}

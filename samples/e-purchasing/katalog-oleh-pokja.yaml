@@ -7,3 +7,4 @@ paket: {jenis: barang, metode: e-purchasing, pagu: 900000000}
 fakta: {katalog_elektronik: tersedia, katalog_disepakati: ya}
 isian:
   surat-pesanan: {pelaksana: pokja, cara_pembelian: mini kompetisi}
+  belanja: {jenis: barang biasa}

@@ -45,6 +45,7 @@ penyedia:
     email: cv.tiga.puluh@contoh.example
     wakil: {nama: Nama Wakil Tiga Puluh, jabatan: Direktur}
     penawaran: {nomor: 12/CTP/IV/2020, tanggal: 2020-04-16, harga: 2768700000, peringkat: 1}
+    pkp: true
 
 fakta:
   hasil_disetujui: ya
@@ -95,6 +96,7 @@ isian:
     rekening: {bank: Bank Contoh Cabang Paringin, nomor: "0000000303"}
     jaminan:
       - {jenis: pelaksanaan, penerbit: PT Penjaminan Contoh, nomor: JP-0000303, nilai: 138435000, mulai: 2020-06-08, selesai: 2020-10-21}
+    termin_terakhir: prestasi pekerjaan
 
   spmk: {nomor: 620/51/PPK-DPUPR/VI/2020, tanggal: 2020-06-10}
 
@@ -139,3 +141,4 @@ isian:
       uraian: Ketiga masa uji coba berakhir tanpa kemajuan yang disepakati, dan pekerjaan terhenti sejak 20 Agustus 2020
     - {nomor: 620/97/PPK-DPUPR/IX/2020, tanggal: 2020-09-15, prestasi: 20}
   usulan-daftar-hitam: {nomor: 620/99/PPK-DPUPR/IX/2020, tanggal: 2020-09-17}
+  belanja: {jenis: pekerjaan konstruksi}

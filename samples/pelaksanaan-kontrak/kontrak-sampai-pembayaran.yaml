@@ -46,6 +46,7 @@ penyedia:
     email: cv.dua.puluh@contoh.example
     wakil: {nama: Nama Wakil Dua Puluh, jabatan: Direktur}
     penawaran: {nomor: 21/CDP/IV/2020, tanggal: 2020-04-16, harga: 396000000, peringkat: 1}
+    pkp: true
 
 fakta:
   hasil_disetujui: ya
@@ -101,6 +102,8 @@ isian:
     jaminan:
       - {jenis: pelaksanaan, penerbit: PT Penjaminan Contoh, nomor: JP-0000202, nilai: 19800000, mulai: 2020-06-02, selesai: 2020-09-14}
       - {jenis: uang muka, penerbit: PT Penjaminan Contoh, nomor: JUM-0000202, nilai: 79200000, mulai: 2020-06-08, selesai: 2020-09-14}
+    termin_terakhir: prestasi pekerjaan
+    denda_dari: nilai seluruh kontrak
 
   spmk: {nomor: 600/151/PPK-Dinkes/VI/2020, tanggal: 2020-06-03}
   surat-jaminan:
@@ -166,3 +169,4 @@ isian:
     tempat: Kantor Dinas Kesehatan
     hasil_tahap:
       - {uraian: Pemilihan penyedia sampai serah terima, hasil: Dokumen lengkap dan sesuai}
+  belanja: {jenis: jasa biasa}

@@ -42,6 +42,7 @@ penyedia:
     email: cv.dua.satu@contoh.example
     wakil: {nama: Nama Wakil Dua Satu, jabatan: Direktur}
     penawaran: {nomor: 09/CDS/VII/2020, tanggal: 2020-07-03, harga: 148500000, peringkat: 1}
+    pkp: true
 
 fakta:
   hasil_disetujui: ya
@@ -92,3 +93,4 @@ isian:
     tempat: Kantor Dinas Kesehatan
     hasil_tahap:
       - {uraian: Pelaksanaan kontrak dan serah terima, hasil: Dokumen lengkap dan sesuai}
+  belanja: {jenis: barang biasa}

@@ -46,3 +46,4 @@ isian:
     rincian: [{harga_satuan: 2220000}]
   bast-pembelian: {nomor: 027/1/BAST-PEMBELIAN/2026, tanggal: 2026-10-12}
   kuitansi: {nomor: 027/1/KUITANSI/2026, tanggal: 2026-10-13, rekening: Bank Contoh 000-00-00021}
+  belanja: {jenis: barang biasa}

@@ -59,3 +59,5 @@ isian:
   ba-pembayaran: {tagihan: 15/TAG/2026}
   survei-harga: {harga: [{sumber: Toko Contoh Satu, harga: 134000000}, {sumber: Toko Contoh Dua, harga: 131000000}]}
   sk-pejabat-pengadaan: {tanggal: 2026-01-05, sertifikat: CONTOH-0000104}
+  belanja: {jenis: barang biasa}
+  bast: {tanggal: 2026-11-13}

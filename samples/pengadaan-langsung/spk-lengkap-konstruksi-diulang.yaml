@@ -79,4 +79,5 @@ isian:
         mutu: Sesuai dengan spesifikasi
         sesuai: ya
   ba-pembayaran: {tagihan: 15/TAG/2026}
-  bast-pertama: {tempat: Puskesmas Contoh, cacat_kecil: [], cara_retensi: retensi 5% ditahan}
+  bast-pertama: {tempat: Puskesmas Contoh, cacat_kecil: [], cara_retensi: retensi 5% ditahan, tanggal: 2026-11-20}
+  belanja: {jenis: pekerjaan konstruksi}

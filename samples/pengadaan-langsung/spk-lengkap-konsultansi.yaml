@@ -58,3 +58,5 @@ isian:
         mutu: Sesuai dengan spesifikasi
         sesuai: ya
   ba-pembayaran: {tagihan: 15/TAG/2026}
+  belanja: {jenis: jasa biasa}
+  bast: {tanggal: 2026-11-13}

@@ -71,3 +71,5 @@ isian:
     keadaan: Alat laboratorium yang terpasang hanya bekerja dengan modul berpaten, yang hanya dibuat pemegang patennya.
     bukti: Sertifikat paten Nomor CONTOH-0001
   bapp: {waktu: "09.00 WITA", tanya_jawab: []}
+  belanja: {jenis: barang biasa}
+  bast: {tanggal: 2026-11-13}

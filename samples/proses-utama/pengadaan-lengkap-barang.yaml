@@ -92,6 +92,7 @@ penyedia:
       harga: 2290000000
       harga_terkoreksi: 2295000000
       peringkat: 1
+    pkp: true
   - nama: PT Contoh Tujuh
     npwp: "00.777.888.9-735.000"
     nib: "0000000000077"
@@ -574,3 +575,4 @@ isian:
     nilai_kinerja: "2,70"
     kategori: Baik
     catatan: Ventilator transpor pada satu unit diganti sebelum serah terima.
+  belanja: {jenis: barang biasa}

@@ -58,6 +58,7 @@ penyedia:
     email: cv.tiga.puluh@contoh.example
     wakil: {nama: Nama Wakil Tiga Puluh, jabatan: Direktur}
     penawaran: {nomor: 12/CTP/IV/2020, tanggal: 2020-04-14, harga: 2768700000, peringkat: 1}
+    pkp: true
   - nama: CV Contoh Tiga Satu
     npwp: "00.313.404.5-735.000"
     nib: "0000000000313"
@@ -288,6 +289,8 @@ isian:
     rekening: {bank: Bank Contoh Cabang Paringin, nomor: "0000000303"}
     jaminan:
       - {jenis: pelaksanaan, penerbit: PT Penjaminan Contoh, nomor: JP-0000303, nilai: 138435000, mulai: 2020-06-08, selesai: 2020-10-21}
+    termin_terakhir: prestasi pekerjaan
+    denda_dari: nilai seluruh kontrak
 
   spmk: {nomor: 620/51/PPK-DPUPR/VI/2020, tanggal: 2020-06-10}
 
@@ -416,3 +419,4 @@ isian:
     tempat: lokasi pekerjaan
     permohonan: 17/CTP/IV/2021 tanggal 14 April 2021
     perbaikan: [{selesai: ya}, {selesai: ya}]
+  belanja: {jenis: pekerjaan konstruksi}

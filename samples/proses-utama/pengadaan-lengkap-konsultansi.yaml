@@ -84,6 +84,7 @@ penyedia:
       nilai_teknis: "88,40"
       nilai_akhir: "90,31"
       peringkat: 1
+    pkp: true
   - nama: PT Contoh Dua Konsultan
     npwp: "00.222.333.4-735.000"
     nib: "0000000000022"
@@ -611,3 +612,4 @@ isian:
       - uraian: Gambar rinci dan rencana anggaran biaya
         volume: 1 paket
         keterangan: Beserta berkas digitalnya
+  belanja: {jenis: jasa biasa}

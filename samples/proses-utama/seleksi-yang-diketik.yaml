@@ -26,6 +26,7 @@ penyedia:
     kualifikasi: {lulus: ya, nilai: "91,50"}
     pembuktian: {sesuai: ya}
     penawaran: {nomor: 011/PEN/CSK/VII/2020, tanggal: 2020-07-24, harga: 11180000000, harga_negosiasi: 11100000000, nilai_teknis: "88,40"}
+    pkp: true
   - nama: PT Contoh Dua Konsultan
     npwp: "00.222.333.4-735.000"
     alamat: Jalan Contoh Nomor 12, Banjarbaru
@@ -156,4 +157,5 @@ isian:
     dokumen_diperiksa: [{ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}]
   ba-periksa-administratif:
     hasil_tahap: [{hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}]
-  bast: {hasil_pekerjaan: [{}, {keterangan: Beserta berkas digitalnya}]}
+  bast: {hasil_pekerjaan: [{}, {keterangan: Beserta berkas digitalnya}], tanggal: 2020-12-02}
+  belanja: {jenis: jasa biasa}

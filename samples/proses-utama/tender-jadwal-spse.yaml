@@ -26,6 +26,7 @@ penyedia:
     alamat: Jalan Contoh Nomor 51, Paringin
     wakil: {nama: Nama Wakil Meranti, jabatan: Direktur}
     penawaran: {nomor: 31/PNW/IX/2026, tanggal: 2026-09-14, harga: 832500000, memenuhi: ya}
+    pkp: true
   - nama: PT Contoh Ulin
     npwp: "00.421.222.4-735.000"
     alamat: Jalan Contoh Nomor 52, Paringin
@@ -98,3 +99,4 @@ isian:
     barang: [{spesifikasi: 1.500 cc dengan tandu dan tabung oksigen, harga_satuan: 416250000}]
   pakta-integritas: {}
   ba-pembukaan-penawaran: {}
+  belanja: {jenis: barang biasa}

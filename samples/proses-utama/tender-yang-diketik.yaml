@@ -25,6 +25,7 @@ penyedia:
     alamat: Jalan Contoh Nomor 16, Banjarmasin
     wakil: {nama: Nama Wakil Enam, jabatan: Direktur Utama}
     penawaran: {nomor: 612/PCE/2020, tanggal: 2020-07-30, harga: 2290000000, harga_terkoreksi: 2295000000, memenuhi: ya}
+    pkp: true
   - nama: PT Contoh Tujuh
     npwp: "00.777.888.9-735.000"
     alamat: Jalan Contoh Nomor 17, Banjarbaru
@@ -144,7 +145,7 @@ isian:
       - {ada: ya, sesuai: ya, catatan: Termasuk berita acara pemeriksaan pertama}
   ba-periksa-administratif:
     hasil_tahap: [{hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}]
-  bast: {masa_pemeliharaan: garansi pabrik selama 24 bulan sejak serah terima}
+  bast: {masa_pemeliharaan: garansi pabrik selama 24 bulan sejak serah terima, tanggal: 2020-12-08}
   # Naskah pelengkap, yang tidak disebut baris mana pun.
   pakta-integritas: [{}, {}]
   daftar-hadir:
@@ -174,3 +175,4 @@ isian:
       - {skor: "3"}
     kategori: Baik
     catatan: Ventilator transpor pada satu unit diganti sebelum serah terima.
+  belanja: {jenis: barang biasa}

@@ -29,6 +29,7 @@ penyedia:
     wakil: {nama: Nama Wakil Enam, jabatan: Direktur Utama}
     penawaran: {nomor: 612/PCE/2026, tanggal: 2026-10-22, harga: 510600000}
     pembuktian: {wakil: Nama Wakil Enam, sesuai: ya}
+    pkp: true
 
 fakta:
   katalog_elektronik: tidak-tersedia
@@ -75,3 +76,5 @@ isian:
     permohonan_tanggal: 2026-11-19
     hasil_periksa: [{volume_diterima: 4 unit, mutu: Sesuai dengan spesifikasi, sesuai: ya}]
   ba-pembayaran: {tagihan: 651/PCE/2026}
+  belanja: {jenis: barang biasa}
+  bast: {tanggal: 2026-11-19}

@@ -3,14 +3,20 @@
 from __future__ import annotations
 
 from os import PathLike
+from typing import Final
 
 from attrs import evolve
 
 from pbj_rules.documents.filing.verifying import Verification, verify_paper
-from pbj_rules.documents.verification.by_case import CaseReference
+from pbj_rules.documents.verification.by_case import CaseReference, has_unknown_number
 from pbj_rules.errors import refuse_argument
 from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import RegisteredCase
+
+_NO_RECORD: Final = (
+    "naskah bernomor ini tidak ada dalam rekaman kasusnya; bila baru terbit, "
+    "panggil `prepare` lagi dengan `issued` yang memuat `Paper.record`-nya"
+)
 
 
 def verify_in_office(
@@ -33,4 +39,8 @@ def verify_for_case(case: RegisteredCase, file: str | PathLike[str] | bytes) -> 
     from pbj_rules.office.verification import verify_recorded
 
     unnumbered = evolve(case.build_reference(), register={})  # a number without a record proves nothing
-    return verify_recorded(file, case.records) or verify_paper(file, unnumbered)
+    verdict = verify_recorded(file, case.records) or verify_paper(file, unnumbered)
+    if not any(map(has_unknown_number, verdict.alasan)):
+        return verdict
+    differences = [reason for reason in verdict.alasan if not has_unknown_number(reason)]
+    return evolve(verdict, alasan=(_NO_RECORD, *differences))

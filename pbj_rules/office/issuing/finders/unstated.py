@@ -32,13 +32,16 @@ def find_unstated_results(subject: Subject) -> Iterator[Doubt]:
 
 def find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each value that a person must answer, and that is only guessed."""
+    case = subject.binding.prepared.typed
+    if not case.isian and subject.stored is None:  # it only asks for decisions, and its drafts are empty forms
+        return
     papers_by_place: dict[str, list[str]] = {}
     for paper in subject.new:
         for place in paper.unchosen:
             papers_by_place.setdefault(place, []).append(paper.name)
     for place, names in papers_by_place.items():
         entry = find_entry(subject.templates.fields, place)
-        if entry is None:
+        if entry is None or (place.startswith("penyedia") and not case.penyedia):
             continue
         warning = f"Naskah ini hanya menduga {entry.title}; isi `{place}`"
         if is_closed(subject.binding, place):
