@@ -80,8 +80,7 @@ dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naska
   - isian.ba-pembayaran.persen
   - isian.ba-pemeriksaan-termin.pekerjaan.uraian
   - isian.ba-pemeriksaan-termin.pekerjaan.lalu
-  - isian.ba-pemeriksaan-hasil.hasil_periksa.uraian
-  - isian.ba-pemeriksaan-hasil.hasil_periksa.volume_kontrak
+  - isian.ba-pemeriksaan-hasil.hasil_periksa*
   - isian.bast-akhir.pengembalian
   - isian.laporan-hasil-pemilihan.sanggah*
   - isian.register-risiko.tahap

@@ -27,6 +27,8 @@ isian:
         judul: apa yang diubah baris ini
         tipe: pilihan
         pilihan: [nilai kontrak, waktu pelaksanaan, rekening penyedia, wakil penyedia, alamat penyedia, bukan salah satunya]
+        wajib: false
+        dapat_diduga: true
   volume: # bila tidak diisi dan sebabnya kondisi lapangan: yang berubah pada pemeriksaan bersama
     judul: volume yang berubah
     tipe: daftar

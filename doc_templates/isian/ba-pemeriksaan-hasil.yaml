@@ -23,7 +23,7 @@ isian:
       mutu: {judul: mutu, tipe: paragraf, dinilai: true}
       sesuai: {judul: sesuai dengan kontrak, tipe: ya-tidak}
       cacat: {judul: cacat atau kekurangan, tipe: paragraf, dinilai: true, wajib: false}
-      setara: {judul: yang diterima dalam satuan kontrak, tipe: bilangan, dinilai: true} # hanya ditanyakan bila satuannya lain
+      setara: {judul: yang diterima dalam satuan kontrak, tipe: bilangan, dinilai: true, wajib: false, dapat_diduga: true} # hanya ditanyakan bila satuannya lain
   batas_perbaikan: {judul: batas waktu perbaikan, tipe: tanggal, wajib: false}
 turunan:
   pemeriksaan_terdahulu:

@@ -15,7 +15,7 @@ isian:
       uraian: {judul: uraian dan spesifikasi, tipe: paragraf}
       volume: {judul: volume dan satuan, tipe: ukuran}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
-      setara: {judul: jumlahnya dalam satuan pesanan, tipe: bilangan, dinilai: true} # hanya ditanyakan bila satuannya lain
+      setara: {judul: jumlahnya dalam satuan pesanan, tipe: bilangan, dinilai: true, wajib: false, dapat_diduga: true} # hanya ditanyakan bila satuannya lain
   wakil: {judul: nama penanda tangan dari penyedia, tipe: teks, wajib: false}
 turunan:
   rincian_terdahulu: {gabung: {dari: sebelumnya.bast_pembelian, kolom: rincian}}

@@ -42,7 +42,10 @@ class StageBlanks:
         following = self._list_carried() | self._list_inherited(roots)
         needed = [place for place in roots if place not in following] or blanks
         spread = spread_over_bidders(self.package, needed, asks_results=bool(self.bids), is_decided=not self.unstated)
-        places = list(dict.fromkeys((*self.asked_first, *spread)))
+        first = [
+            place for place in self.asked_first if not place.startswith("penyedia")
+        ]  # a firm's name leads its details
+        places = list(dict.fromkeys((*first, *spread, *self.asked_first)))
         if GROUP in places and self.only_group and TEAM not in self.package.typed.pejabat:
             places = [place for place in places if not place.startswith(f"pejabat.{TEAM}")]  # the group brings them
         return tuple(places[:_MAX_BLANKS])

@@ -46,7 +46,7 @@ class Filler:
         known, record = given or {}, {}
         for entry in entries:
             value = known.get(entry.name)
-            is_missing = value is None and (entry.required or entry.required_if)
+            is_missing = value is None and (entry.required or entry.required_if or entry.is_guessable)
             if is_missing or entry.kind in _CONVERTED or (isinstance(value, str) and not value.isprintable()):
                 due = _apply_condition(entry, known) if entry.required_if else entry
                 value = self.value(due, value, f"{path}.{entry.name}", of=of)
@@ -125,7 +125,7 @@ class Filler:
     def _missing(self, entry: Entry, path: str, of: str) -> Any:
         if entry.kind == "daftar":
             return self.missing_rows(entry.columns, path, entry.title) if entry.required else []
-        if not entry.required:
+        if not entry.required and not entry.is_guessable:
             return None
         return self.blanks.blank(path, f"{entry.title} {of}".strip())
 
