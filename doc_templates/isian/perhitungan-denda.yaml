@@ -25,8 +25,16 @@ turunan:
         - {bila: {sebelumnya.bast.tanggal: {ada: ya}}, maka: serah terima}
         - maka: sementara
   hari_terlambat: {judul: hari terlambat seluruhnya, hari: {dari: harus_selesai, sampai: diserahkan}}
-  atas_bagian: # dasarnya ditetapkan kontrak: Lampiran II 6.21 Peraturan LKPP 3/2026
-    tabel: {baris: [{bila: {kontrak.denda_atas_bagian: 1, nilai_bagian: {ada: ya}}, maka: 1}, {maka: 0}]}
+  denda_bawaan: {kalimat: {bunyi: "{menurut_aturan.denda_harian_permil}/1000 dari nilai kontrak"}} # lazim.yaml, bila tarifnya diubah
+  bagian_didenda: # dasarnya ditetapkan kontrak: Lampiran II 6.21 Peraturan LKPP 3/2026
+    tabel:
+      baris:
+        - {bila: {kontrak.denda_atas_bagian: 1}, maka: 1, menduga: {kontrak.denda_dari: nilai bagian yang terlambat}}
+        - bila: {kontrak.denda: {selain: [1/1000 (satu per seribu) dari nilai kontrak], bukan: denda_bawaan}}
+          maka: 0
+          menduga: {kontrak.denda_dari: nilai seluruh kontrak}
+        - maka: 0
+  atas_bagian: {tabel: {baris: [{bila: {bagian_didenda: 1, nilai_bagian: {ada: ya}}, maka: 1}, {maka: 0}]}}
   sudah_didenda: {hitung: {tambah: [hari_didenda]}}
   hari: {hitung: {tambah: [hari_terlambat], kurang: [sudah_didenda], paling_sedikit: 0}}
   nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}

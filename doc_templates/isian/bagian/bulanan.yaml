@@ -105,6 +105,7 @@ turunan:
         dikurangi: {hitung: {tambah: [harga_sebulan], kurang: [bruto], kali: [lain_sendiri], paling_sedikit: 0}}
   banyak_lain_sendiri: {jumlah: {dari: tagihan_terdahulu, kolom: lain_sendiri}}
   jumlah_dikurangi: {jumlah: {dari: tagihan_terdahulu, kolom: dikurangi}}
+  sisa_bukan_utang: {hitung: {tambah: [jumlah_dikurangi, 1000]}} # dengan pembulatan
   tagihan_berselisih:
     tabel: {baris: [{bila: {berbulan: {ada: ya}, dibayar_sebelumnya: {bukan: nilai_bulan_lalu, toleransi: 1000}}, maka: 1}, {maka: 0}]}
   tagihan_tak_rata:
