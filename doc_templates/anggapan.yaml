@@ -157,7 +157,26 @@ didahulukan: # mengubah uang atau akibat hukum, seperti setiap jumlah rupiah
   - isian.bast*.tanggal
   - isian.bast-pembelian.rincian*
 
+milik_paket_itu: # dalam salinan, nilai ini tentang penyedia atau pembayaran paket asalnya, dan formulir mengatakannya
+  - isian.*.perlakuan_pp?
+  - isian.*.jenis_pph
+  - isian.*.pph_persen
+  - isian.*.pemungut_pajak
+  - isian.*.alasan_pajak
+  - isian.*_beban
+  - isian.*.alamat_penyedia
+  - isian.*.wakil
+  - isian.*.rekening*
+
 # Halaman periksa sebelum terbit memuat setiap jumlah rupiah, yang `didahulukan`, dan nilai-nilai ini.
+syarat_bayar:
+  - isian.kontrak.cara_bayar
+  - isian.*.cara_pembayaran
+  - isian.*.perlakuan_pph
+  - isian.*.jenis_pph
+  - isian.*.kode_rekening_beban
+  - isian.*.kegiatan_beban
+  - isian.*.sumber_dana_beban
 tenggat:
   - isian.*.mulai
   - isian.*.selesai

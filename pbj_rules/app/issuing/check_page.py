@@ -19,6 +19,7 @@ from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.inputs.places import value_at
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 _MONEY: Final = "Uang"
@@ -62,7 +63,7 @@ class CheckPage:
         seen = {index_place(day.place) for day in self.dates.values()}
         sections[_DEADLINES] += dict.fromkeys(self._list_deadlines())
         seen |= {index_place(deadline.place) for deadline in sections[_DEADLINES] if deadline.is_guess}
-        for value in (*self._list_proposed(), *self._list_printed()):
+        for value in (*self._list_proposed(), *self._list_printed(), *self._list_typed_terms()):
             heading = self._choose_heading(value)
             if index_place(value.place) not in seen and (heading or value.is_guess):
                 seen.add(index_place(value.place))
@@ -90,6 +91,16 @@ class CheckPage:
                 is_money = entry is not None and entry.kind == "rupiah" and str(value)[0].isdigit()
                 text = rupiah(Decimal(str(value))) if is_money else quoted(package, place, value)
                 yield CheckedValue(called(package, place), (text,), place)
+
+    def _list_typed_terms(self) -> Iterator[CheckedValue]:
+        """Yield the papers' own terms of payment, which they print only as sentences or amounts."""
+        package = self.preview.package
+        for sheet in self.preview.sheets:
+            typed = value_at(package.stored.file, sheet.place) or {}
+            for name, value in typed.items():
+                place = f"{sheet.place}.{name}"
+                if is_listed(place, "syarat_bayar"):
+                    yield CheckedValue(called(package, place), (quoted(package, place, value),), place)
 
     def _list_deadlines(self) -> Iterator[CheckedValue]:
         """Yield the days that a rule decided, and the deadlines for bids, which may stand in a table."""
@@ -139,7 +150,7 @@ class CheckPage:
             return _PARTIES
         if is_listed(value.place, "tenggat"):
             return _DEADLINES
-        if entry is not None and entry.kind == "rupiah":
+        if is_listed(value.place, "syarat_bayar") or (entry is not None and entry.kind == "rupiah"):
             return _MONEY
         if not value.is_guess or not is_listed(value.place, "didahulukan"):
             return ""

@@ -15,10 +15,12 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import GROUP
 from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
 
+_OF_OTHER_FIRM: Final = "Disalin dari penyedia atau pembayaran paket lain. Kosongkan bila tidak berlaku di sini"
 _MAX_BLANKS: Final = 400  # shown at once, to keep a form small
 
 
@@ -82,7 +84,9 @@ class StageBlanks:
         """The places that the papers ask for even if they are optional or filled, each with its hint."""
         hints = {question.place: question.hint for sheet in self.preview.sheets for question in sheet.asked_first}
         hints |= dict.fromkeys(self.inherited, "Dari paket terdahulu; periksa")
-        return hints | dict.fromkeys(self.copied, "Disalin dari paket lain; periksa")
+        for place in self.copied:
+            hints[place] = _OF_OTHER_FIRM if is_listed(place, "milik_paket_itu") else "Disalin dari paket lain; periksa"
+        return hints
 
     @cached_property
     def copied(self) -> tuple[str, ...]:

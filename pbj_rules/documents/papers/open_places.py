@@ -10,6 +10,7 @@ from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.papers.sources import OFFICE, Guess, ValueSource, is_listed
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import COPIED, PROPOSED
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.inputs.places import strip_indexes
 
 _STEP: Final = re.compile(r"[.\[]|$")
@@ -42,14 +43,17 @@ def find_copied(case: Case, sources: Iterable[ValueSource]) -> dict[str, Any]:
     return found
 
 
-def list_unchosen(sources: Iterable[ValueSource], proposals: Collection[str], chosen: Collection[str]) -> list[str]:
-    """Return the places among ``proposals`` that a person must answer. ``chosen``: `dipilih_petugas`."""
+def list_unchosen(
+    paper: PaperKey, sources: Iterable[ValueSource], proposals: Collection[str], chosen: Collection[str]
+) -> list[str]:
+    """Return the places among a paper's ``proposals`` that a person must answer. ``chosen``: `dipilih_petugas`."""
     places: dict[str, None] = {}
     for source in sources:
         if isinstance(source, Guess):
             is_asked = not is_listed(source.place, "ditawarkan")
         else:
             is_asked = strip_indexes(source.place) in chosen and source.usual != OFFICE and bool(source.proposals)
-        if is_asked and source.place in proposals:
+        # Only a handover asks for its own date: an instalment looks at it too, long before anybody knows it.
+        if is_asked and source.place in proposals and find_paper(source.place, "tanggal") in (None, paper):
             places[source.place] = None
     return list(places)
