@@ -9,7 +9,7 @@ CODE = re.compile(r'(?:\bPeringatan|\bNotice|\bDoubt|\btrouble=)\(\s*(?:"([\w.-]
 WARNS = re.compile(r"Peringatan\(|\bNotice\(|trouble=")
 CONSTANT = re.compile(r'^([A-Z_]+): Final = "([\w.-]+)"', re.MULTILINE)
 FROM_REFUSALS = {"koreksi-tertunda"}
-NEVER_RETURNED = {"belum-dipilih", "catatan"}  # only a page asks for the choice; `Paper.add_notes` is private
+NEVER_RETURNED = {"catatan"}  # `Paper.add_notes` is private
 
 
 def test_the_manual_lists_every_code():

@@ -13,6 +13,7 @@ from pbj_rules import Case, Office, Result
 from pbj_rules.documents import Paper
 from pbj_rules.documents.fields.declared import BIDDERS, Entry
 from pbj_rules.inputs import read_file
+from pbj_rules.inputs.places import values_at_places
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.formatting import MONTHS
 from tests.documents.reading_word import W, body_of, text_of
@@ -23,6 +24,9 @@ TYPED: Final = {
     "seleksi-yang-diketik": ("pengadaan-lengkap-konsultansi", 170),
     "tender-yang-diketik": ("pengadaan-lengkap-barang", 172),  # two are dates of the supplier's letters
 }
+# What is asked instead of guessed, and is counted apart: the kind of purchase, the winner's PKP status, the handover.
+ANSWERS: Final = re.compile(r"isian\.belanja\.jenis|penyedia\[\d+\]\.pkp|isian\.bast\.tanggal")
+MOST_ANSWERS: Final = 3
 _MONTH: Final = "|".join(MONTHS)
 _DAY: Final = re.compile(
     rf"\b\d{{1,2}} (?:{_MONTH}) \d{{4}}|\b\d\d/\d\d/\d{{4}}|\b(?:Senin|Selasa|Rabu|Kamis|Jumat|Sabtu|Minggu)\b"
@@ -78,7 +82,10 @@ def outcomes(entries: Sequence[Entry], said: Any, path: str) -> Iterator[tuple[s
 @pytest.mark.parametrize("sample", TYPED)
 def test_what_remains_to_be_typed_is_little(sample: str) -> None:
     typed = read_file(SAMPLES / f"{sample}.yaml").plain()
-    assert len(values(typed)) <= TYPED[sample][1], {part: len(values(one)) for part, one in typed.items()}
+    answers = [place for place, _ in values_at_places(typed) if ANSWERS.fullmatch(place)]
+    assert len(answers) <= MOST_ANSWERS, answers
+    counts = {part: len(values(written)) for part, written in typed.items()}
+    assert sum(counts.values()) - len(answers) <= TYPED[sample][1], counts
 
 
 @pytest.mark.slow

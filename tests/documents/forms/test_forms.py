@@ -81,10 +81,18 @@ def test_a_table_that_is_made_of_another_is_filled_in_there(shipped: Office) -> 
     assert form.values["isian.ba-pemeriksaan-termin.pekerjaan[1].kini"].source == "kosong"
 
 
-def test_what_the_office_usually_writes_is_a_proposal(shipped: Office) -> None:
+def test_what_the_office_usually_writes_is_a_proposal_without_a_mark(shipped: Office) -> None:
     form = form_of(shipped, CASE, "bapp")
     assert form.values["isian.bapp.tempat"].source == "lazim"
-    assert '<span class="isi usul" data-p="isian.bapp.tempat">' in form.html
+    assert "isian.bapp.tempat" in form.proposals
+    assert '<span class="isi" data-p="isian.bapp.tempat">' in form.html
+
+
+def test_a_usual_value_that_is_only_offered_is_marked(shipped: Office) -> None:
+    case = shipped.engine.read(SAMPLES["spk-lengkap-barang"]).to_dict()
+    form = form_of(shipped, case, "undangan-langsung")
+    assert form.values["isian.undangan-langsung.pukul"].source == "lazim"
+    assert '<span class="isi usul" data-p="isian.undangan-langsung.pukul">' in form.html
 
 
 def test_words_that_a_rule_chose_know_why(shipped: Office) -> None:

@@ -19,6 +19,7 @@ def plan():
             samples_directory() / "pengadaan-langsung/spk-lengkap-konstruksi-diulang.yaml"
         ).to_dict()
         del file["isian"]["ba-pemeriksaan-hasil"]["permohonan_tanggal"]  # it would hold the handover in place
+        del file["isian"]["bast-pertama"]["tanggal"]
         file["isian"] |= papers
         file["isian"]["kontrak"] |= contract
         file["isian"]["spk"] = {**file["isian"].get("spk", {}), "tanggal": "2026-10-20"}

@@ -93,7 +93,7 @@ def test_an_award_before_the_objections_draws_nothing(issue):
 
 
 def test_an_interim_payment_draws_nothing(desk):
-    story = Story(desk, contract("Lemari", 88_800_000, cara_bayar="bulanan"))
+    story = Story(desk, contract("Lemari", 88_800_000, CHOSEN, cara_bayar="bulanan"))
     story.progress("2026-07-27", 35)
     story.add(PAYMENT, "2026-08-12")
     assert AWAITED_ANSWER not in story.list_findings()

@@ -29,7 +29,7 @@ def refuse(consent, *doubts):
         (Level.EXPLAIN, [Demand.REASON, Demand.NOTHING, Demand.NOTHING], "uji"),
         (Level.JUSTIFY, [Demand.REASON, Demand.REASON, Demand.NOTHING], "uji"),
         (Level.FIX, [Demand.CHANGE, Demand.NOTHING, Demand.NOTHING], ""),
-        (Level.CHOOSE, [Demand.CHANGE, Demand.IGNORE, Demand.IGNORE], ""),
+        (Level.CHOOSE, [Demand.CHANGE, Demand.NOTHING, Demand.NOTHING], ""),
     ],
 )
 def test_what_a_level_asks_of_a_person_a_program_and_the_library(level, demands, field):
@@ -85,3 +85,9 @@ def test_a_program_must_only_justify_and_the_library_nothing():
 
 def test_a_program_is_asked_like_a_person_only_about_the_kinds_that_it_names():
     assert list_unconfirmed(refuse(Consent(Caller.PROGRAM, as_person=[DATE]), MONDAY, JUMP)) == ["2026-10-05"]
+
+
+def test_a_doubt_that_spares_programs_stops_only_a_person():
+    doubt = Doubt(SUPPLIER, Level.CONFIRM, "Nama diganti", spares_programs=True)
+    assert Consent(Caller.PROGRAM, as_person=[SUPPLIER]).get_demand(doubt) is Demand.NOTHING
+    assert Consent(Caller.PERSON).get_demand(doubt) is Demand.TICK

@@ -46,12 +46,15 @@ def test_the_result_of_each_of_three_bidders_must_be_stated(stated, doubts):
     assert summarize(find_doubts(UNSTATED, case, "bapp", "ba-evaluasi")) == [(Level.FIX, "ba-evaluasi")] * doubts
 
 
-def test_only_a_person_hears_that_the_kind_of_spending_is_not_chosen(kept):
+def test_a_person_must_choose_the_kind_of_spending_and_a_program_is_warned(kept):
     assert find_doubts(UNCHOSEN, purchase(), ORDER, "kuitansi") == []
     case = with_values(purchase(), {"isian.belanja": None})
-    doubts = find_doubts(UNCHOSEN, case, ORDER, "kuitansi")
-    assert doubts == [Doubt(UNCHOSEN, Level.CHOOSE, "Pilih dahulu apa yang dibeli", ("kuitansi",))]
-    assert [one.catatan for one in pass_gate(kept, case, ORDER, "bast-pembelian", "kuitansi")] == ["", "", ""]
+    place = "isian.belanja.jenis"
+    warning = f"Naskah ini hanya menduga apa yang dibeli; isi `{place}`"
+    doubt = Doubt(UNCHOSEN, Level.CHOOSE, "Pilih dahulu apa yang dibeli", ("kuitansi",), "", (place,), warning)
+    assert find_doubts(UNCHOSEN, case, ORDER, "kuitansi") == [doubt]
+    papers = pass_gate(kept, case, ORDER, "bast-pembelian", "kuitansi")
+    assert [paper.catatan for paper in papers] == ["", "", warning]
 
 
 def test_an_award_waits_for_the_answer_of_the_pa():

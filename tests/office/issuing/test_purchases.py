@@ -97,11 +97,13 @@ def test_another_name_is_doubted_while_the_npwp_stays(kept):
     assert rename(kept, "Warung Lain", npwp | {"penyedia[1].alamat": "Halong", "penyedia[1].wakil.nama": "Umar"}) == []
 
 
-def test_three_letters_in_twenty_are_still_a_slip_of_the_pen(kept):
+def test_three_letters_in_twenty_need_a_tick_and_more_need_a_reason(kept):
     issue_first(kept, with_values(purchase(), {"penyedia[1].nama": "CV Contoh Mebel Jaya"}), ORDER)
-    assert rename(kept, "CV Contoh Mebel Jati") == []
-    assert rename(kept, "CV Contoh Mebel Jitu") == []
-    assert len(rename(kept, "CV Contoh Mebel Elok")) == 1
+    for name in ("CV Contoh Mebel Jati", "CV Contoh Mebel Jitu"):
+        (doubt,) = rename(kept, name)
+        assert (doubt.level, doubt.spares_programs) == (Level.CONFIRM, True)
+    (doubt,) = rename(kept, "CV Contoh Mebel Elok")
+    assert (doubt.level, doubt.spares_programs) == (Level.EXPLAIN, False)
 
 
 def test_a_rename_is_doubted_before_any_paper_is_issued(kept):
