@@ -1,0 +1,73 @@
+"""A meaning that changes money has its own field. The page asks for it, and a program is warned while it is empty."""
+
+import pytest
+
+from pbj_rules import with_values
+from pbj_rules.documents.papers.printed_values import index_place
+from tests.office.guesses.cases import (
+    WHO,
+)
+from tests.office.guesses.questions import PLAIN, QUESTIONS
+from tests.office.guesses.reading import (
+    UNCHOSEN,
+    issue_up_to,
+    list_papers_up_to,
+    list_warned_places,
+)
+from tests.office.guesses.stage import Stage
+
+pytestmark = pytest.mark.slow
+
+each_question = pytest.mark.parametrize("question", QUESTIONS.values(), ids=QUESTIONS)
+
+
+@each_question
+def test_a_program_gets_the_guess_and_a_warning_that_names_the_field(desk, question):
+    papers = issue_up_to(desk, desk.begin(question.case, WHO), question.paper)
+    assert question.read(papers[-1].content) == question.guessed
+    latest = {paper.id: paper for paper in papers}
+    warned = latest[question.warned_on or papers[-1].id]
+    assert list_warned_places(warned, UNCHOSEN) == [index_place(question.place)]
+
+
+@each_question
+def test_a_program_that_answers_gets_the_right_paper_without_that_warning(desk, question):
+    package = desk.begin(with_values(question.case, question.answers), WHO)
+    papers = issue_up_to(desk, package, question.paper)
+    assert question.read(papers[-1].content) == question.right
+    for paper in papers:
+        assert list_warned_places(paper, UNCHOSEN) == []
+
+
+@each_question
+def test_the_page_issues_only_after_the_answer(desk, client, question):
+    package = desk.begin(question.case, WHO)
+    place = index_place(question.place)
+    names = list_papers_up_to(package, question.paper)
+    stage = Stage(client, package.id, names)
+    assert stage.required == [place]
+    assert stage.open_inputs[place] == ""
+
+    assert not stage.issue()
+    assert stage.refused == [place]
+    assert desk.list_issued(package.id) == ()
+
+    is_issued = stage.issue({question.place: question.answer})
+    if question.further:
+        assert not is_issued
+        desk.fill(package.id, WHO, question.further)
+        is_issued = Stage(client, package.id, names).issue()
+    assert is_issued, stage.text
+    assert question.read(desk.download(package.id, question.paper)) == question.right
+
+
+@pytest.mark.parametrize(("case", "name", "read", "right"), PLAIN.values(), ids=PLAIN)
+def test_nothing_is_asked_where_it_does_not_matter(desk, client, case, name, read, right):
+    package = desk.begin(case, WHO)
+    names = list_papers_up_to(package, name)
+    assert Stage(client, package.id, names).required == []
+
+    papers = desk.paper_sets.issue(package.id, WHO, names)
+    assert read(papers[-1].content) == right
+    for paper in papers:
+        assert list_warned_places(paper, UNCHOSEN) == []

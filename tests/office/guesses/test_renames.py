@@ -1,0 +1,77 @@
+"""Two firms with names that are alike are still two firms."""
+
+import pytest
+
+from pbj_rules.app.packages.refusals import ReasonRequiredError
+from tests.office.guesses.cases import WHO, purchase
+from tests.office.guesses.reading import read_words
+from tests.office.guesses.stage import Stage
+
+pytestmark = pytest.mark.slow
+
+NAME = "penyedia[1].nama"
+NPWP = "penyedia[1].npwp"
+OLD_NPWP = "00.222.333.4-735.000"
+OLD_ACCOUNT = "Bank Contoh 000-41"
+PAPERS = ["nota-pesanan", "bast-pembelian", "kuitansi"]
+ALIKE = [("CV Karya Mandiri", "CV Surya Mandiri"), ("CV Borneo Mitra Konstruksi", "CV Borneo Putra Konstruksi")]
+
+
+def rename(desk, old, new, further=None):
+    """Store a purchase from one firm, type another name over it, and return the package's number."""
+    package = desk.begin(purchase({NAME: old, "isian.kuitansi.rekening": OLD_ACCOUNT}), WHO)
+    return desk.fill(package.id, WHO, {NAME: new} | (further or {})).id
+
+
+def list_rename_warnings(paper):
+    return [warning for warning in paper.peringatan if warning.kode == "penyedia"]
+
+
+@pytest.mark.parametrize("confirmed_dates", [None, ["2026-10-06", "2026-10-12", "2026-10-13"]])
+@pytest.mark.parametrize(("old", "new"), ALIKE)
+def test_a_program_issues_and_hears_whose_details_remain(desk, old, new, confirmed_dates):
+    number = rename(desk, old, new)
+    receipt = desk.paper_sets.issue(number, WHO, PAPERS, confirmed_dates=confirmed_dates)[-1]
+    assert OLD_NPWP in read_words(receipt.content)
+    (warning,) = list_rename_warnings(receipt)
+    assert warning.tempat == (NPWP,)
+    for words in (old, new, OLD_NPWP, "rekening"):
+        assert words in warning.pesan
+
+
+def test_a_program_that_confirms_dates_still_needs_a_reason_for_an_unlike_name(desk):
+    number = rename(desk, "CV Karya Mandiri", "Warung Lain")
+    with pytest.raises(ReasonRequiredError, match="Warung Lain"):
+        desk.paper_sets.issue(number, WHO, PAPERS, confirmed_dates=["2026-10-06", "2026-10-12", "2026-10-13"])
+
+
+@pytest.mark.parametrize(("old", "new"), ALIKE)
+def test_the_page_wants_the_rename_confirmed(desk, client, old, new):
+    number = rename(desk, old, new)
+    stage = Stage(client, number, PAPERS)
+    stage.press("terbitkan", value="periksa")
+    assert f"diganti dari “{old}” menjadi “{new}”" in stage.text
+    stage.press("terbitkan", {"pasti": ""})
+    assert desk.list_issued(number) == ()
+    stage.press("terbitkan")
+    assert len(desk.list_issued(number)) == len(PAPERS)
+
+
+def test_the_new_firms_own_details_settle_it(desk):
+    details = {
+        NPWP: "00.314.159.2-735.000",
+        "penyedia[1].alamat": "Jalan Contoh 2",
+        "penyedia[1].wakil.nama": "Pemilik Contoh",
+        "isian.kuitansi.rekening": "Bank Lain 777-12",
+    }
+    number = rename(desk, *ALIKE[0], details)
+    receipt = desk.paper_sets.issue(number, WHO, PAPERS)[-1]
+    assert OLD_NPWP not in read_words(receipt.content)
+    assert list_rename_warnings(receipt) == []
+
+
+@pytest.mark.parametrize("new", ["CV. Karya Mandiri", "C.V. KARYA MANDIRI", "CV Karya-Mandiri", "CV  KaryaMandiri"])
+def test_case_spacing_and_punctuation_raise_no_question(desk, new):
+    number = rename(desk, "CV Karya Mandiri", new)
+    assert [doubt for doubt in desk.paper_sets.preview(number, PAPERS).doubts if doubt.kind == "penyedia"] == []
+    assert list_rename_warnings(desk.paper_sets.issue(number, WHO, PAPERS)[-1]) == []
