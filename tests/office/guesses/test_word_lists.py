@@ -1,0 +1,89 @@
+"""No word list decides money by itself. Each is made to match and to miss, and the drafts are compared."""
+
+from fnmatch import fnmatchcase
+from unittest.mock import patch
+
+import pytest
+
+from pbj_rules import Office, with_values
+from pbj_rules.documents.fields.decision_table import TableRow
+from tests.office.guesses.cases import KIND, load_sample, order, purchase, works
+from tests.office.guesses.exemptions import EXEMPTIONS, is_exempted
+from tests.office.guesses.questions import PLAIN, QUESTIONS
+from tests.office.guesses.word_lists import collect_word_lists, describe_harm, draft
+
+pytestmark = pytest.mark.slow
+
+NAMES = collect_word_lists()
+# Every payment reads these dozens of lists, so each is flipped only in the first case that reads it.
+FLIPPED_ONCE = ("teks:", "sumber_dana:")
+GUESSING = ("method that denies the catalogue", "last instalment of maintenance works", "penalty that matches no word")
+SERVICE = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa"}
+RENT = SERVICE | {"paket.nama": "Sewa tenda", "isian.belanja.penanda_tangan": "PPK dan bendahara"}
+EXCUSED = {"alasan.jaminan-pelaksanaan-tidak-diminta": "Keadaan darurat"}
+
+
+def list_cases():
+    """Return cases with the papers to draft. None lacks more than the one answer that it is about."""
+    cases = [
+        (purchase(), ["kuitansi"]),
+        (purchase(SERVICE), ["kuitansi"]),
+        (purchase(RENT), ["kuitansi"]),
+        (load_sample("spk-lengkap-konstruksi-diulang"), ["ba-pembayaran"]),
+        (works(), ["spk"]),
+        (order(), ["ba-pembayaran"]),
+        (PLAIN["regular months of two services"][0], ["ba-pembayaran.2"]),
+        (load_sample("tender-yang-diketik"), ["penetapan-metode", "ba-evaluasi", "sppbj"]),
+        (with_values(load_sample("tender-yang-diketik"), EXCUSED), ["sppbj"]),
+        (load_sample("kontrak-sampai-pembayaran"), ["surat-jaminan"]),
+    ]
+    for name in GUESSING:
+        question = QUESTIONS[name]
+        cases.append((question.case, [question.paper]))
+        cases.append((with_values(question.case, question.answers), [question.paper]))
+    return cases
+
+
+def flip_word_lists(cases):
+    """Return, by the words of each list that the cases read, what it decides by itself."""
+    office = Office.open()
+    harms = {}
+    for case, papers in cases:
+        plain = draft(office, case, papers)
+        for words, results in plain.results.items():
+            if words in harms and NAMES[words].startswith(FLIPPED_ONCE):
+                continue
+            matched = plain if results == {True} else draft(office, case, papers, {words: True})
+            missed = plain if results == {False} else draft(office, case, papers, {words: False})
+            harms[words] = harms.get(words) or describe_harm(matched, missed)
+    return harms
+
+
+@pytest.fixture(scope="module")
+def harms():
+    return flip_word_lists(list_cases())
+
+
+def test_the_cases_read_every_word_list(harms):
+    assert [name for words, name in NAMES.items() if words not in harms] == []
+
+
+def test_no_word_list_decides_by_itself(harms):
+    unexcused = []
+    for words, harm in harms.items():
+        if harm and not is_exempted(NAMES[words]):
+            unexcused.append(f"{NAMES[words]}, of {len(words)} words: {harm}")
+    assert not unexcused, "\n".join(unexcused)
+
+
+def test_each_exempted_word_list_needs_its_exemption(harms):
+    harmful = [NAMES[words] for words, harm in harms.items() if harm]
+    for pattern in EXEMPTIONS:
+        assert ":" not in pattern or any(fnmatchcase(name, pattern) for name in harmful), pattern
+
+
+def test_it_notices_a_row_that_does_not_say_what_it_guesses():
+    question = QUESTIONS["last instalment of maintenance works"]
+    with patch.object(TableRow, "note_guesses"):
+        harms = flip_word_lists([(question.case, [question.paper])])
+    assert [NAMES[words] for words, harm in harms.items() if harm] == ["termin.tahapan: retensi"]
