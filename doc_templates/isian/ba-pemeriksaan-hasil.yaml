@@ -46,6 +46,7 @@ turunan:
         volume_kontrak: {pakai: {yang_ada: [volume_kini, lalu.volume_kontrak, volume_butir]}}
         satuan_tertulis: {satuan: {dari: volume_diterima}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
+        banyak_dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
         satuan_acuan: {baris: {isi: [{nama: "{satuan_dipesan}"}]}}
         sesatuan: {saring: {dari: satuan_acuan, kolom: nama, seperti: satuan_tertulis}} # tanpa membedakan huruf besar dan spasi
         satuan_lain:

@@ -21,6 +21,7 @@ turunan:
   # usulan jadwal mengikat begitu SPPBJ terbit.
   batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: menurut_aturan.tanda_tangan_kontrak_hari, tanpa_akhir_pekan: true}}
   aturan: {sertakan: jaminan}
+  katalog: {sertakan: jaminan-katalog}
   harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
   persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}
   persen_ambang: {hitung: {tambah: [persen_hps], kali: [100], bagi: [aturan_jaminan.ambang], desimal: 12}}
@@ -33,8 +34,8 @@ turunan:
         - {bila: {keputusan.kewajiban_jaminan_pelaksanaan: wajib}, maka: 1}
         - {bila: {keputusan.kewajiban_jaminan_pelaksanaan: tidak-wajib}, maka: 0}
         - {bila: {pemeriksaan_beralasan: {ada: ya, kata: [jaminan-pelaksanaan-tidak-diminta]}}, maka: 0}
-        - {bila: {metode_pemilihan: {ada: ya, kata: [purchasing, katalog]}, hari_akun: {sebelum: 2025-04-30}}, maka: 0}
-        - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, pemenang.harga: {ada: ya, di_atas: menurut_aturan.batas_jaminan_pelaksanaan}}, maka: 1}
+        - bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, pemenang.harga: {ada: ya, di_atas: menurut_aturan.batas_jaminan_pelaksanaan}, bebas_jaminan: 0}
+          maka: 1
         - maka: 0
   jaminan_ke: {hitung: {tambah: [dasar_ke], kali: [diwajibkan]}}
   jaminan_nilai: {ambil: {dari: besar_jaminan, kolom: jaminan, ke: jaminan_ke}}

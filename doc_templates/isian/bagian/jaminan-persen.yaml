@@ -1,4 +1,4 @@
-# Jaminan pelaksanaan yang rupiahnya belum dapat dihitung disebut dengan persennya. Di atasnya naskah menyertakan jaminan.yaml.
+# Jaminan pelaksanaan yang rupiahnya belum dapat dihitung disebut dengan persennya. Di atasnya naskah menyertakan jaminan.yaml dan jaminan-katalog.yaml.
 
 turunan:
   perkiraan_kontrak:
@@ -17,8 +17,7 @@ turunan:
         - {bila: {keputusan.kewajiban_jaminan_pelaksanaan: tidak-wajib}, maka: 0}
         - {bila: {perkiraan_kontrak: {sampai: menurut_aturan.batas_jaminan_pelaksanaan}}, maka: 0}
         - {bila: {pemeriksaan_beralasan: {ada: ya, kata: [jaminan-pelaksanaan-tidak-diminta]}}, maka: 0}
-        - {bila: {metode_pemilihan: {ada: ya, kata: [purchasing, katalog]}, hari_akun: {sebelum: 2025-04-30}}, maka: 0}
-        - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}}, maka: 1}
+        - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, bebas_jaminan: 0}, maka: 1}
         - maka: 0
   jaminan_dalam_persen:
     judul: besar jaminan pelaksanaan dalam persen

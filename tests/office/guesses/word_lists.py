@@ -6,6 +6,7 @@ from unittest.mock import patch
 from attrs import frozen
 
 from pbj_rules.documents.fields.decision_table import Condition
+from pbj_rules.documents.fields.scoring import _scored
 from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.runtime.resources import templates_directory
 from tests.yaml_files import load_yaml
@@ -66,6 +67,7 @@ def draft(office, case, papers, forced=None):
         return result
 
     EDIT_CACHES.clear()
+    _scored.cache_clear()
     with patch.object(Condition, "_matches", match):
         view = office.prepare(case)
         for paper in papers:
