@@ -129,6 +129,7 @@ dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naska
   - isian.surat-pesanan.jaminan_*
   - isian.surat-pesanan.produk.uraian
   - isian.survei-harga.harga.uraian
+  - isian.tanda-terima-surat.penerima*
   - isian.undangan-langsung.uraian
   - isian.usulan-daftar-hitam.*_pemutusan
   - penyedia.pembuktian.wakil

@@ -21,7 +21,6 @@ turunan:
   # usulan jadwal mengikat begitu SPPBJ terbit.
   batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: menurut_aturan.tanda_tangan_kontrak_hari, tanpa_akhir_pekan: true}}
   aturan: {sertakan: jaminan}
-  katalog: {sertakan: jaminan-katalog}
   harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
   persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}
   persen_ambang: {hitung: {tambah: [persen_hps], kali: [100], bagi: [aturan_jaminan.ambang], desimal: 12}}

@@ -81,7 +81,13 @@ class OldMember:
 
 def forward_old_names(package: str) -> Callable[[str], Any]:
     """Return the ``__getattr__`` of a module that had more names in an earlier release."""
-    return lambda name: _load("modules.find_name")(package, name)
+
+    def find_name(name: str) -> Any:
+        if name == "__path__":  # every `from … import` asks a plain module for it, which must not load the adapters
+            raise AttributeError(name)
+        return _load("modules.find_name")(package, name)
+
+    return find_name
 
 
 class MovedModuleFinder:

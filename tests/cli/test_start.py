@@ -23,8 +23,8 @@ SLOW = {
     "sqlalchemy",
     "importlib.metadata",
     "typing_extensions",
-    "pbj_rules.documents.fields.declared",
 }
+FIELDS = "pbj_rules.documents.fields.declared"  # `run` needs them, to name each decision's papers
 # What only rules that are read anew need.
 READING = {
     "pbj_rules.engine.regulation.loading",
@@ -36,7 +36,10 @@ READING = {
 @pytest.mark.parametrize(
     ("command", "unneeded"),
     subset(
-        [(["version"], {"yaml", "pbj_rules.engine.model", *SLOW}), (["run", CASE, "--json"], {*READING, *SLOW})],
+        [
+            (["version"], {"yaml", "pbj_rules.engine.model", FIELDS, *SLOW}),
+            (["run", CASE, "--json"], {*READING, *SLOW}),
+        ],
         slice(1, 2),
     ),
     ids=["version", "run"],

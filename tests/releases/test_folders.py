@@ -179,6 +179,7 @@ def test_templates_keep_edits_and_get_the_rest(release, request):
     assert load(folder / "isian.yaml") == expected
     assert "# sebutan kami" in (folder / "isian.yaml").read_text(encoding="utf-8")
     now, shipped = read_tree(folder), read_tree(templates_directory())
+    del shipped[Path("README.md")]  # it describes the repository's folder
     differing = {name for name in shipped if now[name] != shipped[name]} - {Path("profil/contoh.yaml")}
     assert differing == {Path("isian.yaml"), Path("isian/sk-pokja.yaml"), Path("sk-pokja.docx")}
     office = Office.open()

@@ -42,9 +42,12 @@ def load_sample(name):
 
 
 def load_road():
-    """Return the sample without a field that the old folder does not know."""
+    """Return the sample without the fields that the old folder does not know."""
     case = load_sample("pengadaan-lengkap-jalan")
     del case["isian"]["ba-pembayaran"][2]["sumber_dana_beban"]
+    del case["isian"]["belanja"]
+    del case["isian"]["kontrak"]["termin_terakhir"]
+    del case["isian"]["kontrak"]["denda_dari"]
     return case
 
 

@@ -1,4 +1,4 @@
-# Jaminan pelaksanaan yang rupiahnya belum dapat dihitung disebut dengan persennya. Di atasnya naskah menyertakan jaminan.yaml dan jaminan-katalog.yaml.
+# Jaminan pelaksanaan yang rupiahnya belum dapat dihitung disebut dengan persennya. Di atasnya naskah menyertakan jaminan.yaml.
 
 turunan:
   perkiraan_kontrak:

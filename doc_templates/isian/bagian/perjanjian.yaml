@@ -11,7 +11,6 @@ turunan:
         - {bila: {jaminan_pertama: {ada: ya}}, maka: "{jaminan_pertama}"}
         - {bila: {sebelumnya.sppbj.jaminan_nilai: {ada: ya}}, maka: "{sebelumnya.sppbj.jaminan_nilai}"}
   besar_jaminan: {sertakan: jaminan}
-  jaminan_katalog: {sertakan: jaminan-katalog}
   jaminan_tanpa_nilai: {sertakan: jaminan-persen}
   butir: {sertakan: butir-kontrak}
   tahun_selesai: {tahun: {dari: kontrak.selesai}}

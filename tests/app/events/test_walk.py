@@ -76,6 +76,8 @@ def recall_payments(walk, copy):
         amounts = [paper.values.get(f"{place}.{name}") for name in ("bruto", "dibayar_sebelumnya")]
         if paper.letter.production < position:
             paid[f"{place}.bruto"] = amounts[0]
+            if paper.letter.corrects:  # only what a correction changed is made up later
+                paid[f"{place}.koreksi"] = {"sebab": "Salah ketik"}
         elif paper.letter.production == position and amounts != own:
             then, own = dict(paid), amounts
     return then

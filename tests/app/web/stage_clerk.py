@@ -62,7 +62,7 @@ class StageClerk(Clerk):
                 self.enter(page.locator(f'[name="{name}"]'), name, text)
         self.fill_results()
         for place in [*self.corrections]:
-            if (field := page.locator(f'#usulan [name="{place}"]')).count():
+            if (field := page.locator(f':is(#ditawarkan, #usulan, #jumlah) [name="{place}"]')).count():
                 self.unfold(field)
                 self.enter(field, place, self.corrections.pop(place))
 

@@ -150,10 +150,10 @@ def type_value(screen: Page) -> None:
 
 
 def press_tab(screen: Page) -> None:
-    """Leaves the open blank; the next one opens, or the button that issues the paper waits."""
+    """Leaves the open blank; the next one opens, or a question waits, or the button that issues the paper."""
     left = screen.locator(".sunting :focus").element_handle()
     screen.keyboard.press("Tab")
-    after = "left => !left.isConnected && document.activeElement.matches('.sunting *, [data-terbit]')"
+    after = "left => !left.isConnected && document.activeElement.matches('.sunting *, [data-terbit], #utama *')"
     screen.wait_for_function(after, arg=left)
 
 
@@ -191,6 +191,11 @@ def fill_in(screen: Page) -> None:
     while screen.locator(".sunting").count():
         type_value(screen)
         press_tab(screen)
+    if screen.locator("#utama :focus").count():  # an earlier package's budget code is asked, not taken
+        screen.keyboard.type("5.2.02.10.01.0002")
+        with screen.expect_navigation():
+            screen.keyboard.press("Enter")
+        go_to(screen, screen.locator("[data-terbit]"))
 
 
 def issue(screen: Page) -> None:

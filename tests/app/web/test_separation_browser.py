@@ -68,6 +68,7 @@ def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(browser, s
     desk.accounts.separate_duties("administrator")
     file = load_unnumbered("pembelian-langsung/pembelian-lengkap-nota-toko")
     del file["fakta"]
+    del file["isian"]["belanja"]
     desk.as_account("ppk").begin(file, "ppk")
     with serve(desk) as address, browser.new_context(base_url=address) as context:
         page = context.new_page()

@@ -11,7 +11,6 @@ pytestmark = pytest.mark.needs("Chromium")
 PACKAGE = {"Nama paket": "Kursi Tunggu", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": "140 juta"}
 ANSWERS = {"katalog elektronik": "tidak-tersedia", "yang diundang": "disepakati", "?": "ya"}
 CORRECTIONS = {
-    "paket.sumber_dana": "APBD",
     "paket.tahun_anggaran": "2026",
 }
 VALUES = {
@@ -29,6 +28,9 @@ VALUES = {
     "*.sesuai": "ya",
     "*.pkp": "ya",
     "*].jumlah": "",  # computed
+    "isian.hps.ppn": "",
+    "paket.sumber_dana": "APBD",
+    "isian.bast.tanggal": "17/11/2026",
     "*": "Contoh",
 }
 

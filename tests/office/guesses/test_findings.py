@@ -111,7 +111,7 @@ def test_a_payment_names_the_row_of_an_addendum_that_it_does_not_follow(desk):
     case = amended_goods("Pasal 3 Harga Kontrak", "Rp111.000.000", "Rp99.900.000")
     paper = issue_case(desk, case, PAYMENT)
     (warning,) = (warning for warning in paper.peringatan if "Pasal 3 Harga Kontrak" in warning.pesan)
-    assert "`mengubah`" in warning.pesan
+    assert any(place.endswith(".mengubah") for place in warning.tempat)
 
 
 def test_a_row_that_changes_the_price_needs_the_new_price(desk):

@@ -186,7 +186,7 @@ function buka(e) {
     terbuka = null;
     lalu?.();
   };
-  const lanjut = (mundur = false) => () => { const n = berikut(tempat, mundur); n ? buka(n) : samping.querySelector("[data-terbit]")?.focus(); };
+  const lanjut = (mundur = false) => () => { const n = berikut(tempat, mundur); n ? buka(n) : (samping.querySelector("[data-terbit]") ?? samping.querySelector("#utama [name=nilai]"))?.focus(); };
   terbuka = { masuk, tutup, berubah };
 
   masuk.addEventListener("keydown", (k) => {
