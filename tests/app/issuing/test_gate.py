@@ -141,7 +141,8 @@ def raise_everywhere(kind, work, monkeypatch):
     """Bring about the doubts that do not depend on one package."""
     if kind == "number":
         with work.office.store.writing() as kept:
-            record_restore(kept.connection, "sidik", datetime.now(UTC))
+            # A restore puts no later year's series in doubt, and LATER may fall in the next year.
+            record_restore(kept.connection, "sidik", datetime(LATER.year, LATER.month, LATER.day, tzinfo=UTC))
     if kind.startswith("added"):
         level = Level.CONFIRM if kind == "added tick" else Level.JUSTIFY
 

@@ -158,14 +158,14 @@ def test_a_winner_that_the_offices_list_displaced_is_asked_about(desk, client, i
     ("paper", "account"),
     subset([("ba-pembayaran", "kontrak.rekening"), ("adendum-kontrak", "adendum-kontrak.rekening_baru")], slice(1)),
 )
-def test_an_unstated_account_holder_is_a_guess(desk, paper, account):
-    def list_guesses():
-        return [strip_indexes(guess.item.places[0]) for guess in desk.paper_sets.preview(1, [paper]).guesses]
+def test_an_unstated_account_holder_is_listed_as_a_default(desk, paper, account):
+    def list_computed():
+        return [strip_indexes(one.item.places[0]) for one in desk.paper_sets.preview(1, [paper]).computed]
 
     holder = f"isian.{account}.atas_nama"
     begin_order(desk, {})
     desk.drafts.add(1, WHO, paper)
     desk.fill(1, WHO, {f"isian.{account}": ACCOUNT})
-    assert holder in list_guesses()
+    assert holder in list_computed()
     desk.fill(1, WHO, {holder: "Umar Rekaan"})
-    assert holder not in list_guesses()
+    assert holder not in list_computed()

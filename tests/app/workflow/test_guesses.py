@@ -8,6 +8,7 @@ from pbj_rules import Desk
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.sources import is_listed, load_defaults
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import CLERICAL, WHO, Story, contract
 from tests.app.workflow.test_money_stories import NOW, THIRDS, half_in_advance
@@ -91,16 +92,17 @@ def test_issuing_confirms_only_what_the_page_lists(pages):
         assert set(page.confirmed) <= set(list_places(page.proposals)), name
 
 
-def test_what_is_no_guess_was_seen_or_follows_from_what_was_seen(pages):
+def test_what_is_no_guess_is_a_default_or_was_seen_or_follows_from_those(pages):
     seen_places, seen_values, unseen = set(), [], []
     for name, page in pages.items():
-        guessed = list_places(page.guesses)
-        seen_places.update(map(index_place, guessed))
-        seen_values += [(place.rpartition(".")[2], page.values[place]) for place in guessed]
         sources = {place: source for source in page.sources for place in source.proposals}
+        guessed = list_places(page.guesses)
+        defaults = [place for place in page.values if is_listed(place, "bawaan") or sources[place].usual]
+        seen_places.update(map(index_place, guessed + defaults))
+        seen_values += [(place.rpartition(".")[2], page.values[place]) for place in guessed + defaults]
         for place, value in page.values.items():
             is_seen = (place.rpartition(".")[2], value) in seen_values
-            if not is_seen and not rests_on(sources[place], seen_places):
+            if not is_seen and not is_listed(place, "dihitung") and not rests_on(sources[place], seen_places):
                 unseen.append(f"{name}: {place} = {value}")
         seen_places.update(map(index_place, page.confirmed))
         seen_values += [(place.rpartition(".")[2], value) for place, value in page.values.items()]
@@ -113,13 +115,14 @@ def test_guesses_that_change_money_or_a_legal_effect_come_first(pages):
     assert weights == [sorted(paper, reverse=True) for paper in weights]
 
 
-def test_a_defects_period_that_nobody_typed_is_a_weighty_guess(desk):
+def test_a_defects_period_that_nobody_typed_is_listed_as_a_default(desk):
     story = WatchedStory(desk, contract("Meja Kelas", 111_000_000))
     story.fill({"isian.spk": CLERICAL["spk"]})
     story.issue("spk")
     page = story.pages["spk"]
     assert page.values["isian.spk.cacat_mutu_bulan"] == 6
-    assert "isian.spk.cacat_mutu_bulan" in list_places(one for one in page.guesses if one.is_weighty)
+    assert "isian.spk.cacat_mutu_bulan" in list_places(one for one in page.proposals if not one.is_guess)
+    assert "6 bulan" in load_defaults()["isian.*.cacat_mutu_bulan"]
 
 
 def test_a_proposed_schedule_names_its_stages(desk):

@@ -9,9 +9,11 @@ from datetime import date, timedelta
 import pytest
 
 from pbj_rules import InputError, with_values
+from pbj_rules.documents.papers.printed_values import index_place
 from tests.app.workflow.money import BUILDING_RENT, CLERICAL, bond, contract, purchase, read_amounts
 from tests.documents.checks.packages import OFFICE
 from tests.documents.reading_word import whole_text
+from tests.office.guesses.reading import UNCHOSEN, list_warned_places
 
 pytestmark = pytest.mark.slow
 
@@ -60,9 +62,18 @@ def issue(case, paper, answers=None):
     return prepared.render(only=[paper], final=True)[0].content
 
 
+def name_payment(case):
+    return "kuitansi" if "kuitansi" in case["isian"] else "ba-pembayaran"
+
+
 def pay(case, answers=None):
-    paper = "kuitansi" if "kuitansi" in case["isian"] else "ba-pembayaran"
-    return read_amounts(issue(case, paper, answers))
+    return read_amounts(issue(case, name_payment(case), answers))
+
+
+def is_kind_asked(case, answers=None):
+    """Return whether the payment warns that nobody chose the kind of purchase."""
+    (paper,) = OFFICE.prepare(with_values(case, answers or {})).render(only=[name_payment(case)])
+    return index_place(KIND) in list_warned_places(paper, UNCHOSEN)
 
 
 def read_finding(case, check, answers=None):
@@ -75,7 +86,7 @@ CATERER = {"penyedia[1].nama": "PT Rekaan Boga"}
 COOK = {"penyedia[1].nama": "Nama Rekaan", "penyedia[1].pkp": "tidak"}
 TICKETS = [("Tiket dan hotel, diganti sebesar biayanya", 1, 48_000_000), ("Imbalan jasa agen", 1, 2_000_000)]
 
-# The case, the kind that must be suggested, further answers, and then its PPN and PPh.
+# The case, its kind, further answers, and then its PPN and PPh.
 SPECIAL = {
     "office-rent": (rent("Sewa Ruang Kantor dan Service Charge", 238_650_000), RENT, {}, 23_650_000, 21_500_000),
     "tower": (rent("Sewa Menara Telekomunikasi", 388_500_000), RENT, {}, 38_500_000, 35_000_000),
@@ -148,10 +159,16 @@ SPECIAL = {
 
 
 @pytest.mark.parametrize(("case", "kind", "answers", "ppn", "pph"), SPECIAL.values(), ids=SPECIAL)
-def test_a_special_kind_is_named_and_then_taxed_as_published(case, kind, answers, ppn, pph):
-    assert f"mungkin {kind}," in read_finding(case, UNSURE)
+def test_a_special_kind_is_asked_and_then_taxed_as_published(case, kind, answers, ppn, pph):
+    assert f"mungkin {kind}," in read_finding(case, UNSURE) or is_kind_asked(case)
     payment = pay(case, {KIND: kind} | answers)
     assert (payment.ppn, payment.pph) == (ppn, pph)
+
+
+@pytest.mark.parametrize("name", ["office-rent", "rooms", "caterer", "caterer-without-npwp", "individual-caterer"])
+def test_a_kind_that_holds_back_the_payment_is_named(name):
+    case, kind, *_ = SPECIAL[name]
+    assert f"mungkin {kind}," in read_finding(case, UNSURE)
 
 
 @pytest.mark.parametrize(
@@ -226,7 +243,7 @@ def test_rows_of_different_kinds_ask_for_separate_receipts():
     payments = [pay(receipt(name, [stationery], kind="barang"))]
     for row, kind in ((meals, "jasa boga"), (hall, RENT)):
         case = receipt(name, [row])
-        assert f"mungkin {kind}," in read_finding(case, UNSURE)
+        assert is_kind_asked(case)
         payments.append(pay(case, {KIND: kind}))
     assert [one.ppn for one in payments[:2]] == [330_000, 0]
     assert sum(one.pph for one in payments) == 335_000
@@ -335,22 +352,23 @@ def test_sixty_monthly_payments_add_up_to_the_contract():
         ("Jasa Pemeriksaan Kesehatan Pegawai", "jasa-lainnya", "5.1.02.02.01.0076", EXEMPT_SERVICE, 0, 222_000),
     ],
 )
-def test_a_name_suggests_its_kind(name, package_kind, account, kind, ppn, pph):
+def test_a_name_that_hides_its_kind_is_asked_and_then_taxed_by_it(name, package_kind, account, kind, ppn, pph):
     case = receipt(name, 11_100_000, kind=package_kind, account=account)
-    assert f"mungkin {kind}," in read_finding(case, UNSURE)
+    assert is_kind_asked(case)
+    assert not is_kind_asked(case, {KIND: kind})
     payment = pay(case, {KIND: kind})
     assert (payment.ppn, payment.pph) == (ppn, pph)
 
 
 def test_a_courier_is_paid_the_ppn_of_its_invoice():
     case = receipt("Jasa Pengiriman Paket", 11_100_000, account="5.1.02.02.01.0064")
-    assert "mungkin jasa pengiriman," in read_finding(case, UNSURE)
+    assert is_kind_asked(case)
     assert pay(case, {KIND: "jasa pengiriman", "isian.kuitansi.ppn_faktur": 120_772}).ppn == 120_772
 
 
 def test_repairing_a_roof_may_be_construction():
     case = receipt("Pengecatan dan Perbaikan Atap Gedung Kantor", 11_100_000, account="5.1.02.03.03.0001")
-    assert "mungkin pekerjaan konstruksi," in read_finding(case, UNSURE)
+    assert is_kind_asked(case)
     builder = {"penyedia[1].skala": "kecil", "penyedia[1].sertifikat_konstruksi": "ya"}
     assert pay(case, {KIND: "pekerjaan konstruksi"} | builder).pph == 175_000
 
@@ -366,7 +384,7 @@ def test_repairing_a_roof_may_be_construction():
         ("Servis Pendingin Ruangan", "jasa-lainnya", "5.1.02.03.02.0121", 200_000),
     ],
 )
-def test_an_ordinary_name_is_asked_nothing(name, package_kind, account, pph):
+def test_an_ordinary_name_raises_no_finding(name, package_kind, account, pph):
     case = receipt(name, 11_100_000, kind=package_kind, account=account)
     assert read_finding(case, UNSURE) == ""
     payment = pay(case)

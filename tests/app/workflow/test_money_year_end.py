@@ -19,6 +19,7 @@ NOW = datetime(2027, 7, 1, 9, tzinfo=UTC)
 MONTH = 15_540_000
 EARLY, OLD_SOURCE = "pekerjaan-sebelum-tahun-anggaran", "sumber-dana-tahun-lalu"
 EXCESS, MONTHS = "pembayaran-melebihi-kemajuan", "pembayaran-bulanan-tidak-cocok"
+UNBILLED = "nilai-bulanan-belum-pasti"
 OWN_BUDGET = {"sumber_dana_beban": "DAU", "kode_rekening_beban": "5.2.04.09", "kegiatan_beban": "Pelunasan Utang"}
 FORMS = {
     "spk": {},
@@ -221,7 +222,7 @@ def test_other_units_are_spread_over_the_contracts_months(count, unit):
         ([{"bulan_ke": 3}], MONTHS),
         ([{"bruto": 5 * MONTH}], MONTHS),
         ([{"bulan_ke": 1, "kemajuan": "16,67"}], MONTHS),
-        ([{"bruto": 15_000_000}, {}], MONTHS),
+        ([{"bruto": 15_000_000}, {}], UNBILLED),
     ],
 )
 def test_a_payment_that_does_not_fit_its_months_is_reported(payments, check):

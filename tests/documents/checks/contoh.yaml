@@ -635,7 +635,7 @@
   boleh: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[1].sebab': pailit}, hapus: ['isian.surat-peringatan[3]'], karena: sebab lain tidak memerlukan peringatan}
 - pemeriksaan: denda-salah-hitung
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.hari: 14}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.nilai_bagian: 100000000, isian.kontrak.denda: 1/1000 dari nilai bagian kontrak}, karena: denda atas bagian kontrak yang terlambat}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.nilai_bagian: 100000000, isian.kontrak.denda: 1/1000 dari nilai bagian kontrak, isian.kontrak.denda_dari: nilai bagian yang terlambat}, karena: denda atas bagian kontrak yang terlambat}
 - pemeriksaan: masa-pemeliharaan-kurang
   salah: {kasus: jalan, ubah: {isian.kontrak.pemeliharaan_hari: 150}}
   boleh: {kasus: jalan, ubah: {isian.kontrak.pemeliharaan_hari: 90, isian.kontrak.lingkup: pembangunan jalan semi permanen}, karena: 3 bulan untuk pekerjaan semipermanen}
@@ -857,8 +857,20 @@
   salah: {kasus: pemenang-oleh-pokja, ubah: {tanggal: 2026-09-22, 'penyedia[1].pembuktian': {sesuai: ya}, 'penyedia[2].pembuktian': {wakil: Nama Wakil}}}
   boleh: {kasus: pemenang-oleh-pokja, ubah: {tanggal: 2026-09-22, 'penyedia[1].pembuktian': {sesuai: ya}, 'penyedia[2].pembuktian': {sesuai: ya}}, karena: yang gugur tidak perlu dibuktikan}
 - pemeriksaan: pembayaran-tidak-mengikuti-adendum
+  salah: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Nomor rekening, semula: '0000000212', menjadi: '222000222', mengubah: rekening penyedia}]}}}
+  boleh: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Kode rekening belanja, semula: 5.2.3, menjadi: 5.2.2, mengubah: bukan salah satunya}]}}, karena: mata anggaran bukan rekening penyedia}
+- pemeriksaan: dasar-denda-bertentangan
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.kontrak.denda: 1/1000 (satu per seribu) dari nilai kontrak, isian.kontrak.denda_dari: nilai bagian yang terlambat}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.kontrak.denda: 1/1000 dari nilai bagian kontrak, isian.kontrak.denda_dari: nilai bagian yang terlambat}, karena: bunyi kontrak dan pilihannya sama}
+- pemeriksaan: adendum-hanya-teks
+  salah: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Nomor rekening, semula: '0000000212', menjadi: '222000222', mengubah: rekening penyedia}]}}}
+  boleh: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, rekening_baru: {bank: Bank Contoh, nomor: '222000222'}, perubahan: [{hal: Nomor rekening, semula: '0000000212', menjadi: '222000222', mengubah: rekening penyedia}]}}, karena: rekening baru juga diketik pada isiannya}
+- pemeriksaan: perubahan-adendum-belum-dinyatakan
   salah: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Nomor rekening, semula: '0000000212', menjadi: '222000222'}]}}}
-  boleh: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Kode rekening belanja, semula: 5.2.3, menjadi: 5.2.2}]}}, karena: mata anggaran bukan rekening penyedia}
+  boleh: {kasus: surat-perintah-kerja, ubah: {isian.adendum-kontrak: {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Kode rekening belanja, semula: 5.2.3, menjadi: 5.2.2, mengubah: bukan salah satunya}]}}, karena: barisnya menyatakan apa yang diubah}
+- pemeriksaan: rekening-memuat-nama
+  salah: {kasus: surat-perintah-kerja, ubah: {isian.kontrak.rekening: {bank: Bank Contoh, nomor: 0000000212 a.n. Umar Rekaan}}}
+  boleh: {kasus: surat-perintah-kerja, ubah: {isian.kontrak.rekening: {bank: Bank Contoh, nomor: '0000000212', atas_nama: Umar Rekaan}}, karena: pemiliknya diketik pada isiannya sendiri}
 - pemeriksaan: selisih-sesudah-koreksi # pembayaran yang sudah terbit diuji dalam tests/app/events/
   salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {jumlah_pembayaran: 2000000}]}}
   boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {}]}, karena: kuitansi berikutnya membayar sisanya}

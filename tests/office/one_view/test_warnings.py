@@ -55,7 +55,9 @@ FEBRUARY = {"tanggal": "2026-03-02", "tagihan": "2/TAG"}
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "bills", [[JANUARY, JANUARY], [JANUARY | {"bruto": 7_770_000}, FEBRUARY]], ids=["paid-twice", "deduction-returned"]
+    "bills",
+    [[JANUARY, JANUARY], [JANUARY | {"bruto": 7_770_000}, FEBRUARY]],
+    ids=["paid-twice", "after-a-smaller-bill"],
 )
 def test_a_payment_carries_its_own_findings(office, bills):
     case = with_values(MONTHLY, {"isian.ba-pembayaran": bills})
@@ -64,8 +66,8 @@ def test_a_payment_carries_its_own_findings(office, bills):
     desk.paper_sets.issue(number, WHO, ["spk", "ba-pembayaran.1"])
     host.issue(case, ["spk", "ba-pembayaran.1"])
     name = "ba-pembayaran.2"
-    papers = *host.prepare(case).render([name]), *host.issue(case, [name]), desk.issue(number, WHO, name)
     findings = [finding for finding in desk.package(number).result.pemeriksaan if "[2]" in str(finding.tempat)]
+    papers = *host.prepare(case).render([name]), *host.issue(case, [name]), desk.issue(number, WHO, name)
     assert findings
     for finding in findings:
         for paper in papers:

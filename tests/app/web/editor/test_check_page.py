@@ -112,7 +112,8 @@ def test_a_refusal_marks_no_field_that_is_filled(desk, program):
 def test_every_link_of_a_long_refusal_has_its_field(desk, program):
     begin_direct(desk)
     form = open_form(program)
-    assert not form.page.xpath("//*[@data-usulan][not(ancestor::details[not(@open)])]")
+    unfolded = form.page.xpath("//*[@data-usulan][not(ancestor::details[not(@open)])]")
+    assert unfolded == form.page.xpath("//*[@id='ditawarkan']//*[@data-usulan]")
     refused = form.check()
     links = refused.page.xpath("//*[@role='alert']//@href")
     assert len(links) > 10

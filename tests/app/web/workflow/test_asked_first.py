@@ -93,7 +93,7 @@ def test_each_purchase_chooses_its_own_kind(program):
 
 
 def test_the_kind_is_asked_once_per_package(desk, program):
-    desk.begin(prepare("09").typed.to_dict(), WHO)
+    desk.begin(prepare("09", {"penyedia[1].pkp": "ya"}).typed.to_dict(), WHO)
     contract, payment = "/paket/1/naskah/spk", "/paket/1/naskah/ba-pembayaran"
     both = "?hanya=spk&hanya=ba-pembayaran"
     assert list_asked(program, contract) == list_asked(program, payment) == [KIND]
