@@ -105,7 +105,14 @@ turunan:
         dikurangi: {hitung: {tambah: [harga_sebulan], kurang: [bruto], kali: [lain_sendiri], paling_sedikit: 0}}
   banyak_lain_sendiri: {jumlah: {dari: tagihan_terdahulu, kolom: lain_sendiri}}
   jumlah_dikurangi: {jumlah: {dari: tagihan_terdahulu, kolom: dikurangi}}
-  sisa_bukan_utang: {hitung: {tambah: [jumlah_dikurangi, 1000]}} # dengan pembulatan
+  sisa_ditagih: {hitung: {tambah: [nilai_kontrak], kurang: [dibayar_sebelumnya, jumlah_dikurangi]}}
+  bulan_penutup: # hanya bila pengurangan itu menjelaskan seluruh selisihnya; kemajuan yang diketik dalam persen tetap terutang sisanya
+    tabel:
+      baris:
+        - {bila: {berbulan: {ada: tidak}}, maka: 0}
+        - {bila: {sisa_ditagih: {bukan: harga_sebulan, toleransi: 1000}}, maka: 0}
+        - {bila: {jumlah_dikurangi: {ada: ya, di_atas: 0}}, maka: 1}
+        - maka: 0
   tagihan_berselisih:
     tabel: {baris: [{bila: {berbulan: {ada: ya}, dibayar_sebelumnya: {bukan: nilai_bulan_lalu, toleransi: 1000}}, maka: 1}, {maka: 0}]}
   tagihan_tak_rata:

@@ -69,7 +69,7 @@ def test_school_funds_are_asked_about(desk, client, funds):
 def test_an_account_number_with_its_holder_draws_a_finding(desk, number):
     paper = issue_case(desk, order({"isian.kontrak.rekening.nomor": number}), PAYMENT)
     (warning,) = (warning for warning in paper.peringatan if warning.pemeriksaan == "rekening-memuat-nama")
-    assert "`atas_nama`" in warning.pesan
+    assert "nama pemilik rekening" in warning.pesan
     assert "isian.kontrak.rekening.nomor" in warning.tempat
 
 

@@ -76,6 +76,9 @@ def fill_everything(desk, client, number, address, wanted):
     names = [name for name in page.forms[-1].fields if strip_indexes(name) in wanted and name.startswith(mine)]
     entries = {name: entry_of(package, name) for name in names}
     values = {name: one.choices[0] if one.choices else TYPED.get(one.kind, "Contoh") for name, one in entries.items()}
+    for name, entry in entries.items():
+        if entry.choices and page.forms[-1].fields[name] == values[name]:  # left as offered, it would stay a proposal
+            values[name] = entry.choices[1]
     parse(submit(client, page, values))
     return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
 
