@@ -95,7 +95,9 @@ def test_a_host_verifies_a_paper_by_its_record(tmp_path):
     verified = prepare_hosted(AUDIT, office=office, issued=[issued.record]).verify(issued.content)
     by_record = office.prepare(AUDIT, issued=[issued.record]).verify(issued.content)
     assert verified == by_record
-    assert verified != prepare_hosted(AUDIT, office=office).verify(issued.content)
+    unrecorded = prepare_hosted(AUDIT, office=office).verify(issued.content)
+    assert not unrecorded.terbukti
+    assert "`Paper.record`" in unrecorded.alasan[0]
 
 
 @pytest.mark.parametrize("case", [AUDIT, NUMBERED], ids=["numbered-by-the-office", "typed"])
