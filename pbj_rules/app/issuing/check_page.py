@@ -23,6 +23,7 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 _MONEY: Final = "Uang"
+_TERMS: Final = "Cara bayar dan pajak"
 _DEADLINES: Final = "Tenggat"
 _PARTIES: Final = "Pihak"
 
@@ -59,7 +60,7 @@ class CheckPage:
     @cached_property
     def sections(self) -> dict[str, list[CheckedValue]]:
         """The values by heading. The other guesses have an empty one."""
-        sections: dict[str, list[CheckedValue]] = {_MONEY: [], _DEADLINES: [], _PARTIES: [], "": []}
+        sections: dict[str, list[CheckedValue]] = {_MONEY: [], _TERMS: [], _DEADLINES: [], _PARTIES: [], "": []}
         seen = {index_place(day.place) for day in self.dates.values()}
         sections[_DEADLINES] += dict.fromkeys(self._list_deadlines())
         seen |= {index_place(deadline.place) for deadline in sections[_DEADLINES] if deadline.is_guess}
@@ -150,7 +151,9 @@ class CheckPage:
             return _PARTIES
         if is_listed(value.place, "tenggat"):
             return _DEADLINES
-        if is_listed(value.place, "syarat_bayar") or (entry is not None and entry.kind == "rupiah"):
+        if is_listed(value.place, "syarat_bayar"):
+            return _TERMS
+        if entry is not None and entry.kind == "rupiah":
             return _MONEY
         if not value.is_guess or not is_listed(value.place, "didahulukan"):
             return ""
