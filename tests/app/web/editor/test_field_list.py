@@ -77,8 +77,9 @@ def fill_everything(desk, client, number, address, wanted):
     entries = {name: entry_of(package, name) for name in names}
     values = {name: one.choices[0] if one.choices else TYPED.get(one.kind, "Contoh") for name, one in entries.items()}
     for name, entry in entries.items():
-        if entry.choices and page.forms[-1].fields[name] == values[name]:  # left as offered, it would stay a proposal
-            values[name] = entry.choices[1]
+        choices = ("ya", "tidak") if entry.kind == "ya-tidak" else entry.choices
+        if choices and page.forms[-1].fields[name] == values[name]:  # left as offered, it would stay a proposal
+            values[name] = next(choice for choice in choices if choice != values[name])
     parse(submit(client, page, values))
     return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
 
