@@ -16,6 +16,7 @@ __all__ = [
     "describe_shifted",
     "flatten_merge_patch",
     "list_dropped",
+    "list_enclosing",
     "steps_to",
     "strip_indexes",
     "value_at",
@@ -131,6 +132,11 @@ def steps_to(place: str) -> tuple[str | int, ...]:
     if not _PLACE.fullmatch(place):
         return ()
     return tuple(int(step[1:]) - 1 if step[0] == "[" else step for step in _STEP.findall(place))
+
+
+def list_enclosing(place: str) -> list[str]:
+    """Return the places that hold a place, the outermost first, and then the place itself."""
+    return [place[: end.start()] for end in re.finditer(r"[.\[]|$", place)]
 
 
 def strip_indexes(place: str) -> str:

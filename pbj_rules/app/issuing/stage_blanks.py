@@ -44,9 +44,8 @@ class StageBlanks:
         following = self._list_carried() | self._list_inherited(roots)
         needed = [place for place in roots if place not in following] or blanks
         spread = spread_over_bidders(self.package, needed, asks_results=bool(self.bids), is_decided=not self.unstated)
-        first = [
-            place for place in self.asked_first if not place.startswith("penyedia")
-        ]  # a firm's name leads its details
+        # Questions about a firm come after its name.
+        first = [place for place in self.asked_first if not place.startswith("penyedia")]
         places = list(dict.fromkeys((*first, *spread, *self.asked_first)))
         if GROUP in places and self.only_group and TEAM not in self.package.typed.pejabat:
             places = [place for place in places if not place.startswith(f"pejabat.{TEAM}")]  # the group brings them

@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Sequence
-from typing import Any, Final
+from typing import Any
 
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.papers.sources import OFFICE, Guess, ValueSource, is_listed
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import COPIED, PROPOSED
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
-from pbj_rules.inputs.places import strip_indexes
-
-_STEP: Final = re.compile(r"[.\[]|$")
+from pbj_rules.inputs.places import list_enclosing, strip_indexes
 
 
 def list_copied(case: Case) -> Sequence[str]:
@@ -36,8 +33,7 @@ def find_copied(case: Case, sources: Iterable[ValueSource]) -> dict[str, Any]:
     read = {index_place(source.place): source.place for source in sources}
     found = {}
     for place in map(index_place, copied):
-        owners = (place[: step.start()] for step in _STEP.finditer(place))
-        owner = next((owner for owner in owners if owner in read), None)
+        owner = next((owner for owner in list_enclosing(place) if owner in read), None)
         if owner is not None and (value := read_place(case, place)) is not None:
             found[read[owner] + place.removeprefix(owner)] = value
     return found
