@@ -26,6 +26,7 @@ class Input:
         choices: Words by value.
         fallback: What counts while it is empty. ``origin`` says where that comes from.
         section: The part of the screen that shows it.
+        mark: The text that "Tandai semua" enters in a cell that has no choices.
     """
 
     place: str
@@ -39,6 +40,7 @@ class Input:
     fallback: str = ""
     origin: str = ""
     is_missing: bool = False
+    mark: str = ""
 
 
 def build_input(package: Package, place: str, entry: Entry | None = None, **changes: Any) -> Input | None:

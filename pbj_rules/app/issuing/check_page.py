@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
@@ -11,7 +11,9 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.issuing.stage_papers import map_stages
 from pbj_rules.app.packages.places import called, entry_of, quoted
+from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents.fields.names import DEADLINES
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.printed_values import index_place
@@ -22,10 +24,10 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
-_MONEY: Final = "Uang"
-_TERMS: Final = "Cara bayar dan pajak"
-_DEADLINES: Final = "Tenggat"
-_PARTIES: Final = "Pihak"
+_MONEY: Final = "uang"
+_TERMS: Final = "cara bayar dan pajak"
+_DEADLINES: Final = "tenggat"
+_PARTIES: Final = "pihak"
 
 
 @frozen
@@ -57,9 +59,32 @@ class CheckPage:
             found[sheet.name] = CheckedValue(package.called(sheet.name), lines, place, index_place(place) in guessed)
         return found
 
+    def list_answers(self, stages: Collection[str]) -> list[Decided]:
+        """Return the decisions that somebody's answers made in some stages, the earliest first."""
+        package = self.preview.package
+        stage_of = map_stages(package)
+        answered = [decided for decided in reversed(decisions(package)) if decided.answered]
+        return [decided for decided in answered if stage_of.get(decided.decision.baris) in stages]
+
+    @property
+    def stated(self) -> list[CheckedValue]:
+        """The money, terms, deadlines and parties that somebody typed, or that follow from that."""
+        return [value for values in self.sections.values() for value in values if not self._is_proposed(value)]
+
+    @property
+    def proposed(self) -> list[CheckedValue]:
+        """What the program proposes, apart from the papers' dates; that with the most weight first."""
+        return [value for values in self.sections.values() for value in values if self._is_proposed(value)]
+
+    def _is_proposed(self, value: CheckedValue) -> bool:
+        is_default = (
+            is_listed(value.place, "bawaan") and value_at(self.preview.package.stored.file, value.place) is None
+        )
+        return value.is_guess or is_default
+
     @cached_property
     def sections(self) -> dict[str, list[CheckedValue]]:
-        """The values by heading. The other guesses have an empty one."""
+        """The values by their sort. The other guesses have an empty one."""
         sections: dict[str, list[CheckedValue]] = {_MONEY: [], _TERMS: [], _DEADLINES: [], _PARTIES: [], "": []}
         seen = {index_place(day.place) for day in self.dates.values()}
         sections[_DEADLINES] += dict.fromkeys(self._list_deadlines())

@@ -14,6 +14,8 @@ from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.inputs.places import value_at
 
 _OWNER: Final = re.compile(r"(?P<name>(?:isian\.|pejabat\.)?[\w-]+)(?:\[(?P<number>[0-9]+)\])?")
+_MOST_COLUMNS: Final = 4
+_AS_SHOWN: Final = "seperti tertera pada tiap baris"
 _Parts = Mapping[str, Sequence[Input]]
 
 
@@ -57,16 +59,27 @@ def group_inputs(package: Package, inputs: Iterable[Input]) -> list[InputGroup]:
 
 
 def find_checklist(parts: _Parts) -> Checklist | None:
-    """Return several records as a table, if they all answer one question of yes or no and have few other inputs."""
-    rows = {title: {one.title: one for one in inputs} for title, inputs in parts.items()}
-    columns = {title: one for row in rows.values() for title, one in row.items()}
-    flags = [title for title, one in columns.items() if one.kind == "ya-tidak"]
-    if len(rows) < 2 or len(columns) > 4 or not any(all(flag in row for row in rows.values()) for flag in flags):
+    """Return records as a table, if they all answer one question of yes or no and have few other inputs.
+
+    A single record is one only if marking it fills more than its choices.
+    """
+    rows = {title: {cell.title: cell for cell in cells} for title, cells in parts.items()}
+    columns = {title: cell for row in rows.values() for title, cell in row.items()}
+    flags = [title for title, cell in columns.items() if cell.kind == "ya-tidak"]
+    has_shared_flag = any(all(flag in row for row in rows.values()) for flag in flags)
+    is_worthwhile = len(rows) > 1 or any(cell.mark for cell in columns.values())
+    if not has_shared_flag or not is_worthwhile or len(columns) > _MOST_COLUMNS:
         return None
-    open_cells = [one for row in rows.values() for one in row.values() if one.choices and not one.text]
-    marks = {one.place: next(iter(one.choices)) for one in open_cells}
-    words = {one.title: f"{one.title}: {next(iter(one.choices.values()))}" for one in open_cells}
-    return Checklist(tuple(columns), rows, marks, "; ".join(words.values()))
+    marks: dict[str, str] = {}
+    words: dict[str, set[str]] = {}
+    for row in rows.values():
+        for cell in row.values():
+            value, said = next(iter(cell.choices.items()), (cell.mark, cell.mark))
+            if value and not cell.text:
+                marks[cell.place] = value
+                words.setdefault(cell.title, set()).add(said)
+    described = [f"{title}: {min(said) if len(said) == 1 else _AS_SHOWN}" for title, said in words.items()]
+    return Checklist(tuple(columns), rows, marks, "; ".join(described))
 
 
 def _name_owner(package: Package, owner: re.Match[str]) -> str:
@@ -74,7 +87,7 @@ def _name_owner(package: Package, owner: re.Match[str]) -> str:
     number = int(owner["number"] or 1)
     if part == "penyedia":
         firm = value_at(package.stored.file, f"{owner[0]}.nama")
-        is_alone = number == 1 and len(package.typed.penyedia) == 1
+        is_alone = number == 1 and (len(package.typed.penyedia) == 1 or is_for_one_firm(package))
         return ": ".join(filter(None, ("penyedia" if is_alone else f"penyedia ke-{number}", firm)))
     if part == "tanggal":
         return "tanggal mulai"
@@ -83,3 +96,9 @@ def _name_owner(package: Package, owner: re.Match[str]) -> str:
     roles = package.office.templates.fields.roles
     title = roles.get(name, name) if part == "pejabat" else called(package, owner["name"])
     return f"{title} ke-{number}" if number > 1 else title
+
+
+def is_for_one_firm(package: Package) -> bool:
+    """Return whether a package's method deals with one firm at a time, and it has had no second one."""
+    methods = package.office.templates.definitions.form.one_firm
+    return package.typed.paket.get("metode") in methods and len(package.typed.penyedia) < 2

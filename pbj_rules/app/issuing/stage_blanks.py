@@ -15,10 +15,11 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import GROUP
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.documents.papers.sources import is_listed
+from pbj_rules.documents.papers.sources import is_calculated, is_listed
+from pbj_rules.documents.tables.layout import Role
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import list_enclosing, strip_indexes, value_at
 
 _OF_OTHER_FIRM: Final = "Disalin dari penyedia atau pembayaran paket lain. Kosongkan bila tidak berlaku di sini"
 _MAX_BLANKS: Final = 400  # shown at once, to keep a form small
@@ -41,12 +42,13 @@ class StageBlanks:
         """The places to ask for, without those that are computed from other blanks."""
         blanks = [blank.item for blank in self.preview.blanks]
         roots = self._select_roots(blanks)
-        following = self._list_carried() | self._list_inherited(roots)
+        following = self._list_carried() | self._list_inherited(roots) | self._list_amounts(roots)
         needed = [place for place in roots if place not in following] or blanks
         spread = spread_over_bidders(self.package, needed, asks_results=bool(self.bids), is_decided=not self.unstated)
         # Questions about a firm come after its name.
         first = [place for place in self.asked_first if not place.startswith("penyedia")]
         places = list(dict.fromkeys((*first, *spread, *self.asked_first)))
+        places = self._add_companions(self._drop_waiting(places, roots))
         if GROUP in places and self.only_group and TEAM not in self.package.typed.pejabat:
             places = [place for place in places if not place.startswith(f"pejabat.{TEAM}")]  # the group brings them
         return tuple(places[:_MAX_BLANKS])
@@ -77,6 +79,34 @@ class StageBlanks:
             if cause != table and cause in asked_tables:
                 inherited.add(place)
         return inherited
+
+    def _list_amounts(self, blanks: Iterable[str]) -> set[str]:
+        """Return the amounts of rows that are calculated from their volume and price."""
+        amounts = [place for place in blanks if find_table(place) and place.endswith(f".{Role.AMOUNT.value}")]
+        return {place for place in amounts if is_calculated(self.package.office.templates.fields, place)}
+
+    def _drop_waiting(self, places: list[str], blanks: Iterable[str]) -> list[str]:
+        """Return the places without those that follow the rows of a table which is still blank."""
+        after_table = self.package.office.templates.definitions.form.after_table
+        tables = {strip_indexes(find_table(place) or place) for place in blanks}
+        waiting = {place for table in tables for place in after_table.get(table, ())}
+        return [place for place in places if waiting.isdisjoint(list_enclosing(strip_indexes(place)))]
+
+    def _add_companions(self, places: list[str]) -> list[str]:
+        """Return the places, and after them the empty ones that are asked together with one of them."""
+        companions = self.package.office.templates.definitions.form.companions
+        added = []
+        for lead in places:
+            for place, companion in companions.items():
+                if companion.lead == strip_indexes(lead):
+                    added.append(_locate_beside(place, lead))
+        empty = [place for place in added if value_at(self.package.stored.file, place) is None]
+        return list(dict.fromkeys((*places, *empty)))
+
+    def get_hint(self, place: str) -> str:
+        """Return what the form says under the input of one of `places`."""
+        companion = self.package.office.templates.definitions.form.companions.get(strip_indexes(place))
+        return self.asked_first.get(place) or (companion.hint if companion else "")
 
     @cached_property
     def asked_first(self) -> dict[str, str]:
@@ -120,7 +150,9 @@ class StageBlanks:
     @cached_property
     def required(self) -> dict[str, str]:
         """The inputs that must be answered before issuing, by place, each with the error to show while it is not."""
-        optional = self.asked_first.keys() - {blank.item for blank in self.preview.blanks}
+        companions = self.package.office.templates.definitions.form.companions
+        extra = [place for place in self.places if place in self.asked_first or strip_indexes(place) in companions]
+        optional = set(extra) - {blank.item for blank in self.preview.blanks}
         messages = {}
         for place in self.places if self.preview.blanks else ():
             is_typed_for_bidder = place.startswith("penyedia[") and value_at(self.preview.package.stored.file, place)
@@ -136,3 +168,10 @@ class StageBlanks:
     def is_open(self) -> bool:
         """Whether something must still be typed, chosen or saved."""
         return bool(self.required or self.preview.blanks or self.copied)
+
+
+def _locate_beside(place: str, neighbour: str) -> str:
+    """Return a place in the row or the firm of its neighbour, if they share one; else as it is."""
+    record, _, name = place.rpartition(".")
+    row = neighbour.rpartition(".")[0]
+    return f"{row}.{name}" if strip_indexes(row) == record else place

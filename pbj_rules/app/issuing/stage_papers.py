@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from attrs import frozen
 
@@ -11,6 +11,9 @@ from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.app.workflow.route_papers import list_route_papers
+from pbj_rules.app.workflow.sittings import get_sittings
+from pbj_rules.documents.fields.definitions import Sitting
+from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.inputs.paper_keys import PaperKey
 
 
@@ -31,7 +34,7 @@ class StagePaper:
 
 def list_stage_papers(session: Session, package: Package) -> tuple[StagePaper, ...]:
     """Return the unissued papers of a package in the order of its procedure, with who may issue each."""
-    stages = _map_stages(package)
+    stages = map_stages(package)
     route_rows = list_route_papers(package.office, package.typed)
     states = [state for group in papers_by_sop(package).values() for state in group]
     papers = []
@@ -56,9 +59,14 @@ def choose_papers(papers: Iterable[StagePaper], ticked: Collection[str] | None) 
     return tuple(paper for paper in offered if paper.key in keys)
 
 
-def _map_stages(package: Package) -> dict[str, str]:
-    """Return the title of the stage in which each visited row was first reached; see `progress.stages`."""
+def map_stages(package: Package) -> dict[str, str]:
+    """Return the title of the stage in which each visited row was first reached; see `progress.stages`.
+
+    Where the method has sittings, they are the stages. Each begins at its first question.
+    """
     rows = [package.regulation.row(row_id) for row_id in package.result.jalur]
+    if sittings := get_sittings(package):
+        return _map_sittings(package, rows, sittings)
     first_sop = rows[0].sop
     has_stages = any(row.panggil for row in package.regulation.sop[first_sop].baris.values())
     stage = package.names.sop(first_sop)
@@ -66,5 +74,18 @@ def _map_stages(package: Package) -> dict[str, str]:
     for row in rows:
         if has_stages and row.sop == first_sop and row.jenis == "kegiatan":
             stage = package.names.row(row)
+        stages.setdefault(row.id, stage)
+    return stages
+
+
+def _map_sittings(package: Package, rows: Iterable[Row], sittings: Sequence[Sitting]) -> dict[str, str]:
+    titles = {fact: sitting.title for sitting in sittings for fact in sitting.usual}
+    stage = sittings[0].title
+    stages: dict[str, str] = {}
+    for row in rows:
+        facts = [fact.name for decision in row.keputusan for fact in decision.fakta]
+        answered = [fact for fact in facts if fact in titles and fact in package.case.fakta]
+        if answered:
+            stage = titles[answered[0]]
         stages.setdefault(row.id, stage)
     return stages

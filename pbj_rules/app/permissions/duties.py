@@ -37,7 +37,7 @@ class Duties:
         names = strip_indexes(place).split(".")
         for length in range(len(names), 0, -1):
             if (named := self.policy.tempat.get(".".join(names[:length]))) is not None:
-                return named
+                return self.replace_decided(named)
         part, name = (*names, "")[:2]
         if part == "isian":
             if name not in self.package.office.templates.files:  # the number and date of a paper made elsewhere
@@ -50,6 +50,19 @@ class Duties:
             rows = (row for rules in self._list_regulations() for row in rules.rows())
             return self._find_askers(chain(visited, rows), name) or self.policy.lainnya
         return self._find_askers(self.package.regulation.rows(), f"{part}.{name}")
+
+    def replace_decided(self, actors: tuple[str, ...]) -> tuple[str, ...]:
+        """Return the actors, each replaced by the official whom a decision of the package names in its place."""
+        decisions = self.policy.pelaku_menurut_keputusan
+        if decisions.keys().isdisjoint(actors):
+            return actors
+        held = {actor for role in self.policy.peran.values() for actor in role.pelaku}
+        outcomes = {decision.id: decision.nilai for decision in self.package.evaluated.keputusan}
+        replaced = []
+        for actor in actors:
+            outcome = outcomes.get(decisions.get(actor, ""), actor)
+            replaced.append(outcome if outcome in held else actor)
+        return tuple(dict.fromkeys(replaced))
 
     def find_issuers(self, paper: str) -> tuple[str, ...]:
         """Return who may issue a paper, named as for `--only`."""

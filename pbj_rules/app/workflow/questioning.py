@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date
 from typing import Any
 
 from attrs import evolve, frozen
@@ -19,8 +20,9 @@ from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.capitals import kapital_awal
+from pbj_rules.values.parse import parse_value
 
-__all__ = ["Asked", "Option", "asked_again", "asked_now", "find_open_question"]
+__all__ = ["Asked", "Option", "asked_again", "asked_now", "describe_question", "find_open_question", "parse_answer"]
 
 
 @frozen
@@ -30,6 +32,11 @@ class Option:
     value: Any
     words: str
     follows: str = ""
+
+    @property
+    def text(self) -> str:
+        """The answer as a form sends it."""
+        return self.value if isinstance(self.value, str) else self.words
 
 
 @frozen
@@ -56,7 +63,7 @@ def find_open_question(package: Package, fact: str, visit: int) -> Asked | None:
     optional = package.office.engine.questions(package.typed, optional=True)
     for question in (*package.questions[:1], *(question for question in optional if not question.wajib)):
         if (question.fakta, question.kunjungan) == (fact, visit):
-            return _asked(package, package.case, question)
+            return describe_question(package, package.case, question)
     return None
 
 
@@ -64,7 +71,15 @@ def asked_now(package: Package) -> Asked | None:
     """The first question that a package waits for."""
     if not package.questions:
         return None
-    return evolve(_asked(package, package.case, package.questions[0]), identity=_list_identity(package))
+    return evolve(describe_question(package, package.case, package.questions[0]), identity=_list_identity(package))
+
+
+def parse_answer(question: Question, texts: Sequence[str], today: date) -> Any:
+    """Return the answer that a form sent. Raises InputError."""
+    if question.tipe == "daftar-pilihan":
+        return list(texts)
+    kind = "jumlah" if question.tipe == "hari" else question.tipe
+    return parse_value(kind, "".join(texts[:1]), question.pilihan, today, question.pertanyaan)
 
 
 def _list_identity(package: Package) -> dict[str, str]:
@@ -84,7 +99,7 @@ def asked_again(package: Package, fact: str, visit: int) -> Asked:
         for question in package.office.engine.questions(before, optional=True):
             if question.fakta == fact and 0 < visit <= len(given):
                 now = package.names.value(given[visit - 1], of.tipe)
-                return evolve(_asked(package, before, question), now=now)
+                return evolve(describe_question(package, before, question), now=now)
     raise InputError.of("pertanyaan itu belum dijawab di sini", kode="fakta-tidak-ditanyakan")
 
 
@@ -93,7 +108,8 @@ def _of_package(package: Package, fact: str) -> Any:
     return package.case.part(part).get(name)
 
 
-def _asked(package: Package, before: Case, question: Question) -> Asked:
+def describe_question(package: Package, before: Case, question: Question) -> Asked:
+    """Return a question with what follows from each answer. ``before``: the case that waits for it."""
     row = package.regulation.row(question.baris)
     kind = Kind(question.tipe)
     values: Sequence[Any] = (True, False) if kind is Kind.FLAG else question.pilihan

@@ -170,6 +170,41 @@ class Known:
     )
 
 
+@frozen(kw_only=True)
+class Sitting:
+    """Questions that are asked together. ``usual``: by fact, the answer that leads on to the next question."""
+
+    title: str = key(Text(), name="judul")
+    usual: Mapping[str, str] = key(MapOf(Text()), name="biasanya")
+
+
+@frozen(kw_only=True)
+class Mark:
+    """What "Tandai semua" enters in a cell: another column of its row, else a text."""
+
+    column: str = key(Text(), default="", name="kolom")
+    text: str = key(Text(), default="", name="teks")
+
+
+@frozen(kw_only=True)
+class Companion:
+    """A value that is asked whenever the place ``lead`` is."""
+
+    lead: str = key(Text(), name="dengan")
+    hint: str = key(Text(), default="", name="petunjuk")
+
+
+@frozen(kw_only=True)
+class FormTerms:
+    """What the form of a stage leaves out, and what it fills in for a person to see."""
+
+    one_firm: tuple[str, ...] = key(TupleOf(ID), default=(), name="satu_penyedia")
+    prefilled: Mapping[str, str] = key(MapOf(Text()), default={}, name="terisi_dari")
+    companions: Mapping[str, Companion] = key(MapOf(Made(Companion)), default={}, name="ditanyakan_bersama")
+    after_table: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(Text())), default={}, name="menunggu_tabel")
+    marks: Mapping[str, Mark] = key(MapOf(Made(Mark)), default={}, name="tandai_semua")
+
+
 _ARTICLE: Final = (
     r"Pasal [0-9]+[A-Z]?(?:,? (?:ayat|huruf|angka|dan|Pasal|sampai|dengan|\(\w+\)|[a-z]\w?|[0-9]+[A-Z]?))*"
 )
@@ -241,6 +276,10 @@ class Definitions:
         MapOf(TupleOf(Made(IdleEntries)), ID.pattern), name="tak_tercetak"
     )
     known: Known = key(Made(Known), default=Known(), name="diketahui")
+    sittings: Mapping[str, tuple[Sitting, ...]] = key(
+        MapOf(TupleOf(Made(Sitting)), ID.pattern), default={}, name="serentak"
+    )
+    form: FormTerms = key(Made(FormTerms), default=FormTerms(), name="formulir")
     method_order: tuple[str, ...] = key(TupleOf(ID), default=(), name="urutan_metode")
     events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")
     payments: Payments = key(Made(Payments), default=Payments(), name="pembayaran")

@@ -12,7 +12,7 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
-from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.declared import Entry, Fields
 from pbj_rules.documents.fields.derived import Derived, Each
 from pbj_rules.documents.fields.formulas.arithmetic import Calculated, Days, Later
 from pbj_rules.documents.fields.formulas.tables import Counted, Summed
@@ -193,6 +193,20 @@ def load_defaults() -> Mapping[str, str]:
     file = read_file(templates_directory() / "anggapan.yaml", cached=True)
     defaults: Mapping[str, str] = file.value["bawaan"].plain()
     return defaults
+
+
+def is_calculated(fields: Fields, place: str) -> bool:
+    """Return whether a field file calculates the value or the cell at a place from other values."""
+    part, owner, *names = [*strip_indexes(place).split("."), ""]
+    declared = fields.shared.get(owner) or fields.papers.get(owner)
+    if part != "isian" or declared is None or len(names) < 2:
+        return False
+    *tables, name, _ = names
+    formulas: Sequence[Derived] = declared.derived
+    for table in tables:
+        rows = [formula.how for formula in formulas if formula.name == table]
+        formulas = rows[0].derived if rows and isinstance(rows[0], Each) else ()
+    return any(formula.name == name and _is_exact(formula, formulas) for formula in formulas)
 
 
 def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:

@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 from itertools import dropwhile
 from typing import Annotated, Any, Final
-from urllib.parse import quote
+from urllib.parse import quote, urlencode
 
 from attrs import evolve
 from fastapi import APIRouter, Form, Request, Response
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.proposals import list_models
 from pbj_rules.app.packages import places
@@ -37,27 +36,33 @@ from pbj_rules.app.workflow import decided, progress
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.app.workflow.drafts import list_addable
 from pbj_rules.app.workflow.follow_ups import find_first_round_answer
+from pbj_rules.app.workflow.known_values import find_only_unit
 from pbj_rules.app.workflow.methods import describe_method
-from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now, find_open_question
+from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now, find_open_question, parse_answer
 from pbj_rules.app.workflow.reports import describe_omitted
 from pbj_rules.app.workflow.screening import screen_package
+from pbj_rules.app.workflow.sittings import describe_dropped, list_sitting_questions, save_answers
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.errors import Refusal
 from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
-from pbj_rules.values.parse import format_value, parse_value
+from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter(include_in_schema=False)
 Answers = Annotated[tuple[str, ...], Form()]
 Text = Annotated[str, Form()]
+_FOLLOWING: Final = "lalu:"
 
 
 @ROUTES.get("/baru")
 def blank_package(request: Request, _: Asking, seperti: str = "", perihal: str = "") -> Response:
     """What is needed to begin a package. ``seperti``: the earlier one that it is to be like."""
     asked = dict.fromkeys(("nama", "perangkat_daerah", "jenis", "pagu", "sop", "tahun_anggaran"), "")
+    if perihal in ("", "paket") and not seperti:
+        with desk_of(request).open_access() as access:
+            asked["perangkat_daerah"] = find_only_unit(access)
     today = format_value("tanggal", desk_of(request).now().date())
     return _new(request, asked | {"seperti": seperti, "tanggal": today}, {}, perihal)
 
@@ -99,22 +104,32 @@ def answer(
     number: int,
     fakta: Text,
     kunjungan: Annotated[int, Form()],
+    sent: SentTexts,
     nilai: Answers = (),
     ke_tahap: Text = "",
 ) -> Response:
-    """Answers the question that the page showed; one that somebody answered meanwhile is not answered again."""
+    """Answer the question that the page showed, and those of its sitting (``lalu:<fact>``) that then come next.
+
+    A question that somebody answered meanwhile is not answered again.
+    """
     desk = desk_of(request)
     now = desk.package(number)
+    following = {name.removeprefix(_FOLLOWING): text for name, text in sent.items() if name.startswith(_FOLLOWING)}
+    following = {fact: text for fact, text in following.items() if text}
     asked = find_open_question(now, fakta, kunjungan)
     if asked is None:
-        return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409)
+        return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409, chosen=following)
     with Refusal() as refusal:
-        answered = desk.answer(number, who.name, fakta, _read(desk, asked, nilai), now.stored.revision)
+        value = parse_answer(asked.question, nilai, desk.now().date())
+        answered, dropped = save_answers(desk, now, who.name, fakta, value, following)
         if known := find_first_round_answer(answered, desk.rounds.list(number)):
             with suppress(NotAllowedError):  # then it stays the question of whoever may answer it
                 answered = desk.answer(number, who.name, *known)
-        return _to(answered, "/tahap" if ke_tahap and answered.result.status in ("menunggu", "selesai") else "")
-    return _package(request, now, describe_problem(refusal.problems[0]), 422)
+        beneath = "/tahap" if ke_tahap and answered.result.status in ("menunggu", "selesai") else ""
+        query = f"?{urlencode({'tak_disimpan': ','.join(dropped)})}" if dropped else ""
+        return _to(answered, beneath + query)
+    chosen = following | {fakta: "".join(nilai[:1])}
+    return _package(request, now, describe_problem(refusal.problems[0]), 422, chosen=chosen)
 
 
 @ROUTES.post("/paket/{number}/identitas")
@@ -151,7 +166,7 @@ def reconsider(
     package = desk.package(number)
     asked = asked_again(package, fact, visit)
     with Refusal() as refusal:
-        value = _read(desk, asked, nilai)
+        value = parse_answer(asked.question, nilai, desk.now().date())
         if pasti == str(package.stored.revision):
             return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
         effects = desk.preview_answer(number, fact, visit, value)
@@ -241,9 +256,14 @@ def _new(request: Request, given: dict[str, str], wrong: dict[str, str], subject
 
 
 def _package(
-    request: Request, package: Package, message: str = "", status: int = 200, asked: Asked | None = None
+    request: Request,
+    package: Package,
+    message: str = "",
+    status: int = 200,
+    asked: Asked | None = None,
+    chosen: Mapping[str, str] | None = None,
 ) -> Response:
-    """The page of a package. ``message``: what to say at its question."""
+    """The page of a package. ``message``: what to say at its question. ``chosen``: unsaved answers, by fact."""
     desk = desk_of(request)
     history, decisions = desk.history(package.id), decided.decisions(package)
     shown: dict[str, Any] = describe_ending(desk, package)
@@ -253,7 +273,10 @@ def _package(
         shown |= {"tanya": None, "metode": None, "kerja": evolve(shown["kerja"], tasks=())}
     with desk.open_access() as access:
         shown["urutan"] = arrange_tasks(shown["kerja"].tasks, access.turn_actors, shown["hari_ini"])
+        shown["serentak"] = list_sitting_questions(access, package) if shown["tanya"] else {}
     shown |= {
+        "dipilih": chosen or {},
+        "tak_disimpan": describe_dropped(package, request.query_params.get("tak_disimpan", "")),
         "rencana": line,
         "berikutnya": progress.find_next_sop(package),
         "dikembalikan": list_returned(package),
@@ -274,12 +297,3 @@ def _package(
     return page(
         request, "paket.html", status, paket=package, terakhir=history[0], pesan=message, keputusan=decisions, **shown
     )
-
-
-def _read(desk: Desk, asked: Asked, given: Sequence[str]) -> Any:
-    """An answer as a form sends it."""
-    question = asked.question
-    if question.tipe == "daftar-pilihan":
-        return list(given)
-    kind = "jumlah" if question.tipe == "hari" else question.tipe
-    return parse_value(kind, "".join(given[:1]), question.pilihan, desk.now().date(), question.pertanyaan)
