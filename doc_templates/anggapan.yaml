@@ -68,6 +68,7 @@ dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naska
   - isian.dok-persiapan-pengadaan.isi_bundel*
   - isian.*.ppn
   - isian.*.pph
+  - isian.*.pajak_daerah
   - isian.*.pph_persen
   - isian.*.jenis_pph
   - isian.*.pemungut_pajak

@@ -7,15 +7,17 @@ butir: {naskah: nota-pesanan, tabel: rincian, kolom: [uraian, volume, harga_satu
 salin: {hps: {tabel: rincian, kolom: [uraian, volume]}}
 
 # Yang selalu tampil. Pertanyaan aturan dan isian lain yang diperlukan naskah ditambahkan sendiri.
-# `usul`: tempat yang nilainya diusulkan selama isian ini kosong.
+# `usul`: tempat yang nilainya diusulkan selama isian ini kosong. `jarang_untuk`: jenis pengadaan yang melipatnya.
 bagian:
   toko:
     - {tempat: "penyedia[1].nama", judul: Nama toko, wajib: true}
     - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko, petunjuk: "Wajib, kecuali status PPh-nya tanpa NPWP"}
     - {tempat: "penyedia[1].pkp", judul: "Apakah toko ini Pengusaha Kena Pajak (PKP)?"}
     - {tempat: "penyedia[1].status_pph", judul: Status PPh toko, petunjuk: Pilih bila toko tanpa NPWP atau punya surat keterangan}
-    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", petunjuk: "Wajib untuk jasa, kecuali dari PT, CV, atau koperasi"}
-    - {tempat: isian.kuitansi.pph_persen, judul: "Tarif PPh dalam persen, menurut bendahara", petunjuk: Wajib untuk jasa dari perorangan; selain itu dihitung sendiri}
+    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", petunjuk: "Wajib untuk jasa, kecuali dari PT, CV, atau koperasi",
+       jarang_untuk: [barang]}
+    - {tempat: isian.kuitansi.pph_persen, judul: "Tarif PPh dalam persen, menurut bendahara", petunjuk: Wajib untuk jasa dari perorangan; selain itu dihitung sendiri,
+       jarang_untuk: [barang]}
   belanja:
     - {tempat: paket.nama, judul: Untuk keperluan apa, petunjuk: Menjadi nama paket, wajib: true}
     - {tempat: paket.perangkat_daerah, judul: Perangkat daerah, wajib: true}
@@ -23,7 +25,8 @@ bagian:
     - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya, wajib: true}
     - {tempat: paket.kode_rekening, judul: Kode rekening, petunjuk: Wajib}
     - {tempat: paket.sumber_dana, judul: Sumber dana}
-    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong, petunjuk: "Untuk makanan, hotel, dan hiburan; tulis 0 bila tidak ada"}
+    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong,
+       petunjuk: "Untuk makanan, hotel, dan hiburan: jumlahnya, atau persen dari yang dibayar (10%); 0 bila tidak ada"}
     - {tempat: paket.pagu, judul: Pagu untuk belanja ini}
   tanggal:
     - {tempat: tanggal, judul: Tanggal pesanan}
@@ -37,6 +40,9 @@ bagian:
     - {tempat: isian.nota-pesanan.tempat, judul: Tempat penyerahan}
     - {tempat: paket.kegiatan, judul: Kegiatan dalam DPA}
 diingat: [paket.jenis, fakta.katalog_elektronik] # dari belanja terakhir di toko itu; jawaban hanya untuk butir yang sama
+# Yang tampil terisi, bersama butirnya, ketika sebuah belanja diulang. Data toko yang lain diingat dari namanya.
+diulang: ["penyedia[1].nama", paket.nama, paket.perangkat_daerah, paket.jenis, isian.belanja.jenis, paket.kode_rekening, paket.sumber_dana,
+          paket.kegiatan]
 # Judul isian yang hanya tampil bila naskah memerlukannya.
 judul:
   isian.hps.rincian.harga_satuan: Harga satuan sebelum PPN menurut HPS
@@ -55,7 +61,9 @@ angka:
   kuitansi.jumlah_pembayaran: Dibayar
   kuitansi.ppn: PPN dipungut
   kuitansi.pph: PPh dipungut
+  kuitansi.pajak_daerah: Pajak daerah dipotong
   kuitansi.diterima: Diterima toko
+angka_bila_ada: [kuitansi.pajak_daerah]
 
 # Belanja yang ternyata bukan belanja kecil dilanjutkan sebagai paket tanpa metode.
 biasa:

@@ -307,6 +307,7 @@ dokumen:
 
   - id: kontrak
     judul: Kontrak / surat perjanjian
+    singkat: Kontrak
     jenis: kontrak
 
   - id: spmk
@@ -329,6 +330,7 @@ dokumen:
 
   - id: ba-pemeriksaan-hasil
     judul: Laporan/BA pemeriksaan hasil pekerjaan/barang
+    singkat: BA pemeriksaan
     jenis: berita acara
     templat: true
 
@@ -339,6 +341,7 @@ dokumen:
 
   - id: penyerahan-ke-pa
     judul: Surat/BA penyerahan barang/jasa ke PA/KPA dan penerusan ke PjPHP/PPHP
+    singkat: Penyerahan kepada PA/KPA
     jenis: surat
 
   - id: sp-pemeriksaan-administratif

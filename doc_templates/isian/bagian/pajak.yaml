@@ -22,6 +22,7 @@ isian:
   # Tidak dihitung di sini: diketik bila bendahara memotongnya.
   ppnbm: {judul: PPnBM yang dipungut, tipe: rupiah, wajib: false}
   pajak_daerah: {judul: pajak daerah yang dipotong, tipe: rupiah, wajib: false}
+  pajak_daerah_persen: {judul: pajak daerah dalam persen dari jumlah yang dibayar, tipe: bilangan, wajib: false}
   alasan_pajak: {judul: alasan pajak berbeda dari tabel, tipe: teks}
 
 turunan:
@@ -140,6 +141,8 @@ turunan:
   ppn_dalam_harga:
     judul: PPN dalam harga
     tabel: {baris: [{bila: {pungutan_ppn.dipungut: 1}, maka: "{ppn}"}, {maka: "{ppn_terutang}"}]}
+  pajak_daerah_bertarif: {hitung: {tambah: [jumlah_pembayaran], kali: [pajak_daerah_persen], bagi: [100]}}
+  pajak_daerah: {tabel: {baris: [{bila: {pajak_daerah_persen: {ada: ya}}, maka: "{pajak_daerah_bertarif}"}]}}
   dasar_pajak:
     judul: dasar pengenaan pajak
     hitung: {tambah: [jumlah_pembayaran], kurang: [ppn_dalam_harga, ppnbm, pajak_daerah], paling_sedikit: 0}

@@ -28,6 +28,7 @@ from pbj_rules.app.workflow.tables import (
     list_rows,
 )
 from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.places import find_rate_place
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import InputError, Problem, collect_problems
@@ -186,8 +187,12 @@ class Filling:
         today = self.session.now().date()
         for place, text in texts.items():
             entry = _declared(package, place)
+            rate = find_rate_place(package.office.templates.fields, place) if text.rstrip().endswith("%") else ""
             with collect_problems(problems):
-                found[place] = parse_value(entry.kind, text, entry.choices, today, place)
+                if rate:
+                    found |= {place: None, rate: parse_value("bilangan", text, place=place)}
+                else:
+                    found[place] = parse_value(entry.kind, text, entry.choices, today, place)
         if problems:
             raise InputError(problems)
         return found

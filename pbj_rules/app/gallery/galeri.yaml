@@ -15,6 +15,7 @@
 #     naskah            satu nama atau daftar; `nama.2` adalah salinan kedua
 #     kasus, isi        kasus lain yang memuat isian naskah itu, dan nilai yang hanya diperlukan hasil ini
 #     judul             tautan dari daftar kartu ke `kasus` itu, yang harus ada dalam samples/mulai/
+#   nasional   kata sehari-hari untuk nilai yang hanya dikenal hukum nasional
 #
 # Di kantor contoh, kartu dengan `tanya` juga menjadi paket latihan, yang dimulai hari ini dan berhenti pada pertanyaan itu.
 #   kasus      isi paket itu, tanpa tanggal, dilengkapi `paket` di bawah ini (bawaan: dari `contoh`)
@@ -63,6 +64,7 @@ kelompok:
               paket.nama: Perencanaan Gedung Puskesmas Contoh
               paket.metode_pemilihan: Seleksi, prakualifikasi, biaya terendah
         paket.pagu: {judul: Pagu anggaran, petunjuk: HPS dan harga penawaran ikut disesuaikan., harga: true}
+      nasional: &penetap_nasional {pa: "Pemenang ditetapkan PA, bukan KPA"}
       hasil: &penetap
         - {judul: Penetapan pemenang oleh Pokja, kasus: pemenang-oleh-pokja, nilai: pokja, naskah: ba-penetapan-pemenang,
            artinya: Pemenang ditetapkan Pokja Pemilihan}
@@ -77,6 +79,7 @@ kelompok:
       awal: {paket.jenis: konsultansi, paket.pagu: Rp10.000.000.000}
       keputusan: [penetap-pemenang]
       masukan: *jenis_dan_pagu
+      nasional: *penetap_nasional
       hasil: *penetap
     daftar-hitam:
       judul: Pemeriksaan daftar hitam

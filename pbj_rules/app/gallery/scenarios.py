@@ -57,6 +57,7 @@ class Scenario:
     keputusan: Sequence[str] = ()
     hasil: Sequence[Mapping[str, Any]] = ()
     isi: Mapping[str, Any] = Factory(dict)
+    nasional: Mapping[str, str] = Factory(dict)
 
 
 @cache

@@ -17,7 +17,7 @@ from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents.fields.names import DEADLINES
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.documents.papers.sources import is_listed
+from pbj_rules.documents.papers.sources import is_assumed, is_listed
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -68,8 +68,14 @@ class CheckPage:
 
     @property
     def stated(self) -> list[CheckedValue]:
-        """The money, terms, deadlines and parties that somebody typed, or that follow from that."""
-        return [value for values in self.sections.values() for value in values if not self._is_proposed(value)]
+        """The money, terms and deadlines that somebody typed, or that follow from that."""
+        values = (*self.sections[_MONEY], *self.sections[_TERMS], *self.sections[_DEADLINES])
+        return [value for value in values if not self._is_proposed(value)]
+
+    @property
+    def parties(self) -> list[CheckedValue]:
+        """The firms, officials and accounts that somebody named."""
+        return [value for value in self.sections[_PARTIES] if not self._is_proposed(value)]
 
     @property
     def proposed(self) -> list[CheckedValue]:
@@ -77,10 +83,10 @@ class CheckPage:
         return [value for values in self.sections.values() for value in values if self._is_proposed(value)]
 
     def _is_proposed(self, value: CheckedValue) -> bool:
-        is_default = (
-            is_listed(value.place, "bawaan") and value_at(self.preview.package.stored.file, value.place) is None
-        )
-        return value.is_guess or is_default
+        if value.is_guess:
+            return True
+        is_default = is_listed(value.place, "bawaan") or (value.place.startswith("isian.") and is_assumed(value.place))
+        return is_default and value_at(self.preview.package.stored.file, value.place) is None
 
     @cached_property
     def sections(self) -> dict[str, list[CheckedValue]]:

@@ -20,6 +20,17 @@ def may_replace_winner(package: Package) -> bool:
     return is_named and (is_awarded or len(bidders) > 1)
 
 
+def name_supplier(package: Package) -> str:
+    """Return the firm that a package buys from: the only one of its method, or the appointed winner; else nothing."""
+    definitions, firms = package.office.templates.definitions, package.typed.penyedia
+    if len(firms) == 1 and package.typed.paket.get("metode") in definitions.form.one_firm:
+        return str(firms[0].get("nama", ""))
+    contract = package.office.templates.fields.standing_for(definitions.winner.contract, package.typed.isian)
+    is_appointed = any(paper.id in (contract, definitions.winner.appointment) for paper in package.issued)
+    winner = package.result.pemenang
+    return (winner.nama or "") if is_appointed and winner is not None else ""
+
+
 def find_package_ending(package: Package) -> Ending | None:
     """Return how a package's walk ended; None while it goes on. Once the last reserve has left, no answer can help."""
     result = package.evaluated

@@ -28,8 +28,9 @@ from pbj_rules.office.store.payments.table import complete_payment, save_payment
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.npwp import canonical_npwp, parse_npwp
 
-__all__ = ["Recaps", "filter_recap"]
+__all__ = ["Recaps", "filter_recap", "list_paid"]
 
+_Rows = tuple[list[PaymentRow], list[PaymentRow]]  # those to list, and those that they may repeat
 _BATCH: Final = 200  # old files read for one write
 _UNREAD: Final = "Ada jumlah yang tidak terbaca; lihat naskahnya"
 _UNBALANCED: Final = "Pajak dan jumlah bersih pada naskah melebihi brutonya"
@@ -56,17 +57,8 @@ class Recaps:
         year = parse_shape(Integer(1900, 9999), node_from_python(year), None, path="tahun")
         month = None if bulan is None else parse_shape(Integer(1, 12), node_from_python(bulan), None, path="bulan")
         period = date(year, month or 1, 1), date(year, month or 12, monthrange(year, month or 12)[1])
-        while True:
-            with self.session.open_access() as access:
-                office, terms = access.office, access.office.templates.definitions.payments
-                queries, digest = PaymentQueries(access.kept.connection, terms.papers, access.scope), _digest(terms)
-                rows, related = queries.list_between(*period), queries.list_repeatable(*period, terms.repeats)
-                unread = [one for one in (*rows, *related) if one.labels not in ("", digest) or one.pph_kind is None]
-                if not unread:
-                    rows = _drop_secret(access, rows)
-                    break
-            _read_files(office, terms, unread)
-        entries = list(_build_entries(office, terms, rows, _find_repeats(related, terms.repeats)))
+        entries = _list_entries(self.session, lambda queries, terms: _select_period(queries, terms, period))
+        office = self.session.office()
         counted, left_out = [one for one in entries if not one.sebab], [one for one in entries if one.sebab]
         return filter_recap(office, Recap(year, month, tuple(counted), tuple(left_out)), **filters)
 
@@ -76,6 +68,36 @@ class Recaps:
         from pbj_rules.app.records.recap_workbook import write_recap
 
         return write_recap(self.read(tahun, bulan, **filters), self.session.now().date(), filters)
+
+
+@use_own_arithmetic
+def list_paid(session: Session, package: int) -> list[RecapEntry]:
+    """Return the payments of one package that the recap counts, by date."""
+
+    def select(queries: PaymentQueries, _: Payments) -> _Rows:
+        rows = queries.list_of_package(package)
+        return rows, rows
+
+    return [entry for entry in _list_entries(session, select) if not entry.sebab]
+
+
+def _select_period(queries: PaymentQueries, terms: Payments, period: tuple[date, date]) -> _Rows:
+    return queries.list_between(*period), queries.list_repeatable(*period, terms.repeats)
+
+
+def _list_entries(session: Session, select: Callable[[PaymentQueries, Payments], _Rows]) -> list[RecapEntry]:
+    """Return the payments that ``select`` finds, after reading those that earlier releases did not store."""
+    while True:
+        with session.open_access() as access:
+            office, terms = access.office, access.office.templates.definitions.payments
+            queries, digest = PaymentQueries(access.kept.connection, terms.papers, access.scope), _digest(terms)
+            rows, related = select(queries, terms)
+            unread = [row for row in (*rows, *related) if row.labels not in ("", digest) or row.pph_kind is None]
+            if not unread:
+                rows = _drop_secret(access, rows)
+                break
+        _read_files(office, terms, unread)
+    return list(_build_entries(office, terms, rows, _find_repeats(related, terms.repeats)))
 
 
 def filter_recap(

@@ -52,7 +52,7 @@ PACKAGE_LIST: Final = describe_object(
         keadaan=OPTIONAL_TEXT,
         pekerjaan=describe_list(
             *("jenis", "judul"),
-            **dict.fromkeys(("naskah", "mulai", "tenggat", "tempat"), OPTIONAL_TEXT),
+            **dict.fromkeys(("naskah", "mulai", "tenggat", "batas", "tempat"), OPTIONAL_TEXT),
             **dict.fromkeys(("pelaku", "nama_pelaku"), TEXTS),
             menunggu=FLAG,
             jumlah=AMOUNT,

@@ -6,7 +6,7 @@ from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Ent
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.runtime.rule_caches import cache_with_rules
 
-__all__ = ["find_entry", "list_entries"]
+__all__ = ["find_entry", "find_rate_place", "list_entries"]
 
 
 @cache_with_rules(1024)  # a form asks for every value that it prints
@@ -28,3 +28,9 @@ def list_entries(fields: Fields, place: str) -> tuple[Entry, ...]:
     for name in names:
         entries = next((entry.columns for entry in entries if entry.name == name), ())
     return entries
+
+
+def find_rate_place(fields: Fields, place: str) -> str:
+    """Return where the percentage belongs that may be typed in place of an amount; else an empty text."""
+    amount, rate = find_entry(fields, place), f"{place}_persen"
+    return rate if amount is not None and amount.kind == "rupiah" and find_entry(fields, rate) else ""

@@ -10,7 +10,7 @@ from attrs import frozen
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.python import compile_condition
-from pbj_rules.engine.language.saying import say, say_value
+from pbj_rules.engine.language.saying import say, say_reason, say_value
 from pbj_rules.engine.language.tree import Condition, Kind, Or, symbols_of
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import Decision
@@ -169,5 +169,5 @@ def _reason(tree: Condition, premises: Mapping[str, Any]) -> str:
     for part in tree.parts if isinstance(tree, Or) else (tree,):
         known = all(symbol.name in values or not symbol.wajib for symbol in symbols_of(part))
         if known and compile_condition(part)(values, {}):
-            return say(part, premises)
+            return say_reason(part, premises)
     return say(tree, premises)

@@ -29,7 +29,7 @@ from pbj_rules.engine.language.tree import (
 )
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
-__all__ = ["Sayer", "say", "say_choice", "say_value"]
+__all__ = ["Sayer", "say", "say_choice", "say_reason", "say_value"]
 
 _NUMBERS: Final = {
     Operator.EQ: "sama dengan",
@@ -47,6 +47,7 @@ _DAYS: Final = {
     Operator.GT: "sesudah",
     Operator.GE: "paling awal",
 }
+_HELD: Final = {Operator.LE: "tidak lebih dari", Operator.GE: "sudah mencapai"}
 _WORDS: Final = {Operator.EQ: "adalah", Operator.NE: "bukan"}
 
 
@@ -59,6 +60,17 @@ def say(tree: Condition | Term, values: Mapping[str, Any] | None = None) -> str:
     'jumlah peserta paling sedikit 3'
     """
     return Sayer(values or {}).say(tree)
+
+
+def say_reason(tree: Condition, values: Mapping[str, Any]) -> str:
+    """Return a condition that held as a statement about the values, and not as a requirement.
+
+    >>> from pbj_rules.engine.language.tree import Type
+    >>> bidders = Symbol("jumlah", Source.ANSWER, Type(Kind.COUNT), "Jumlah peserta")
+    >>> say_reason(Compare(bidders, Operator.GE, Literal(3, Type(Kind.COUNT))), {"jumlah": 4})
+    'jumlah peserta adalah 4, sudah mencapai 3'
+    """
+    return _ReasonSayer(values).say(tree)
 
 
 def say_value(value: Any, kind: Kind | None = None) -> str:
@@ -146,6 +158,36 @@ class Sayer:
     def words(self, values: tuple[Literal, ...], joint: str) -> str:
         said = [say_value(value.value) for value in values]
         return said[0] if len(said) == 1 else f"{', '.join(said[:-1])} {joint} {said[-1]}"
+
+
+class _ReasonSayer(Sayer):
+    """States each known value first, and then how it compares."""
+
+    def say(self, tree: Condition | Term) -> str:
+        if isinstance(tree, OneOf) and tree.name.name in self.values:
+            return self._state(tree.name)
+        if isinstance(tree, And):
+            return ", dan ".join(self.grouped(part) if isinstance(part, Or) else self.say(part) for part in tree.parts)
+        return super().say(tree)
+
+    def compare(self, left: Term, operator: Operator, right: Term) -> str:
+        if not isinstance(left, Symbol) or left.name not in self.values or left.type.kind is Kind.FLAG:
+            return super().compare(left, operator, right)
+        if operator is Operator.EQ and isinstance(right, Literal):
+            return self._state(left)
+        words = _DAYS if left.type.kind is Kind.DAY else _NUMBERS | _HELD if left.type.kind in _RANGED else _WORDS
+        if isinstance(right, Symbol) and right.name in self.values:
+            limit = f"{self.title(right)}, yaitu {self._format(right)}"
+        else:
+            limit = self.say(right)
+        return f"{self._state(left)}, {words[operator]} {limit}"
+
+    def _state(self, symbol: Symbol) -> str:
+        return f"{self.title(symbol)} adalah {self._format(symbol)}"
+
+    def _format(self, symbol: Symbol) -> str:
+        said = say_value(self.values[symbol.name], symbol.type.kind)
+        return say_choice(said) if symbol.type.kind is Kind.CHOICE else said
 
 
 _RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.AMOUNT, Kind.SHARE})

@@ -100,6 +100,12 @@ def _migrate_to_7(connection: Connection) -> None:
     connection.exec_driver_sql("DROP TABLE IF EXISTS ringkasan")  # the cache that the list replaces
 
 
+def _migrate_to_11(connection: Connection) -> None:
+    """Add the column for deadlines, which the list fills when it counts the work again, and index the items."""
+    extend_tables(connection)
+    Listing(connection).renew_words()
+
+
 def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
     """Return the rows of the old table of numbers and drop it; corrections came with version 4."""
     old = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
@@ -132,5 +138,6 @@ STEPS: Final[dict[int, Callable[[Connection], None]]] = {
     8: extend_tables,
     9: extend_tables,  # the event log starts empty; earlier acts are in each package's history
     10: extend_tables,  # the recap completes its rows from their Word files
+    11: _migrate_to_11,
 }
 assert list(STEPS) == list(range(7, VERSION + 1))

@@ -5,9 +5,9 @@
   const SENT = "terkirim";
   const account = document.currentScript.dataset.akun;
   const findForm = () => document.querySelector("form[data-ketikan]");
-  // Typing belongs to the plan line or the papers that the address opens.
+  // Typing belongs to the plan line, the purchase or the papers that the address opens.
   const query = new URLSearchParams(findForm()?.dataset.ulang ?? location.search);
-  const key = PREFIX + location.pathname + ["rencana", "hanya"].filter((name) => query.get(name)).map((name) => `?${name}=${query.get(name)}`).join("");
+  const key = PREFIX + location.pathname + ["rencana", "seperti", "hanya"].filter((name) => query.get(name)).map((name) => `?${name}=${query.get(name)}`).join("");
   const load = (name) => JSON.parse(sessionStorage.getItem(name));
   let token = "";
 

@@ -60,7 +60,7 @@ class Selection:
     def build_filter(self, access: Access, roles: Collection[str], today: date) -> Filter:
         """Return the filter for a reader. The week ends on Sunday; a search also finds closed packages."""
         sunday, yesterday = today + timedelta(6 - today.weekday()), today - timedelta(1)
-        first, last = {"": (None, None), "minggu-ini": (today, sunday), "terlambat": (None, yesterday)}[self.tenggat]
+        first, last = (today, sunday) if self.tenggat == "minggu-ini" else (None, None)
         order = self.urut or ("tenggat" if self.tenggat else NEWEST)
         wanted = build_filter(
             access.office,
@@ -75,7 +75,7 @@ class Selection:
             today=today,
         )
         turn: dict[str, Any] = {"actors": roles} if self.giliran == _MINE else {"actor_name": self.giliran or None}
-        wanted = evolve(wanted, work_from=first, **turn)
+        wanted = evolve(wanted, work_from=first, late_by=yesterday if self.tenggat == "terlambat" else None, **turn)
         validate_filter(wanted)
         return access.narrow(evolve(wanted, hidden_statuses=() if self.status or self.cari else (ARCHIVED, CANCELLED)))
 
@@ -129,6 +129,7 @@ def show_packages(request: Request, who: Asking, asked: Selected, sesudah: str =
     tasks = {one.id: select_tasks(one, wanted) for one in listed.kasus}
     values |= {"berikut": {case: pick_next(some, today) for case, some in tasks.items()}, "pekerjaan": tasks}
     values["upaya"] = list_upkeep(access.office, today) if "mengelola" in who.may else []
+    values["tanpa_daftar_hitam"] = access.office.current_blacklist is None
     values["pelaku"] = access.turn_actors
     return page(request, "daftar.html", daftar=listed, dipilih=asked, **values)
 

@@ -16,17 +16,21 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.proposals import list_models
+from pbj_rules.app.issuing.paper_sets import can_make_pdf
 from pbj_rules.app.packages import places
 from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import remedy
 from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.packages.winners import name_supplier
 from pbj_rules.app.packages.work import arrange_tasks
 from pbj_rules.app.permissions.redaction import HIDDEN
+from pbj_rules.app.purchases.repeating import is_small_purchase
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import signatures
 from pbj_rules.app.records.paper_reviews import list_returned
 from pbj_rules.app.records.points import count_open
+from pbj_rules.app.records.recap import list_paid
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.forms import SentTexts
 from pbj_rules.app.web.rendering import describe_problem, page
@@ -276,6 +280,10 @@ def _package(
         shown["serentak"] = list_sitting_questions(access, package) if shown["tanya"] else {}
     shown |= {
         "dipilih": chosen or {},
+        "penyedia": name_supplier(package),
+        "dibayar": list_paid(desk, package.id) if package.left else [],
+        "ada_pdf": can_make_pdf(),
+        "belanja_kecil": is_small_purchase(package),
         "tak_disimpan": describe_dropped(package, request.query_params.get("tak_disimpan", "")),
         "rencana": line,
         "berikutnya": progress.find_next_sop(package),

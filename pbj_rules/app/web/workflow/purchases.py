@@ -15,6 +15,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.purchases.drafting import LINE, list_required_choices
+from pbj_rules.app.purchases.repeating import list_repeated_texts
 from pbj_rules.app.purchases.screen import describe_assumed_tax
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
 from pbj_rules.app.web.access import Asking, Requested, desk_of
@@ -32,9 +33,13 @@ _BUDGET: Final = "paket.pagu"
 
 
 @ROUTES.get("/belanja")
-def show_screen(request: Request, who: Asking, rencana: str = "") -> Response:
-    """Begin a purchase, possibly on a plan line."""
-    return _render(request, who.name, {LINE: rencana})
+def show_screen(request: Request, who: Asking, rencana: str = "", seperti: str = "") -> Response:
+    """Begin a purchase, possibly on a plan line. ``seperti``: the earlier purchase to fill it with."""
+    texts = {LINE: rencana}
+    if seperti:
+        desk = desk_of(request)
+        texts |= list_repeated_texts(desk.package(seperti), desk.now().year)
+    return _render(request, who.name, texts)
 
 
 @ROUTES.post("/belanja")
@@ -113,6 +118,7 @@ def _render(
     for problem in dict.fromkeys((*screen.draft.form.problems, *refused)):
         errors.setdefault(problem.path or "", []).append(describe_problem(problem).replace("`", ""))
     shown = {"kunci": texts.get(KEY) or token_urlsafe(18), "definisi": load_definition(), "tulis": format_value}
+    shown["diulang"] = request.method == "GET" and bool(request.query_params.get("seperti"))
     shown["dikirim"] = request.method == "POST"
     shown["dilihat"] = join_marks(screen.marks)
     shown["tersimpan"] = Purchases(desk_of(request)).find_stored(texts.get(KEY, ""))

@@ -43,9 +43,9 @@ def find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
         entry = find_entry(subject.templates.fields, place)
         if entry is None or (place.startswith("penyedia") and not case.penyedia):
             continue
-        warning = f"Naskah ini hanya menduga {entry.title}; isi `{place}`"
+        warning = f"Naskah ini hanya memakai usulan untuk {entry.title}; isi `{place}`"
         if is_closed(subject.binding, place):
-            text = f"Naskah ini hanya menduga {entry.title}, yang tidak disebut dalam naskah yang sudah terbit"
+            text = f"Naskah ini memakai usulan untuk {entry.title}, yang tidak disebut dalam naskah yang sudah terbit"
             yield Doubt(UNCHOSEN, Level.CONFIRM, text, tuple(names), places=(place,), warning=warning)
         else:
             text = f"{'Pilih' if entry.kind in _CHOICES else 'Isi'} dahulu {entry.title}"

@@ -30,6 +30,7 @@ ORDERS: Final = {
 # The most selective first.
 _INDEXED: Final = (
     "tenggat",
+    "batas",
     "tempo",
     "unit",
     "lingkup",
@@ -69,9 +70,11 @@ class Filter:
     ready_on: date = date.max  # the day on which that actor's work can be done
     work_from: date | None = None
     work_by: date | None = None
+    late_by: date | None = None  # the day on or before which a legal or typed deadline falls
     scope: Membership | None = None  # in any of these units or groups
     hides_problems: bool = False  # their messages quote values
     sealed_until: Collection[str] | None = None  # the text finds a bidder only once one of these papers is issued
+    hides_items: bool = False  # the text finds no items
     hidden_statuses: Collection[str] = ()
     order: str = NEWEST
 
@@ -91,6 +94,8 @@ def match_columns(wanted: Filter, table: Table = LISTING) -> dict[str, ColumnEle
         found["tenggat"] = table.c.tenggat.between(wanted.due_from or date.min, wanted.due_by or date.max)
     if wanted.work_from or wanted.work_by:
         found["tempo"] = table.c.tempo.between(wanted.work_from or date.min, wanted.work_by or date.max)
+    if wanted.late_by:
+        found["batas"] = table.c.batas.between(date.min, wanted.late_by)
     if wanted.hidden_statuses:
         found["tampil"] = func.coalesce(table.c.status, "").not_in(wanted.hidden_statuses)
     return found
@@ -101,7 +106,8 @@ def plan_conditions(connection: Connection, wanted: Filter, order: str = NEWEST)
 
     SQLite has no statistics here. Left to choose, it reads and sorts a whole year to show one page.
     """
-    (text, candidates), found = match_text(connection, wanted.text, wanted.sealed_until), match_columns(wanted)
+    text, candidates = match_text(connection, wanted.text, wanted.sealed_until, with_items=not wanted.hides_items)
+    found = match_columns(wanted)
     if turns := _match_turns(wanted):
         cases = select(TURNS.c.kasus).where(*turns)
         if candidates is None and is_rare(connection, cases):

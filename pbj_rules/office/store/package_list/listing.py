@@ -81,15 +81,23 @@ class Listing:
             self.add(files)
             last = max(files)
 
+    def renew_words(self) -> None:
+        """Index the words of all listed cases anew, for a store from before items were searchable."""
+        listed = select(FILES.c.kasus, FILES.c.isi, LISTING.c.teks).join(LISTING, LISTING.c.kasus == FILES.c.kasus)
+        batch, last = listed.order_by(FILES.c.kasus).limit(_BATCH), 0
+        while rows := self.connection.execute(batch.where(FILES.c.kasus > last)).all():
+            for row in rows:
+                text = extract_columns(row.isi)["teks"]
+                if text != row.teks:
+                    self._change_words(row.kasus, row.teks, text)
+                    self.connection.execute(update(LISTING).where(LISTING.c.kasus == row.kasus), {"teks": text})
+            last = rows[-1].kasus
+
     def change(self, case: int, file: Mapping[str, Any]) -> None:
         """Copy a changed case file to its row."""
         row, columns = self._load_row(case), extract_columns(file)
         columns |= PurchaseBook(self.connection).amend_purchase(case)
-        old = set(row["teks"].split())
-        new = set(columns["teks"].split())
-        if old - new:
-            self.connection.execute(delete(WORDS).where(WORDS.c.kasus == case, WORDS.c.kata.in_(old - new)))
-        self._add_words((word, case) for word in new - old)
+        self._change_words(case, row["teks"], columns["teks"])
         self.connection.execute(update(LISTING).where(LISTING.c.kasus == case), {**columns, "usang": True})
         self._update_totals([row], [row | columns])
         PartyIndex(self.connection).change(case, file)
@@ -212,7 +220,8 @@ class Listing:
 
     def outdate_due_dates(self) -> None:
         """Ask for every due date to be counted again."""
-        self.connection.execute(update(LISTING).where(LISTING.c.tenggat.is_not(None)), {"kalender": ""})
+        is_dated = LISTING.c.tenggat.is_not(None) | LISTING.c.tempo.is_not(None)
+        self.connection.execute(update(LISTING).where(is_dated), {"kalender": ""})
 
     def restart_work(self) -> None:
         """Refill the empty totals, and ask for all work to be counted. Until then a case has its question."""
@@ -231,7 +240,9 @@ class Listing:
         stored = [one.to_dict() for one in tasks]
         if stored != row["pekerjaan"]:
             save_turns(self.connection, case, tasks)
-        return {"pekerjaan": stored, "tempo": min(filter(None, (one.tenggat for one in tasks)), default=None)}
+        due = min(filter(None, (task.tenggat for task in tasks)), default=None)
+        deadline = min(filter(None, (task.batas for task in tasks)), default=None)
+        return {"pekerjaan": stored, "tempo": due, "batas": deadline}
 
     def _update_totals(self, old: Sequence[Mapping[str, Any]], new: Sequence[Mapping[str, Any]]) -> None:
         if not is_shared(self.connection):
@@ -248,6 +259,12 @@ class Listing:
 
     def _load_row(self, case: int) -> dict[str, Any]:
         return dict(self.connection.execute(select(LISTING).where(LISTING.c.kasus == case)).mappings().one())
+
+    def _change_words(self, case: int, old_text: str, new_text: str) -> None:
+        old, new = set(old_text.split()), set(new_text.split())
+        if old - new:
+            self.connection.execute(delete(WORDS).where(WORDS.c.kasus == case, WORDS.c.kata.in_(old - new)))
+        self._add_words((word, case) for word in new - old)
 
     def _add_words(self, words: Iterable[tuple[str, int]]) -> None:
         if rows := [{"kata": word, "kasus": case} for word, case in words]:

@@ -61,10 +61,14 @@ LISTING: Final = Table(
     Column("keadaan", Text),
     Column("pekerjaan", JSON(none_as_null=True)),
     Column("tempo", Date),  # the earliest due date
+    Column("batas", Date),  # the earliest legal or typed deadline
     Column("usang", Boolean, nullable=False, default=True),
     # Counts that need every paper rendered, so only the rows that someone looks at have them.
     Column("hitungan", JSON(none_as_null=True)),
-    *(Index(f"daftar_{name}", name, "kasus") for name in (*_FILTERED, *_SORTED, "diketik", "usang", "kalender")),
+    *(
+        Index(f"daftar_{name}", name, "kasus")
+        for name in (*_FILTERED, *_SORTED, "diketik", "usang", "kalender", "batas")
+    ),
 )
 TURNS: Final = Table(
     "daftar_tugas",

@@ -13,12 +13,14 @@ from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES,
 from pbj_rules.office.store.payments.table import PAYMENTS
 from pbj_rules.office.store.tables import ISSUED
 
-__all__ = ["fold_words", "is_rare", "join_words", "match_prefix", "match_text"]
+__all__ = ["fold_words", "is_rare", "join_item_words", "join_words", "match_prefix", "match_text"]
 
 _WORD: Final = re.compile(r"\d{1,40}|[^\W\d_]{1,40}")
 _SEPARATOR_IN_NUMBER: Final = re.compile(r"(?<=\d)[.-](?=\d)")
 _COMMON: Final = 500  # packages with a word
 _NPWP_START: Final = 6  # digits; fewer match too many
+_ITEM: Final = "#"  # before each word of an item, which some readers may not search
+_MOST_ITEM_WORDS: Final = 500
 _SUPPLIER: Final = "penyedia"
 _LAST_CHARACTER: Final = "\U0010ffff"
 
@@ -29,8 +31,25 @@ def join_words(texts: Iterable[str | None]) -> str:
     return "".join(dict.fromkeys(map(fold_words, forms)))
 
 
+def join_item_words(texts: Iterable[str]) -> str:
+    """Return the searchable form of the descriptions of a package's items: their first 500 different words."""
+    forms = list(dict.fromkeys(join_words([text]) for text in texts))
+    words: set[str] = set()
+    kept = []
+    for form in forms:
+        words.update(form.split())
+        if len(words) > _MOST_ITEM_WORDS:
+            break
+        kept.append(form)
+    return _mark_items("".join(kept))
+
+
+def _mark_items(words: str) -> str:
+    return words.replace(" ", f" {_ITEM}")
+
+
 def match_text(
-    connection: Connection, text: str, sealed_until: Collection[str] | None = None
+    connection: Connection, text: str, sealed_until: Collection[str] | None = None, *, with_items: bool = True
 ) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
     """Return the conditions under which each term of ``text`` begins a word of a package, and the candidates.
 
@@ -40,14 +59,16 @@ def match_text(
     terms = {term: _list_supplier_forms(typed) for typed in text.split() if (term := fold_words(typed))}
     if not terms:
         return [], false() if text.strip() else None
-    conditions: list[ColumnElement[bool]] = [
-        LISTING.c.teks.contains(term) | _match_supplier(terms[term], sealed_until) for term in terms
-    ]
+    conditions: list[ColumnElement[bool]] = []
+    for term, forms in terms.items():
+        is_item = LISTING.c.teks.contains(_mark_items(term)) if with_items else false()
+        conditions.append(LISTING.c.teks.contains(term) | is_item | _match_supplier(forms, sealed_until))
     fewest, rarest = _COMMON, None
     for term, forms in terms.items():
         suppliers = [_select_cases(max(form.split(), key=len), whole=form.endswith(" ")) for form in forms]
         for word in dict.fromkeys(term.split()):
-            cases = union_all(select(WORDS.c.kasus).where(match_prefix(WORDS.c.kata, word)), *suppliers)
+            own = (select(WORDS.c.kasus).where(match_prefix(WORDS.c.kata, start)) for start in (word, _ITEM + word))
+            cases = union_all(*own, *suppliers)
             count = connection.scalars(select(func.count()).select_from(cases.limit(fewest).subquery())).one()
             if count < fewest:
                 fewest, rarest = count, cases

@@ -15,14 +15,24 @@ from pbj_rules.documents.papers.letters import find_applicant
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at, values_at_places
-from pbj_rules.office.store.package_list.search import join_words
+from pbj_rules.office.store.package_list.search import join_item_words, join_words
 from pbj_rules.office.store.package_list.tasks import Task, load_tasks
 from pbj_rules.values.arithmetic import ARITHMETIC, use_own_arithmetic
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.text import normalize_text
 
-__all__ = ["KINDS", "Summary", "extract_columns", "format_method", "from_sen", "get_kind", "load_summary", "make_key"]
+__all__ = [
+    "KINDS",
+    "Summary",
+    "extract_columns",
+    "format_method",
+    "from_sen",
+    "get_kind",
+    "list_item_places",
+    "load_summary",
+    "make_key",
+]
 
 KINDS: Final = ("paket", "pendaftaran", "laporan")
 _LONGEST_KEY: Final = 300  # PostgreSQL limits the size of an index entry
@@ -97,6 +107,7 @@ def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
         applicant = find_applicant(file.get("penyedia") or (), file.get("pejabat") or {})
         code = code or applicant.get("npwp") or applicant.get("nip")
     title = name or applicant.get("nama") or file["kasus"]
+    words = join_words((file["kasus"], name, applicant.get("nama"), code, package.get("kode_tender"), unit))
     return {
         "nama": file["kasus"],
         "judul": title,
@@ -112,7 +123,7 @@ def extract_columns(file: Mapping[str, Any]) -> dict[str, Any]:
         "metode": format_method(package.get("metode") or package.get("metode_pemilihan")),
         "pagu_sen": _to_sen(value_at(file, "paket.pagu")),
         "hps_sen": _to_sen(value_at(file, "paket.hps")),
-        "teks": join_words((file["kasus"], name, applicant.get("nama"), code, package.get("kode_tender"), unit)),
+        "teks": words + join_item_words(_list_items(file)),
     }
 
 
@@ -129,6 +140,24 @@ def make_key(name: str | None) -> str:
 def format_method(method: str | None) -> str | None:
     """Return a procurement method as an id: lower case, with dashes, without the details after a comma."""
     return normalize_text((method or "").partition(",")[0]).replace(" ", "-")[:_LONGEST_KEY] or None
+
+
+@cache
+def list_item_places() -> tuple[str, ...]:
+    """Return the columns, as places without indexes, by whose texts a package is found."""
+    return tuple(read_file(Path(__file__).with_name("butir.yaml")).plain()["dicari"])
+
+
+def _list_items(file: Mapping[str, Any]) -> list[str]:
+    items = []
+    for place in list_item_places():
+        _, paper, table, column = place.split(".")
+        typed = (file.get("isian") or {}).get(paper)
+        for copy in typed if isinstance(typed, list) else [typed]:
+            rows = copy.get(table) if isinstance(copy, Mapping) else None
+            if isinstance(rows, list):
+                items += [str(row[column]) for row in rows if isinstance(row, Mapping) and row.get(column)]
+    return items
 
 
 def _has_typed_papers(file: Mapping[str, Any]) -> bool:

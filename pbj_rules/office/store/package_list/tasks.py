@@ -26,6 +26,8 @@ class Task:
         naskah: The paper's name in the package.
         pelaku: The ids of those who may do it; none means anybody. ``nama_pelaku`` has their names.
         mulai: The first day on which it can be done, if that is fixed.
+        tenggat: The day for which it is planned or due.
+        batas: The day after which it is late: a legal deadline, or a date that somebody typed.
         menunggu: Whether another paper must be issued first.
         jumlah: The amount that is owed.
     """
@@ -40,6 +42,7 @@ class Task:
     menunggu: bool = False
     jumlah: int | Decimal | None = None
     tempat: str | None = None
+    batas: date | None = None
 
     @property
     def giliran(self) -> str:
@@ -52,8 +55,8 @@ class Task:
         return not self.menunggu and (self.mulai is None or self.mulai <= today)
 
     def is_overdue(self, today: date) -> bool:
-        """Return whether its due date has passed."""
-        return self.tenggat is not None and self.tenggat < today
+        """Return whether a legal or typed deadline has passed."""
+        return self.batas is not None and self.batas < today
 
     def is_turn_of(self, actors: Collection[str], today: date) -> bool:
         """Return whether one of these actors should do it now."""
@@ -66,10 +69,10 @@ class Task:
 
 def load_tasks(stored: Sequence[Mapping[str, Any]] | None) -> tuple[Task, ...]:
     """Return the tasks that `Task.to_dict` wrote."""
-    parsers: dict[str, Any] = dict.fromkeys(("mulai", "tenggat"), date.fromisoformat)
+    parsers: dict[str, Any] = dict.fromkeys(("mulai", "tenggat", "batas"), date.fromisoformat)
     parsers |= {"pelaku": tuple, "nama_pelaku": tuple, "jumlah": lambda one: one if type(one) is int else Decimal(one)}
     return tuple(
-        Task(**{**one, **{key: parse(one[key]) for key, parse in parsers.items() if one[key] is not None}})
+        Task(**{**one, **{key: parse(one[key]) for key, parse in parsers.items() if one.get(key) is not None}})
         for one in stored or ()
     )
 

@@ -1,0 +1,38 @@
+"""Fills the screen of a new purchase with an earlier one's shop, purpose and items."""
+
+from __future__ import annotations
+
+from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.places import entry_of
+from pbj_rules.inputs.places import value_at
+from pbj_rules.office.purchase_terms import load_definition
+from pbj_rules.values.budget_years import move_budget_year
+from pbj_rules.values.parse import format_value
+
+__all__ = ["is_small_purchase", "list_repeated_texts"]
+
+
+def is_small_purchase(package: Package) -> bool:
+    """Return whether the rules run a package as a small purchase."""
+    sop: str = load_definition()["sop"]
+    return package.office.engine.ruling(package.typed).sop == sop
+
+
+def list_repeated_texts(package: Package, year: int) -> dict[str, str]:
+    """Return the screen's texts by field, for a purchase like this one in a budget year. Dates are not repeated."""
+    definition = load_definition()
+    texts = {}
+    for place in definition["diulang"]:
+        texts[place] = move_budget_year(_format_place(package, place), lambda _: year)
+    items = definition["butir"]
+    table = f"isian.{items['naskah']}.{items['tabel']}"
+    count = len(value_at(package.stored.file, table) or ())
+    for number in range(1, count + 1):
+        for column in items["kolom"]:
+            texts[f"butir.{number}.{column}"] = _format_place(package, f"{table}[{number}].{column}")
+    return texts
+
+
+def _format_place(package: Package, place: str) -> str:
+    entry = entry_of(package, place)
+    return format_value(entry.kind if entry else "", value_at(package.stored.file, place))
