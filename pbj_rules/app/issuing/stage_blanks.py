@@ -159,6 +159,8 @@ class StageBlanks:
             if place not in optional and not is_typed_for_bidder:
                 messages[place] = "Masih kosong."
         for place in self.unchosen:
+            if self.preview.blanks and place not in self.places:  # it waits for a table
+                continue
             entry = entry_of(self.package, place)
             is_choice = entry is not None and entry.kind in ("pilihan", "ya-tidak")
             messages[place] = "Pilih dahulu." if is_choice else "Masih kosong."

@@ -741,6 +741,9 @@
 - pemeriksaan: pajak-tidak-wajar
   salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.pph_persen: 62}}
   boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.pph_persen: 15}, karena: tarif honorarium golongan IV}
+- pemeriksaan: pajak-daerah-seperti-tarif
+  salah: {kasus: katalog-lengkap-berjaminan, ubah: {isian.ba-pembayaran.pajak_daerah: 10}}
+  boleh: {kasus: katalog-lengkap-berjaminan, ubah: {isian.ba-pembayaran.pajak_daerah_persen: 10}, karena: ditulis sebagai tarif}
 - pemeriksaan: lokapasar-bukan-pemungut
   salah: {kasus: katalog-lengkap-berjaminan, ubah: {isian.ba-pembayaran.pemungut_pajak: lokapasar}}
   boleh: {kasus: katalog-lengkap-berjaminan, ubah: {isian.ba-pembayaran.pemungut_pajak: lokapasar, isian.ba-pembayaran.cara_pembayaran: UP}, karena: uang persediaan}

@@ -7,7 +7,7 @@ from docx import Document
 from lxml.html import fromstring
 
 from pbj_rules import Desk, Office
-from pbj_rules.app.gallery.scenarios import list_scenarios
+from pbj_rules.app.gallery.scenarios import list_scenarios, read_sample
 from pbj_rules.app.gallery.trials import list_texts, try_sample
 from pbj_rules.documents.papers.production import list_names
 from pbj_rules.engine.explanation.short_names import ShortNames
@@ -168,3 +168,27 @@ def test_an_earlier_law_asks_its_own_question(real):
     page = submit(client, read_page(client, "/contoh/pembelian-langsung"), {"tanggal": "3 Juni 2024"})
     page = submit(client, page, {"fakta.kebutuhan_strategis": "tidak"})
     assert "Boleh langsung dibeli di toko" in read_decision(page)
+
+
+def test_a_card_says_what_the_packages_of_the_office_would_get(real):
+    typed = {"fakta.jumlah_penawaran": "2", "tanggal": "1/12/2026"}
+    page = fromstring(connect(real).get("/contoh/kuorum", params=typed).text)
+    own = page.get_element_by_id("paket-kantor").text_content()
+    assert "hasilnya lain: Kuorum terpenuhi: penawaran dievaluasi" in own
+    assert "memakai aturan, templat" not in page.text_content()
+    assert "adalah 2, kurang dari kuorum penawaran tender/seleksi, yaitu 3." in page.text_content()
+
+
+@pytest.mark.parametrize("name", list_scenarios())
+def test_every_card_agrees_with_the_law_of_the_office(real, name):
+    office, card = real.office(), list_scenarios()[name]
+    place, texts = list_edits(office, card)
+    verdicts = {outcome["nilai"]: outcome["artinya"] for outcome in card.hasil} | dict(card.nasional)
+    for text in texts:
+        trial = try_sample(office, card, card.contoh, list_texts(card, card.contoh) | {place: text}, TODAY)
+        if read_sample(card.contoh).get("regulasi") == "berlaku" or not trial.decisions:
+            assert trial.own_verdict == ""
+        elif trial.national:
+            assert trial.own_verdict == verdicts[trial.national[0].nilai_berlaku] != trial.verdict
+        else:
+            assert trial.own_verdict
