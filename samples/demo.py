@@ -8,6 +8,7 @@ from pathlib import Path
 from pbj_rules import InputError, Keputusan, Office, Paper, PreparedCase
 from pbj_rules.documents import write_papers
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short
+from pbj_rules.engine.explanation.quotations import find_source
 
 SAMPLES = Path(__file__).parent / "mulai"
 # Each question, with the decisions that answer it and its two samples.
@@ -70,7 +71,8 @@ def show_decision(prepared: PreparedCase, decision: Keputusan) -> None:
         show_line("English", meaning)
     values = [told[part] for part in ("fakta", "parameter", "hasil") if part in told]
     show_line("Nilai", "; ".join([*describe_lookups(prepared, decision), *values]))
-    show_line("Dasar", f"“{decision.kutipan}” ({decision.baris}, {basis_in_short(decision)})")
+    source = find_source(prepared.regulation, decision) or decision.baris
+    show_line("Dasar", f"“{decision.rumusan}” ({source}, {basis_in_short(decision)})")
     if decision.dasar == "tafsir":
         show_line("English", "This outcome rests on an interpretation (tafsir) of the text.")
 

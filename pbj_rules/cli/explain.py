@@ -24,6 +24,7 @@ from pbj_rules.cli.screen import (
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, reading_of, readings_used
 from pbj_rules.engine.explanation.national import by_visit, difference
+from pbj_rules.engine.explanation.quotations import find_article, name_procedure_kind
 from pbj_rules.engine.explanation.rules import activity_in_short, how_known, short_title
 from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
@@ -74,17 +75,21 @@ class _Story:
                 case "dokumen":
                     self.paper(next(papers))
                 case "panggil":
-                    self.say("»", f"menjalankan SOP {step.kesimpulan['sop']}", "cyan")
+                    self.say("»", f"menjalankan {self.name_called(step)}", "cyan")
                 case "lewati" if "sop" in step.kesimpulan:
-                    self.say("»", f"SOP {step.kesimpulan['sop']} tidak dijalankan", "dim")
+                    self.say("»", f"{self.name_called(step)} tidak dijalankan", "dim")
                 case "kembali":
                     self.console.print(Line(f"kembali ke {step.baris}", align="left", style="dim"))
                 case "putus":
-                    words = f"{step.baris} berhenti bersama SOP {step.kesimpulan['sop']}"
+                    words = f"{step.baris} berhenti bersama {self.name_called(step)}"
                     self.console.print(Line(words, align="left", style="red"))
             if step.jenis == "panggil" or "baris" in step.kesimpulan:
                 self.row(next(rows))
         self.closing()
+
+    def name_called(self, step: Jejak) -> str:
+        sop = step.kesimpulan["sop"]
+        return f"{name_procedure_kind(self.regulation, sop)} {sop}"
 
     def opening(self) -> None:
         sop = self.regulation.sop[self.regulation.row(self.result.jalur[0]).sop]
@@ -125,10 +130,18 @@ class _Story:
             f"{teller.named(decision).judul}: ", (decision.nilai, "bold"), f" → {decision.lanjut}", rule
         )
         self.hang(Text("◆ "), words, 4)
-        self.details(teller.decision(decision), BASIS_STYLE[decision.dasar])
+        told = teller.decision(decision)
+        if "bunyi peraturan" in told and "menurut" not in told:  # under a setting, they may still be the law's words
+            told["bunyi peraturan"] += self.cite(decision.baris, decision.kutipan)
+        self.details(told, BASIS_STYLE[decision.dasar])
         self.details({"naskahnya": ", ".join(decision.naskah)} if decision.naskah else {}, "")
         self.readings(decision)
         self.differences(one for one in self.here if one.nilai is not None and one.keputusan == decision.id)
+
+    def cite(self, row: str, quotation: str) -> str:
+        """Return what follows a quotation that is not the row's own."""
+        article = find_article(self.regulation, row, quotation)
+        return f", {article}" if article else ""
 
     def differences(self, found: Iterable[Perbedaan]) -> None:
         """What national law in force says otherwise at the row, in its words; each is told once."""
@@ -146,7 +159,8 @@ class _Story:
                 self.say("∴", CaseTeller(self.regulation).derivation(name, {**step.premis, name: value}))
                 if fact.turunan_citation is not None:
                     cited = fact.turunan_citation
-                    self.details({"bunyi peraturan": f"“{cited.kutipan}” ({basis_in_short(cited)})"}, "")
+                    quoted = f"“{cited.kutipan}”{self.cite(step.baris, cited.kutipan)}"
+                    self.details({"bunyi peraturan": f"{quoted} ({basis_in_short(cited)})"}, "")
                 continue
             found = step.premis[fact.turunan.collection]
             listed = f"entri nomor {', '.join(map(str, found))}" if found else "tidak ada entri"

@@ -1,52 +1,58 @@
-"""A new office numbers a package's papers by one pattern; an office that has numbers keeps its patterns."""
-
-import re
-from datetime import date
+"""A number pattern can fill with zeros and name the Pokja. Numbers that were given keep their form."""
 
 import pytest
 
-from pbj_rules import Desk, Office
+from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.init import write_office
-from pbj_rules.cli.main import main
-from pbj_rules.documents.fields.blanks import Blanks
-from pbj_rules.documents.papers.numbering import paper_number
-from pbj_rules.office.setup import create_blank_office
-from tests.documents.papers.test_contract_terms import load_sample
+from tests.office.guesses.cases import load_sample
 
 pytestmark = pytest.mark.slow
 
-ANSWERS = {"daerah": "Kota Rimba", "alamat": ["Jalan Ulin 1"], "tempat": "Rimba", "laman_spse": "rimba.test"}
+PADDED = "027/{urut:03}/{kode}/{pokja}/{tahun}"
 
 
-def test_init_gives_a_package_one_pattern(tmp_path):
-    assert main(["init", str(tmp_path / "kantor")]) == 0
-    papers = Office.open(tmp_path / "kantor").render(load_sample("spk-lengkap-barang"), final=True)
-    shapes = {re.sub(r"/1/[A-Z-]+/(.*)/[IVX]+/", r" \1 ", paper.nomor) for paper in papers if paper.nomor[:4] == "027/"}
-    assert len(papers) > 15
-    assert shapes == {"027 DINAS-KESEHATAN 2026"}
-
-
-def test_the_set_up_gives_every_paper_of_a_package_one_pattern(tmp_path):
-    create_blank_office(tmp_path)
-    desk = Desk.open(tmp_path)
-    desk.settings.set_up("Admin", ANSWERS)
-    profile = desk.office().profile
-    own = {paper for paper, pattern in profile.nomor.pola_naskah.items() if pattern}
-    assert own == {"undangan-sosialisasi", "tanda-terima-surat"}
-    assert number(profile, "bahp", "") == "027/7/BAHP/PBJ/X/2026"
-    assert number(profile, "undangan-langsung", "Dinas Sosial") == "027/7/UND/DINAS-SOSIAL/X/2026"
-    assert number(profile, "bast", "Dinas Sosial") == "027/7/BAST/DINAS-SOSIAL/X/2026"
-
-
-def test_an_office_that_has_numbered_papers_keeps_its_patterns(tmp_path):
+@pytest.fixture
+def folder(tmp_path):
     write_office(tmp_path / "kantor")
-    desk = Desk.open(tmp_path / "kantor")
-    (paper,) = desk.office().render(load_sample("spk-lengkap-barang"), only=["hps"], final=True)
-    desk.settings.set_up("Admin", ANSWERS)
-    assert paper.nomor == "027/1/HPS/2026"
-    assert number(desk.office().profile, "hps", "Dinas Sosial") == "027/7/HPS/2026"
+    return tmp_path / "kantor"
 
 
-def number(profile, paper, unit):
-    blank = Blanks().blank("nomor", "nomor")
-    return "".join(paper_number(profile, paper, blank, date(2026, 10, 5), lambda _: "7", unit).pieces)
+def set_pattern(folder, pattern):
+    Desk.open(folder).settings.edit(lambda profile: profile["nomor"].update(pola=pattern))
+
+
+def issue_minutes(folder, name, number=None, group="Kelompok Kerja Pemilihan 1"):
+    case = load_sample("pemenang-oleh-pokja") | {"kasus": name}
+    case["paket"] |= {"kelompok_kerja": group, "kode_rup": f"9900000{len(name)}"}
+    case["isian"]["bapp"] = {key: value for key, value in case["isian"]["bapp"].items() if key != "nomor"}
+    if number:
+        case["isian"]["bapp"]["nomor"] = number
+    (paper,) = Office.open(folder).prepare(case).render(["bapp"], final=True)
+    return paper.nomor
+
+
+def test_the_series_goes_on_after_a_typed_number_with_zeros(folder):
+    set_pattern(folder, PADDED)
+    issue_minutes(folder, "a", "027/012/BAPP/POKJA-1/2020")
+    assert issue_minutes(folder, "bb") == "027/013/BAPP/KELOMPOK-KERJA-PEMILIHAN-1/2020"
+
+
+def test_a_number_that_was_given_keeps_its_form(folder):
+    given = issue_minutes(folder, "a")
+    set_pattern(folder, PADDED)
+    assert issue_minutes(folder, "a") == given
+    assert issue_minutes(folder, "bb").startswith("027/002/")
+
+
+def test_a_package_without_a_working_group_leaves_that_part_out(folder):
+    set_pattern(folder, "027/{urut:3}/{kode}/{unit}/{pokja}/{tahun}")
+    case = load_sample("pembelian-lengkap-kuitansi")
+    case["isian"]["nota-pesanan"].pop("nomor", None)
+    (order,) = Office.open(folder).prepare(case).render(["nota-pesanan"], final=True)
+    assert order.nomor.startswith("027/001/NP/DINAS-KESEHATAN/20")
+
+
+@pytest.mark.parametrize("part", ["{urut:0}", "{urut:012}", "{kode:03}", "{urut:x}"])
+def test_another_width_is_refused(folder, part):
+    with pytest.raises(InputError, match="tidak dikenal"):
+        set_pattern(folder, f"027/{{urut}}/{part}")

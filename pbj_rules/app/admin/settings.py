@@ -17,7 +17,7 @@ from pbj_rules.app.workflow.laws import Laws
 from pbj_rules.documents.ooxml.pictures import picture_fault
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.parties import describe_vacancy
-from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.profile import RUNNING, Profile
 from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.engine.case.terms import TEAM, Post
@@ -220,7 +220,7 @@ def _find_mistakes(office: Office, profile: Profile) -> list[Problem]:
     patterns |= {f"perangkat_daerah.{key}.pola_nomor": one.pola_nomor for key, one in profile.perangkat_daerah.items()}
     patterns["nomor.pola"] = profile.nomor.pola
     for place, pattern in patterns.items():
-        if pattern and ("{urut}" not in pattern or re.search("[{}]", re.sub(r"\{\w+\}", "", pattern))):
+        if pattern and (not RUNNING.search(pattern) or re.search("[{}]", re.sub(r"\{[\w:]+\}", "", pattern))):
             expected = "pola dengan {urut} di tempat nomor urutnya, mis. 000.3/{urut}/{kode}/{tahun}"
             found.append(Problem(f"“{pattern}” bukan pola nomor", path=place, expected=expected))
     for place, given in profile.defaults.officials.items():

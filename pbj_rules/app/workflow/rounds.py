@@ -184,7 +184,7 @@ def describe_decisions(package: Package) -> Iterator[dict[str, str]]:
             "judul": one.title,
             "hasil": one.outcome,
             "fakta": facts,
-            "sumber": package.names.place(cited["baris"]),
+            "sumber": package.names.source(one.decision) or package.names.place(cited["baris"]),
         }
 
 

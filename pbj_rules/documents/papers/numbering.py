@@ -5,31 +5,45 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 from datetime import date
+from itertools import product
 from typing import Any, Final
 
 from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
-from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.profile import RUNNING, Profile
 from pbj_rules.values.formatting import bulan_romawi
 
 __all__ = ["has_running_number", "paper_number", "running_number"]
 
 # How the pieces of a number look that differ from paper to paper.
-_LOOKS: Final = {"urut": ".+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "tahun": "[0-9]{4}"}
+_LOOKS: Final = {"urut": ".+?", "pokja": "[^/]+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "tahun": "[0-9]{4}"}
+_GROUP: Final = "{pokja}"
+_GROUP_WITH_SEPARATOR: Final = re.compile(r"[-/.]\{pokja\}|\{pokja\}[-/.]?")
 
 
 def paper_number(
-    profile: Profile, paper: str, given: Any, day: Any, running: Callable[[date], Any] | None = None, unit: str = ""
+    profile: Profile,
+    paper: str,
+    given: Any,
+    day: Any,
+    running: Callable[[date], Any] | None = None,
+    unit: str = "",
+    group: str = "",
 ) -> Any:
     """``given`` where the case says the number, else the pattern of the register of ``unit`` or the office.
 
     ``running`` gives the running number of a paper of that day; without it there is a blank in its place.
+    ``group`` is the package's working group; without one the number leaves that part out.
     """
     if not isinstance(given, Blank):
         return given
-    pieces = [
-        _piece(text[1:-1], profile, paper, given, day, running) if text.startswith("{") else text
-        for text in _pieces(profile, paper, unit)
-    ]
+    pieces = []
+    for text in _pieces(profile, paper, unit, group=_mark_unit([group]) if group else ""):
+        if counter := RUNNING.fullmatch(text):
+            pieces.append(_pad(_piece("urut", profile, paper, given, day, running), int(counter[1] or 0)))
+        elif text.startswith("{"):
+            pieces.append(_piece(text[1:-1], profile, paper, given, day, running))
+        else:
+            pieces.append(text)
     return PartlyBlank(tuple(pieces))
 
 
@@ -38,14 +52,24 @@ def running_number(profile: Profile, paper: str, written: str, day: Any, unit: s
 
     None where it is not of that pattern, or where neither it nor ``day`` tells the year of its series.
     """
-    marked, plain = _pieces(profile, paper, unit), _pieces(profile, paper, unit, marked=False)
-    return _parse_number(profile, paper, marked, written, day) or _parse_number(profile, paper, plain, written, day)
+    for group, marked in product((_GROUP, ""), (True, False)):
+        pieces = _pieces(profile, paper, unit, marked=marked, group=group)
+        if found := _parse_number(profile, paper, pieces, written, day):
+            return found
+    return None
+
+
+def _pad(running: Any, digits: int) -> Any:
+    """Fill a running number with zeros in front. One that was inserted, such as ``12.1``, keeps its ending."""
+    if not isinstance(running, str):
+        return running
+    return re.sub("^[0-9]+", lambda found: found[0].zfill(digits), running)
 
 
 def _parse_number(profile: Profile, paper: str, pieces: list[str], written: str, day: Any) -> tuple[int, str] | None:
     look = ""
     for text in pieces:
-        name = text[1:-1] if text.startswith("{") else ""
+        name = text[1:-1].partition(":")[0] if text.startswith("{") else ""
         if name not in _LOOKS:
             look += re.escape("".join((_code(profile, paper) if name else text).split()))
         else:
@@ -58,10 +82,10 @@ def _parse_number(profile: Profile, paper: str, pieces: list[str], written: str,
 
 def has_running_number(profile: Profile, paper: str, unit: str = "") -> bool:
     """Return whether the pattern of a paper counts at all."""
-    return "{urut}" in _pieces(profile, paper, unit)
+    return any(map(RUNNING.fullmatch, _pieces(profile, paper, unit)))
 
 
-def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True) -> list[str]:
+def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True, group: str = "") -> list[str]:
     """The pattern of a paper's numbers, cut into placeholders and what stands between them."""
     owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
     pattern = (owner.pola_nomor if owner else None) or profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
@@ -70,6 +94,7 @@ def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True) -> 
     is_borrowed = not is_own and not (owner and owner.pola_nomor) and "{unit}" not in pattern
     if marked and is_borrowed and paper in profile.templates.definitions.numbers.with_unit:
         pattern = re.sub(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)", "/{unit}", pattern, count=1)
+    pattern = pattern.replace(_GROUP, group) if group else _GROUP_WITH_SEPARATOR.sub("", pattern)
     return [text for text in re.split(r"(\{[^{}]*\})", pattern.replace("{unit}", _mark_unit(names))) if text]
 
 

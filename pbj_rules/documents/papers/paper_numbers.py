@@ -45,6 +45,11 @@ class PaperNumbers:
     profile: Profile
     blanks: Blanks
 
+    @property
+    def group(self) -> str:
+        """The package's working group, which a number may name; empty if it has none."""
+        return str(self.typed.case.paket.get("kelompok_kerja") or "")
+
     def assign(
         self, paper: str, made: Production | None, stated: Any, day: Any, numbers: Numbers | None, filler: Filler
     ) -> Any:
@@ -53,17 +58,17 @@ class PaperNumbers:
         unit = office if made is not None and isinstance(office := self._office_of(made), str) else ""
         # Only papers of this very case get a running number.
         if made is None or numbers is None:
-            return paper_number(self.profile, paper, stated, day, unit=unit)
+            return paper_number(self.profile, paper, stated, day, unit=unit, group=self.group)
         if issued := numbers.issued.get((made.id, made.number, self.corrects(made))):
             return issued if isinstance(stated, Blank) else stated
         is_cited = numbers.wanted is not None and made.key not in numbers.wanted
         if is_cited and isinstance(day, Blank):  # no register can know it, so its number is asked along with its day
-            return paper_number(self.profile, paper, stated, day, unit=unit)
+            return paper_number(self.profile, paper, stated, day, unit=unit, group=self.group)
         if isinstance(stated, Blank):
             running = self._running(numbers, made, stated, filler)
         else:
             self._check_stated(numbers, made, stated, day, filler)
-        number = paper_number(self.profile, paper, stated, day, running, unit)
+        number = paper_number(self.profile, paper, stated, day, running, unit, self.group)
         if corrected := self.corrects(made):
             self._check_correction(numbers, made, corrected, join_number(number) or "", filler)
         return number

@@ -58,7 +58,8 @@ if TYPE_CHECKING:
 
 __all__ = ["LegalBasis", "Letterhead", "Profile", "values_at"]
 
-PLACEHOLDERS: Final = ("urut", "kode", "unit", "bulan", "bulan_romawi", "tahun")
+PLACEHOLDERS: Final = ("urut", "kode", "unit", "pokja", "bulan", "bulan_romawi", "tahun")
+RUNNING: Final = re.compile(r"\{urut(?::0?([1-9]))?\}")  # with the number of digits that zeros fill it to
 MAX_LOGO_BYTES: Final = 1_000_000
 # What a profile may leave to the example: never who an office is, nor its people.
 _USUAL: Final = ("halaman", "nomor")
@@ -179,8 +180,8 @@ class Numbers:
 
 def _check_pattern(pattern: str, at: Place, *path: str) -> None:
     for name in re.findall(r"\{([^{}]*)\}", pattern):
-        if name not in PLACEHOLDERS:
-            expected = "salah satu dari " + ", ".join(f"{{{known}}}" for known in PLACEHOLDERS)
+        if name not in PLACEHOLDERS and not RUNNING.fullmatch(f"{{{name}}}"):
+            expected = "salah satu dari " + ", ".join(f"{{{known}}}" for known in (*PLACEHOLDERS, "urut:03"))
             at.at(*path).note(
                 f"`{{{name}}}` tidak dikenal", expected, nearest(name, PLACEHOLDERS), kode="isian-tidak-dikenal"
             )

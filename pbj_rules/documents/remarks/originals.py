@@ -139,6 +139,7 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     comments = [explainer.comment(one) for one in anchors]
     findings = list_findings(state.case, state.result, state.profile, made)
     comments += [explainer.comment(one) + findings for one in anchors if one.names == (TITLE,)]
+    comments += write_comments(explainer, anchors, state.profile, findings, cites_paper=False)
     comments += write_comments(explainer, anchors, state.profile, findings)  # those above: of earlier releases
     notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))

@@ -12,6 +12,7 @@ from pbj_rules.documents.review.placing import TITLE, Anchor
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, reading_of
 from pbj_rules.engine.explanation.national import difference
+from pbj_rules.engine.explanation.quotations import find_source
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
 
@@ -64,8 +65,17 @@ class Explainer:
             if wanted & (_names(decision) if name == decision.id else {f"keputusan.{key_of(name)}"}):
                 yield decision
 
+    def list_undecided(self, anchors: Mapping[int, tuple[str, ...]]) -> list[int]:
+        """Return the anchors that rest on no decision of this case, so that there is nothing to explain."""
+        return [number for number, names in anchors.items() if not any(self.decisions(names))]
+
+    def cite_paper(self) -> list[str]:
+        """Return the line that names the article which calls for the paper; none if its row does."""
+        article = find_source(self.regulation, self.entry) if self.entry is not None else ""
+        return [f"Bunyi itu dikutip dari {article}."] if article else []
+
     def _undecided(self, names: tuple[str, ...]) -> Iterator[str]:
-        """Of decisions that this case did not come to: where they would have been taken, and by which words."""
+        """Drafts of earlier releases have this comment, which must be recognised when they come back."""
         yield f"{self.titles(names)}: tidak diputuskan dalam kasus ini"
         yield "Kata-kata ini dipakai karena jalan kasus sampai naskah ini tidak melewati keputusan tersebut."
         for row in self.regulation.rows():

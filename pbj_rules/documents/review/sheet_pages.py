@@ -19,6 +19,7 @@ from pbj_rules.documents.review.statements import Statement
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, readings_used
 from pbj_rules.engine.explanation.national import difference, title
+from pbj_rules.engine.explanation.quotations import name_procedure_kind
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
@@ -57,6 +58,7 @@ class SheetPages:
             "koreksi": {"nomor": None, "sebab": None},
             "kasus": case.kasus,
             "sop": regulation.sop[case.sop].sebutan,
+            "jenis_prosedur": name_procedure_kind(regulation, case.sop),
             "peraturan": regulation.amended_title,
             "tanggal": case.tanggal,
             "paket": case.paket.get("nama"),
@@ -160,6 +162,8 @@ class SheetPages:
         basis, source = basis_in_short(decision).replace("setelan-lokal", "setelan lokal"), decision.sumber
         if source is not None and source.regulasi == "kantor" and source.pasal in self.regulation.amended_title:
             basis = source.kutipan if source.pasal in source.kutipan else f"{source.pasal}: “{source.kutipan}”"
+        elif article := self._names.source(decision):
+            basis = f"{self.profile.templates.definitions.cite_as_amended(article)}, {basis}"
         return {
             "judul": f"{self._name_decision(decision)}: {self._names.value(decision.nilai)}",
             "baris": self._names.place(decision.baris),

@@ -9,11 +9,13 @@ from typing import Any
 
 from attrs import frozen
 
+from pbj_rules.engine.explanation.quotations import find_article, find_source, name_procedure_kind
 from pbj_rules.engine.explanation.rules import activity_in_short, short_title
 from pbj_rules.engine.language.saying import Sayer, say_choice, say_value
 from pbj_rules.engine.language.tree import Condition, Kind, Literal, Source, Symbol, Term
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.result import Dokumen, Keputusan
 from pbj_rules.values.money import Money
 
 __all__ = ["ShortNames"]
@@ -47,9 +49,23 @@ class ShortNames:
         return row.singkat or activity_in_short(row)
 
     def place(self, row: str) -> str:
-        """``SOP Tender/Seleksi, baris 8``."""
+        """``SOP Tender/Seleksi, baris 8``, or ``Alur Penentuan metode, baris 7``."""
         sop, _, label = row.partition("/")
-        return f"SOP {self.sop(sop)}, baris {label}"
+        return f"{self.procedure(sop)}, baris {label}"
+
+    def procedure(self, sop: str) -> str:
+        """``SOP Tender/Seleksi``. A procedure that is drawn from national law is nobody's SOP."""
+        return f"{name_procedure_kind(self.regulation, sop)} {self.sop(sop)}"
+
+    def source(self, cited: Keputusan | Dokumen) -> str:
+        """Where the words shown for a decision or a paper stand; empty if they are its row's own."""
+        return find_source(self.regulation, cited)
+
+    def article(self, row: str, quotation: str = "") -> str:
+        """The article that a row quotes in these words, by default for itself; empty if there is none."""
+        ground = self.regulation.row(row).menurut
+        quotation = quotation or (ground.kutipan if ground else "")
+        return find_article(self.regulation, row, quotation) if quotation else ""
 
     def value(self, value: Any, kind: Kind | None = None) -> str:
         """A value of a fact, or the outcome of a decision."""

@@ -120,10 +120,7 @@ def test_each_statement_names_the_place_where_it_is_written(engine: Engine, offi
     assert stated["cadangan 1", "nama penyedia"] == ("kasus", "penyedia[].nama")
     assert stated["dasar hukum", "dasar hukum"] == ("profil kantor", "dasar_hukum")
     ruled = [one for one in review.statements if one.asal == "aturan"]
-    assert {one.sumber for one in ruled} == {
-        "penetap-pemenang = pokja (tender-seleksi/11, tafsir AN-35)",
-        "Jawaban PA/KPA atas usulan pemenang: tidak diputuskan dalam kasus ini",
-    }
+    assert {one.sumber for one in ruled} == {"penetap-pemenang = pokja (tender-seleksi/11, tafsir AN-35)"}
 
 
 def test_a_number_of_the_office_s_own_pattern_comes_from_the_profile(engine: Engine, office: Profile) -> None:

@@ -128,7 +128,7 @@ def test_the_missing_blacklist_is_told_at_home_and_not_on_every_purchase(new_des
 
     reader.open("/belanja").press("Periksa", PURCHASE).press("Simpan sebagai konsep")
     order = new_desk.issue(1, "Staf", "nota-pesanan")
-    assert any("daftar hitam" in warning.pesan.lower() for warning in order.peringatan)
+    assert any("daftar_hitam" in warning.tempat for warning in order.peringatan)
 
 
 def test_a_planned_day_is_never_late(reader):
