@@ -1,44 +1,21 @@
 # Dasar peringatan, denda, pemutusan, pencairan jaminan, dan pembayaran retensi. Setiap `rujukan_…` selalu menyebut hukumnya, dan
-# menyebut ketentuan kontraknya hanya bila kontrak memakai syarat bawaan. Nomor dan judulnya mengikuti blok/syarat_umum(naskah).docx dan
-# blok/syarat_pesanan.docx: bila salah satunya bergeser, syarat itu menjadi edisi baru dengan barisnya sendiri di sini.
+# menyebut ketentuan kontraknya hanya bila kontrak memakai syarat bawaan. Ketentuan disebut menurut judulnya dalam
+# blok/syarat_umum(naskah).docx dan blok/syarat_pesanan.docx, sebab nomornya bergeser bila peninjau menghapus ketentuan lain.
 
 turunan:
   ketentuan_kontrak:
     judul: ketentuan kontrak yang dirujuk
     tabel:
       baris:
-        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: Surat Pesanan, jenis_paket: konstruksi}
+        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: [Kontrak, Surat Perintah Kerja, Surat Pesanan]}
           maka:
-            peringatan: angka 10 (Peringatan) dan angka 17 (Kontrak Kritis)
-            jaminan: angka 8 (Jaminan dan Pencairannya)
-            retensi: angka 9 (Masa Pemeliharaan dan Retensi)
-            denda: angka 12 (Denda Keterlambatan)
-            pemutusan: angka 14 (Pemutusan)
-            akibat: angka 15 (Akibat Pemutusan)
-        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: Surat Pesanan}
-          maka:
-            peringatan: angka 10 (Peringatan)
-            jaminan: angka 8 (Jaminan dan Pencairannya)
-            retensi: angka 9 (Masa Pemeliharaan dan Retensi)
-            denda: angka 12 (Denda Keterlambatan)
-            pemutusan: angka 14 (Pemutusan)
-            akibat: angka 15 (Akibat Pemutusan)
-        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: [Kontrak, Surat Perintah Kerja], jenis_paket: konstruksi}
-          maka:
-            peringatan: angka 12 (Peringatan) dan angka 19 (Kontrak Kritis)
-            jaminan: angka 10 (Jaminan dan Pencairannya)
-            retensi: angka 11 (Masa Pemeliharaan dan Retensi)
-            denda: angka 14 (Denda Keterlambatan)
-            pemutusan: angka 16 (Pemutusan)
-            akibat: angka 17 (Akibat Pemutusan)
-        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: [Kontrak, Surat Perintah Kerja]}
-          maka:
-            peringatan: angka 12 (Peringatan)
-            jaminan: angka 10 (Jaminan dan Pencairannya)
-            retensi: angka 11 (Masa Pemeliharaan dan Retensi)
-            denda: angka 14 (Denda Keterlambatan)
-            pemutusan: angka 16 (Pemutusan)
-            akibat: angka 17 (Akibat Pemutusan)
+            peringatan: "{judul_peringatan}"
+            jaminan: ketentuan Jaminan dan Pencairannya dalam
+            retensi: ketentuan Masa Pemeliharaan dan Retensi dalam
+            denda: ketentuan Denda Keterlambatan dalam
+            pemutusan: ketentuan Pemutusan dalam
+            akibat: ketentuan Akibat Pemutusan dalam
+  judul_peringatan: {menurut: {nilai: jenis_paket, isi: {konstruksi: ketentuan Peringatan dan ketentuan Kontrak Kritis dalam}, lain: ketentuan Peringatan dalam}}
   nama_syarat: {menurut: {nilai: kontrak.sebutan, isi: {Surat Perintah Kerja: Syarat Umum Surat Perintah Kerja, Surat Pesanan: Syarat Umum Surat Pesanan}, lain: Syarat-Syarat Umum Kontrak}}
   perpres: {kalimat: {bunyi: Peraturan Presiden Nomor 16 Tahun 2018 beserta perubahannya}}
 

@@ -18,9 +18,10 @@ from pbj_rules.office.model import Office
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import rules_directory
 
-__all__ = ["RIGHTS", "Policy", "Role", "Secret", "load_policy"]
+__all__ = ["REVIEWER", "RIGHTS", "Policy", "Role", "Secret", "load_policy"]
 
 RIGHTS: Final = ("mengisi", "meninjau", "mengelola", "menugaskan", "mengaudit")
+REVIEWER: Final = "bagian-hukum"  # the actor of every role that may review
 _FILE: Final = "wewenang.yaml"
 _NAMES: Final = TupleOf(Text())
 

@@ -13,23 +13,24 @@ from attrs import asdict, astuple, evolve, frozen
 
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_reviews import PaperReview, list_paper_reviews
 from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.recovery import MOVED
 from pbj_rules.app.packages.refusals import NotAllowedError
+from pbj_rules.app.packages.review_queue import REQUESTED, ReviewRequest, describe_request, list_requests
+from pbj_rules.app.packages.summaries import refresh_summaries
+from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
-from pbj_rules.app.permissions.redaction import HIDDEN
+from pbj_rules.app.permissions.redaction import HIDDEN, PUBLIC_SUMMARY
 from pbj_rules.app.permissions.session import Session
-from pbj_rules.app.records.paper_reviews import PaperReview, list_paper_reviews
 from pbj_rules.app.records.points import Point, read_points
 from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
-from pbj_rules.documents.ooxml.opened import open_paper
-from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.documents.papers.production import chosen
 from pbj_rules.documents.review.basis import Basis, Change, digest_of_data
-from pbj_rules.documents.review.lapses import Comparison, ReviewedCase, key_papers, quote_change
+from pbj_rules.documents.review.lapses import Comparison, key_papers, quote_change
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.national import by_visit
 from pbj_rules.engine.language.saying import say_value
@@ -38,6 +39,7 @@ from pbj_rules.engine.result import Pemeriksaan, Perbedaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.issuing.signed_package import SignedPackage, list_entered
 from pbj_rules.office.store import Change as Revision
 from pbj_rules.office.store import Kept, SignOff
 
@@ -47,6 +49,7 @@ __all__ = [
     "MarginNote",
     "dump_verdict",
     "margin_notes",
+    "request_review",
     "require_whole",
     "review_of",
     "sign",
@@ -54,7 +57,6 @@ __all__ = [
 ]
 
 _VERDICT: Final = "tinjauan"  # its key among the findings of a closed package
-_NUMBER: Final = re.compile(r"\[nomor[^\[\]]*\]")
 _LONGEST: Final = 80  # of a value that is told in words
 
 
@@ -108,6 +110,13 @@ class LegalReview:
         reviews = list_paper_reviews(self.package)
         return {name: reviews[name] for name in self.only or reviews}
 
+    @cached_property
+    def asked(self) -> list[ReviewRequest]:
+        """The requests for a review of its papers that still wait for a verdict."""
+        return [
+            request for request in list_requests(self.package) if not self.by_paper.keys().isdisjoint(request.naskah)
+        ]
+
     @property
     def state(self) -> str:
         """``belum-ditinjau``, ``disetujui`` or ``dikembalikan``. Chosen papers are approved only if each of them is."""
@@ -130,10 +139,8 @@ class LegalReview:
     def select(self, only: Iterable[str]) -> LegalReview:
         """Return the review of some papers, named as for ``--only``. Raises InputError."""
         package = self.package
-        keys = chosen(list(package.produced.values()), only, package.typed.kasus)
-        names = tuple(name for name in package.produced if PaperKey.from_name(name) in keys)
-        if not names:
-            raise InputError.of("belum ada naskah yang dipilih", remedy="pilih naskahnya", kode="pemakaian-salah")
+        names = _name_chosen(package, only)
+        keys = set(map(PaperKey.from_name, names))
         others = set(map(PaperKey.from_name, package.produced)) - keys
         points = tuple(point for point in self.points if PaperKey.from_name(point.paper) not in others)
         signed = {id(signature): signature for name in names for signature in self.by_paper[name].signed}
@@ -176,36 +183,12 @@ class LegalReview:
         return found
 
     @cached_property
-    def _now(self) -> ReviewedCase:
-        """The case as typed, so that the numbers and values of issued papers change nothing."""
-        typed = self.package.prepared
-        if screened := self.package.bound.typed.screened:  # nobody types the blacklist, and it must not name the winner
-            typed = typed.with_values(evolve(typed.typed, screened=screened), "tinjauan")
-        return ReviewedCase(typed.case, typed.result, typed.profile, typed.regulation, typed.drafts)
+    def _now(self) -> SignedPackage:
+        return SignedPackage(self.package.binding, self.entered, self.confirmed, self.package.home.store.contents)
 
     @cached_property
     def _since(self) -> Comparison:
-        if not self.signed:
-            return Comparison(())
-        basis = self.signed[0].basis
-        if "kata" not in basis:
-            # Earlier releases guessed dates that are now asked for. A blank cannot be issued; the answer is compared.
-            now, facts = self.basis["fakta"], basis.get("fakta", {})
-            guessed = {one for one in facts if one.startswith("isian.") and one not in now and one not in self.entered}
-            basis = {**basis, "fakta": {place: value for place, value in facts.items() if place not in guessed}}
-        found = self._now.compare(basis, confirmed=self.confirmed)
-        if "kata" in basis and {one.jenis for one in found.changes} - {"profil", "templat"} == {"naskah"}:
-            return self._now.compare(basis, confirmed=self.confirmed, intact=set(self._list_issued_as_signed()))
-        return found
-
-    def _list_issued_as_signed(self) -> Iterator[str]:
-        """Yield the files of the papers in force that have the signed words, which no template or profile changes."""
-        package, signed = self.package, self.signed[0].basis
-        before, now = key_papers(signed["naskah"]), key_papers(self.basis["naskah"])
-        issued = {key: one for key, one in package.binding.in_force.items() if key in before and key in now}
-        for (key, one), content in zip(issued.items(), package.home.store.contents(list(issued.values())), strict=True):
-            if key not in package.binding.pending and _has_words(content, one.code, signed["kata"][before[key]]):
-                yield now[key]
+        return self._now.compare(self.signed[0].basis) if self.signed else Comparison(())
 
     @cached_property
     def _verdict(self) -> Verdict:
@@ -235,7 +218,7 @@ class LegalReview:
     @property
     def basis(self) -> Basis:
         """What a signature would rest on now."""
-        return self._now.basis
+        return self._now.case.basis
 
     @property
     def seal(self) -> str:
@@ -309,6 +292,7 @@ class LegalReview:
             "segel": self.seal,
             "keadaan": self.state,
             "naskah": [paper.to_dict() for paper in self.by_paper.values()],
+            "diminta": [request.to_dict() for request in self.asked],
             "tercetak": [point for point, has_arrived in self.arrivals.items() if has_arrived],
             "catatan_terbuka": self.open_count,
             "tidak_diterapkan": [one.id for one in self.unapplied],
@@ -332,6 +316,31 @@ class LegalReview:
             "perbedaan": result.get("perbedaan", []),
             "pemeriksaan": result.get("pemeriksaan", []),
         }
+
+
+def _name_chosen(package: Package, only: Iterable[str]) -> tuple[str, ...]:
+    keys = chosen(list(package.produced.values()), only, package.typed.kasus)
+    names = tuple(name for name in package.produced if PaperKey.from_name(name) in keys)
+    if not names:
+        raise InputError.of("belum ada naskah yang dipilih", remedy="pilih naskahnya", kode="pemakaian-salah")
+    return names
+
+
+def request_review(session: Session, number: int | str, who: str, only: Iterable[str] | None, note: str) -> None:
+    """Put the package, or ``only`` some papers, into the legal team's queue. Raises InputError."""
+    note = note.strip() and require_reason(note)
+    with session.edit(number, who, None) as (access, package):
+        access.require("mengisi", package.stored.file)
+        drafts = [name for name, paper in package.produced.items() if paper.key not in package.issued]
+        names = _name_chosen(package, (drafts or list(package.produced)) if only is None else only)
+        if any((request.naskah, request.pesan) == (names, note) for request in list_requests(package, access.kept)):
+            return  # a form sent twice
+        verdicts = len(access.kept.signoffs.list_all(package.id))
+        details = describe_request(package, names, note, verdicts, is_whole=only is None)
+        details[PUBLIC_SUMMARY] = details["ringkasan"]  # its note may quote a secret
+        session.record_act(access, package, REQUESTED, details)
+        access.kept.listing.mark_stale(package.id)
+    refresh_summaries(session.office(), [package.id])
 
 
 def signatures(package: Package) -> tuple[SignOff, ...]:
@@ -359,11 +368,9 @@ def dump_verdict(kept: Kept, package: Package) -> dict[str, Any]:
 
 
 def _build_review(package: Package, signed: tuple[SignOff, ...], history: Sequence[Revision]) -> LegalReview:
-    by_issue = {place: bool(change.issued) for change in reversed(history) for place in change.values}
-    confirmed = frozenset(place for place, is_confirmed in by_issue.items() if is_confirmed)
     edits = (one for one in history if (one.values and not one.issued) or one.act == MOVED)
     is_edited = not signed or any(one.when >= signed[0].when for one in edits)
-    return LegalReview(package, signed, read_points(history), frozenset(by_issue), confirmed, is_edited)
+    return LegalReview(package, signed, read_points(history), *list_entered(history), is_edited)
 
 
 def require_whole(package: Package) -> Package:
@@ -405,6 +412,8 @@ def sign(
             note = " · ".join(filter(None, (note, describe_unapplied(review.unapplied))))
         basis = {} if review.only else review.basis
         access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, basis, texts))
+        access.kept.listing.mark_stale(now.id)
+    refresh_summaries(session.office(), [now.id])
 
 
 def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:
@@ -418,15 +427,6 @@ def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:
     for note in sheet.form.notes:
         numbers.setdefault((note.row, note.decision), []).append(note.number)
     return tuple(MarginNote(tuple(found), decided.get(key), key[1]) for key, found in numbers.items())
-
-
-def _has_words(content: bytes, code: str, signed: str) -> bool:
-    """Return whether an issued file has the signed paragraphs and no others, with numbers in place of their blanks."""
-    issued = {"".join(one.replace(code, "").split()) for one in paragraphs_in(open_paper(content))} - {""}
-    wanted = {"".join(one.split()) for one in signed.split("\n")} - {""}
-    patterns = [re.compile(r"[^\[\]]+".join(map(re.escape, _NUMBER.split(one)))) for one in wanted - issued]
-    matches = [{one for one in issued if pattern.fullmatch(one)} for pattern in patterns]
-    return all(matches) and issued <= wanted.union(*matches)
 
 
 def _said(value: str | None) -> str:

@@ -21,13 +21,13 @@ from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
 from pbj_rules.app.records.versions import list_versions
 from pbj_rules.app.records.wording_changes import (
     NOT_APPLIED,
+    Effects,
     check_arrivals,
     describe_corrections,
     list_stored_rewordings,
     render_paper,
 )
 from pbj_rules.app.workflow.changes import save_change, save_values
-from pbj_rules.app.workflow.date_warnings import list_date_warnings
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.app.workflow.tables import apply_values, list_rows
 from pbj_rules.documents.ooxml.opened import open_paper
@@ -47,6 +47,7 @@ MAX_TEXT: Final = 4000
 MAX_PER_FILE: Final = 500
 MAX_FILE_TEXT: Final = 200_000  # every page of the package reads its history
 
+_STILL_APPLIED: Final = "Perubahan ini pernah diterima, dan tetap berlaku sampai diurungkan atau diubah lagi."
 _BY_HAND: Final = (
     "ubah di naskahnya bila masih perlu (kalimat baku: lewat ketentuan tambahan atau templat kantor), "
     "lalu tutup catatan ini dengan alasan"
@@ -106,6 +107,10 @@ class Remarks:
 
     def preview(self, number: int | str) -> dict[int, tuple[str, ...]]:
         """Return, by open point, the warnings that accepting its value would give. Nothing is stored."""
+        return {point: effects.warnings for point, effects in self.list_effects(number).items() if effects.warnings}
+
+    def list_effects(self, number: int | str) -> dict[int, Effects]:
+        """Return, by open point, what accepting its value would do besides. Nothing is stored."""
         package, found = require_whole(self.session.package(number)), {}
         for point in read_points(self.session.history(number)):
             remark = point.remark
@@ -116,20 +121,21 @@ class Remarks:
                 values = Filling(self.session, package.id, remark.formulir, "").plan(package, {place: remark.usulan})
                 stored = evolve(package.stored, file=apply_values(package, values))
                 after = Package(stored, package.home, view=("usulan",), left=package.left)
-                contradicted = filter(None, [describe_corrections(package, after, point)])
-                if warnings := (*contradicted, *list_date_warnings(package, after)):
-                    found[point.id] = warnings
+                found[point.id] = Effects(package, after, point)
         return found
 
-    def accept(self, number: int | str, who: str, point: int, *, only_here: bool = False) -> Point:
-        """Put a proposed value into the case, or a change of the template's words into its paper. Raises InputError.
+    def accept(
+        self, number: int | str, who: str, point: int, *, only_here: bool = False, as_value: bool = False
+    ) -> Point:
+        """Put an edited value into the case, or changed words into their paper. Raises InputError.
 
-        ``only_here`` chooses the second where an edit can be either. While an issued paper holds the old value, the
-        point's ``alasan`` names the correction that is needed.
+        Words that were typed beside a value stay there, unless ``as_value`` makes them part of it. A new sentence of
+        a contract or decree becomes its last clause, unless ``only_here`` keeps it in place. While an issued paper
+        holds the old value, the point's ``alasan`` names the correction that is needed.
         """
         with self._edit(number, who) as (access, package):
             found = _find_open(read_points(access.kept.cases.history(package.id)), point)
-            if only_here or (found.remark.ubah_kata and not found.remark.usulan):
+            if only_here or (found.remark.stays_in_place and not as_value):
                 return self._accept_words(access, package, found)
         with self.session.edit(number, who, None) as (access, package):
             require_whole(access.view(package))
@@ -193,6 +199,17 @@ class Remarks:
     def decline(self, number: int | str, who: str, point: int, reason: str) -> Point:
         """Close a point, saying why it is not followed. Raises InputError."""
         return self._close(number, who, point, "ditolak", reason)
+
+    def reopen(self, number: int | str, who: str, point: int) -> Point:
+        """Open a closed point again. A change that was accepted stays until it is undone. Raises InputError."""
+        with self._edit(number, who) as (access, package):
+            found = _find_point(read_points(access.kept.cases.history(package.id)), point)
+            if found.is_open:  # a form sent twice
+                return found
+            remark = evolve(found.remark, selesai=False)
+            if found.keadaan == "diterima":  # accepting it again would print a clause twice
+                remark = evolve(remark, usulan="", ubah_kata=(), di_samping_nilai=False, keterangan=_STILL_APPLIED)
+            return self._record(access, package, evolve(found, remark=remark).reopen(), "dibuka lagi", {})
 
     def authorize(self, number: int | str, who: str) -> None:
         """Raise unless the caller may add and close points."""
@@ -284,10 +301,15 @@ def _reopen(points: Sequence[Point], found: Returned) -> Iterator[Point]:
             yield evolve(one, remark=remark, keadaan="terbuka", alasan="")
 
 
-def _find_open(points: Sequence[Point], number: int) -> Point:
-    found = next((one for one in points if one.id == number), None)
+def _find_point(points: Sequence[Point], number: int) -> Point:
+    found = next((point for point in points if point.id == number), None)
     if found is None:
         raise InputError.of(f"catatan {number} tidak ada dalam paket ini", kode="tidak-ada")
+    return found
+
+
+def _find_open(points: Sequence[Point], number: int) -> Point:
+    found = _find_point(points, number)
     if not found.is_open:
         raise InputError.of(f"catatan {number} sudah {found.keadaan}", kode="catatan-sudah-ditutup")
     return found

@@ -106,6 +106,7 @@ _REMARK: Final = describe_object(
     *("jenis", "penulis", "letak", "teks", "kutipan", "dahulu", "kini", "tanggal", "naskah", "membalas"),
     *("usulan", "formulir", "acuan", "keterangan", "sidik"),
     selesai=FLAG,
+    di_samping_nilai=FLAG,
     ubah_kata=describe_list("semula", menjadi={"type": ["string", "null"]}, ke=OPTIONAL_INTEGER),
     sumber=describe_list("jenis", "judul", "tempat", "rincian"),
 )

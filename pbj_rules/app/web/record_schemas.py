@@ -99,6 +99,7 @@ REVIEW: Final = describe_object(
     naskah=describe_list(
         "id", "keadaan", "oleh", berubah=FLAG, perbandingan=describe_array(describe_list("jenis", "teks"))
     ),
+    diminta=describe_list("oleh", "kapan", "pesan", naskah=TEXTS) | {"description": "permintaan yang belum dijawab"},
     tercetak=describe_array(INTEGER) | {"description": "id catatan yang perubahannya sudah ada dalam naskah"},
     catatan_terbuka=INTEGER,
     tidak_diterapkan=describe_array(INTEGER) | {"description": "id catatan yang selesai tanpa perubahan katanya"},

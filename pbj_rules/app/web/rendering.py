@@ -15,9 +15,9 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from pbj_rules.app.packages.issuers import name_turn
 from pbj_rules.app.packages.loose_ends import list_open_choices, list_unused, propose_reason
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_reviews import list_paper_reviews
 from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.packages.winners import ask_decree, may_replace_winner
-from pbj_rules.app.records.paper_reviews import list_paper_reviews
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB
 from pbj_rules.documents.papers.pdf import has_soffice

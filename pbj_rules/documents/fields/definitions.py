@@ -106,6 +106,15 @@ class Offer:
 
 
 @frozen(kw_only=True)
+class ClauseUse:
+    """Papers that rest on the clauses about some topics; with ``values``, only while one of these is not nought."""
+
+    topics: tuple[str, ...] = key(TupleOf(Text(), 1), name="hal")
+    papers: tuple[str, ...] = key(TupleOf(PAPER), name="naskah")
+    values: tuple[str, ...] = key(TupleOf(Text()), name="bila", default=())
+
+
+@frozen(kw_only=True)
 class ContractTerms:
     """The shared paper that prints the shipped terms, its entry that names their edition, and the blocks with them."""
 
@@ -116,6 +125,8 @@ class ContractTerms:
     notice: str = key(Text(), name="keterangan")
     noticed: tuple[str, ...] = key(TupleOf(PAPER), name="keterangan_pada")
     added: tuple[str, ...] = key(TupleOf(Text()), name="isian_syarat_baru", default=())
+    heading_style: str = key(Text(), name="gaya_judul", default="")
+    uses: tuple[ClauseUse, ...] = key(TupleOf(Made(ClauseUse)), name="dipakai", default=())
 
     @property
     def place(self) -> str:

@@ -16,6 +16,7 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.templates.body_words import read_paragraphs
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
+from pbj_rules.documents.templates.locked_words import LockedWords
 from pbj_rules.documents.templates.rewording import Rewording, Wording
 
 
@@ -38,7 +39,8 @@ class PaperVocabulary:
 
     def reword(self, body: str) -> str:
         """Return the body with those changes, and without its guards."""
-        wording = Wording(read_paragraphs(body), self.graph.profile.templates.definitions.papers.fixed_sentences)
+        locked = LockedWords(self.graph.profile.templates.definitions.papers.fixed_sentences)
+        wording = Wording(read_paragraphs(body), locked)
         for row in self.context.get(REWORDINGS) or ():
             if row["semula"]:  # else it is a blank of the paper
                 wording.apply(Rewording(row["semula"], row["menjadi"], row["ke"]))

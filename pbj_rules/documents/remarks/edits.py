@@ -13,7 +13,7 @@ from pbj_rules.documents.remarks.model import Remark, Source, shorten
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
 from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
-from pbj_rules.documents.remarks.wording import propose_rewording
+from pbj_rules.documents.remarks.wording import is_between_sentences, propose_clause, propose_rewording
 
 __all__ = ["Bind", "list_edits"]
 
@@ -25,14 +25,18 @@ _CONTEXT_WORDS: Final = 10
 def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]:
     """Yield the edits of an aligned story. ``bind`` finds the field of an edited value."""
     chars, edits, restored = list(narrow_revisions(story.chars)), [], []
+    sentences = set()
     for start, end in _find_spans(chars):
         span = chars[start:end]
         if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
             remark = _describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind)
+            if is_between_sentences(chars, start, end):
+                sentences.add(len(edits))
             edits.append((propose_rewording(remark, original, story.kind, chars, start, end), span))
         elif not any(map(_is_withdrawn, span)) and any(one.deleted and one.text.strip() for one in span):
             restored.append(_describe_cancelled(span, "dihapus, lalu diketik lagi", original))
-    yield from _join_moves(edits)
+    for at, remark in _join_moves(edits).items():
+        yield propose_clause(remark, original) if at in sentences else remark
     yield from restored
     for span in _find_withdrawn(story.chars):
         yield _describe_cancelled(span, "ditambahkan, lalu dihapus lagi", original)
@@ -171,7 +175,7 @@ def _flatten(text: str) -> str:
     return " ¶ ".join(" ".join(line.split()) for line in text.split("\n") if line.strip())
 
 
-def _join_moves(edits: list[tuple[Remark, list[Char]]]) -> Iterable[Remark]:
+def _join_moves(edits: list[tuple[Remark, list[Char]]]) -> dict[int, Remark]:
     remarks = {at: remark for at, (remark, _) in enumerate(edits)}
     inserted = {(one.penulis, one.kini): at for at, one in remarks.items() if one.kini and not one.dahulu}
     for at, (remark, span) in enumerate(edits):
@@ -183,4 +187,4 @@ def _join_moves(edits: list[tuple[Remark, list[Char]]]) -> Iterable[Remark]:
             remarks[at] = evolve(
                 remark, teks=text, kutipan=shorten(remark.dahulu), dahulu="", keterangan="", ubah_kata=changes
             )
-    return remarks.values()
+    return remarks

@@ -49,6 +49,7 @@ class Remark:
         keterangan: Why there is no ``usulan``, or what accepting it overrides.
         sidik: The same for this remark in every saved copy of its draft.
         ubah_kata: The edit as changes to the template's words in this paper; empty if it cannot be made so.
+        di_samping_nilai: The edit leaves the value whole, so its ``usulan`` is taken only on request.
     """
 
     jenis: str
@@ -69,6 +70,7 @@ class Remark:
     keterangan: str = ""
     sidik: str = ""
     ubah_kata: tuple[Rewording, ...] = ()
+    di_samping_nilai: bool = False
 
     @property
     def heading(self) -> str:
@@ -91,6 +93,11 @@ class Remark:
     def adds_clause(self) -> bool:
         """Whether its ``usulan`` is one more clause, and no new value."""
         return bool(self.usulan) and self.sumber[0].rincian == ADDED
+
+    @property
+    def stays_in_place(self) -> bool:
+        """Whether accepting it changes words of its own paper, and no value."""
+        return self.di_samping_nilai or (bool(self.ubah_kata) and not self.adds_clause)
 
     def __str__(self) -> str:
         return f"{self.heading}{f' ({self.letak})' if self.letak else ''}: {self.summary}"

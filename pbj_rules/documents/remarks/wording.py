@@ -11,7 +11,7 @@ from attrs import evolve
 from pbj_rules.documents.remarks.model import Remark
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.stories import Char, join_new, join_old
-from pbj_rules.documents.templates.rewording import NotChangeableError
+from pbj_rules.documents.templates.rewording import NotChangeableError, ValueEditError
 
 _FEWEST_WORDS: Final = 4  # fewer mend a sentence
 # Words that point to the sentence before. "Kontrak ini" and its like do not.
@@ -38,8 +38,6 @@ def propose_rewording(remark: Remark, original: Original, part: str, chars: list
     """Return an edit with the changes that make it in this one paper, or with the reason why there are none."""
     if original.wording is None or remark.dahulu == remark.kini:
         return remark
-    if remark.usulan and remark.sumber[0].tempat.endswith((".nama", ".alamat")):
-        return remark  # the added words would outlast the name that they belong to
     span = chars[start:end]
     try:
         cells = {char.place.label for char in span if char.place.row and char.text.strip()}
@@ -49,10 +47,34 @@ def propose_rewording(remark: Remark, original: Original, part: str, chars: list
                 "baris tabel, kepala, dan kaki halaman diubah pada isiannya atau di halaman Templat"
             )
         edits = _split_edit(join_old(chars[:start]), join_old(span), join_old(chars[end:]), join_new(span))
-        return evolve(remark, ubah_kata=tuple(original.wording.describe_edit(*edit) for edit in edits))
+        changes = tuple(original.wording.describe_edit(*edit) for edit in edits)
     except NotChangeableError as error:
-        is_explained = remark.usulan or remark.keterangan
-        return remark if is_explained else evolve(remark, keterangan=f"Tidak dapat langsung diterima: {error}.")
+        reason = f"Tidak dapat langsung diterima: {error}."
+        if remark.usulan and _keeps_values(span) and not isinstance(error, ValueEditError):
+            return evolve(remark, di_samping_nilai=True, keterangan=reason)
+        return remark if remark.usulan or remark.keterangan else evolve(remark, keterangan=reason)
+    if remark.usulan:
+        return evolve(remark, ubah_kata=changes, di_samping_nilai=True)
+    return evolve(remark, ubah_kata=changes, keterangan="")  # why it is no new value does not matter now
+
+
+def is_between_sentences(chars: list[Char], start: int, end: int) -> bool:
+    """Return whether the words that an edit inserts interrupt no sentence, and lead into no value."""
+    inserted = [at for at in range(start, end) if chars[at].inserted]
+    if not inserted:
+        return False
+    first, last = inserted[0], inserted[-1] + 1
+    before, new = join_old(chars[:first]).rstrip(" "), join_new(chars[first:last]).strip(" ")
+    following = next((char for char in chars[last:] if char.text != " " and not char.inserted), None)
+    if following is not None and following.value is not None and not new.endswith("\n"):
+        return False
+    return before[-1:] in ".;:\n" or new[:1] in ".;\n" or following is None or following.text == "\n"
+
+
+def _keeps_values(span: list[Char]) -> bool:
+    """Return whether an edit only adds words before or after the values in it."""
+    within = [at for at, char in enumerate(span) if char.value is not None and not char.inserted]
+    return bool(within) and not any(char.inserted or char.deleted for char in span[within[0] : within[-1] + 1])
 
 
 def _list_labels(chars: list[Char]) -> set[str]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from itertools import accumulate
 from typing import Final, NamedTuple
@@ -12,18 +12,12 @@ from attrs import Factory, define, evolve, frozen
 
 from pbj_rules.documents.templates.body_words import VALUE_SIGN, WORD, Paragraph, Piece, spell, split_words
 from pbj_rules.documents.templates.jinja.printing import properties_at
+from pbj_rules.documents.templates.locked_words import LockedWords
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _REPEATED: Final = "kata-kata itu ada lebih dari sekali; sebut yang keberapa dengan `ke`"
 _VALUE: Final = "bagian ini sebuah nilai atau satuannya; nilai diubah pada isian naskah atau di profil kantor"
 _QUOTATION: Final = "bagian ini kutipan; kutipan diubah di halaman Peraturan atau pada templat kantor"
-_DECISION: Final = (
-    "kalimat ini menyatakan keputusan; ubah jawabannya di halaman paket, atau bunyinya di halaman Templat"
-)
-_TAX: Final = "kalimat ini menyatakan dasar pajak suatu jumlah; ubah isian pajaknya, atau bunyinya di halaman Templat"
-_TERMS: Final = "cara bayar, uang muka, retensi, dan pemeliharaan menentukan pembayaran; ubah pada isian kontraknya"
-_QUALIFIERS: Final = re.compile(r"\b(?:tidak|tanpa|bukan)\b|[0-9,]+ ?(?:%|persen)")
-_DEGREES: Final = re.compile(rf"(\b(?:Dra?s?|dr|Ir|Hj?|Prof)\. ){VALUE_SIGN}|{VALUE_SIGN}(,? [A-Z][a-z]?\.[A-Z][\w.]*)")
 _LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
 _CONTEXT: Final = 8  # words and spaces that a change quotes on either side
 _PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
@@ -33,6 +27,10 @@ _STRUCTURE: Final = re.compile(r"<w:(?:hyperlink|sdt|fld|ins |smartTag|sectPr|dr
 
 class NotChangeableError(Exception):
     """Says in Indonesian why words cannot be changed for one paper, and where they are changed."""
+
+
+class ValueEditError(NotChangeableError):
+    """The edit changes a value, or what belongs to it."""
 
 
 @frozen
@@ -47,6 +45,14 @@ class Rewording:
         return f"“{self.semula}” menjadi “{self.menjadi}”" if self.menjadi else f"“{self.semula}” dihapus"
 
 
+class ChangedParagraph(NamedTuple):
+    """A paragraph as its template prints it and as it reads now, with the heading that it stands under."""
+
+    heading: str
+    original: str
+    text: str
+
+
 class _Passage(NamedTuple):
     """The words from ``start`` to ``end`` in one version of a paragraph."""
 
@@ -58,13 +64,10 @@ class _Passage(NamedTuple):
 
 @define
 class Wording:
-    """The words of one paper. ``fixed``: ``naskah.kalimat_tetap`` of the definitions.
-
-    ``outcomes``: each change so far, with why it was not made; empty if it was.
-    """
+    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was."""
 
     paragraphs: list[Paragraph]
-    fixed: Mapping[str, Sequence[str]]
+    locked: LockedWords
     outcomes: list[tuple[Rewording, str]] = Factory(list)
 
     def apply(self, change: Rewording) -> None:
@@ -113,6 +116,16 @@ class Wording:
         old, new = _squeeze(change.semula), _squeeze(change.menjadi or "")
         return new in text and (old in new or old not in text)
 
+    def list_changed(self, heading_style: str) -> Iterator[ChangedParagraph]:
+        """Yield the paragraphs that a change has touched."""
+        heading = ""
+        for paragraph in self.paragraphs:
+            original = _print(paragraph.versions[0])
+            if f'<w:pStyle w:val="{heading_style}"' in _write(paragraph):
+                heading = original
+            if len(paragraph.versions) > 1:
+                yield ChangedParagraph(heading, original, _print(paragraph.versions[-1]))
+
     def write(self) -> str:
         """Return the body's XML. A paragraph that lost all its words goes, unless it ends a cell."""
         written: list[str] = []
@@ -155,7 +168,7 @@ class Wording:
             passage = whole._replace(start=whole.start + start, end=whole.start + end)
             self._require_changeable(passage, text)
             edits.append((passage, text))
-        self._refuse_fixed("".join(new), unless="".join(old))
+        self._refuse_together(whole, edits)
         return edits
 
     def _require_changeable(self, passage: _Passage, text: str) -> None:
@@ -163,55 +176,46 @@ class Wording:
         before, old, after = spell(words[:start]), spell(words[start:end]), spell(words[end:])
         if any(word.is_deleted for word in words[start:end]):
             raise NotChangeableError(_GONE)
-        changes_unit = self._list_units(before + old + after) != self._list_units(before + text + after)
+        changes_unit = self.locked.list_units(before + old + after) != self.locked.list_units(before + text + after)
         if changes_unit or any(word.is_value for word in words[start:end]):
-            raise NotChangeableError(_VALUE)
+            raise ValueEditError(_VALUE)
         if before.count("“") > before.count("”") or before.count('"') % 2 or set(old) & set('“”"'):
             raise NotChangeableError(_QUOTATION)
         if _find_neighbour(passage) is None:
             raise NotChangeableError(_LAYOUT)
-        opening, closing = _find_sentence(words, start, end)
-        sentence, changed = (
-            spell(words[opening:closing]),
-            spell(words[opening:start]) + text + spell(words[end:closing]),
-        )
-        if self._list_terms(sentence) != self._list_terms(changed):
-            raise NotChangeableError(_TERMS)
-        ends_sentence = before.rstrip()[-1:] in ("", ".") or text.startswith("\n")
-        if not old and ends_sentence and (not after or text.rstrip().endswith(".")):  # a whole new sentence
-            self._refuse_fixed(text)
+        self._require_unlocked(passage, text)
+
+    def _refuse_together(self, whole: _Passage, edits: Sequence[tuple[_Passage, str]]) -> None:
+        """Two edits that are harmless apart may spell a decision together."""
+        if len(edits) < 2:
             return
-        is_ordinary = any(phrase.casefold() in sentence.casefold() for phrase in self.fixed.get("biasa", ()))
-        if not is_ordinary and any(word.is_decided for word in words[opening:closing]):
-            raise NotChangeableError(_DECISION)
-        self._refuse_fixed(sentence)
-        self._refuse_fixed(changed)
+        texts = [spell([word]) for word in whole.words]
+        for passage, text in reversed(edits):
+            texts[passage.start : passage.end] = [text]
+        start, end = edits[0][0].start, edits[-1][0].end
+        opening, closing = _find_sentence(whole.words, start, end)
+        if _find_sentence(whole.words, start, start) == (opening, closing):
+            changed = "".join(texts[start : len(texts) - len(whole.words[end:])])
+            self._require_unlocked(whole._replace(start=start, end=end), changed, is_decided=False)
 
-    def _list_terms(self, sentence: str) -> set[str]:
-        """Return the terms of payment that a sentence names, with the words that deny or measure them."""
-        terms = {
-            term for term in self.fixed.get("syarat_bayar", ()) if re.search(rf"(?i)\b{re.escape(term)}", sentence)
-        }
-        return terms and terms | set(_QUALIFIERS.findall(sentence.casefold()))
-
-    def _list_units(self, text: str) -> list[tuple[str, ...]]:
-        """Return what belongs to each value: the figures that touch it, its unit, and a name's degrees."""
-        units = "|".join(map(re.escape, self.fixed.get("satuan", ())))
-        found = re.findall(rf"(\d[.,]?|\w|-)?{VALUE_SIGN}([.,]?\d|\w)? ?((?:{units})(?!\w))?", text)
-        return [parts for parts in found if any(parts)] + _DEGREES.findall(text)
-
-    def _refuse_fixed(self, sentence: str, unless: str = "") -> None:
-        """``unless``: the words that it replaces, which may have had such a phrase already."""
-        if not unless and sentence.strip().casefold() in map(str.casefold, self.fixed.get("keputusan_utuh", ())):
-            raise NotChangeableError(_DECISION)
-        reasons = {"keputusan": _DECISION, "pajak": _TAX}
-        if VALUE_SIGN in sentence and not unless:
-            reasons["pajak_bersama_nilai"] = _TAX
-        for kind, reason in reasons.items():
-            for phrase in self.fixed.get(kind, ()):
-                pattern = re.compile(rf"(?<!\w){re.escape(phrase)}(?!\w)", re.IGNORECASE)
-                if pattern.search(sentence) and not pattern.search(unless):
-                    raise NotChangeableError(reason)
+    def _require_unlocked(self, passage: _Passage, text: str, *, is_decided: bool = True) -> None:
+        """``is_decided``: False leaves aside whether a decision chose the sentence."""
+        _, words, start, end = passage
+        before, after = spell(words[:start]), spell(words[end:])
+        opening, closing = _find_sentence(words, start, end)
+        sentence = spell(words[opening:closing])
+        changed = spell(words[opening:start]) + text + spell(words[end:closing])
+        follows_sentence = before.rstrip()[-1:] in ("", ".") or text.startswith("\n")
+        if start == end and follows_sentence and (not after or text.rstrip().endswith(".")):  # a whole new sentence
+            sentence, changed = "", text
+        refusal = self.locked.find_refusal(
+            sentence,
+            changed,
+            is_decided=is_decided and bool(sentence) and any(word.is_decided for word in words[opening:closing]),
+            adds_clause=start == end and after[:1] in ".,;:",
+        )
+        if refusal:
+            raise NotChangeableError(refusal)
 
 
 def _compare(old: list[str], new: list[str]) -> Iterator[tuple[int, int, str]]:
@@ -280,7 +284,7 @@ def _hide_values(text: str, words: Sequence[Piece]) -> str:
     for start, end in reversed(spans):
         shift = next((block.b - block.a for block in kept if block.a <= start < end <= block.a + block.size), None)
         if shift is None:
-            raise NotChangeableError(_VALUE)
+            raise ValueEditError(_VALUE)
         text = text[: new[start + shift].start()] + VALUE_SIGN + text[new[end + shift - 1].end() :]
     return text
 

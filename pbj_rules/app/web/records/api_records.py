@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.app.packages.listing import MAX_PAGE_SIZE, PAGE_SIZE
-from pbj_rules.app.web.access import Asking, Reviewing, desk_of
+from pbj_rules.app.web.access import Asking, Reviewing, SignedIn, desk_of
 from pbj_rules.app.web.api import Draft, RetryKey, SeenRevision, parse_body, respond_with, sent
 from pbj_rules.app.web.describing import READING, WORD, WRITING, gives, takes
 from pbj_rules.app.web.files import describe_download, send_download
@@ -48,6 +48,12 @@ _SIGN_OFF: Final = Record(
         "segel": Field(Text(), True, "segel tinjauan yang dibaca"),
         "catatan": Field(Text(blank=True), False, "wajib bila paket dikembalikan"),
         "naskah": Field(TupleOf(Text(), 1), False, "hanya naskah ini; tanpa ini, seluruh paket"),
+    }
+)
+_REVIEW_REQUEST: Final = Record(
+    {
+        "naskah": Field(TupleOf(Text(), 1), False, "hanya naskah ini; tanpa ini, seluruh paket"),
+        "pesan": Field(Text(blank=True), False, "pesan untuk peninjau"),
     }
 )
 NewAnswer = Annotated[dict[str, Any], sent(_NEW_ANSWER)]
@@ -202,6 +208,18 @@ def download_review_sheet(request: Request, _: Asking, kasus: int, hanya: str = 
     """Download the review sheet, to sign on paper. `hanya`: of these papers."""
     review = desk_of(request).review(kasus, hanya.split(",") if hanya else None)
     return send_download(f"lembar-tinjauan-{kasus}.docx", review.sheet().content, WORD)
+
+
+@ROUTES.post(
+    "/kasus/{kasus}/tinjauan/minta", responses=gives("paket") | WRITING, openapi_extra=takes(_REVIEW_REQUEST.schema())
+)
+def request_review(
+    request: Request, who: SignedIn, kasus: int, body: Annotated[dict[str, Any], sent(_REVIEW_REQUEST)]
+) -> Response:
+    """Ask for a legal review. `GET /api/kasus?pelaku=bagian-hukum` lists the queue."""
+    desk = desk_of(request)
+    desk.request_review(kasus, who.name, only=body.get("naskah"), note=body.get("pesan") or "")
+    return respond_with(desk.package(kasus))
 
 
 async def _parse_sign_off(request: Request, _: Reviewing) -> Any:

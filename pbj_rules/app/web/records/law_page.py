@@ -40,7 +40,10 @@ def render_law_page(
         shown["boleh_ubah_kata"] = access.may_reword
     if only := list_chosen(request):
         review = desk.review(number, only)
-        shown |= {"akibat": desk.remarks.preview(number), "ubahan": partial(list_stored_rewordings, review.package)}
+        shown |= {
+            "akibat": desk.remarks.list_effects(number),
+            "ubahan": partial(list_stored_rewordings, review.package),
+        }
         return page(request, "tinjauan_naskah.html", status, tinjauan=review, paket=review.package, **shown)
     package = desk.package(number)
     law = package.stored.file.get("regulasi") or package.home.engine.regulation.id
@@ -57,7 +60,7 @@ def render_law_page(
         "ganti": desk.laws.preview(number, other) if other and part == "hukum" else None,
         "pindah": desk.preview_rules(number) if part != "tinjauan" else None,
         "tinjauan": desk.review(number) if has_review else None,
-        "akibat": desk.remarks.preview(number) if has_review else {},
+        "akibat": desk.remarks.list_effects(number) if has_review else {},
     }
     unsent = {"salah": (), "tolakan": "", "alasan": ""}
     return page(request, "hukum_paket.html", status, **values, **(unsent | shown))

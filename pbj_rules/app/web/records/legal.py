@@ -5,10 +5,12 @@ from __future__ import annotations
 from typing import Annotated, Final
 
 from fastapi import APIRouter, Form, Request, Response
+from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.records.legal import margin_notes, sign
-from pbj_rules.app.web.access import Asking, Reviewing, desk_of
+from pbj_rules.app.web.access import Asking, Reviewing, SignedIn, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.records.law_page import lead_to_review, list_chosen, render_law_page
@@ -35,12 +37,22 @@ def signed(
     segel: Annotated[str, Form()],
     catatan: Annotated[str, Form()] = "",
 ) -> Response:
-    """Signs it, or says at its field what is missing."""
+    """Sign it, or show the page again with the typed note."""
     desk, only = desk_of(request), list_chosen(request) or None
-    with Refusal() as refusal:
-        sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel, only=only)
-        return lead_to_review(request, number)
-    return render_law_page(request, number, "tinjauan", 422, salah=refusal.problems)
+    try:
+        with Refusal() as refusal:
+            sign(desk, number, who.name, agreed=putusan == "setuju", note=catatan.strip(), seen=segel, only=only)
+            return lead_to_review(request, number)
+    except StaleError:
+        return render_law_page(request, number, "tinjauan", 412, catatan=catatan, usang=True)
+    return render_law_page(request, number, "tinjauan", 422, catatan=catatan, salah=refusal.problems)
+
+
+@ROUTES.post("/tinjauan/minta")
+def submit_request(request: Request, who: SignedIn, number: int, pesan: Annotated[str, Form()] = "") -> Response:
+    """Ask for a review. The package's page then shows it as the legal team's turn."""
+    desk_of(request).request_review(number, who.name, only=list_chosen(request) or None, note=pesan)
+    return RedirectResponse(f"/paket/{number}#pekerjaan", 303)
 
 
 @ROUTES.get("/tinjauan/lembar-tinjauan.docx")

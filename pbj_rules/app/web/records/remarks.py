@@ -34,9 +34,10 @@ _NEW: Final = Record(
 )
 _REPLY: Final = Record(
     {
-        "keadaan": Field(Choice(("diterima", "selesai", "ditolak")), True, "diterima: nilai usulannya dipakai"),
+        "keadaan": Field(Choice(("diterima", "selesai", "ditolak", "terbuka")), True, "terbuka: dibuka lagi"),
         "alasan": Field(Text(blank=True), False, "wajib untuk selesai dan ditolak"),
         "di_naskah_ini": Field(Flag(), False, "terima sebagai `ubah_kata`, meskipun ada nilai usulannya"),
+        "sebagai_nilai": Field(Flag(), False, "kata di samping sebuah nilai menjadi bagian nilai itu, di semua naskah"),
     }
 )
 _LIST: Final = describe_object(catatan=describe_array(refer_to("butir")))
@@ -47,7 +48,7 @@ Typed = Annotated[str, Form()]
 
 @ROUTES.get("/api/kasus/{kasus}/catatan", responses=gives(_LIST) | READING)
 def list_points(request: Request, _: Asking, kasus: int) -> Response:
-    """List the review's points, open and closed. `peringatan`: what accepting a point would change besides."""
+    """List the review's points, open and closed. `peringatan`, `naskah_lain`: what its value would change besides."""
     return JSONResponse({"catatan": _describe_points(request, kasus, desk_of(request).remarks.list(kasus))})
 
 
@@ -78,8 +79,12 @@ def upload_draft(request: Request, who: SignedIn, kasus: int, upload: Sent, nama
 def close_point(
     request: Request, who: SignedIn, kasus: int, butir: int, body: Annotated[Any, sent(_REPLY)]
 ) -> Response:
-    """Accept a point's value or words, or resolve or decline it with a reason."""
-    state = "di-naskah-ini" if body.get("di_naskah_ini") and body["keadaan"] == "diterima" else body["keadaan"]
+    """Accept a point's value or words, resolve or decline it with a reason, or open it again."""
+    state = body["keadaan"]
+    if state == "diterima" and body.get("di_naskah_ini"):
+        state = "di-naskah-ini"
+    elif state == "diterima" and body.get("sebagai_nilai"):
+        state = "sebagai-nilai"
     return JSONResponse(_close(request, kasus, who.name, butir, state, body.get("alasan") or "").to_dict())
 
 
@@ -127,7 +132,7 @@ def submit_reply(
     who: SignedIn,
     number: int,
     butir: int,
-    keadaan: Annotated[Literal["diterima", "di-naskah-ini", "selesai", "ditolak"], Form()],
+    keadaan: Annotated[Literal["diterima", "di-naskah-ini", "sebagai-nilai", "selesai", "ditolak", "terbuka"], Form()],
     alasan: Typed = "",
 ) -> Response:
     with Refusal() as refusal:
@@ -137,14 +142,21 @@ def submit_reply(
 
 
 def _describe_points(request: Request, number: int, points: Sequence[Point]) -> list[dict[str, Any]]:
-    warnings = desk_of(request).remarks.preview(number)
-    return [one.to_dict() | ({"peringatan": warnings[one.id]} if one.id in warnings else {}) for one in points]
+    effects = desk_of(request).remarks.list_effects(number)
+    described = []
+    for point in points:
+        found = effects.get(point.id)
+        besides = {"peringatan": found.warnings, "naskah_lain": found.papers} if found else {}
+        described.append(point.to_dict() | {key: value for key, value in besides.items() if value})
+    return described
 
 
 def _close(request: Request, number: int, who: str, point: int, state: str, reason: str) -> Point:
     remarks = desk_of(request).remarks
-    if state in ("diterima", "di-naskah-ini"):
-        return remarks.accept(number, who, point, only_here=state != "diterima")
+    if state in ("diterima", "di-naskah-ini", "sebagai-nilai"):
+        return remarks.accept(number, who, point, only_here=state == "di-naskah-ini", as_value=state == "sebagai-nilai")
+    if state == "terbuka":
+        return remarks.reopen(number, who, point)
     return (remarks.resolve if state == "selesai" else remarks.decline)(number, who, point, reason)
 
 

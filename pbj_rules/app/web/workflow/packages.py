@@ -20,6 +20,7 @@ from pbj_rules.app.issuing.paper_sets import can_make_pdf
 from pbj_rules.app.packages import places
 from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.paper_reviews import list_returned
 from pbj_rules.app.packages.places import remedy
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.packages.winners import name_supplier
@@ -28,7 +29,6 @@ from pbj_rules.app.permissions.redaction import HIDDEN
 from pbj_rules.app.purchases.repeating import is_small_purchase
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import signatures
-from pbj_rules.app.records.paper_reviews import list_returned
 from pbj_rules.app.records.points import count_open
 from pbj_rules.app.records.recap import list_paid
 from pbj_rules.app.web.access import Asking, Requested, desk_of

@@ -8,7 +8,14 @@ from typing import Final
 
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.engine.result import AWAITED_ANSWER, LOST_REWORDING, MISDATED_DECISION, UNCERTAIN_TEMPLATE, Pemeriksaan
+from pbj_rules.engine.result import (
+    AWAITED_ANSWER,
+    CHANGED_CLAUSE,
+    LOST_REWORDING,
+    MISDATED_DECISION,
+    UNCERTAIN_TEMPLATE,
+    Pemeriksaan,
+)
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.issuing.doubts import (
     BLOCKED_STEP,
@@ -36,7 +43,7 @@ def find_open_findings(subject: Subject) -> Iterator[Doubt]:
             if finding.id == AWAITED_ANSWER:
                 level = Level.FIX if paper.key.id in definitions.papers.awaits else Level.EXPLAIN
                 yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
-            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING):
+            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, CHANGED_CLAUSE):
                 yield Doubt(FINDING, Level.CONFIRM, subject.quote(finding), (paper.name,))
             elif finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
                 level = Level.NOTE if finding.alasan else Level.EXPLAIN

@@ -13,6 +13,7 @@ from pbj_rules.office.issuing.doubts import (
     Subject,
 )
 from pbj_rules.office.issuing.review_points import count_open_points
+from pbj_rules.office.issuing.signed_package import SignedPackage
 from pbj_rules.values.formatting import tanggal_panjang
 
 
@@ -20,17 +21,25 @@ def find_unapproved_texts(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each paper that has open remarks, was returned, or has changed since it was approved."""
     if subject.kept is None or subject.stored is None or not subject.new:
         return
-    verdicts = subject.kept.signoffs.list_all(subject.stored.id)
-    open_points = count_open_points(subject.kept.cases.history(subject.stored.id))
+    kept, case = subject.kept, subject.stored.id
+    verdicts = kept.signoffs.list_all(case)
+    open_points = count_open_points(kept.cases.history(case))
+    is_package_changed = None
     for paper in subject.new:
         name = paper.key.name
         if open_points[name]:
             yield Doubt(REVIEWED, Level.NOTE, f"{open_points[name]} catatan peninjau masih terbuka", (paper.name,))
-        latest = next((verdict for verdict in verdicts if name in verdict.papers), None)
+        # Up to 0.5.0 a verdict named no papers, and covered them all.
+        latest = next((verdict for verdict in verdicts if name in verdict.papers or not verdict.papers), None)
         if latest is None:
             continue
         who = f"{latest.who} dalam tinjauan hukum tanggal {tanggal_panjang(latest.when.date())}"
-        if latest.agreed:
+        if latest.agreed and not latest.papers:
+            if is_package_changed is None:
+                is_package_changed = bool(SignedPackage.load(subject.binding, kept, case).compare(latest.basis).changes)
+            if is_package_changed:
+                yield Doubt(REVIEWED, Level.CONFIRM, f"Paket ini berubah sejak disetujui {who}", (paper.name,))
+        elif latest.agreed:
             if not _reads_as(latest.papers[name], subject, paper):
                 yield Doubt(REVIEWED, Level.CONFIRM, f"Naskah ini berubah sejak disetujui {who}", (paper.name,))
         elif not (latest.basis and subject.kept.access.is_separated()):  # a returned package then needs a reason

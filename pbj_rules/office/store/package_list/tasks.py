@@ -22,7 +22,7 @@ class Task:
 
     Attributes:
         jenis: ``pertanyaan``, ``naskah`` (a draft), ``koreksi``, ``susulan`` (a paper that has no draft yet),
-            or ``isian`` (a value to fill in at ``tempat``).
+            ``isian`` (a value to fill in at ``tempat``), or ``tinjauan`` (a legal review).
         naskah: The paper's name in the package.
         pelaku: The ids of those who may do it; none means anybody. ``nama_pelaku`` has their names.
         mulai: The first day on which it can be done, if that is fixed.
@@ -30,6 +30,7 @@ class Task:
         batas: The day after which it is late: a legal deadline, or a date that somebody typed.
         menunggu: Whether another paper must be issued first.
         jumlah: The amount that is owed.
+        ditinjau: The papers of a review; none for that of the whole package.
     """
 
     jenis: str
@@ -43,6 +44,7 @@ class Task:
     jumlah: int | Decimal | None = None
     tempat: str | None = None
     batas: date | None = None
+    ditinjau: tuple[str, ...] = ()
 
     @property
     def giliran(self) -> str:
@@ -70,7 +72,8 @@ class Task:
 def load_tasks(stored: Sequence[Mapping[str, Any]] | None) -> tuple[Task, ...]:
     """Return the tasks that `Task.to_dict` wrote."""
     parsers: dict[str, Any] = dict.fromkeys(("mulai", "tenggat", "batas"), date.fromisoformat)
-    parsers |= {"pelaku": tuple, "nama_pelaku": tuple, "jumlah": lambda one: one if type(one) is int else Decimal(one)}
+    parsers |= dict.fromkeys(("pelaku", "nama_pelaku", "ditinjau"), tuple)
+    parsers["jumlah"] = lambda amount: amount if type(amount) is int else Decimal(amount)
     return tuple(
         Task(**{**one, **{key: parse(one[key]) for key, parse in parsers.items() if one.get(key) is not None}})
         for one in stored or ()

@@ -1,0 +1,85 @@
+"""Finds the papers that rest on a clause which was reworded, struck or added in their contract.
+
+The program does not understand the new words, and goes on computing by the shipped ones. So the signer must read them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from pbj_rules.documents.fields.declared import REWORDINGS
+from pbj_rules.documents.fields.definitions import ClauseUse, ContractTerms
+from pbj_rules.documents.papers.checked_values import CheckedGraph
+from pbj_rules.documents.papers.graph import ValueGraph
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.templates.rewording import ChangedParagraph
+from pbj_rules.engine.result import CHANGED_CLAUSE, Pemeriksaan
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.checking.lost_rewordings import read_wording
+
+
+class _Clause(NamedTuple):
+    """``words``: all that tells its topic. ``said``: what the signer reads."""
+
+    words: str
+    said: str
+
+
+def find_changed_clauses(values: CheckedGraph, issued: Collection[PaperKey]) -> Iterator[Pemeriksaan]:
+    """Yield one finding for each such paper that is still to be issued."""
+    graph = values.graph
+    terms = graph.profile.templates.definitions.papers.terms
+    dependent = {paper for use in terms.uses for paper in use.papers} if terms else set()
+    drafts = [paper for paper in graph.papers if paper.id in dependent and _is_draft(graph, paper, issued)]
+    if terms is None or not drafts:
+        return
+    clauses = list(_list_clauses(graph, terms))
+    for paper in drafts if clauses else ():
+        topics = [topic for use in terms.uses if _applies(use, paper, values) for topic in use.topics]
+        changed = [clause.said for clause in clauses if any(topic in clause.words.casefold() for topic in topics)]
+        if changed:
+            message = (
+                f"{paper.title} mengikuti syarat bawaan, padahal kontrak ini diubah. {' '.join(dict.fromkeys(changed))} "
+                "Periksa apakah jumlah dan isi naskah ini sesuai dengan bunyi itu."
+            )
+            yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (graph.typed.given(*paper.key)[1],), (), None)
+
+
+def _is_draft(graph: ValueGraph, paper: Production, issued: Collection[PaperKey]) -> bool:
+    given = graph.typed.given(*paper.key)[0] or {}
+    return paper.key not in issued or bool(given.get("koreksi"))
+
+
+def _applies(use: ClauseUse, paper: Production, values: CheckedGraph) -> bool:
+    if paper.id not in use.papers:
+        return False
+    with suppress(KeyError, InputError):  # an office's own paper may lack the value; the signer is then asked
+        return not use.values or any(values.read(*paper.key, name) for name in use.values)
+    return True
+
+
+def _list_clauses(graph: ValueGraph, terms: ContractTerms) -> Iterator[_Clause]:
+    added = graph.profile.templates.definitions.papers.clauses
+    for row in (graph.typed.given(terms.paper, 1)[0] or {}).get(added) or ():
+        text = " ".join(" ".join(map(str, row.values())).split())
+        yield _Clause(text, f"Ketentuan tambahan berbunyi: “{text}”")
+    holder = graph.typed.holder(terms.paper)
+    contract = next((paper for paper in graph.papers if paper.id == holder), None)
+    if contract is None or not (graph.typed.given(*contract.key)[0] or {}).get(REWORDINGS):
+        return
+    if (wording := read_wording(graph, contract)) is None:
+        return
+    for paragraph in wording.list_changed(terms.heading_style):
+        yield _Clause(" ".join(paragraph), _describe(paragraph))
+    for change, fault in wording.outcomes:
+        if fault:  # the issued contract may print it, from an earlier template
+            yield _Clause(str(change), f"Diubah: {change}.")
+
+
+def _describe(paragraph: ChangedParagraph) -> str:
+    if not paragraph.text:
+        return f"Dihapus: “{paragraph.original}”"
+    return f"{paragraph.heading or 'Kontrak'} kini berbunyi: “{paragraph.text}”"
