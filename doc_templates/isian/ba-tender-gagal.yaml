@@ -81,26 +81,28 @@ turunan:
         - {bila: {banyak_keluar: {ada: ya, di_atas: 0}, pemenang.nama: {ada: tidak}}, maka: tanpa-cadangan}
   gagal_sendiri: {judul: yang gagal adalah pemilihan ini sendiri, tabel: {baris: [{bila: {kode_sebab: {ada: ya}}, maka: true}, {maka: false}]}}
   bunyi_sebab: {sertakan: sebab_gagal}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  bunyi_diulang: {judul: tindak lanjut, kalimat: {bunyi: "Kegagalan ini ditindaklanjuti dengan {tender_atau_seleksi} ulang."}}
   langkah_diputus:
     judul: tindak lanjut yang diputuskan
     tabel:
       baris:
         - bila: {keputusan.penunjukan_langsung: disetujui}
-          maka: Karena yang gagal adalah tender/seleksi ulang, pengadaan dilanjutkan dengan Penunjukan Langsung yang telah disetujui Pengguna Anggaran/Kuasa Pengguna Anggaran.
+          maka: Karena pemilihan ulang ini gagal, pengadaan dilanjutkan dengan Penunjukan Langsung yang telah disetujui Pengguna Anggaran/Kuasa Pengguna Anggaran.
         - bila: {keputusan.penunjukan_langsung: tidak-disetujui}
-          maka: Yang gagal adalah tender/seleksi ulang, dan Pengguna Anggaran/Kuasa Pengguna Anggaran tidak menyetujui Penunjukan Langsung.
+          maka: Pemilihan ulang ini gagal, dan Pengguna Anggaran/Kuasa Pengguna Anggaran tidak menyetujui Penunjukan Langsung.
         - bila: {keputusan.tender_ulang: gagal-lagi}
-          maka: Yang gagal adalah tender/seleksi ulang. Penunjukan Langsung hanya dapat dilakukan dengan persetujuan Pengguna Anggaran/Kuasa Pengguna Anggaran.
-        - {bila: {keputusan.tender_ulang: gagal-pertama}, maka: Kegagalan ini ditindaklanjuti dengan tender/seleksi ulang.}
-        - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: Kegagalan ini ditindaklanjuti dengan tender/seleksi ulang.}
+          maka: Pemilihan ulang ini gagal. Penunjukan Langsung hanya dapat dilakukan dengan persetujuan Pengguna Anggaran/Kuasa Pengguna Anggaran.
+        - {bila: {keputusan.tender_ulang: gagal-pertama}, maka: "{bunyi_diulang}"}
+        - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: "{bunyi_diulang}"}
         - {bila: {keputusan.tindak_lanjut_gagal: evaluasi-ulang}, maka: Kegagalan ini ditindaklanjuti dengan evaluasi ulang.}
         - {bila: {keputusan.tindak_lanjut_penolakan_pa: evaluasi-ulang}, maka: Kegagalan ini ditindaklanjuti dengan evaluasi ulang.}
         - {bila: {keputusan.tindak_lanjut_gagal: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
         - {bila: {keputusan.tindak_lanjut_dokumen_salah: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
         - {bila: {keputusan.tindak_lanjut_penolakan_pa: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
         - {bila: {keputusan.penawaran_ulang: penawaran-ulang}, maka: Peserta diminta menyampaikan penawaran ulang.}
-        - {bila: {keputusan.tindak_lanjut_gagal: dibatalkan}, maka: Tender/seleksi dibatalkan.}
-        - {bila: {keputusan.tindak_lanjut_gagal: tidak-ada}, maka: Tender/seleksi tidak diulang.}
+        - {bila: {keputusan.tindak_lanjut_gagal: dibatalkan}, maka: Pemilihan penyedia untuk paket ini dibatalkan.}
+        - {bila: {keputusan.tindak_lanjut_gagal: tidak-ada}, maka: Pemilihan penyedia untuk paket ini tidak diulang.}
   penawar_gugur: {saring: {dari: penawar, kolom: penawaran.gugur, ada: true}}
   banyak_penawar: {banyak: {dari: penawar}}
   banyak_gugur: {banyak: {dari: penawar_gugur}}
@@ -130,7 +132,7 @@ turunan:
   gagal_kuorum_meski_ada_penawaran: # salinan lama milik kantor masih memakai nama di atas
     judul: setelah perpanjangan ada penawaran, tetapi jumlahnya kurang dari kuorum
     tabel: {baris: [{bila: {kurang_dari_kuorum: 1}, maka: true}, {maka: false}]}
-  dinyatakan_pa_kpa: # tanda tangannya membaca keputusan ini langsung, seperti diminta `bercabang`
+  dinyatakan_pa_kpa:
     judul: kegagalan dinyatakan oleh PA/KPA
     tabel:
       baris:
@@ -140,4 +142,36 @@ turunan:
         - {bila: {keputusan.keputusan_pa: tender-ulang}, maka: true}
         - {bila: {banyak_keluar: {ada: ya, di_atas: 0}}, maka: true}
         - {maka: false}
-  sebutan_pemilihan: {sertakan: tender-atau-seleksi}
+  yang_menyatakan:
+    judul: pejabat yang menyatakan gagal
+    tabel: {baris: [{bila: {ditolak_dan_hanya_pa_berwenang: 1}, maka: Pengguna Anggaran}, {maka: "{penetap.sebutan}"}]}
+  tentang_tender_sebelumnya:
+    judul: naskah ini mendahului pengumuman tender dalam kasus
+    tabel: {baris: [{bila: {tanggal: {ada: ya, sebelum: pengumuman_tender.tanggal}}, maka: true}, {maka: false}]}
+  pemilihan_diulang: {saring: {dari: pengulangan.putaran, kolom: langkah, sama: [tender/seleksi ulang, pemilihan ulang]}}
+  banyak_diulang: {banyak: {dari: pemilihan_diulang}}
+  metode_ini:
+    judul: sebutan metode
+    tabel: {baris: [{bila: {keputusan.cepat_penawaran: {ada: ya}}, maka: tender cepat}, {maka: "{tender_atau_seleksi}"}]}
+  metode_ulang: {judul: sebutan pemilihan ulang, kalimat: {bunyi: "{metode_ini} ulang"}}
+  pemilihan_ini:
+    judul: sebutan pemilihan yang gagal
+    tabel:
+      baris:
+        - {bila: {tentang_tender_sebelumnya: ya}, maka: "{metode_ini}"}
+        - {bila: {keputusan.tender_ulang: gagal-pertama}, maka: "{metode_ini}"}
+        - {bila: {keputusan.tender_ulang: gagal-lagi}, maka: "{metode_ulang}"}
+        - {bila: {banyak_diulang: {ada: ya, di_atas: 0}}, maka: "{metode_ulang}"}
+        - {bila: {sebelumnya.pengumuman_tender.putaran: {ada: ya, sama: [tender/seleksi ulang]}}, maka: "{metode_ulang}"}
+        - {maka: "{metode_ini}"}
+  penawar_bernama: {judul: penawar yang namanya diisi, saring: {dari: penawar, kolom: nama, ada: true}}
+  banyak_bernama: {banyak: {dari: penawar_bernama}}
+  penawaran_masuk: {judul: jumlah penawaran terakhir, pakai: {yang_ada: [fakta.jumlah_penawaran_perpanjangan, fakta.jumlah_penawaran]}}
+  semua_penawar_tercatat: # daftar yang lebih pendek atau lebih panjang akan membantah jumlah yang dicetak
+    judul: nama semua penawar sudah diisi
+    tabel:
+      baris:
+        - {bila: {penawaran_masuk: {ada: tidak}}, maka: false}
+        - {bila: {banyak_bernama: {bukan: penawaran_masuk}}, maka: false}
+        - {bila: {banyak_bernama: {ada: ya, di_atas: 0}}, maka: true}
+        - {maka: false}

@@ -50,7 +50,8 @@ def test_the_second_and_third_round_name_what_they_replace(desk):
     evaluate_again(package, "Sasis tidak sesuai.", "2026-10-07")
     for paper in RESULTS:
         text = package.read(paper)
-        assert "evaluasi ulang, dengan alasan: Sasis tidak sesuai.\n" in text
+        assert "diadakan evaluasi ulang berdasarkan" in text
+        assert "dengan alasan sebagai berikut: Sasis tidak sesuai.\n" in text
         assert [number for number in cited if number not in text] == []
     cited += uphold_objection(package, "2026-10-09", "2026-10-13")
     evaluate_again(package, "Brosur belum diperiksa", "2026-10-21")
@@ -70,6 +71,20 @@ def test_a_repeated_tender_leaves_the_failed_schedule_behind(desk):
     assert [finding.pesan for finding in package.result.pemeriksaan if finding.tingkat == "salah"] == []
     text = package.read("pengumuman-tender")
     assert "16 Juni 2020" not in text
+    assert failure in text
+
+
+def test_the_minutes_of_a_second_failure_say_that_the_tender_was_a_repeat(desk):
+    package = StoredPackage.begin(desk, load_sample("mulai/kuorum-gagal"))
+    package.issue(*(paper.id for paper in package.now.papers))
+    failure = package.binding.in_force["ba-tender-gagal", 1].number
+    desk.rounds.start(package.id, WHO, "tender-ulang")
+    assert "diadakan karena pemilihan sebelumnya gagal." in package.read("pengumuman-tender")
+    for fact, value in ("perubahan_dokumen", []), ("jumlah_penawaran", 2), ("jumlah_penawaran_perpanjangan", 2):
+        desk.answer(package.id, WHO, fact, value)
+    text = package.read("ba-tender-gagal")
+    assert "BERITA ACARA TENDER ULANG GAGAL" in text
+    assert "diadakan tender ulang berdasarkan" in text
     assert failure in text
 
 
