@@ -21,7 +21,6 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
     judul: negosiasi sebelum naskah ini
     tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
-  # BAHP disebut menurut tanggalnya saja: membaca nomornya membuat penetapan menunggu BAHP terbit.
   bahp_dirujuk: {saring: {dari: sebelumnya.bahp, kolom: tanggal, ada: true}}
   menurut_pasal_9: # kantor boleh memakai ambang yang lebih rendah, tetapi dasarnya bukan pasal itu
     tabel:
@@ -41,3 +40,26 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
   sebutan_pemilihan: {sertakan: tender-atau-seleksi}
   tanggal_bahp: {judul: tanggal BAHP, ambil: {dari: bahp_dirujuk, kolom: tanggal}}
   ambang: {sertakan: ambang-pa}
+  dasar_ambang:
+    judul: dasar ambang milik kantor
+    tabel:
+      baris:
+        - {bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: "{dasar_setelan.ambang_pa_konsultansi}"}
+        - {maka: "{dasar_setelan.ambang_pa_umum}"}
+  nomor_bahp: {judul: nomor BAHP, ambil: {dari: bahp_dirujuk, kolom: nomor}}
+  ditetapkan_atas_usulan:
+    judul: Pokja mengusulkan pemenang, dan PA/KPA yang berwenang menetapkannya
+    tabel: {baris: [{bila: {keputusan.penetap_pemenang: [pa-kpa, pa]}, maka: true}, {maka: false}]}
+  usulan_tidak_ditetapkan:
+    judul: PA/KPA menolak usulan pemenang, atau tidak menjawabnya
+    tabel: {baris: [{bila: {keputusan.jawaban_pa: [ditolak, dianggap-setuju]}, maka: true}, {maka: false}]}
+  yang_menetapkan:
+    judul: yang berwenang menetapkan pemenang
+    tabel: {baris: [{bila: {ditetapkan_atas_usulan: ya}, maka: "{penetap.sebutan}"}, {maka: Kelompok Kerja Pemilihan}]}
+  kewenangan_menurut_pasal_9: # pasal itu hanya menyebut PA
+    judul: kewenangan PA menetapkan pemenang berasal dari Pasal 9 Perpres 16/2018
+    tabel:
+      baris:
+        - {bila: {penetap.sebutan: {ada: ya, sama: [Kuasa Pengguna Anggaran]}}, maka: false}
+        - {bila: {ditetapkan_atas_usulan: ya, pagu_di_atas_ambang_pasal_9: ya}, maka: true}
+        - {maka: false}

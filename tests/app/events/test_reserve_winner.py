@@ -139,7 +139,7 @@ def test_correcting_the_award_after_an_exit_keeps_both_firms_in_place(begin):
     package = award(begin, "sppbj")
     package.fill(leave(1, "2026-10-02"))
     appoint(package, 2, "2026-10-05", RESERVE)
-    assert f"penetapan {WINNER} sebagai pemenang" in whole_text(package.correct("ba-penetapan-pemenang").content)
+    assert f"{WINNER} ditetapkan sebagai pemenang" in whole_text(package.correct("ba-penetapan-pemenang").content)
     first = whole_text(package.correct("sppbj").content)
     assert RESERVE not in first
     assert "Rp41.625.000,00" in first

@@ -60,7 +60,8 @@ def test_the_report_lists_no_later_paper():
 
 
 def test_the_sentence_above_the_signature_names_the_winner():
-    assert "penetapan PT Contoh Satu Konsultan sebagai pemenang ini" in read_selection()["ba-penetapan-pemenang"]
+    closing = "PT Contoh Satu Konsultan ditetapkan sebagai pemenang untuk paket tersebut.\nDemikian berita acara ini"
+    assert closing in read_selection()["ba-penetapan-pemenang"]
 
 
 @pytest.mark.parametrize("kind", ["jadwal-pemilihan", "pengumuman-kualifikasi", "pengumuman-tender"])

@@ -114,18 +114,19 @@ def test_only_a_release_of_retention_cites_its_article(render):
 def test_the_award_of_the_budget_user_rests_on_the_power_and_the_proposal(render):
     award = paper(render(full_case(BY_PA)), "ba-penetapan-pemenang")
     assert f"Pasal 9 ayat (1) huruf n {PERPRES}" in whole_text(award.content)
-    assert re.search("Berita Acara Hasil Pemilihan tanggal .+, yang memuat usulan", whole_text(award.content))
+    assert re.search("Berita Acara Hasil Pemilihan Nomor .+ tanggal .+, yang memuat usulan", whole_text(award.content))
     assert "Inspektorat Kabupaten Balangan" in list_copies(award)
 
     of_team = paper(render(full_case("tender")), "ba-penetapan-pemenang")
     assert "Pasal 9" not in whole_text(of_team.content)
-    assert list_copies(of_team) == []
+    assert list_copies(of_team) == list_copies(award)
 
 
-def test_the_award_does_not_wait_for_the_number_of_the_proposal(render):
-    case = full_case(BY_PA)
+@pytest.mark.parametrize(("name", "blanks"), [(BY_PA, ("isian.bahp.nomor",)), ("tender", ())])
+def test_only_an_award_on_a_proposal_waits_for_its_number(render, name, blanks):
+    case = full_case(name)
     del case["isian"]["bahp"]["nomor"]
-    assert paper(render(case), "ba-penetapan-pemenang").kosong == ()
+    assert paper(render(case), "ba-penetapan-pemenang").kosong == blanks
 
 
 def test_a_proposal_to_the_budget_user_is_copied_to_the_ppk_and_the_inspectors(render):
@@ -160,7 +161,9 @@ def test_a_failure_on_the_quorum_does_not_rest_on_the_perpres(render):
     text = text_of_paper(render(case), "ba-tender-gagal")
     assert PERPRES not in text
     assert "kegiatan 9 huruf b" in text
-    assert "yaitu 3 (tiga) penawaran" in text
+    grounds, _, cause = text.partition("B. Sebab Kegagalan")
+    assert "3 (tiga) penawaran" not in grounds
+    assert "kurang dari 3 (tiga) penawaran yang disyaratkan" in cause
 
     case["fakta"] |= {"jumlah_penawaran": 0, "jumlah_penawaran_perpanjangan": 0}
     assert PERPRES in text_of_paper(render(case), "ba-tender-gagal")

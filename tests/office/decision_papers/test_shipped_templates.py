@@ -122,7 +122,7 @@ def test_it_follows_the_issued_papers():
     edited = with_values(TENDER, {"penyedia[1].penawaran.harga": 700_000_000})
     prepared = prepare_hosted(edited, issued=[paper.record for paper in issued])
     text = every_text(render_template(prepared, AWARD))
-    assert "penetapan CV Uji Dua sebagai" in text
+    assert "CV Uji Dua ditetapkan sebagai" in text
     assert "700.000.000" not in text
 
 

@@ -202,7 +202,7 @@ def test_the_routes_keep_the_winner_when_a_sanction_ends_and_a_bid_is_mended(off
         route.issue(walk.case, EARLIER)
     walk.desk.paper_sets.issue(walk.package, WHO, EARLIER)
     walk.edit({"daftar_hitam": [], "penyedia[3].penawaran.harga": 900_000_000})
-    assert f"penetapan {SECOND} sebagai" in whole_text(walk.issue(AWARD).content)
+    assert f"{SECOND} ditetapkan sebagai" in whole_text(walk.issue(AWARD).content)
 
 
 @pytest.mark.lama
@@ -216,5 +216,5 @@ def test_the_routes_agree_when_the_offices_list_changes(tmp_path):
     walk.import_list(second["nama"], second["npwp"])
     assert walk.issue(AWARD) is None
     walk.import_list("CV Lain Sekali", "09.999.999.9-733.000")
-    assert f"penetapan {SECOND} sebagai" in whole_text(walk.issue(AWARD).content)
+    assert f"{SECOND} ditetapkan sebagai" in whole_text(walk.issue(AWARD).content)
     assert walk.correct("ba-evaluasi")
