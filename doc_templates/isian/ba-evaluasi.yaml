@@ -88,6 +88,19 @@ turunan:
               - {bila: {lolos_teknis: ya}, maka: true}
               - {bila: {penawaran.tahap_gugur: {ada: ya, sama: [teknis]}}, maka: true}
               - {maka: false}
+        nilai_teknis_gugur:
+          judul: nilai teknis penawaran yang gugur dalam evaluasi teknis
+          tabel:
+            baris:
+              - bila: {penawaran.tahap_gugur: {ada: ya, sama: [teknis]}, penawaran.nilai_teknis: {ada: ya}}
+                maka: "{penawaran.nilai_teknis}"
+  rincian_gugur: {judul: penawaran yang gugur, saring: {dari: penawar_dinilai, kolom: penawaran.gugur, ada: true}}
+  harga_peringkat_pertama:
+    judul: harga peringkat pertama
+    tabel:
+      baris:
+        - {bila: {pemenang.penawaran.harga_terkoreksi: {ada: ya}}, maka: "{pemenang.penawaran.harga_terkoreksi}"}
+        - {maka: "{pemenang.penawaran.harga}"}
   ada_peringkat:
     judul: peringkat ditetapkan
     tabel:

@@ -84,3 +84,12 @@ turunan:
   ada_negosiasi:
     judul: harga pemenang dinegosiasikan
     tabel: {baris: [{bila: {pemenang.penawaran.harga_negosiasi: {ada: ya}}, maka: true}, {maka: false}]}
+  dasar_ambang:
+    judul: dasar ambang milik kantor
+    tabel:
+      baris:
+        - {bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: "{dasar_setelan.ambang_pa_konsultansi}"}
+        - {maka: "{dasar_setelan.ambang_pa_umum}"}
+  harga_atau_biaya:
+    judul: sebutan harga penawaran
+    tabel: {baris: [{bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: biaya}, {maka: harga}]}

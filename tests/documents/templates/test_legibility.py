@@ -93,6 +93,14 @@ def test_a_template_is_plain_unless_listed(name: str) -> None:
     assert len(obstacles) == NOT_PLAIN.get(name, 0), obstacles
 
 
+@pytest.mark.parametrize(
+    "name", ["ba-evaluasi", "ba-tender-gagal", "bahp", "ba-penetapan-pemenang", "hasil-daftar-hitam", "surat-info-akun"]
+)
+def test_the_papers_of_the_four_decisions_have_no_condition_within_a_sentence(name: str) -> None:
+    texts = [text for text, _ in read_paragraphs(name)]
+    assert [text for text in texts if "{%" in text and not CONTROL.match(text)] == []
+
+
 @pytest.mark.parametrize("name", TEMPLATES + list_templates("lembar/"))
 def test_control_lines_are_small_and_grey(name: str) -> None:
     styles = {style for text, style in read_paragraphs(name) if CONTROL.match(text)}
