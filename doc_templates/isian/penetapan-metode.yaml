@@ -20,3 +20,4 @@ turunan: # cara menilai yang lazim: lihat `penilaian` dalam ../isian.yaml
   metode_penyampaian: {pakai: {yang_ada: [penilaian.metode_penyampaian]}}
   bobot_teknis: {pakai: {yang_ada: [penilaian.bobot_teknis]}}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
+  sebutan_pemilihan: {sertakan: tender-atau-seleksi}

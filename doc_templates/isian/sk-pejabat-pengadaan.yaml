@@ -12,3 +12,4 @@ isian:
 turunan:
   diktum: {sertakan: diktum-tambahan}
   beban_biaya: {pakai: {yang_ada: [sumber_dana]}}
+  sebutan_perpres: {sertakan: perpres}

@@ -35,7 +35,8 @@ def test_the_blacklist_proposal_follows_from_the_termination():
     text = read(load_sample("kontrak-diputus"), "usulan-daftar-hitam")
     assert "Yth. Kepala Dinas Pekerjaan Umum dan Penataan Ruang selaku Pengguna Anggaran" in text
     assert "dengan surat Nomor 620/97/PPK-DPUPR/IX/2020 tanggal 15 September 2020" in text
-    assert "pekerjaan terhenti sejak 20 Agustus 2020. Sebab pemutusan: tiga surat peringatan." in text
+    assert "Penyedia gagal memperbaiki kinerjanya setelah mendapat tiga kali surat peringatan. Ketiga masa" in text
+    assert "pekerjaan terhenti sejak 20 Agustus 2020.\n" in text
     assert "surat peringatan ke-3 Nomor 620/86/PPK-DPUPR/VIII/2020" in text
     assert "Sanksi Daftar Hitam selama 1 (satu) tahun" in text
 
