@@ -110,6 +110,7 @@ dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naska
   - isian.bast-swakelola.keluaran
   - isian.hasil-daftar-hitam.sanksi*
   - isian.jawaban-sanggah*.alamat_penyanggah
+  - isian.kontrak.barang.bagian
   - isian.kontrak.barang.satuan
   - isian.kontrak.barang.uraian
   - isian.kontrak.lingkup

@@ -33,6 +33,7 @@ isian:
     judul: volume yang berubah
     tipe: daftar
     wajib: false
+    wajib_bila: {isian: sebab, sama: kondisi lapangan} # hanya supaya baris pemeriksaan diusulkan; tanpa baris itu pun boleh kosong
     kolom:
       uraian: {judul: uraian pekerjaan, tipe: paragraf}
       satuan: {judul: satuan, tipe: teks}
@@ -108,9 +109,45 @@ turunan:
       turunan:
         semula: {pakai: {yang_ada: [kontrak]}}
         menjadi: {pakai: {yang_ada: [lapangan]}}
-  volume: {saring: {dari: terukur, kolom: perubahan, sama: [bertambah, berkurang]}}
+  volume_terukur: {saring: {dari: terukur, kolom: perubahan, sama: [bertambah, berkurang]}}
   barang_kontrak: {pakai: {yang_ada: [kontrak.barang]}}
   volume_terdahulu: {gabung: {dari: sebelumnya.adendum_kontrak, kolom: volume}}
+  volume_disebut: {pakai: {yang_ada: [volume, volume_terukur]}}
+  banyak_volume: {banyak: {dari: volume_disebut}}
+  ada_volume: {tabel: {baris: [{bila: {banyak_volume: {ada: ya, di_atas: 0}}, maka: 1}]}}
+  # Volume semula, satuan, dan harga diusulkan dari kontrak menurut adendum terdahulu, bila butirnya tidak mungkin tertukar.
+  volume:
+    setiap:
+      dari: volume
+      dengan: {ukur: volume_terukur}
+      bila_ada: ada_volume
+      turunan:
+        uraian: {pakai: {yang_ada: [ukur.uraian]}}
+        menjadi: {pakai: {yang_ada: [ukur.menjadi]}}
+        dalam_kontrak: {saring: {dari: barang_kontrak, kolom: uraian, seperti: uraian}}
+        dalam_adendum: {saring: {dari: volume_terdahulu, kolom: uraian, seperti: uraian}}
+        banyak_senama: {banyak: {dari: dalam_kontrak}}
+        semula:
+          tabel:
+            baris:
+              - {bila: {ukur.uraian: {ada: ya}}, maka: "{ukur.semula}"}
+              - {bila: {banyak_senama: {sampai: 1}, dalam_adendum.menjadi: {ada: ya}}, maka: "{dalam_adendum.menjadi}"}
+              - {bila: {banyak_senama: 1, dalam_kontrak.kuantitas: {ada: ya}}, maka: "{dalam_kontrak.kuantitas}"}
+        asal_adendum: {saring: {dari: dalam_adendum, kolom: menjadi, seperti: semula}}
+        asal_kontrak: {saring: {dari: dalam_kontrak, kolom: kuantitas, seperti: semula}}
+        banyak_asal: {banyak: {dari: asal_kontrak}}
+        satuan:
+          tabel:
+            baris:
+              - {bila: {ukur.uraian: {ada: ya}}, maka: "{ukur.satuan}"}
+              - {bila: {asal_adendum.satuan: {ada: ya}}, maka: "{asal_adendum.satuan}"}
+              - {bila: {banyak_asal: 1, asal_kontrak.satuan: {ada: ya}}, maka: "{asal_kontrak.satuan}"}
+        harga_satuan:
+          tabel:
+            baris:
+              - {bila: {ukur.uraian: {ada: ya}}, maka: "{ukur.harga_satuan}"}
+              - {bila: {asal_adendum.harga_satuan: {ada: ya}}, maka: "{asal_adendum.harga_satuan}"}
+              - {bila: {banyak_asal: 1, asal_kontrak.harga_satuan: {ada: ya}}, maka: "{asal_kontrak.harga_satuan}"}
   perubahan_volume:
     setiap:
       dari: volume
@@ -196,3 +233,71 @@ turunan:
         sampai: {pakai: {yang_ada: [jaminan_baru]}}
         tunggal: {menurut: {nilai: banyak_jaminan, isi: {"1": 1}}}
   jaminan_diperpanjang: {saring: {dari: masa_jaminan, kolom: tunggal, ada: true}}
+
+  # ======== dasar hukum, dan ketentuan yang diubah; judulnya hanya diketahui pada syarat bawaan
+  sebutan_perpres: {sertakan: perpres}
+  letak:
+    judul: ketentuan kontrak yang diubah
+    tabel:
+      baris:
+        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: Kontrak}
+          maka:
+            nilai: Pasal 2 (Jenis dan Harga Kontrak) Surat Perjanjian
+            volume: Daftar Kuantitas dan Harga
+            waktu: Pasal 5 (Masa Kontrak dan Pembayaran) Surat Perjanjian
+            pembayaran: Pasal 5 (Masa Kontrak dan Pembayaran) Surat Perjanjian
+            penyedia: Surat Perjanjian dan Syarat-Syarat Khusus Kontrak
+        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: Surat Perintah Kerja}
+          maka:
+            nilai: bagian Ketentuan Pembayaran pada Surat Perintah Kerja
+            volume: rincian pekerjaan pada Surat Perintah Kerja
+            waktu: bagian Waktu Pelaksanaan pada Surat Perintah Kerja
+            pembayaran: bagian Ketentuan Pembayaran pada Surat Perintah Kerja
+            penyedia: Surat Perintah Kerja
+        - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: Surat Pesanan}
+          maka:
+            nilai: bagian D (Pembayaran) Surat Pesanan
+            volume: bagian A (Rincian Pesanan) Surat Pesanan
+            waktu: bagian C (Ketentuan) Surat Pesanan
+            pembayaran: bagian D (Pembayaran) Surat Pesanan
+            penyedia: Surat Pesanan
+
+  # ======== termin, retensi, dan jaminan menurut nilai yang baru, seperti dihitung pembayarannya
+  bertermin: {tabel: {baris: [{bila: {kontrak.persen_termin: {ada: ya, di_atas: 0}}, maka: 1}]}}
+  termin_baru:
+    judul: tahapan pembayaran
+    setiap:
+      dari: kontrak.termin
+      bila_ada: bertermin
+      turunan:
+        jumlah_semula: {judul: jumlah termin semula, hitung: {tambah: [nilai_semula], kali: [persen], bagi: [100]}}
+        jumlah_baru: {judul: jumlah termin setelah adendum, hitung: {tambah: [nilai_baru], kali: [persen], bagi: [100]}}
+  retensi_baru: {judul: retensi setelah adendum, hitung: {tambah: [nilai_baru], kali: [kontrak.retensi_persen], bagi: [100]}}
+  nilai_jaminan_awal: {ambil: {dari: jaminan_pelaksanaan, kolom: nilai, ke: 1}}
+  jaminan_terdahulu: # dihitung di bawah; nol hanya bila di sana kosong
+    setiap: {dari: sebelumnya.adendum_kontrak, turunan: {nilai_jaminan_baru: {pakai: {yang_ada: [0]}}}}
+  nilai_jaminan_semula: # bila diketahui; tidak ditanyakan
+    judul: nilai jaminan pelaksanaan semula
+    tabel:
+      baris:
+        - {bila: {jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: 0}}, maka: "{jaminan_terdahulu.nilai_jaminan_baru}"}
+        - {bila: {nilai_jaminan_awal: {ada: ya}}, maka: "{nilai_jaminan_awal}"}
+        - {bila: {sebelumnya.sppbj.jaminan_nilai: {ada: ya, di_atas: 0}}, maka: "{sebelumnya.sppbj.jaminan_nilai}"}
+  jaminan_sebanding: {hitung: {tambah: [nilai_baru], kali: [menurut_aturan.jaminan_pelaksanaan_persen], bagi: [100]}}
+  mungkin_berjaminan:
+    tabel:
+      baris:
+        - {bila: {nilai_jaminan_semula: {ada: ya}}, maka: 1}
+        - {bila: {jenis_paket: {ada: ya, selain: [konsultansi]}, kontrak.nilai: {ada: ya, di_atas: menurut_aturan.batas_jaminan_pelaksanaan}}, maka: 1}
+        - maka: 0
+  nasib_jaminan: # jaminan yang dihitung dari HPS biasanya sudah cukup
+    judul: akibat adendum atas nilai jaminan pelaksanaan
+    tabel:
+      baris:
+        - {bila: {beda_nilai: {ada: ya, di_atas: 0}, jaminan_sebanding: {ada: ya, di_atas: nilai_jaminan_semula}}, maka: ditambah}
+        - {bila: {nilai_jaminan_semula: {ada: ya}}, maka: tetap}
+        - {bila: {beda_nilai: {ada: ya, di_atas: 0}, mungkin_berjaminan: 1}, maka: disesuaikan}
+        - maka: tidak disebut
+  nilai_jaminan_baru:
+    judul: nilai jaminan pelaksanaan setelah adendum
+    tabel: {baris: [{bila: {nasib_jaminan: ditambah}, maka: "{jaminan_sebanding}"}, {maka: "{nilai_jaminan_semula}"}]}

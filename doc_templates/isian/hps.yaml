@@ -20,6 +20,7 @@ isian:
       volume: {judul: volume dan satuan, tipe: ukuran}
       harga_satuan: {judul: harga satuan (sebelum PPN), tipe: rupiah}
       jumlah: {judul: jumlah harga (sebelum PPN), tipe: rupiah}
+      bagian: {judul: bagian pekerjaan, tipe: teks, wajib: false}
   keuntungan_overhead: {judul: keuntungan dan biaya tidak langsung (sebelum PPN), tipe: rupiah, wajib: false}
   diskon: {judul: diskon sebelum PPN, tipe: rupiah, wajib: false}
   ppn: {judul: Pajak Pertambahan Nilai, tipe: rupiah, utama: true}
@@ -27,6 +28,16 @@ isian:
 turunan:
   rincian: {setiap: {dari: rincian, turunan: {jumlah: {hitung: {tambah: [harga_satuan], kali: [volume]}}}}}
   jumlah_rincian: {judul: jumlah rincian, jumlah: {dari: rincian, kolom: jumlah}}
+  butir_berbagian: {judul: butir yang mempunyai bagian, saring: {dari: rincian, kolom: bagian, ada: true}}
+  butir_daftar:
+    judul: butir daftar harga
+    setiap:
+      dari: rincian
+      bila_ada: butir_berbagian.bagian
+      turunan:
+        sebagian: {saring: {dari: butir_berbagian, kolom: bagian, seperti: bagian}}
+        nama_bagian: {ambil: {dari: sebagian, kolom: bagian, ke: 1}}
+  per_bagian: {sertakan: bagian-daftar}
   hari_tarif: {pakai: {yang_ada: [tanggal, hari_akun]}} # selama HPS belum bertanggal: hari kasus
   tarif: {sertakan: tarif-ppn}
   sebelum_ppn: {judul: jumlah sebelum PPN, hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kurang: [diskon], paling_sedikit: 0}}

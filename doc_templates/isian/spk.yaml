@@ -24,3 +24,4 @@ turunan:
   hasil_pemilihan: {kalimat: {bunyi: "{sebelumnya.bahp.nomor} tanggal {sebelumnya.bahp.tanggal}"}}
   bahpl: {pakai: {yang_ada: [hasil_langsung, hasil_pemilihan]}}
   syarat: {sertakan: perjanjian}
+  nama_metode: {sertakan: metode-langsung}

@@ -46,3 +46,4 @@ turunan:
         - {bila: {pemenang.penawaran.harga_negosiasi: {ada: ya, di_atas: 0}}, maka: nilai hasil negosiasi}
         - {bila: {pemenang.penawaran.harga_terkoreksi: {ada: ya, di_atas: 0}}, maka: nilai terkoreksi}
         - maka: nilai
+  nama_metode: {sertakan: metode-langsung}

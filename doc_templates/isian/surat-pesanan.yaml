@@ -44,3 +44,11 @@ turunan:
   butir_dan_ongkos: {judul: jumlah butir dan biaya pengiriman, hitung: {tambah: [kontrak.jumlah_barang, ongkos_kirim]}}
   nilai_butir: # menjadi nilai pesanan: `diketahui` dalam definisi.yaml
     tabel: {baris: [{bila: {pemenang.harga: {ada: tidak}, butir_dan_ongkos: {di_atas: 0}}, maka: "{butir_dan_ongkos}"}]}
+  pembeli:
+    judul: pelaksana E-purchasing
+    tabel:
+      baris:
+        - {bila: {pelaksana: pokja, keputusan.pelaksana_pemilihan: pokja}, maka: Kelompok Kerja Pemilihan}
+        - {bila: {keputusan.pelaksana_pemilihan: pejabat-pengadaan}, maka: Pejabat Pengadaan}
+        - {bila: {keputusan.pelaksana_pemilihan: ppk}, maka: Pejabat Pembuat Komitmen}
+        - {bila: {pelaksana: {ada: ya, sama: [pokja]}}, maka: Kelompok Kerja Pemilihan}

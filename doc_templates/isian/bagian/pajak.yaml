@@ -292,7 +292,8 @@ turunan:
         - {bila: {jumlah_pembayaran: {sampai: 5000000}, tanggal: {sejak: 2021-01-01}}, maka: 0} # Pasal 3 ayat (2) huruf g UU 10/2020
         - maka: 1
 
-  # ======== yang dicetak blok keterangan_pajak
+  # ======== yang dicetak naskah, blok keterangan_pajak, dan salinan kantor atas blok itu
+  pph_kedua: {judul: PPh atas suku cadang, tabel: {baris: [{bila: {pph_bahan: {di_atas: 0}}, maka: "{jenis_pph_bahan}"}]}}
   asal_ppn:
     tabel:
       baris:
@@ -349,6 +350,31 @@ turunan:
         - maka: 0
   lokapasar_ditolak: {tabel: {baris: [{bila: {pemungut_pajak: {ada: ya, sama: [lokapasar]}, cara_pembayaran: {ada: ya, sama: [LS]}}, maka: 1}, {maka: 0}]}}
   status_diubah: {tabel: {baris: [{bila: {perlakuan_pph: {bukan: status_penyedia}}, maka: 1}, {maka: 0}]}}
+
+  # ======== untuk peninjau, dan tidak dicetak: keterangan yang menentukan tarifnya
+  catatan_tinjauan:
+    judul: dasar perhitungan pajak
+    tabel:
+      semua: true
+      baris:
+        - {bila: {belanja.jenis: {ada: ya}}, maka: "Untuk perhitungan pajak, belanja ini digolongkan sebagai {belanja.jenis}."}
+        - {bila: {belanja.dana_bos: ya}, maka: Belanja ini dibiayai dari dana BOS atau BOP.}
+        - {bila: {belanja.dana_bos: tidak}, maka: Belanja ini tidak dibiayai dari dana BOS atau BOP.}
+        - bila: {cara_pembayaran: {ada: ya}, pemungut_pajak: {ada: ya}, lokapasar_ditolak: 0}
+          maka: "Pembayaran dilakukan dengan mekanisme {cara_pembayaran}, dan pemungut pajaknya adalah {pemungut_pajak}."
+        - {bila: {lokapasar_ditolak: 1}, maka: "Pembayaran dilakukan dengan mekanisme LS, dan pemungut pajaknya adalah bendahara."}
+        - {bila: {sebut_pkp: 1, pemenang.pkp: ya}, maka: Penyedia berstatus Pengusaha Kena Pajak.}
+        - {bila: {sebut_pkp: 1, pemenang.pkp: tidak}, maka: Penyedia tidak berstatus Pengusaha Kena Pajak.}
+        - {bila: {jenis_paket: konsultansi, konsultansi_konstruksi: ya}, maka: Pekerjaan ini termasuk jasa konsultansi konstruksi.}
+        - {bila: {jenis_paket: konsultansi, konsultansi_konstruksi: tidak}, maka: Pekerjaan ini tidak termasuk jasa konsultansi konstruksi.}
+        - {bila: {pemenang.perorangan: ya}, maka: Penyedia adalah orang perorangan.}
+        - {bila: {pemenang.perorangan: tidak}, maka: Penyedia bukan orang perorangan.}
+        - {bila: {sebut_sertifikat: 1, pemenang.sertifikat_konstruksi: ya}, maka: Penyedia memiliki sertifikat jasa konstruksi.}
+        - {bila: {sebut_sertifikat: 1, pemenang.sertifikat_konstruksi: tidak}, maka: Penyedia tidak memiliki sertifikat jasa konstruksi.}
+        - bila: {sebut_sertifikat: 1, jenis_paket: konstruksi, pemenang.sertifikat_konstruksi: ya, pemenang.skala: {ada: ya}}
+          maka: "Penyedia berskala usaha {pemenang.skala}."
+        - {bila: {perlakuan_pph: tanpa NPWP}, maka: "Untuk PPh, Penyedia tercatat tanpa NPWP."}
+        - {bila: {perlakuan_pph: {selain: [tanpa NPWP]}}, maka: "Untuk PPh, Penyedia tercatat dengan {perlakuan_pph}."}
 
   # ======== yang dilaporkan pemeriksaan, dan tidak dicetak
   daftar_asumsi:

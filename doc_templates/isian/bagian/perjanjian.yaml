@@ -13,6 +13,16 @@ turunan:
   besar_jaminan: {sertakan: jaminan}
   jaminan_tanpa_nilai: {sertakan: jaminan-persen}
   butir: {sertakan: butir-kontrak}
+  butir_berbagian: {judul: butir yang mempunyai bagian, saring: {dari: kontrak.barang, kolom: bagian, ada: true}}
+  butir_daftar:
+    judul: butir daftar harga
+    setiap:
+      dari: kontrak.barang
+      bila_ada: butir_berbagian.bagian
+      turunan:
+        sebagian: {saring: {dari: butir_berbagian, kolom: bagian, seperti: bagian}}
+        nama_bagian: {ambil: {dari: sebagian, kolom: bagian, ke: 1}}
+  per_bagian: {sertakan: bagian-daftar}
   tahun_selesai: {tahun: {dari: kontrak.selesai}}
   tahun_kontrak: {sertakan: tahun-kontrak}
   tahun_anggaran_diisi: {judul: tahun anggaran sudah diisi, tabel: {baris: [{bila: {tahun_anggaran: {ada: ya}}, maka: 1}, {maka: 0}]}}

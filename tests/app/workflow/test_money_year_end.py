@@ -309,8 +309,8 @@ def test_each_receipt_cites_the_handovers_that_it_pays():
     items = [("Meja", 2, 1_110_000), ("Kursi", 2, 555_000), ("Lemari", 2, 3_330_000)]
     prepared = OFFICE.prepare(purchase("Mebel", items, {"isian.bast-pembelian": handovers, "isian.kuitansi": receipts}))
     first, second = (read_amounts(one.content) for one in prepared.render(only=["kuitansi"]))
-    assert "Nomor ST-1 serta Nomor ST-2\n" in first.text
-    assert "Terima Nomor ST-3\n" in second.text
+    assert "Nomor ST-1\nSerah Terima\n:\nBerita Acara Nomor ST-2\n" in first.text
+    assert "Terima\n:\nBerita Acara Nomor ST-3\nTahun" in second.text
     assert second.ppn == 110_000
     assert not list_findings(prepared)
 

@@ -46,7 +46,7 @@ def test_the_pokja_buys_from_the_catalogue_since_perpres_46_2025(day, buyer):
 
 
 def test_the_order_names_the_pokja():
-    assert "negosiasi, oleh Kelompok Kerja Pemilihan" in read(changed(ORDER, POKJA), "surat-pesanan")[0]
+    assert "Negosiasi, oleh Kelompok Kerja Pemilihan" in read(changed(ORDER, POKJA), "surat-pesanan")[0]
 
 
 def test_a_swakelola_payment_has_its_year_its_checklist_and_no_negative_amount():

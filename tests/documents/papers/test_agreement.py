@@ -30,7 +30,7 @@ AMENDABLE = {
     "adendum": r"^Perubahan Kontrak \| : \| (.+)$",
 }
 AMENDED_TO = {
-    "nilai": rf"Nilai kontrak menjadi ({MONEY})",
+    "nilai": rf"Nilai kontrak .*diubah menjadi ({MONEY})",
     "selesai": rf"\| Tanggal selesai \| {DAY} \| ({DAY})",
 }
 VOLUME_HEADINGS = ("Volume", "Volume Kontrak", "Kuantitas", "Kontrak", "Semula")

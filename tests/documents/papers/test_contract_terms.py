@@ -71,7 +71,7 @@ def test_an_agreement_states_what_its_payments_apply(name, kind):
         "termin": stages, "denda": "1/1000 dari bagian yang terlambat",
     }  # fmt: skip
     text = read(case, kind)
-    assert "dasar pengenaan pajak Rp100.000.000,00 dan PPN Rp11.000.000,00" in text
+    assert "harga sebelum pajak Rp100.000.000,00 dan PPN Rp11.000.000,00" in text
     assert "200 (dua ratus) hari kalender sejak serah terima pertama" in text
     assert re.search(r"retensi 4% dari nilai \w+, yaitu Rp4.440.000,00", text)
     assert re.search(r"30% dari nilai \w+, yaitu Rp33.300.000,00", text)
@@ -89,7 +89,7 @@ def test_an_agreement_states_no_vat_or_retention_that_it_lacks(name, kind):
     case = load_sample(name)
     case["isian"]["kontrak"] |= {"ppn": 0, "pemeliharaan_hari": 0}
     text = read(case, kind)
-    assert "di dalamnya tidak ada Pajak Pertambahan Nilai" in text
+    assert re.search("Dalam (harga|nilai) tersebut tidak ada Pajak Pertambahan Nilai", text)
     assert not re.search(r"termasuk (PPN|Pajak)|retensi (sebesar )?\d", text, re.IGNORECASE)
 
 

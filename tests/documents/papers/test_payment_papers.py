@@ -67,7 +67,7 @@ def test_a_bond_for_maintenance_stands_in_for_what_is_retained(instalments: Case
 def test_what_is_typed_is_printed_as_typed(instalments: Case, render: Render) -> None:
     instalments["isian"]["ba-pembayaran"][0] |= {"ppn": 1_000_000, "ke": 4}
     text = text_of_paper(render(instalments), "ba-pembayaran")
-    assert "pembayaran ke-4 (empat)" in text
+    assert "pembayaran ke-4 untuk" in text
     assert amounts(text, "PPN yang dipungut") == 1_000_000
 
 

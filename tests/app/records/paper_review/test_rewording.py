@@ -27,14 +27,14 @@ def list_lost(package):
 @pytest.mark.usefixtures("contract")
 def test_a_contract_is_made_in_three_copies_for_the_district(desk):
     reword(desk, "kontrak", *COPIES)
-    point = propose(desk, "kontrak", "atas nama <>Dinas", "Pemerintah Kabupaten Balangan c.q. ")
+    point = propose(desk, "kontrak", "c.q. <>Dinas", "perangkat daerah ")
     assert len(desk.remarks.preview(1).get(point.id, ())) <= 1
     desk.remarks.accept(1, "Sari", point.id, only_here=True)
     desk.issue(1, "Staf", "kontrak")
     text = read(desk, "kontrak")
     assert "dalam 3 (tiga) rangkap bermeterai" in text
-    assert "atas nama Pemerintah Kabupaten Balangan c.q. Dinas Kesehatan, selanjutnya" in text
-    assert text.count("c.q.") == 1
+    assert "atas nama Pemerintah Kabupaten Balangan c.q. perangkat daerah Dinas Kesehatan, selanjutnya" in text
+    assert text.count("perangkat daerah Dinas") == 1
     assert not desk.package(1).pending
 
 
@@ -153,7 +153,7 @@ def test_a_finding_says_that_the_template_lost_the_words(tmp_path):
 def test_the_page_says_where_protected_words_are_changed(desk, client):
     edits = {
         "profil kantor": ("PEMERINTAH <KABUPATEN>", "KOTA"),
-        "isian pajaknya": ("rupiah), <termasuk> Pajak", "belum termasuk"),
+        "isian pajaknya": ("<sudah> termasuk Pajak", "belum"),
         "isian naskah": ("(sembilan puluh) hari <kalender>", "kerja"),
         "halaman Templat": ("<Kode> verifikasi", "Sandi"),
     }
