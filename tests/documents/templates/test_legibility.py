@@ -20,6 +20,21 @@ NOT_PLAIN = {
     "blok/koreksi_aritmatik": 1,  # selects bidders, and a block has no derived values
     "blok/tanda_tangan_peserta": 1,  # selects bidders
 }
+CONTRACT_TO_PAYMENT = [
+    "sppbj",
+    "kontrak",
+    "spk",
+    "surat-pesanan",
+    "adendum-kontrak",
+    "bast",
+    "ba-pembayaran",
+    "kuitansi",
+    "blok/daftar_kuantitas",
+    "blok/keterangan_pajak",
+    "blok/kuitansi(penyedia, pejabat)",
+    "blok/lampiran_pembayaran",
+    "blok/syarat_pembayaran(naskah)",
+]
 LONGEST_TAG = 80
 DEEPEST_NESTING = 3
 
@@ -91,6 +106,13 @@ def test_a_template_is_plain_unless_listed(name: str) -> None:
     texts = [text for text, _ in read_paragraphs(name)]
     obstacles = list(find_obstacles(texts))
     assert len(obstacles) == NOT_PLAIN.get(name, 0), obstacles
+
+
+@pytest.mark.parametrize("name", CONTRACT_TO_PAYMENT)
+def test_the_commonest_contract_papers_have_no_condition_within_a_sentence(name: str) -> None:
+    texts = [text for text, _ in read_paragraphs(name)]
+    assert texts
+    assert [text for text in texts if "{%" in text and not CONTROL.match(text)] == []
 
 
 @pytest.mark.parametrize("name", TEMPLATES + list_templates("lembar/"))
