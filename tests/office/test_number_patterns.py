@@ -18,7 +18,7 @@ def folder(tmp_path):
 
 
 def set_pattern(folder, pattern):
-    Desk.open(folder).settings.edit(lambda profile: profile["nomor"].update(pola=pattern))
+    Desk.open(folder).settings.edit(lambda profile: profile["nomor"].update(pola=pattern, pola_naskah={}))
 
 
 def issue_minutes(folder, name, number=None, group="Kelompok Kerja Pemilihan 1"):

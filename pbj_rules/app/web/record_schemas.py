@@ -53,7 +53,7 @@ PACKAGE_LIST: Final = describe_object(
         pekerjaan=describe_list(
             *("jenis", "judul"),
             **dict.fromkeys(("naskah", "mulai", "tenggat", "batas", "tempat"), OPTIONAL_TEXT),
-            **dict.fromkeys(("pelaku", "nama_pelaku"), TEXTS),
+            **dict.fromkeys(("pelaku", "nama_pelaku", "ditinjau"), TEXTS),
             menunggu=FLAG,
             jumlah=AMOUNT,
         ),

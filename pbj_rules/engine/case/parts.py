@@ -131,6 +131,7 @@ PACKAGE: Final = Given(
         "metode_pemilihan": _line("metode pemilihan"),
         **_BUDGET,
         "kegiatan": _line("kegiatan dalam DPA"),
+        "sub_kegiatan": _line("subkegiatan dalam DPA"),
         "lokasi": _line("lokasi"),
         "kelompok_kerja": _line("nama Pokja Pemilihan"),
         "bentuk_kontrak": _line("bentuk kontrak yang dipilih"),
@@ -147,7 +148,15 @@ PACKAGE: Final = Given(
 # The fields whose values a regulation lists, in the fact of the same name.
 PACKAGE_CHOICES: Final = ("jenis", "metode", "bentuk_kontrak")
 # Added after offices could declare fields of their own, so an office may already have these.
-LATER_FIELDS: Final = ("metode", "bentuk_kontrak", "konsultansi_konstruksi", "tahun_jamak", "kegiatan", PROPOSED)
+LATER_FIELDS: Final = (
+    "metode",
+    "bentuk_kontrak",
+    "konsultansi_konstruksi",
+    "tahun_jamak",
+    "kegiatan",
+    "sub_kegiatan",
+    PROPOSED,
+)
 
 MEMBER: Final = Given({**_PERSON, "jabatan": _line("kedudukan"), "sertifikat": _line("nomor sertifikat")})
 

@@ -41,8 +41,9 @@ def find_changed_clauses(values: CheckedGraph, issued: Collection[PaperKey]) -> 
         topics = [topic for use in terms.uses if _applies(use, paper, values) for topic in use.topics]
         changed = [clause.said for clause in clauses if any(topic in clause.words.casefold() for topic in topics)]
         if changed:
+            clauses_said = " ".join(dict.fromkeys(changed))
             message = (
-                f"{paper.title} mengikuti syarat bawaan, padahal kontrak ini diubah. {' '.join(dict.fromkeys(changed))} "
+                f"{paper.title} mengikuti syarat bawaan, padahal kontrak ini diubah. {clauses_said} "
                 "Periksa apakah jumlah dan isi naskah ini sesuai dengan bunyi itu."
             )
             yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (graph.typed.given(*paper.key)[1],), (), None)

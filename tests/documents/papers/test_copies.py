@@ -17,8 +17,6 @@ from tests.releases.fixtures import unpack
 pytestmark = pytest.mark.slow
 
 RECIPIENT = "Inspektur Andai"
-# Papers that do not yet print their recipients once in every outcome.
-NOT_ONCE = {"kontrak-swakelola", "pembayaran-swakelola"}
 
 
 def copy_all_to(office, *recipients):
@@ -45,7 +43,7 @@ def test_every_paper_prints_its_recipients_once():
             text = whole_text(made.content)
             counts[made.id] |= {text.count(RECIPIENT), text.count("Tembusan:")}
     assert counts.keys() == SHIPPED.files.keys()
-    assert {kind for kind, found in counts.items() if found != {1}} == NOT_ONCE
+    assert {kind for kind, found in counts.items() if found != {1}} == set()
 
 
 @pytest.mark.parametrize(

@@ -18,8 +18,6 @@ from tests.yaml_files import load_yaml
 
 FAILURE, PROPOSAL = "ba-tender-gagal", "usulan-daftar-hitam"
 REPEAT = {"langkah": "tender/seleksi ulang", "sebab": "Tender/seleksi gagal"}
-# Letters whose subject is not yet bold.
-PLAIN_SUBJECT = {"perhitungan-denda"}
 
 
 def load_fields(kind):
@@ -44,13 +42,20 @@ def test_the_subject_of_every_letter_is_bold():
     for kind, file in SHIPPED.files.items():
         if not all(run.bold for run in list_subject_runs(file)):
             plain.add(kind)
-    assert plain == PLAIN_SUBJECT
+    assert plain == set()
 
 
 def test_the_award_of_the_budget_user_cites_the_number_that_the_proposal_gets():
     papers = Office.open().render(load_sample("pemenang-oleh-pa"), final=True)
     cited = f"Berita Acara Hasil Pemilihan Nomor {paper(papers, 'bahp').nomor} tanggal 23 Juni 2020"
     assert cited in text_of_paper(papers, "ba-penetapan-pemenang")
+
+
+def test_an_award_that_is_issued_before_the_proposal_cites_its_date():
+    case = load_sample("pemenang-oleh-pa")
+    case["isian"]["bahp"].pop("nomor", None)
+    papers = Office.open().render(case, only=["ba-penetapan-pemenang"], final=True)
+    assert "Berita Acara Hasil Pemilihan tanggal 23 Juni 2020" in text_of_paper(papers, "ba-penetapan-pemenang")
 
 
 def test_a_failure_names_the_bidders(render):

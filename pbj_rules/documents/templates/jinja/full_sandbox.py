@@ -49,7 +49,19 @@ _WHOLE_BLANK: Final = re.compile(f"({OPEN}[^{OPEN}{CLOSE}]*{CLOSE})|[{OPEN}{CLOS
 # docxtpl unescapes `{_{` after rendering, which must not touch a value.
 _PROTECTED: Final = str.maketrans({"_": "&#95;"})
 _TAKE_BLANKS: Final = frozenset(
-    {"atau", "capitalize", "d", "default", "diawali", "lower", "title", "trim", "upper", *OWN_FILTERS}
+    {
+        "atau",
+        "capitalize",
+        "d",
+        "default",
+        "diawali",
+        "lower",
+        "nomor_bila_terbit",
+        "title",
+        "trim",
+        "upper",
+        *OWN_FILTERS,
+    }
 )
 _ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
     **ATTRIBUTES,
