@@ -3,6 +3,7 @@
 # blok/syarat_umum(naskah).docx dan blok/syarat_pesanan.docx, sebab nomornya bergeser bila peninjau menghapus ketentuan lain.
 
 turunan:
+  judul_peringatan: {menurut: {nilai: jenis_paket, isi: {konstruksi: ketentuan Peringatan dan ketentuan Kontrak Kritis dalam}, lain: ketentuan Peringatan dalam}}
   ketentuan_kontrak:
     judul: ketentuan kontrak yang dirujuk
     tabel:
@@ -15,7 +16,6 @@ turunan:
             denda: ketentuan Denda Keterlambatan dalam
             pemutusan: ketentuan Pemutusan dalam
             akibat: ketentuan Akibat Pemutusan dalam
-  judul_peringatan: {menurut: {nilai: jenis_paket, isi: {konstruksi: ketentuan Peringatan dan ketentuan Kontrak Kritis dalam}, lain: ketentuan Peringatan dalam}}
   nama_syarat: {menurut: {nilai: kontrak.sebutan, isi: {Surat Perintah Kerja: Syarat Umum Surat Perintah Kerja, Surat Pesanan: Syarat Umum Surat Pesanan}, lain: Syarat-Syarat Umum Kontrak}}
   perpres: {kalimat: {bunyi: Peraturan Presiden Nomor 16 Tahun 2018 beserta perubahannya}}
 

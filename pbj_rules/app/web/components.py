@@ -147,7 +147,7 @@ _OWN: Final[dict[str, Schema]] = {
         **dict.fromkeys(("id", "putaran", "ukuran"), INTEGER),
         rahasia=FLAG,
     ),
-    "butir": add_optional(_POINT, peringatan=TEXTS),
+    "butir": add_optional(_POINT, peringatan=TEXTS, naskah_lain=TEXTS),
     "catatan": describe_object(
         *("berkas", "naskah", "judul", "kasus", "kode"),
         skema={"const": "pbj-catatan/1"},

@@ -107,7 +107,7 @@ class Offer:
 
 @frozen(kw_only=True)
 class ClauseUse:
-    """Papers that rest on the clauses about some topics; with ``values``, only while one of these is not nought."""
+    """Papers that rest on the clauses about some topics; with ``values``, only while one of these is above nought."""
 
     topics: tuple[str, ...] = key(TupleOf(Text(), 1), name="hal")
     papers: tuple[str, ...] = key(TupleOf(PAPER), name="naskah")

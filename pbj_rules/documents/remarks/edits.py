@@ -24,7 +24,8 @@ _CONTEXT_WORDS: Final = 10
 
 def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]:
     """Yield the edits of an aligned story. ``bind`` finds the field of an edited value."""
-    chars, edits, restored = list(narrow_revisions(story.chars)), [], []
+    chars, restored = list(narrow_revisions(story.chars)), []
+    edits: list[tuple[Remark, list[Char]]] = []
     sentences = set()
     for start, end in _find_spans(chars):
         span = chars[start:end]

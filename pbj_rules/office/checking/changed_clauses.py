@@ -57,8 +57,10 @@ def _is_draft(graph: ValueGraph, paper: Production, issued: Collection[PaperKey]
 def _applies(use: ClauseUse, paper: Production, values: CheckedGraph) -> bool:
     if paper.id not in use.papers:
         return False
-    with suppress(KeyError, InputError):  # an office's own paper may lack the value; the signer is then asked
-        return not use.values or any(values.read(*paper.key, name) for name in use.values)
+    with suppress(
+        KeyError, TypeError, InputError
+    ):  # an office's own paper may lack the value; the signer is then asked
+        return not use.values or any((values.read(*paper.key, name) or 0) > 0 for name in use.values)
     return True
 
 

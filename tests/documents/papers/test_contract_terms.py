@@ -176,7 +176,7 @@ CITED = {
     "surat-jaminan": {"Jaminan dan Pencairannya"},
     "bast-akhir": {"Masa Pemeliharaan dan Retensi"},
 }
-CLAUSE = re.compile(r"angka (\d+) \(([A-Z][^)]+)\)")
+CLAUSE = re.compile(r"ketentuan ([A-Z][\w ]+?)(?= dan ketentuan| dalam Syarat)")
 LAW = re.compile(r"Pasal \d+[^.]* Peraturan Presiden Nomor 16 Tahun 2018 beserta perubahannya")
 EVERY_CONTRACT = pytest.mark.parametrize(("form", "kind"), [(form, kind) for form in FORMS for kind in OWN_CLAUSES])
 
@@ -254,18 +254,19 @@ def test_the_forum_of_the_special_terms_is_the_only_one():
 
 
 @EVERY_CONTRACT
-def test_every_cited_clause_is_in_the_contract_under_that_number_and_title(form, kind):
+def test_every_cited_clause_is_in_the_contract_under_that_title(form, kind):
     papers = drafts(troubled(form, kind))
     found, contract = clauses(papers[form]), whole_text(papers[form]).splitlines()
     for paper, content in papers.items():
         text = whole_text(content)
-        cited = dict(CLAUSE.findall(text))
-        assert cited.items() <= found.items(), paper
+        cited = set(CLAUSE.findall(text))
+        assert cited <= set(found.values()), paper
+        assert not re.search(r"angka \d+ \(", text), paper
         if paper in CITED:
             is_critical = (paper, kind) == ("surat-peringatan", "konstruksi")
-            assert set(cited.values()) == CITED[paper] | ({"Kontrak Kritis"} if is_critical else set())
+            assert cited == CITED[paper] | ({"Kontrak Kritis"} if is_critical else set())
             assert LAW.search(text), paper
-            (name,) = set(re.findall(r"\) (Syarat[-\w]* Umum(?: [A-Z]\w+)+)", text))
+            (name,) = set(re.findall(r"dalam (Syarat[-\w]* Umum(?: [A-Z]\w+)+)", text))
             assert name.upper() in contract
 
 

@@ -57,6 +57,7 @@ def test_the_issued_contract_is_the_approved_one(browser, tmp_path):  # noqa: F8
         inspect(staff, tmp_path / "catatan")
         close(staff, 1, "Selesai", "Urutannya baku.")
         staff.get_by_role("button", name="Terima sebagai ketentuan tambahan").click()
+        expect(staff.locator(".butir", has_text="Terima: 120")).to_contain_text("Bila diterima")
         staff.get_by_role("button", name="Terima: 120").click()
         expect(staff.get_by_text("Belum tercetak")).to_have_count(1)
         desk.corrections.begin(2, "Budi", "sppbj", "jangka waktu pelaksanaan")
