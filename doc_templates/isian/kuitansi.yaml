@@ -51,6 +51,8 @@ turunan:
           maka: "{nilai_datang}"
         - {bila: {naskah_ke: 1}, maka: "{seluruh_pesanan}"}
   jumlah_pembayaran: {pakai: {yang_ada: [sisa_pertama, pesanan_sekaligus]}}
+  nilai: {pakai: {yang_ada: [jumlah_pembayaran]}} # untuk `kelipatan`
+  bulat: {sertakan: kelipatan}
   dibayar_seluruhnya: {judul: jumlah sampai kuitansi ini, hitung: {tambah: [jumlah_pembayaran, dibayar_sebelumnya]}}
   serah_terima_diuji:
     setiap: {dari: belum_lunas, turunan: {dibayar: {tabel: {baris: [{bila: {dibayar_seluruhnya: {ada: ya, di_atas: nilai_terdahulu}}, maka: 1}]}}}}

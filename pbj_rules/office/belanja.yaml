@@ -42,7 +42,8 @@ bagian:
 diingat: [paket.jenis, fakta.katalog_elektronik] # dari belanja terakhir di toko itu; jawaban hanya untuk butir yang sama
 # Yang tampil terisi, bersama butirnya, ketika sebuah belanja diulang. Data toko yang lain diingat dari namanya.
 diulang: ["penyedia[1].nama", paket.nama, paket.perangkat_daerah, paket.jenis, isian.belanja.jenis, paket.kode_rekening, paket.sumber_dana,
-          paket.kegiatan]
+          paket.kegiatan, isian.kuitansi.pph_persen]
+persen_diulang: {isian.kuitansi.pajak_daerah: isian.kuitansi.pajak_daerah_persen} # tarifnya diulang, jumlahnya tidak
 # Judul isian yang hanya tampil bila naskah memerlukannya.
 judul:
   isian.hps.rincian.harga_satuan: Harga satuan sebelum PPN menurut HPS

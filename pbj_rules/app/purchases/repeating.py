@@ -24,6 +24,9 @@ def list_repeated_texts(package: Package, year: int) -> dict[str, str]:
     texts = {}
     for place in definition["diulang"]:
         texts[place] = move_budget_year(_format_place(package, place), lambda _: year)
+    for place, rate_place in definition["persen_diulang"].items():
+        if rate := _format_place(package, rate_place):
+            texts[place] = f"{rate}%"
     items = definition["butir"]
     table = f"isian.{items['naskah']}.{items['tabel']}"
     count = len(value_at(package.stored.file, table) or ())

@@ -18,9 +18,10 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import parse_shape
+from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.spellings import find_mention
 
-__all__ = ["MethodState", "Methods", "awaits_method", "describe_method", "sort_methods"]
+__all__ = ["MethodState", "Methods", "awaits_method", "describe_method", "require_same_method", "sort_methods"]
 
 
 @frozen
@@ -86,6 +87,22 @@ def describe_method(package: Package) -> MethodState | None:
         return MethodState(name, obstacle, is_due, sort_methods(package, judge_methods(engine, case)) if is_due else ())
     except InputError:  # the method's own page says what is missing
         return MethodState(name, None, is_new, ())
+
+
+def require_same_method(before: Package, after: Package) -> None:
+    """Raise InputError if typed values rule the package's method out.
+
+    Its papers would vanish with it, and with them the place where a mistyped price can be mended.
+    """
+    if after.faults or before.faults or after.evaluated.jalur == before.evaluated.jalur:
+        return
+    now, then = describe_method(after), describe_method(before)
+    if now is None or now.obstacle is None or not now.obstacle.dilarang or (then and then.obstacle):
+        return
+    estimate = after.case.paket.get("hps")
+    typed = f"dengan isian ini HPS menjadi {rupiah(estimate)}, dan" if estimate else "dengan isian ini"
+    remedy = "periksa harga dan volumenya; bila sudah benar, ganti dahulu pagu dan metodenya di halaman paket"
+    raise InputError.of(f"{typed} {now.name} tidak dapat dipakai", remedy=remedy, kode="di-luar-batas")
 
 
 def _plan_change(package: Package, method: str) -> dict[str, Any]:

@@ -16,11 +16,13 @@ from pbj_rules.documents.fields.definitions import Sitting
 from pbj_rules.engine.evaluation.question import Question
 
 __all__ = ["describe_dropped", "get_sittings", "list_sitting_questions", "save_answers"]
+from pbj_rules.app.purchases.repeating import is_small_purchase
 
 
 def get_sittings(package: Package) -> tuple[Sitting, ...]:
     """Return the sittings of a package's method; none if its questions come one at a time."""
-    return package.office.templates.definitions.sittings.get(package.typed.paket.get("metode", ""), ())
+    sittings = package.office.templates.definitions.sittings.get(package.typed.paket.get("metode", ""), ())
+    return () if sittings and is_small_purchase(package) else sittings
 
 
 def list_sitting_questions(access: Access, package: Package) -> dict[str, list[Asked]]:

@@ -57,9 +57,8 @@ def _is_draft(graph: ValueGraph, paper: Production, issued: Collection[PaperKey]
 def _applies(use: ClauseUse, paper: Production, values: CheckedGraph) -> bool:
     if paper.id not in use.papers:
         return False
-    with suppress(
-        KeyError, TypeError, InputError
-    ):  # an office's own paper may lack the value; the signer is then asked
+    # An office's own paper may lack the value. The signer is then asked.
+    with suppress(KeyError, TypeError, InputError):
         return not use.values or any((values.read(*paper.key, name) or 0) > 0 for name in use.values)
     return True
 

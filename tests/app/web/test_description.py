@@ -151,6 +151,8 @@ def issue_and_review(call):
     draft.document.add_comment(draft.document.paragraphs[-1].add_run("x"), "Cek", "Hukum")
     assert call(f"POST {url}/catatan/unggah", content=draft.save())["baru"]
     call(f"POST {url}/catatan", {"teks": "Cek", "naskah": "hps"})
+    call(f"POST {url}/tinjauan/minta", {"naskah": ["hps"], "pesan": "Mohon ditinjau"})
+    call(f"GET {url}/tinjauan")
     for point in call(f"GET {url}/catatan")["catatan"]:
         call(f"POST {url}/catatan/{point['id']}", {"keadaan": "ditolak", "alasan": "uji"})
     call(f"PATCH {url}", {"isian.hps.ubah_kata": [{"semula": "Rekapitulasi", "menjadi": "Ringkasan"}]})

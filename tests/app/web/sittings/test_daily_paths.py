@@ -8,6 +8,7 @@ from datetime import timedelta
 import pytest
 from attrs import evolve
 
+from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import read_words
 from tests.app.web.sittings.conftest import NOW, connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
@@ -99,6 +100,45 @@ def test_a_purchase_is_repeated_on_its_own_screen(new_desk, reader):
     receipt = read_words(new_desk, 2, "kuitansi")
     assert "Rp580.000" in receipt
     assert "November" not in receipt
+
+
+def test_a_repeated_purchase_is_offered_its_tax_rates(reader):
+    shown = reader.open(f"/belanja?seperti={buy(reader, CATERING | {LOCAL_TAX: '10%'})}").fields
+    assert (shown[LOCAL_TAX], shown["isian.kuitansi.pph_persen"]) == ("10%", "2,5")
+
+
+@pytest.mark.parametrize(("paid", "is_asked"), [(2_510_000, False), (2_500_000, True), (2_510_100, True)])
+def test_a_small_bill_may_be_rounded_down(new_desk, reader, paid, is_asked):
+    items = {"tempelan": "Uraian\tVolume\tHarga satuan\nKertas\t37 rim\t67.850"}
+    reader.open("/belanja").press("Periksa", PURCHASE | items).press("Simpan sebagai konsep")
+    assert "undangan" not in reader.open("/paket/1/tahap").text
+    findings = new_desk.fill(1, "Staf", {"isian.kuitansi.jumlah_pembayaran": paid}).result.pemeriksaan
+    assert any("potongan harga" in finding.pesan for finding in findings) == is_asked
+
+
+def test_a_mistyped_price_leaves_the_form_open(new_desk, reader):
+    walk = load_walk("works")
+    walker = Walker(reader, walk).begin()
+    while not reader.page.xpath("//input[@name='naskah'][@checked]"):
+        walker.take_step()
+    pasted = walk["isian"]["tempel:isian.hps.rincian"].replace("450.000", "4.500.000")
+    reader.press("Periksa", {"tempel:isian.hps.rincian": pasted})
+    assert "Pengadaan Langsung tidak dapat dipakai" in reader.text
+    assert reader.fields["tempel:isian.hps.rincian"].strip() == pasted
+    assert "hps" in new_desk.package(walker.number).produced
+
+
+@pytest.mark.parametrize(("name", "rounds"), [("works", 2), ("order", 1)])
+def test_an_issued_contract_is_late_after_its_last_day(new_desk, reader, name, rounds):
+    walker = Walker(reader, load_walk(name)).begin()
+    while len(walker.rounds) < rounds:
+        walker.take_step()
+    assert len(list_found(reader, "tenggat=terlambat")) == 1
+    (task, *_) = new_desk.search().kasus[0].pekerjaan
+    assert tanggal_panjang(task.batas) in read_words(new_desk, 1, walker.rounds[-1][-1])
+    reader.open("/paket/1")
+    walker.finish()
+    assert list_found(reader, "tenggat=terlambat") == []
 
 
 def test_the_local_tax_takes_a_percentage(new_desk, reader):
