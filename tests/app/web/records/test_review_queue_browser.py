@@ -31,7 +31,7 @@ def open_check_page(page, paper):
 
 
 def issue_checked(page):
-    for box in page.locator("#periksa input[type=checkbox][name^='pasti.']").all():
+    for box in page.locator("#pasti").all():
         box.check()
     page.get_by_role("button", name="Terbitkan").click()
     page.locator("#periksa").wait_for(state="detached")
