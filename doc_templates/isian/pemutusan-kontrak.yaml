@@ -32,19 +32,8 @@ turunan:
   tanggal_pemberitahuan: {ambil: {dari: sebelumnya.pemutusan_kontrak, kolom: tanggal}}
   sebab: {pakai: {yang_ada: [sebelumnya.pemutusan_kontrak.sebab]}}
   uraian: {pakai: {yang_ada: [sebelumnya.pemutusan_kontrak.uraian]}}
-  bunyi_sebab:
-    menurut:
-      nilai: sebab
-      isi:
-        KKN: "Penyedia terbukti melakukan korupsi, kolusi, nepotisme, atau kecurangan dalam pengadaan ini"
-        pinjam bendera: Penyedia terbukti meminjam atau menggunakan nama perusahaan lain
-        pailit: Penyedia dinyatakan pailit oleh pengadilan
-        daftar hitam: Penyedia ternyata dikenai sanksi daftar hitam sebelum kontrak ditandatangani
-        tiga surat peringatan: Penyedia gagal memperbaiki kinerjanya setelah mendapat tiga kali surat peringatan
-        jaminan tidak berlaku: Penyedia tidak mempertahankan berlakunya jaminan pelaksanaan
-        lalai: Penyedia lalai memenuhi kewajibannya dan tidak memperbaikinya dalam waktu yang ditetapkan
-        tidak mampu menyelesaikan: "Penyedia tidak akan mampu menyelesaikan seluruh pekerjaan, walaupun diberi kesempatan"
-        menghentikan pekerjaan: Penyedia menghentikan pekerjaan tanpa persetujuan melewati batas waktu dalam kontrak
+  kode_sebab: {judul: sebab pemutusan, pakai: {yang_ada: [sebab]}}
+  sebab_pemutusan: {sertakan: sebab-pemutusan}
   peringatan: {saring: {dari: sebelumnya.surat_peringatan, kolom: ke, ada: true}}
   paling_cepat: {tanggal: {sesudah: tanggal, hari: menurut_aturan.jeda_pemutusan_hari}}
   prestasi: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}

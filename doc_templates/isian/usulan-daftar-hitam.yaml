@@ -21,20 +21,8 @@ turunan:
   pemutusan: {judul: surat pemutusan kontrak, saring: {dari: sebelumnya.pemutusan_kontrak, kolom: tahap, sama: [pemutusan]}}
   nomor_pemutusan: {ambil: {dari: pemutusan, kolom: nomor}}
   tanggal_pemutusan: {ambil: {dari: pemutusan, kolom: tanggal}}
-  bunyi_sebab: # sama dengan dalam pemutusan-kontrak.yaml
-    judul: sebab pemutusan
-    menurut:
-      nilai: pemutusan.sebab
-      isi:
-        KKN: "Penyedia terbukti melakukan korupsi, kolusi, nepotisme, atau kecurangan dalam pengadaan ini"
-        pinjam bendera: Penyedia terbukti meminjam atau menggunakan nama perusahaan lain
-        pailit: Penyedia dinyatakan pailit oleh pengadilan
-        daftar hitam: Penyedia ternyata dikenai sanksi daftar hitam sebelum kontrak ditandatangani
-        tiga surat peringatan: Penyedia gagal memperbaiki kinerjanya setelah mendapat tiga kali surat peringatan
-        jaminan tidak berlaku: Penyedia tidak mempertahankan berlakunya jaminan pelaksanaan
-        lalai: Penyedia lalai memenuhi kewajibannya dan tidak memperbaikinya dalam waktu yang ditetapkan
-        tidak mampu menyelesaikan: "Penyedia tidak akan mampu menyelesaikan seluruh pekerjaan, walaupun diberi kesempatan"
-        menghentikan pekerjaan: Penyedia menghentikan pekerjaan tanpa persetujuan melewati batas waktu dalam kontrak
+  kode_sebab: {judul: sebab pemutusan, pakai: {yang_ada: [pemutusan.sebab]}}
+  sebab_pemutusan: {sertakan: sebab-pemutusan}
   perbuatan: {kalimat: {bunyi: "{bunyi_sebab}. {pemutusan.uraian}"}}
   # Pasal 78 ayat (5) huruf d. Perpres 46/2025 menghapus ayat itu dan menyerahkan lamanya kepada peraturan LKPP; kecurangan dalam
   # pemilihan diancam lebih lama (huruf a). Dalam kedua hal itu masanya tidak diusulkan di sini.

@@ -1,7 +1,6 @@
 """Papers of selections, failures and sanctions say what a drafter would write."""
 
 import re
-from pathlib import Path
 
 import pytest
 from docx import Document
@@ -14,15 +13,9 @@ from tests.documents.cases import full_case
 from tests.documents.conftest import paper, text_of_paper
 from tests.documents.papers.test_contract_terms import load_sample
 from tests.documents.papers.test_pages import ends
-from tests.yaml_files import load_yaml
 
 FAILURE, PROPOSAL = "ba-tender-gagal", "usulan-daftar-hitam"
 REPEAT = {"langkah": "tender/seleksi ulang", "sebab": "Tender/seleksi gagal"}
-
-
-def load_fields(kind):
-    file = Path(SHIPPED.files[kind]).parent / "isian" / f"{kind}.yaml"
-    return load_yaml(file.read_text(encoding="utf-8"))
 
 
 def list_subject_runs(file):
@@ -105,12 +98,6 @@ def test_no_title_of_an_ending_is_printed_as_the_reason_for_a_round(render):
     text = text_of_paper(render(case), "pengumuman-tender")
     assert text.count("diadakan tender ulang") == len(titles)
     assert [title for title in titles if title in text] == []
-
-
-def test_a_blacklisting_proposal_gives_each_cause_in_the_words_of_the_termination():
-    termination = load_fields("pemutusan-kontrak")["turunan"]["bunyi_sebab"]["menurut"]
-    proposal = load_fields(PROPOSAL)["turunan"]["bunyi_sebab"]["menurut"]
-    assert proposal["isi"] == termination["isi"]
 
 
 @pytest.mark.parametrize(("day", "is_amended"), [("2020-09-17", False), ("2026-09-17", True)])
