@@ -17,7 +17,9 @@ turunan:
             pemutusan: ketentuan Pemutusan dalam
             akibat: ketentuan Akibat Pemutusan dalam
   nama_syarat: {menurut: {nilai: kontrak.sebutan, isi: {Surat Perintah Kerja: Syarat Umum Surat Perintah Kerja, Surat Pesanan: Syarat Umum Surat Pesanan}, lain: Syarat-Syarat Umum Kontrak}}
-  perpres: {kalimat: {bunyi: Peraturan Presiden Nomor 16 Tahun 2018 beserta perubahannya}}
+  sebutan_perpres: {sertakan: perpres}
+  perpres: # konsep yang belum bertanggal memakai sebutan yang sekarang
+    tabel: {baris: [{bila: {tanggal: {ada: ya}}, maka: "{perpres_pengadaan}"}, {maka: Peraturan Presiden Nomor 16 Tahun 2018 beserta perubahannya}]}
 
   hukum_peringatan: {kalimat: {bunyi: "Pasal 11 ayat (1) dan Pasal 17 ayat (2) {perpres}"}}
   bersyarat_peringatan: {kalimat: {bunyi: "{hukum_peringatan} serta {ketentuan_kontrak.peringatan} {nama_syarat}"}}
