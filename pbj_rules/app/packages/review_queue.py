@@ -13,6 +13,7 @@ from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_reviews import PaperReview, list_paper_reviews
+from pbj_rules.office.issuing.review_points import count_open_points
 from pbj_rules.office.issuing.signed_package import SignedPackage
 from pbj_rules.office.store import Kept, SignOff
 
@@ -78,6 +79,7 @@ def list_waiting(package: Package) -> Iterator[Waiting]:
     """Yield at most one line for each kind of waiting. A paper that was issued has left the queue, unless asked for."""
     with package.home.store.reading() as kept:
         requests, verdicts = list_requests(package, kept), kept.signoffs.list_all(package.id)
+        open_points = count_open_points(kept.cases.history(package.id) if verdicts else ())
     asked = tuple(dict.fromkeys(name for request in requests for name in request.naskah))
     if asked:
         papers = () if any(request.seluruh_paket for request in requests) else asked
@@ -88,7 +90,8 @@ def list_waiting(package: Package) -> Iterator[Waiting]:
     drafts = [review for name, review in reviews.items() if name not in asked and _is_draft(review)]
     kinds: dict[str, list[str]] = {}
     for review in (review for review in drafts if review.signed):
-        has_changed = not package.withheld and review.has_changed
+        is_unmended = not review.signed[0].agreed and open_points[review.key]
+        has_changed = not (package.withheld or is_unmended) and review.has_changed
         kinds.setdefault(_call_state(review.signed[0], has_changed=has_changed), []).append(review.name)
     earlier = next((verdict for verdict in verdicts if not verdict.papers), None)  # of 0.5.0 or before
     if earlier is not None and any(not review.signed for review in drafts):

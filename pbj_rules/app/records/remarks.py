@@ -90,6 +90,7 @@ class Remarks:
             if added:
                 details = describe_act(f"{len(added)} catatan dari “{found.berkas}”", added) | {"sha256": digest}
                 self.session.record_act(access, package, ACT, details)
+                access.kept.listing.mark_stale(package.id)
             return found, added
 
     def add(self, number: int | str, who: str, text: str, *, paper: str = "", quote: str = "") -> Point:
@@ -207,8 +208,8 @@ class Remarks:
             if found.is_open:  # a form sent twice
                 return found
             remark = evolve(found.remark, selesai=False)
-            if found.keadaan == "diterima":  # accepting it again would print a clause twice
-                remark = evolve(remark, usulan="", ubah_kata=(), di_samping_nilai=False, keterangan=_STILL_APPLIED)
+            if found.keadaan == "diterima":
+                remark = _keep_accepted_way(remark, is_in_place=found.di_naskah_ini)
             return self._record(access, package, evolve(found, remark=remark).reopen(), "dibuka lagi", {})
 
     def authorize(self, number: int | str, who: str) -> None:
@@ -229,6 +230,7 @@ class Remarks:
     def _record(self, access: Access, package: Package, point: Point, verb: str, note: Note) -> Point:
         details = describe_act(f"Catatan {point.id} {verb}", [point])
         self.session.record_act(access, package, ACT, details, duty=note, reason=point.alasan)
+        access.kept.listing.mark_stale(package.id)  # open points keep a returned paper with staff
         return point
 
     @contextmanager
@@ -284,6 +286,14 @@ def _locate_proposal(package: Package, remark: Remark) -> str:
         return place
     row = f"{place}[{len(list_rows(package, place)) + 1}]"
     return f"{row}.{entries_in(package, place)[0].name}"
+
+
+def _keep_accepted_way(remark: Remark, *, is_in_place: bool) -> Remark:
+    """Return an accepted remark without the ways of accepting it that would print its words twice."""
+    remark = evolve(remark, di_samping_nilai=False, keterangan=_STILL_APPLIED)
+    if is_in_place:
+        return evolve(remark, usulan="")
+    return evolve(remark, ubah_kata=(), usulan="" if remark.adds_clause else remark.usulan)
 
 
 def _close_if_resolved(point: Point) -> Point:

@@ -50,8 +50,8 @@ def propose_rewording(remark: Remark, original: Original, part: str, chars: list
         changes = tuple(original.wording.describe_edit(*edit) for edit in edits)
     except NotChangeableError as error:
         reason = f"Tidak dapat langsung diterima: {error}."
-        if remark.usulan and _keeps_values(span) and not isinstance(error, ValueEditError):
-            return evolve(remark, di_samping_nilai=True, keterangan=reason)
+        if _keeps_values(span) and not isinstance(error, ValueEditError):
+            return evolve(remark, di_samping_nilai=bool(remark.usulan), keterangan=reason)
         return remark if remark.usulan or remark.keterangan else evolve(remark, keterangan=reason)
     if remark.usulan:
         return evolve(remark, ubah_kata=changes, di_samping_nilai=True)

@@ -34,9 +34,10 @@ class LockedWords:
         is_denial_changed = len(self._find("ingkar", old)) != len(self._find("ingkar", new))
         if self._list_terms(old) != self._list_terms(new) or (self._list_terms(old) and is_denial_changed):
             return _TERMS
-        if any(map(self._states_decision, versions)) and (is_denial_changed or self._differs("kata_hasil", old, new)):
+        if self._states_decision(new) and not self._states_decision(old):
             return _DECISION
-        if is_decided and not adds_clause and (is_denial_changed or self._differs("kata_hasil", old, new)):
+        is_guarded = any(map(self._states_decision, versions)) or (is_decided and not adds_clause)
+        if is_guarded and (is_denial_changed or not self._keeps_outcome(old, new)):
             return _DECISION
         is_tax_changed = is_denial_changed or self._differs("pajak", old, new) or self._differs("kata_pajak", old, new)
         return _TAX if is_tax_changed and any(map(self._states_tax, versions)) else ""
@@ -53,6 +54,11 @@ class LockedWords:
             return True
         return bool(self._find("keputusan", sentence) and self._find("kata_hasil", sentence))
 
+    def _keeps_outcome(self, old: str, new: str) -> bool:
+        """Return whether the words of the outcome stand in their order, with no such word put against them."""
+        remaining = iter(self._find("kata_hasil", new, joined=True))
+        return all(words in remaining for words in self._find("kata_hasil", old, joined=True))
+
     def _states_tax(self, sentence: str) -> bool:
         return bool(self._find("pajak", sentence) and (VALUE_SIGN in sentence or self._find("kata_pajak", sentence)))
 
@@ -64,7 +70,8 @@ class LockedWords:
     def _differs(self, kind: str, old: str, new: str) -> bool:
         return self._find(kind, old) != self._find(kind, new)
 
-    def _find(self, kind: str, sentence: str) -> list[str]:
-        """Return the listed words of one kind, in the order of the sentence."""
+    def _find(self, kind: str, sentence: str, *, joined: bool = False) -> list[str]:
+        """Return the listed words of one kind, in the order of the sentence. ``joined``: neighbours count as one."""
         listed = "|".join(re.escape(word.casefold()) for word in self.lists.get(kind, ()))
-        return re.findall(rf"(?<!\w)(?:{listed})(?!\w)", sentence.casefold()) if listed else []
+        word = rf"(?<!\w)(?:{listed})(?!\w)"
+        return re.findall(rf"{word}(?: {word})*" if joined else word, sentence.casefold()) if listed else []

@@ -54,6 +54,10 @@ class StageClerk(Clerk):
 
     def fill_stage(self):
         page = self.page
+        for place in self.corrections:
+            if page.locator(f'#jumlah [name="{place}"]').count():  # a computed value shows only on request
+                self.clicks += 1
+                page.goto(f"{page.url.partition('?')[0]}?p={place}")
         names = page.locator(_BLANKS).evaluate_all("fields => fields.map(field => field.name)")
         tables = [name.removeprefix("tempel:") for name in names if name.startswith("tempel:") and name in self.values]
         for name in names:

@@ -47,7 +47,7 @@ def test_the_award_of_the_budget_user_cites_the_number_that_the_proposal_gets():
 def test_an_award_that_is_issued_before_the_proposal_cites_its_date():
     case = load_sample("pemenang-oleh-pa")
     case["isian"]["bahp"].pop("nomor", None)
-    papers = Office.open().render(case, only=["ba-penetapan-pemenang"], final=True)
+    papers = Office.open().render(case, only=["ba-evaluasi", "ba-penetapan-pemenang"], final=True)
     assert "Berita Acara Hasil Pemilihan tanggal 23 Juni 2020" in text_of_paper(papers, "ba-penetapan-pemenang")
 
 

@@ -103,6 +103,21 @@ def test_a_harmless_edit_is_printed(old, new):
     assert find_refusal(SPK, "spk", old, new) == ""
 
 
+def test_a_handover_may_say_more_than_its_outcome():
+    assert find_refusal(SPK, "bast", "dengan rincian", "dalam keadaan baik dengan rincian") == ""
+
+
+@pytest.mark.usefixtures("late")
+def test_a_tax_basis_beside_an_amount_is_refused_as_such(desk):
+    assert "dasar pajak" in propose(desk, "bast", "rupiah)<>", ", belum termasuk PPN,").remark.keterangan
+
+
+@pytest.mark.usefixtures("late")
+def test_an_unlawful_value_is_named_before_it_is_accepted(desk, client):
+    propose(desk, "spk", "denda <1/1000 (satu> per", "2/1000 (dua")
+    assert "muncul temuan" in words_of(client.get("/paket/1/tinjauan?hanya=spk").text, "butir-1")
+
+
 @pytest.mark.parametrize(
     ("old", "new", "reason"),
     [

@@ -39,6 +39,15 @@ def test_a_paper_goes_through_every_state_of_the_queue(desk):
     assert list_queue(desk) == []
 
 
+def test_a_returned_paper_stays_with_staff_while_a_remark_is_open(desk):
+    point = desk.remarks.add(1, "Sari", "Lampirkan survei", paper="hps")
+    sign(desk, "hps", agreed=False)
+    reword(desk)
+    assert list_queue(desk) == ["Dikembalikan"]
+    desk.remarks.resolve(1, "Staf", point.id, "Sudah")
+    assert list_queue(desk) == ["Diperbaiki sejak dikembalikan"]
+
+
 def test_a_request_for_the_package_waits_for_each_paper(desk):
     desk.request_review(1, "Staf")
     desk.request_review(1, "Staf")
@@ -107,10 +116,18 @@ def test_a_settled_remark_can_be_reopened(desk, client):
         assert desk.review(1).open_count == 1
 
 
-def test_reopening_leaves_an_accepted_change(desk):
-    desk.remarks.accept(1, "Sari", propose(desk, "hps", "Sumber Data", "Sumber Harga").id)
+@pytest.mark.parametrize(
+    ("words", "new", "as_value"),
+    [("Sumber <Data>", "Harga", False), ("di Paringin<>", " Kota", False), ("di Paringin<>", " Kota", True)],
+)
+def test_reopening_leaves_an_accepted_change_printed(desk, words, new, as_value):
+    point = propose(desk, "hps", words, new)
+    desk.remarks.accept(1, "Sari", point.id, as_value=as_value and bool(point.remark.usulan))
+    printed = read(desk, "hps")
     assert desk.remarks.reopen(1, "Sari", 1).is_open
-    assert "Sumber Harga" in read(desk, "hps")
+    assert desk.review(1).arrivals == {1: True}
+    desk.remarks.accept(1, "Sari", 1)
+    assert read(desk, "hps") == printed
 
 
 def sign_as_an_early_release(desk, agreed):

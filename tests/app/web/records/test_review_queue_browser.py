@@ -71,7 +71,8 @@ def test_an_edited_penalty_clause_reaches_the_signer_of_the_penalty(browser, tmp
         lawyer.get_by_role("button", name="Kembalikan", exact=True).click()
         expect(lawyer.locator("#naskah-spk")).to_contain_text("Dikembalikan Sari", timeout=60_000)
 
-        open_from_queue(staff, "Dikembalikan")
+        staff.goto("/paket/2")
+        staff.locator("#pekerjaan").get_by_role("link", name="Dikembalikan").click()
         staff.get_by_label("Tindak lanjut atau alasan menolak").fill("Sesuai KTP. Nomor rekeningnya yang keliru.")
         staff.get_by_role("button", name="Tolak").click()
         staff.get_by_role("button", name="Buka lagi").last.wait_for()
