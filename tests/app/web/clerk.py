@@ -53,7 +53,7 @@ class Clerk:
             self.follow(form.locator(f'button[value="{answer}" i]'))
             return
         if form.locator(".pilihan").count():
-            option = form.locator(f'input[value="{answer}"]')
+            option = form.locator(f'input[name="nilai"][value="{answer}"]')
             self.enter(option if option.count() else form.get_by_label(answer).first, question, True)
         else:
             self.enter(form.locator('[name="nilai"]'), question, answer)
