@@ -5,6 +5,7 @@ hooks: [docs/hooks.py]
 watch: [README.md, CONTRIBUTING.md, CHANGELOG.md]
 exclude_docs: |
   /*.py
+  /field-meanings.yaml
   __pycache__/
 validation:
   omitted_files: warn
@@ -97,6 +98,7 @@ nav:
       - appendix/output.md
       - appendix/papers.md
       - appendix/keys.md
+      - appendix/field-files.md
       - appendix/formulas.md
       - appendix/layouts.md
       - appendix/deprecated.md

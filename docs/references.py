@@ -18,6 +18,7 @@ from urllib.parse import quote
 
 import yaml
 
+from docs.field_keys import MEANINGS, find_records, list_rows
 from docs.signatures import describe
 from pbj_rules import Desk, Office, create_app
 from pbj_rules.cli.commands import _COMMANDS, Parser, parse
@@ -187,6 +188,17 @@ def generate_keys() -> Iterator[str]:
         yield format_table(("Key", "Meaning", "Value"), rows)
 
 
+def generate_fields() -> Iterator[str]:
+    """Yield a table for each record of a field file. A nested record is a link, so recursion shows once."""
+    records = find_records()
+    for name, record in MEANINGS.items():
+        rows = list_rows(name, records[name])
+        yield f"## {record['title']}"
+        if "about" in record:
+            yield record["about"]
+        yield format_table(("Key", "Value", "Required", "Meaning"), rows)
+
+
 def list_chapters() -> list[Path]:
     return sorted(OUTCOME_BOOK.glob("test_chapter*.md"))
 
@@ -256,6 +268,7 @@ SECTIONS = {
     "api": generate_signatures,
     "cli": generate_cli,
     "deprecated": generate_deprecated,
+    "fields": generate_fields,
     "keys": generate_keys,
     "names": generate_names,
     "outcomes": generate_chapter_links,
