@@ -6,7 +6,7 @@ import errno
 import fnmatch
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
@@ -31,6 +31,7 @@ __all__ = [
     "ROLES_NAME",
     "SHEETS",
     "cases_in",
+    "declares_roles",
     "default_profile",
     "describe_unreadable",
     "holds_whole_regulation",
@@ -125,12 +126,24 @@ def is_whole_regulation(head: bytes, *, has_roles: bool) -> bool:
     return has_roles and re.search(rb"""(?m)(?:^(?:\xef\xbb\xbf)?|[{,] *)["']?dasar["']? *:""", head) is None
 
 
+def declares_roles(files: Mapping[str, bytes]) -> bool:
+    """Return whether rule files, by name, bring their own actors: in `peran.yaml`, or in tables that amend nothing."""
+    if ROLES_NAME in files:
+        return True
+    contents = [content for name, content in files.items() if name.endswith((".yaml", ".yml"))]
+    tables = [content for content in contents if re.search(rb"(?m)^(?:\xef\xbb\xbf)?sop:", content)]
+    is_amending = any(re.search(rb"(?m)^(?:\xef\xbb\xbf)?sejak:", content) for content in contents)
+    are_whole = all(re.search(rb"(?m)^kolom:", table) for table in tables)
+    return not is_amending and are_whole and any(re.search(rb"(?m)^peran:", table) for table in tables)
+
+
 def holds_whole_regulation(folder: Path) -> bool:
     """Return whether an office's rule folder stands alone."""
     if not is_file(folder / HEAD_NAME):
         return False
     try:
-        return is_whole_regulation((folder / HEAD_NAME).read_bytes(), has_roles=is_file(folder / ROLES_NAME))
+        files = {file.name: file.read_bytes() for file in list_files(folder, "*.y*ml")}
+        return is_whole_regulation((folder / HEAD_NAME).read_bytes(), has_roles=declares_roles(files))
     except OSError:  # loading says why
         return True
 

@@ -126,7 +126,9 @@ _OWN: Final[dict[str, Schema]] = {
     "dampak": describe_object("dari", "ke", halangan=_PROBLEMS, dihapus=TEXTS, akibat=allow_null(_EFFECTS)),
     "usulan_ringkas": _BRIEF_PROPOSAL,
     "usulan": describe_object(
-        **_BRIEF_PROPOSAL["properties"], akibat=add_optional(_PREVIEW, perhatian=TEXTS), usang=FLAG
+        **_BRIEF_PROPOSAL["properties"],
+        akibat=add_optional(_PREVIEW, perhatian=TEXTS, alur=describe_object(perubahan=TEXTS, peringatan=TEXTS)),
+        usang=FLAG,
     ),
     "impor": describe_object(
         **dict.fromkeys(("baru", "berbeda", "sama"), INTEGER),

@@ -131,6 +131,9 @@ class Overlay:
             elif key == "keputusan" and key in inner:  # only another law may decide here
                 if (decisions := self.listed(Node([]), at.at(key), inner[key], name)).value:
                     record.value[key] = decisions
+            elif key == "tambah_output" and key in under.value and isinstance(child.value, list):
+                earlier = under.value[key]  # of another amendment, whose papers stay too
+                record.value[key] = evolve(earlier, value=[*earlier.value, *child.in_file(at.file).value])
             elif key == "hari_naskah" and key in under.value:  # each procedure dates its own papers
                 record.value[key] = self.record(under.value[key], at.at(key), {}, key)
             else:

@@ -22,7 +22,7 @@ from pbj_rules.runtime.records import cached_property
 from pbj_rules.runtime.resources import (
     DEFAULT_REGULATION,
     HEAD_NAME,
-    ROLES_NAME,
+    declares_roles,
     is_whole_regulation,
     list_files,
     regulation_directories,
@@ -108,7 +108,8 @@ class SnapshotLibrary(Library):
         folders, own = {Path(name).parent for name in snapshot.files}, Path(_OWN)
         shipped = sorted(folders - {own}, key=lambda folder: (folder.name != DEFAULT_REGULATION, folder))
         head = snapshot.files.get(f"{_OWN}/{HEAD_NAME}")
-        if head is not None and is_whole_regulation(head, has_roles=f"{_OWN}/{ROLES_NAME}" in snapshot.files):
+        own_files = {Path(name).name: content for name, content in snapshot.files.items() if Path(name).parent == own}
+        if head is not None and is_whole_regulation(head, has_roles=declares_roles(own_files)):
             super().__init__([own, *shipped])
         else:
             super().__init__(shipped, folders & {own})

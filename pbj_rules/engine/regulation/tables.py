@@ -137,6 +137,7 @@ class Row:
     kelengkapan: tuple[Item, ...] = key(TupleOf(Made(Item)), "kolom Kelengkapan", ())
     waktu: str = key(WORDS, "kolom Waktu", "")
     output: tuple[Item, ...] = key(TupleOf(Made(Item)), "kolom Output", ())
+    tambah_output: tuple[Item, ...] = key(TupleOf(Made(Item)), "butir Output tambahan; naskah lama tetap dibuat", ())
     keterangan: str = key(WORDS, "kolom Keterangan", "")
     anomali: tuple[str, ...] = field(default=())
     keputusan: tuple[Decision, ...] = key(TupleOf(Made(Decision), 1), "keputusan baris ini", ())
@@ -164,8 +165,18 @@ class Row:
             self,
             jenis="keputusan" if self.keputusan else self.jenis,
             anomali=at.known.anomalies.get(self.id, ()),
-            dokumen=tuple(self.papers(at)),
+            output=(*self.output, *self.tambah_output),
+            tambah_output=(),
+            dokumen=tuple(self._add_papers(tuple(self.papers(at)))),
         )
+
+    def _add_papers(self, papers: tuple[RowDocument, ...]) -> Iterator[RowDocument]:
+        yield from papers
+        made = {paper.id for paper in papers}
+        for item in self.tambah_output:
+            if item.dokumen is not None and item.dokumen not in made:
+                made.add(item.dokumen)
+                yield RowDocument(id=item.dokumen, citation=Citation(kutipan=item.teks))
 
     def papers(self, at: Place) -> Iterator[RowDocument]:
         """The papers that the row produces, each with the words that name it."""

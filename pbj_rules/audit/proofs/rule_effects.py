@@ -1,0 +1,111 @@
+"""What an office's rules change in the shipped procedures: papers gained and lost, and the cases of each new row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Final
+
+from attrs import Factory, define
+
+from pbj_rules.audit.proofs.new_rows import NewRow
+from pbj_rules.documents.fields.conclusions import Conclusions
+from pbj_rules.documents.papers.contradicting import list_variables
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.rendering import make_loader
+from pbj_rules.engine.regulation.library import Library
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.errors import InputError, Problem
+
+__all__ = ["RuleEffects", "find_rule_effects"]
+
+_MOST_NAMED: Final = 5
+
+
+@define
+class RuleEffects:
+    """``changes``: a line for each. ``doubts``: those that may not be meant, each with the line that mends it."""
+
+    changes: list[str] = Factory(list)
+    doubts: list[Problem] = Factory(list)
+
+
+def find_rule_effects(library: Library, profile: Profile) -> RuleEffects:
+    """Compare an office's rules with the shipped ones. What holds under several laws or periods is told once."""
+    changes: dict[tuple[str, str], str] = {}
+    doubts: dict[tuple[str, str], Problem] = {}
+    for start, name in library.list_versions() if library.national is not library else ():
+        shipped, own = library.national.on(start)[name], library.on(start)[name]
+        for subject, change, doubt in _compare(shipped, own, profile):
+            changes.setdefault(subject, change)
+            if doubt is not None:
+                doubts.setdefault(subject, doubt)
+    return RuleEffects(list(changes.values()), list(doubts.values()))
+
+
+def _compare(
+    shipped: Regulation, own: Regulation, profile: Profile
+) -> Iterator[tuple[tuple[str, str], str, Problem | None]]:
+    """Yield the row and paper of each change, its line, and the warning about it."""
+    known = frozenset(row.id for row in shipped.rows())
+    for row in own.rows():
+        before = shipped.find_row(row.id)
+        if before is None and row.sop in shipped.sop:
+            new_row = NewRow(own, row, known)
+            yield (row.id, ""), new_row.describe(), new_row.find_doubt()
+        for paper in _list_papers(row):
+            if paper not in _list_papers(before):
+                yield (row.id, paper), f"naskah baru pada baris {row.id}: `{paper}`", None
+    for before in shipped.rows():
+        kept = {paper for row in own.rows() if row.sop == before.sop for paper in _list_papers(row)}
+        after = own.find_row(before.id)
+        for paper in _list_papers(before):
+            is_moved = paper in kept and not any(
+                paper in _list_papers(row) for row in shipped.sop[before.sop].baris.values() if row is not before
+            )
+            if paper not in _list_papers(after) and not is_moved:
+                citing = [] if paper in kept else _list_citing(own, paper, profile)
+                yield (
+                    (before.id, paper),
+                    _describe_loss(before, paper, citing),
+                    _doubt_loss(before, after, paper, citing),
+                )
+
+
+def _list_papers(row: Row | None) -> list[str]:
+    return [paper.id for paper in row.dokumen] if row else []
+
+
+def _list_citing(regulation: Regulation, lost: str, profile: Profile) -> list[str]:
+    """Return the papers that rows still make, and whose templates cite a paper that none makes."""
+    made = dict.fromkeys(paper for row in regulation.rows() for paper in _list_papers(row))
+    templates, load = profile.templates, make_loader(profile)
+    variables = {name for name, paper in templates.fields.citable.items() if paper == lost}
+    extras = [name for name, paper in templates.fields.papers.items() if paper.extra is not None]
+    citing = []
+    for name in dict.fromkeys((*made, *extras)) if variables and lost not in made else ():
+        paper = Production(None, name, "", 1, {}, (), (), Conclusions())
+        with suppress(InputError, KeyError):  # a paper without a usable template is reported by its own check
+            if name != lost and not variables.isdisjoint(list_variables(paper, load(paper), templates)):
+                citing.append(name)
+    return citing
+
+
+def _describe_loss(row: Row, paper: str, citing: list[str]) -> str:
+    more = f", dan {len(citing) - _MOST_NAMED} naskah lain" if citing[_MOST_NAMED:] else ""
+    cited = f"; masih dirujuk oleh {', '.join(citing[:_MOST_NAMED])}{more}" if citing else ""
+    return f"naskah `{paper}` tidak lagi dibuat pada baris {row.id}{cited}"
+
+
+def _doubt_loss(before: Row, after: Row | None, paper: str, citing: list[str]) -> Problem | None:
+    """Whoever deletes a whole row means its papers to go, but may not know who cites them."""
+    message = _describe_loss(before, paper, citing)
+    rewrite = "; bila memang dihapus, hapus juga rujukannya dari templat itu" if citing else ""
+    if after is None:
+        remedy = f"buat naskah itu pada baris lain dengan `tambah_output`{rewrite}"
+        return Problem(message, remedy=remedy) if citing else None
+    file, line = after.written_at
+    remedy = f"untuk menambah naskah tanpa menghapus yang ada, tulis `tambah_output:` sebagai ganti `output:`{rewrite}"
+    return Problem(message, file, line, remedy=remedy)
