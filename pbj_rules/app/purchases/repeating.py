@@ -9,13 +9,7 @@ from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import move_budget_year
 from pbj_rules.values.parse import format_value
 
-__all__ = ["is_small_purchase", "list_repeated_texts"]
-
-
-def is_small_purchase(package: Package) -> bool:
-    """Return whether the rules run a package as a small purchase."""
-    sop: str = load_definition()["sop"]
-    return package.office.engine.ruling(package.typed).sop == sop
+__all__ = ["list_repeated_texts"]
 
 
 def list_repeated_texts(package: Package, year: int) -> dict[str, str]:

@@ -18,10 +18,19 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import parse_shape
+from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.spellings import find_mention
 
-__all__ = ["MethodState", "Methods", "awaits_method", "describe_method", "require_same_method", "sort_methods"]
+__all__ = [
+    "MethodState",
+    "Methods",
+    "awaits_method",
+    "describe_method",
+    "is_small_purchase",
+    "require_same_method",
+    "sort_methods",
+]
 
 
 @frozen
@@ -87,6 +96,12 @@ def describe_method(package: Package) -> MethodState | None:
         return MethodState(name, obstacle, is_due, sort_methods(package, judge_methods(engine, case)) if is_due else ())
     except InputError:  # the method's own page says what is missing
         return MethodState(name, None, is_new, ())
+
+
+def is_small_purchase(package: Package) -> bool:
+    """Return whether the rules run a package as a small purchase."""
+    sop: str = load_definition()["sop"]
+    return package.office.engine.ruling(package.typed).sop == sop
 
 
 def require_same_method(before: Package, after: Package) -> None:

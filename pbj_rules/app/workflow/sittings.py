@@ -16,7 +16,7 @@ from pbj_rules.documents.fields.definitions import Sitting
 from pbj_rules.engine.evaluation.question import Question
 
 __all__ = ["describe_dropped", "get_sittings", "list_sitting_questions", "save_answers"]
-from pbj_rules.app.purchases.repeating import is_small_purchase
+from pbj_rules.app.workflow.methods import is_small_purchase
 
 
 def get_sittings(package: Package) -> tuple[Sitting, ...]:

@@ -26,7 +26,6 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.packages.winners import name_supplier
 from pbj_rules.app.packages.work import arrange_tasks
 from pbj_rules.app.permissions.redaction import HIDDEN
-from pbj_rules.app.purchases.repeating import is_small_purchase
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import signatures
 from pbj_rules.app.records.points import count_open
@@ -41,7 +40,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.app.workflow.drafts import list_addable
 from pbj_rules.app.workflow.follow_ups import find_first_round_answer
 from pbj_rules.app.workflow.known_values import find_only_unit
-from pbj_rules.app.workflow.methods import describe_method
+from pbj_rules.app.workflow.methods import describe_method, is_small_purchase
 from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now, find_open_question, parse_answer
 from pbj_rules.app.workflow.reports import describe_omitted
 from pbj_rules.app.workflow.screening import screen_package
