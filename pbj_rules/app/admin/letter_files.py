@@ -29,6 +29,7 @@ from pbj_rules.documents.conversion.suggestions import (
     complete_matches,
     list_candidates,
     list_cautions,
+    list_intermediates,
     list_names,
     suggest,
     validate_followers,
@@ -103,6 +104,12 @@ class Conversion:
         return list_candidates(self.office.templates.fields, self.paper, self._titles)
 
     @cached_property
+    def offered(self) -> dict[str, Candidate]:
+        """The candidates without the steps of calculations, which only a plan can still name."""
+        steps = list_intermediates(self.office.templates.fields, self.paper)
+        return {name: candidate for name, candidate in self.candidates.items() if name not in steps}
+
+    @cached_property
     def _joins_numbers(self) -> bool:
         """False for a plan that names the pieces of ``027/[nomor]/[tahun]``, as programs of release 0.2 do."""
         return self._knows_plan(join=True) or not self._knows_plan(join=False)
@@ -119,7 +126,8 @@ class Conversion:
         places: list[Occurrence] = []
         changes = replace_marks(self.content, places.append, join=self._joins_numbers).changes
         title, cautions = f"surat {self.title} {self.paper}", list_cautions(self.office.templates.fields)
-        return suggest(places, self.candidates, title, cautions), [*map(str, changes)]
+        marks = suggest(places, self.offered, title, cautions, replaces=bool(self.plan.ganti))
+        return marks, [*map(str, changes)]
 
     @cached_property
     def matches(self) -> dict[str, Match]:
@@ -140,7 +148,9 @@ class Conversion:
                 continue
             if match.isian == NEW:
                 name = _name_field(match.judul, taken)
-                target = added.setdefault(match.judul.lower(), Candidate(name, match.judul, NEW, match.tipe, True))
+                target = added.setdefault(
+                    match.judul.lower(), Candidate(name, match.judul, NEW, match.tipe, not match.boleh_kosong)
+                )
                 taken.add(target.nama)
                 if target.tipe != match.tipe:
                     message = f"isian baru “{match.judul}” sudah berjenis {target.tipe} pada tanda lain"
@@ -162,7 +172,7 @@ class Conversion:
         if place.is_fixed:
             remedy = "hapus tandanya, atau ganti WordArt itu dengan kotak teks di Word"
             raise InputError.of("tanda dalam WordArt atau tanda air tidak dapat diisi", path=place.mark, remedy=remedy)
-        return build_tag(place, target.nama, target.tipe, match.bentuk, required=target.wajib)
+        return build_tag(place, target.nama, target.tipe, match.bentuk, required=target.wajib or not match.boleh_kosong)
 
     @cached_property
     def template(self) -> bytes:
@@ -172,7 +182,9 @@ class Conversion:
         """Return the files to write. The template is last, so that no reader meets it without its fields."""
         plan, paper, files = self.plan, self.paper, Plan()
         added = {
-            one.nama: {"judul": one.judul, "tipe": one.tipe} for one in self._targets.values() if one.kelompok == NEW
+            target.nama: {"judul": target.judul, "tipe": target.tipe} | ({} if target.wajib else {"wajib": False})
+            for target in self._targets.values()
+            if target.kelompok == NEW
         }
         declared: dict[str, Any] = {"sebagian": True, "melayani": None}
         if not plan.ganti:

@@ -89,7 +89,8 @@ def build_tag(place: Occurrence, variable: str, kind: str, chosen: str, *, requi
     else:
         tag = show(name)
     tag = prefix + tag + suffix[absorbed:]
-    tag = tag if required else f"{{% if {variable} is not none %}}{tag}{{% endif %}}"
+    # Not `is not none`: that form marks the letters of earlier releases, whose authors were never asked.
+    tag = tag if required else f"{{% if not {variable} is none %}}{tag}{{% endif %}}"
     return Replacement(tag, max(0, absorbed - len(suffix)))
 
 

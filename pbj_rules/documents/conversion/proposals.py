@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from difflib import get_close_matches
 from typing import Final
 
@@ -25,7 +25,7 @@ from pbj_rules.documents.conversion.vocabulary import (
     split_words,
 )
 
-__all__ = ["DATE_OF", "NUMERIC", "PART_OF", "WORDS_OF", "Proposal", "Proposer"]
+__all__ = ["DATE_OF", "NUMERIC", "PART_OF", "WORDS_OF", "Proposal", "Proposer", "doubt_free_amounts"]
 
 WORDS_OF, PART_OF, DATE_OF = "terbilang", "bagian-tanggal", "tanggal-naskah"
 NUMERIC: Final = ("rupiah", "jumlah", "bilangan")
@@ -146,11 +146,16 @@ class Proposer:
             self._read_generic(one, words)
         elif " ".join(split_words(place.name)) in load_vocabulary()["abaikan"]["tanda"]:
             one.ask("nama tanda ini dapat berarti beberapa isian")
+        elif sum(self._kinds[name] == "rupiah" for name in exact) > 1:
+            one.kind = "rupiah"
+            one.ask("beberapa jumlah uang bernama demikian")
         else:
             one.chosen = exact[0] if exact else self._find_own(_date_whole(words))
             self._verify_name(one, _date_whole(words))
             if is_ownerless(place.name):
                 _verify_owner(one)
+            if one.chosen and context.follows_rp(place.lead) and self._kinds[one.chosen] not in NUMERIC:
+                one.ask("tanda ini mengikuti “Rp”, tetapi isian yang bernama demikian bukan jumlah uang")
         one.ranked = list(dict.fromkeys(filter(None, [one.chosen, *one.ranked])))[:_SHOWN]
         return one
 
@@ -305,6 +310,17 @@ class Proposer:
         if part := context.find_date_part(one.place):
             return part in ("tanggal", "tahun") or self._get_kind(one) in NUMERIC
         return self._get_kind(one) in NUMERIC or not (one.chosen or fold(one.place.name) & {"nama", "nomor"})
+
+
+def doubt_free_amounts(proposals: Iterable[Proposal]) -> None:
+    """Ask about each amount that staff would type freely, beside the one that the program computes and checks."""
+    for proposal in proposals:
+        if proposal.leader or proposal.doubt:
+            continue
+        if context.is_words(proposal.place) and not context.find_date_part(proposal.place) and not proposal.chosen:
+            proposal.ask("terbilang ini tidak mengikuti angka mana pun, jadi keduanya dapat berbeda")
+        elif proposal.kind == "rupiah" and not proposal.chosen:
+            proposal.ask("jumlah yang diketik sebagai isian baru tidak dicocokkan dengan hitungan naskah ini")
 
 
 def _verify_owner(one: Proposal) -> None:

@@ -10,18 +10,18 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.conversion.formats import FORMATS, NEW_KINDS
 from pbj_rules.documents.conversion.marks import Occurrence
-from pbj_rules.documents.conversion.proposals import DATE_OF, NUMERIC, WORDS_OF, Proposer
+from pbj_rules.documents.conversion.proposals import DATE_OF, NUMERIC, WORDS_OF, Proposer, doubt_free_amounts
 from pbj_rules.documents.conversion.vocabulary import fold, is_generic, load_vocabulary
 from pbj_rules.documents.fields.declared import Fields, PaperFields
 from pbj_rules.documents.fields.meanings import Meaning, Parts, Value
 from pbj_rules.documents.fields.names import given_to, known_names, package_name
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.declarations import key
-from pbj_rules.inputs.shapes import Choice, Text
+from pbj_rules.inputs.shapes import Choice, Flag, Text
 
 __all__ = [
     "FOLLOW", "KEEP", "LINE", "NEW", "REMOVE", "Candidate", "Mark", "Match", "complete_matches", "list_candidates",
-    "list_cautions", "list_names", "suggest", "validate_followers",
+    "list_cautions", "list_intermediates", "list_names", "suggest", "validate_followers",
 ]  # fmt: skip
 
 NEW, KEEP, REMOVE, FOLLOW = ":baru", ":teks", ":hapus", ":ikut"
@@ -31,12 +31,16 @@ _LOOP: Final = re.compile(r"[#/%]|Table(Start|End):", re.IGNORECASE)
 
 @frozen(kw_only=True)
 class Match:
-    """What becomes of a mark. ``isian``: a field's name, NEW (with ``judul`` and ``tipe``), KEEP, REMOVE or FOLLOW."""
+    """What becomes of a mark. ``isian``: a field's name, NEW (with ``judul`` and ``tipe``), KEEP, REMOVE or FOLLOW.
+
+    ``boleh_kosong``: without a value it prints nothing, instead of a blank that stops issuing.
+    """
 
     isian: str = key(LINE)
     bentuk: str = key(Choice(tuple(name for group in FORMATS.values() for name in group)), default="")
     judul: str = key(LINE, default="")
     tipe: str = key(Choice(tuple(NEW_KINDS)), default="")
+    boleh_kosong: bool = key(Flag(), default=False)
 
 
 @frozen
@@ -106,6 +110,15 @@ def list_candidates(fields: Fields, paper: str, titles: Mapping[str, str]) -> di
     return found
 
 
+def list_intermediates(fields: Fields, paper: str) -> set[str]:
+    """Return a paper's derived amounts that have no title. They are steps of a calculation, and are not offered."""
+    if paper not in fields.papers:
+        return set()
+    names, typed = list_names(fields, paper), {entry.name for entry in fields.entries_of(paper)}
+    untitled = {derived.name for derived in fields.papers[paper].derived if not derived.has_title} - typed
+    return {name for name in untitled if isinstance(value := names.get(name), Value) and value.kind == "rupiah"}
+
+
 def list_cautions(fields: Fields) -> dict[str, str]:
     """Return, by a paper's variable, why a citation of it is never chosen for the user."""
     lists, found = load_vocabulary()["naskah"], {}
@@ -138,8 +151,12 @@ def suggest(
     candidates: Mapping[str, Candidate],
     title: str,
     cautions: Mapping[str, str] | None = None,
+    *,
+    replaces: bool = False,
 ) -> tuple[Mark, ...]:
     """Return each mark once, in reading order. ``title``: what the letter itself is called.
+
+    ``replaces``: it takes the place of a paper whose amounts the program computes and checks.
 
     A doubtful mark is proposed as a new field, so that no paper is issued until someone has stated its value.
     """
@@ -151,7 +168,10 @@ def suggest(
     proposer = Proposer(phrases, {name: one.tipe for name, one in candidates.items()}, title, cautions)
     marks: list[Mark] = []
     kinds: dict[str, str] = {}  # of new fields, by title
-    for mark, one in proposer.propose([*places]).items():
+    proposals = proposer.propose([*places])
+    if replaces:
+        doubt_free_amounts(proposals.values())
+    for mark, one in proposals.items():
         place, leader = one.place, one.leader.place.mark if one.leader else ""
         match = Match(isian=one.chosen or NEW, judul=one.title, tipe=kinds.setdefault(one.title, one.kind))
         if place.is_fixed or _LOOP.match(place.name):
@@ -176,7 +196,7 @@ def complete_matches(
         if own.isian != FOLLOW:
             return evolve(own, judul=own.judul or proposed.judul, tipe=own.tipe or proposed.tipe)
         if not mark.ikut:
-            return evolve(proposed, bentuk=own.bentuk)
+            return evolve(proposed, bentuk=own.bentuk, boleh_kosong=own.boleh_kosong)
         leader = complete(by_name[mark.ikut])
         if mark.hubungan != DATE_OF:
             return evolve(leader, bentuk=own.bentuk)

@@ -39,6 +39,7 @@ from pbj_rules.runtime.records import frozen
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.declared import Fields
+    from pbj_rules.engine.case.model import Case
 
 __all__ = [
     "Definitions",
@@ -103,6 +104,15 @@ class Offer:
         """Return whether nothing that is known of a package rules the papers out."""
         conditions = ((self.methods, package.get("metode")), (self.kinds, package.get("jenis")))
         return sop not in self.not_in and all(value in allowed for allowed, value in conditions if allowed and value)
+
+
+@frozen(kw_only=True)
+class RunningMethod:
+    """The method that some procedures follow, for some kinds of package or for all."""
+
+    method: str = key(ID, name="metode")
+    procedures: tuple[str, ...] = key(TupleOf(ID, 1), name="sop")
+    kinds: tuple[str, ...] = key(TupleOf(ID), default=(), name="jenis")
 
 
 @frozen(kw_only=True)
@@ -292,6 +302,17 @@ class Definitions:
     )
     form: FormTerms = key(Made(FormTerms), default=FormTerms(), name="formulir")
     method_order: tuple[str, ...] = key(TupleOf(ID), default=(), name="urutan_metode")
+    running_methods: tuple[RunningMethod, ...] = key(TupleOf(Made(RunningMethod)), default=(), name="metode_berjalan")
+
+    def find_running_method(self, case: Case) -> str | None:
+        """Return the method by which a case runs that states none; None if its words name another, or nothing tells."""
+        kind, words = case.paket.get("jenis"), case.paket.get("metode_pemilihan") or ""
+        fitting = (
+            row for row in self.running_methods if case.sop in row.procedures and (not row.kinds or kind in row.kinds)
+        )
+        method = next((row.method for row in fitting), None) if kind else None
+        return method if method and (not words or method in words.casefold()) else None
+
     events: OutsideEvents = key(Made(OutsideEvents), default=OutsideEvents(), name="peristiwa_luar")
     payments: Payments = key(Made(Payments), default=Payments(), name="pembayaran")
     quantities: Mapping[str, Formula] = key(MapOf(Made(Formula), _KEY), name="besaran")

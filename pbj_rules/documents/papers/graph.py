@@ -299,7 +299,7 @@ class PaperNode(Node):
             return [Sparse(self.read(group.name) or {}) for group in graph.fields.papers[self.paper].groups]
         if name == PACKAGE and name not in graph.fields.citable:  # lazy, so that a paper is bound only to what it reads
             variables = {entry.name: package_name(entry.name) for entry in graph.fields.package}
-            return LazyRecord(variables, lambda key: self._read_outer(variables[key]))
+            return LazyRecord(variables, lambda key: self._read_package(key, variables[key]))
         if name not in graph.fields.citable or name in self.get_variables():
             note_read(VARIABLE, name)
             note_origins(*graph.variables.origins.list_sources(name, reader))
@@ -308,6 +308,12 @@ class PaperNode(Node):
         number = reader.earlier.get(paper) or graph.typed.count(paper) or 1  # the latest so far, else as typed
         number = graph.find_cited(self.paper, self.number, paper, number)
         return LazyRecord([one.name for one in graph.fields.common], partial(self._cite, paper, number))
+
+    def _read_package(self, key: str, variable: str) -> Any:
+        value = self._read_outer(variable)
+        if key == "metode" and value is None:
+            return self.graph.profile.templates.definitions.find_running_method(self.graph.case)
+        return value
 
     def _cite(self, paper: str, number: int, name: str) -> Any:
         if name == "nomor":

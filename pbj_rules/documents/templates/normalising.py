@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from lxml import etree
 
+from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
 from pbj_rules.documents.ooxml.package import SETTINGS, Package, write
 from pbj_rules.documents.ooxml.packing import BODY, NOT_WORD, pack, read_archive
@@ -124,6 +125,7 @@ def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
         _unlink_fields(package, part, root),
         _unlink_targets(package, part, root),
         _strip(root),
+        _drop_prompts(root),
         ((node, "isi `raw` dicetak apa adanya") for node in expand_raw_blocks(root)),
         _straighten(root),
         _close(root),
@@ -237,6 +239,20 @@ def _strip(root: Element) -> _Edits:
     for node in list(root.iter(*messages, *silent)):
         yield node, messages.get(node.tag, "")
         remove_node(node)
+
+
+def _drop_prompts(root: Element) -> _Edits:
+    """Put dots in place of what Word shows in an empty content control. A prompt that is a mark or a tag stays."""
+    for flag in list(root.iter(w("showingPlcHdr"))):
+        control = flag.getparent().getparent()
+        texts = control.findall(f"{w('sdtContent')}//{w('t')}")
+        prompt = "".join(text.text or "" for text in texts).strip()
+        is_mark = re.search(r"[\[{<«]", prompt)
+        if prompt and not is_mark and flag.get(w("val")) not in ("0", "false"):
+            yield texts[0], f"kontrol isi masih kosong; petunjuknya, “{prompt[:60]}”, dicetak sebagai titik-titik"
+            for position, text in enumerate(texts):
+                text.text = "" if position else DOTS
+            remove_node(flag)
 
 
 def _close(root: Element) -> _Edits:

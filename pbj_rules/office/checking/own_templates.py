@@ -21,6 +21,7 @@ from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import FALSE_PREMISE, UNCERTAIN_TEMPLATE, Bunyi, Pemeriksaan
 from pbj_rules.errors import InputError, reraise_outage
+from pbj_rules.office.checking.template_values import list_printed_steps, list_unstated_values
 
 
 def list_unread_decisions(profile: Profile, paper: str) -> list[str]:
@@ -80,6 +81,7 @@ def list_template_warnings(profile: Profile) -> Iterator[str]:
         declared = templates.fields.papers[paper]
         if unread := [f"`{one}`" for one in list_unread_decisions(profile, paper) if one not in declared.serves]:
             yield f"{file.name} tidak membaca keputusan {', '.join(unread)}. {_advise(paper, 'melayani')}"
+        yield from (f"{file.name} {sentence}" for sentence in list_printed_steps(templates, paper))
         if is_new_extra(templates, paper) and not declared.stage:
             yield f"{file.name} dapat terbit pada tahap mana pun, juga dalam tender gagal. {_advise(paper, 'tahap')}"
 
@@ -93,6 +95,9 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
         declared, place = templates.fields.papers[paper.id], graph.typed.locate(paper.id, paper.number)
         names = [*declared.serves, *list_unread_decisions(graph.profile, paper.id)]
         for message in (*_list_ignored_entries(graph, paper), *_list_open_negations(templates, paper)):
+            yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
+        for sentence in (*list_printed_steps(templates, paper.id), *list_unstated_values(graph, paper)):
+            message = f"Templat kantor untuk {paper.title} {sentence}"
             yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
         if gap := _describe_gap(templates, paper):
             message = f"Templat kantor untuk {paper.title} {gap}"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from base64 import b64decode, b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from typing import Annotated, Any, Final
 
 from fastapi import APIRouter, Depends, Request, Response
@@ -37,7 +37,7 @@ _PIECE: Final = 500_000  # characters; Starlette refuses a form field above 1 MB
 _PLAN_KEYS: Final = ("judul", "kode", "ganti", "penerbit", "register")
 _PARTS: Final = {"berkas": {"type": "string", "format": "binary"}, "rencana": {"type": "string", "description": "JSON"}}
 _FORM: Final = {"schema": {"type": "object", "properties": _PARTS, "required": [*_PARTS]}}
-_MATCH: Final = add_optional(describe_object("isian", "judul", "tipe"), "bentuk")
+_MATCH: Final = add_optional(describe_object("isian", "judul", "tipe"), "bentuk", boleh_kosong=FLAG)
 _MARKS: Final = describe_object(
     "id",
     "judul",
@@ -107,12 +107,21 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
     plan["arsipkan"] = "arsipkan" in typed
     packages = {str(one.id): one.nama for one in desk.search(limit=100).kasus}
     number = typed.get("paket") or next(iter(packages), "")
-    sheet = None
+    amounts = _list_chosen_amounts(letter, plan["cocok"], unchosen)
+    confirmed = {
+        mark["tanda"] for at, mark in enumerate(marks) if typed.get(f"pasti-{at}") == amounts.get(mark["tanda"])
+    }
+    sheet, samples = None, {}
+    with Refusal():  # the preview says why there are none
+        samples = desk.letters.list_amounts(content, plan, number) if number and amounts else {}
     with Refusal() as refusal:
         if typed.get("buat") == "simpan":
             if unchosen:
                 remedy = f"pilih isiannya; {len(unchosen)} tanda belum dipilih"
                 raise InputError.of(next(iter(unchosen.values())), path=next(iter(unchosen)), remedy=remedy)
+            if unconfirmed := [mark for mark in amounts if mark not in confirmed]:
+                remedy = "cocokkan dengan contoh nilainya, lalu centang"
+                raise InputError.of("jumlah uang ini belum dipastikan", path=unconfirmed[0], remedy=remedy)
             return RedirectResponse(f"/templat/{desk.letters.save(content, plan)}", 303)
         if number:
             draft = desk.letters.preview(content, plan, number)
@@ -127,6 +136,9 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
         surat=letter,
         rencana=plan,
         belum=unchosen,
+        uang=amounts,
+        dipastikan=confirmed,
+        contoh=samples,
         potongan=_split_content(content),
         paket=packages,
         dipilih=number,
@@ -139,9 +151,19 @@ def match_marks(request: Request, _: Managing, sent: _Sent) -> Response:
     )
 
 
-def _parse_match(typed: Mapping[str, str], index: int, mark: Mapping[str, Any]) -> dict[str, str]:
+def _parse_match(typed: Mapping[str, str], index: int, mark: Mapping[str, Any]) -> dict[str, Any]:
     chosen = {key: value for key in ("isian", "bentuk", "judul", "tipe") if (value := typed.get(f"{key}-{index}"))}
-    return {**mark["usul"], **({"isian": FOLLOW} if mark["ikut"] else {}), **chosen}
+    match = {**mark["usul"], **({"isian": FOLLOW} if mark["ikut"] else {}), **chosen}
+    return match | ({"boleh_kosong": True} if f"kosong-{index}" in typed else {})
+
+
+def _list_chosen_amounts(
+    letter: Mapping[str, Any], matches: Mapping[str, Mapping[str, Any]], unchosen: Container[str]
+) -> dict[str, str]:
+    """Return, by mark, the amount of the package that it would print. Its words follow it, and need no consent."""
+    kinds = {name: field["tipe"] for name, field in letter["isian"].items()}
+    chosen = {mark: match["isian"] for mark, match in matches.items() if mark not in unchosen}
+    return {mark: name for mark, name in chosen.items() if kinds.get(name) == "rupiah"}
 
 
 def _split_content(content: bytes) -> list[str]:

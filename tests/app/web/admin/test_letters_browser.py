@@ -43,6 +43,10 @@ def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F81
         expect(page.locator("#isian-5")).to_be_focused()
         page.locator("#isian-5").select_option("pagu")
         page.get_by_role("button", name="Simpan templat").click()
+        expect(page.locator(".pasti-uang")).to_contain_text(re.compile(r"Rp[\d.]+,00"), timeout=120_000)
+        inspect(page, tmp_path / "uang")
+        page.locator(".pasti-uang input").check()
+        page.get_by_role("button", name="Simpan templat").click()
         page.wait_for_url("**/templat/nota-rapat*")
         assert page.request.post("/api/kasus/1/pelengkap", data={"naskah": "nota-rapat"}).ok
         page.goto("/paket/1/naskah/nota-rapat")
