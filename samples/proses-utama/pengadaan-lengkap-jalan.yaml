@@ -324,7 +324,9 @@ isian:
     - nomor: 620/58/ADENDUM/PPK-DPUPR/VI/2020
       tanggal: 2020-06-25
       sebab: kondisi lapangan
-      justifikasi: saluran lama yang tertimbun harus digali kembali, dan lebar perkerasan di dua tikungan disesuaikan
+      justifikasi: >-
+        saluran lama yang tertimbun harus digali kembali, dan lebar perkerasan di dua tikungan disesuaikan, dengan volume menurut
+        Berita Acara Penyerahan Lokasi dan Pemeriksaan Bersama Nomor 620/55/PPK-DPUPR/VI/2020 tanggal 15 Juni 2020
     - nomor: 620/91/ADENDUM/PPK-DPUPR/IX/2020
       tanggal: 2020-09-02
       sebab: keadaan kahar

@@ -243,3 +243,43 @@ def test_no_first_page_is_left_a_third_empty():
         papers.append(render(load_sample(ROAD), name))
     for paper in to_pdf(papers):
         assert next(ends(paper.content)) > 0.72, paper.name
+
+
+@pytest.mark.parametrize(
+    ("sample", "name", "words"),
+    [
+        (SPK, "spk", "kurang dari yang diperjanjikan, pembayaran dihitung menurut volume yang diterima"),
+        ("katalog-lengkap-tanpa-hps", "surat-pesanan", "pembayaran dihitung menurut volume yang diterima"),
+        (SPK, "ba-pembayaran", "Setelah potongan di atas diperhitungkan, jumlah sebesar Rp114.260.000,00"),
+        (SPK, "bast", "berita acara pemeriksaan Nomor"),
+        (ROAD, "bast-pertama", "berita acara pemeriksaan Nomor"),
+    ],
+)
+def test_a_sentence_can_be_read_in_one_way_only(sample, name, words):
+    assert words in read(load_sample(sample), name)
+
+
+@pytest.mark.parametrize(("sample", "name"), [("pembelian-lengkap-kuitansi", "kuitansi"), (SPK, "ba-pembayaran")])
+def test_a_receipt_has_a_row_for_the_activity_only_if_one_is_typed(sample, name):
+    case = load_sample(sample)
+    assert "\nKegiatan\n" not in read(case, name)
+    case["isian"][name]["kegiatan_beban"] = ACTIVITY
+    assert f"\nKegiatan\n:\n{ACTIVITY}\n" in read(case, name)
+
+
+def test_a_failed_tender_says_that_the_extension_has_ended():
+    case = load_yaml((SAMPLES[SPK].parents[1] / "mulai" / "kuorum-gagal.yaml").read_text(encoding="utf-8"))
+    assert "18 Juni 2020, dan perpanjangan waktu tersebut telah berakhir." in read(case, "ba-tender-gagal")
+    extension = {"tahap": "Perpanjangan pemasukan penawaran", "mulai": "2020-06-16", "selesai": "2020-06-18"}
+    case["isian"]["jadwal-pemilihan"]["tahapan"].append(extension | {"jam_selesai": "10.00"})
+    assert "18 Juni 2020 pukul 10.00, dan perpanjangan" in read(case, "ba-tender-gagal")
+
+
+@pytest.mark.parametrize(
+    ("sample", "name"),
+    [(SPK, "sk-pejabat-pengadaan"), (ROAD, "sk-pokja"), ("swakelola-tipe-iv-lengkap", "sk-tim-swakelola")],
+)
+def test_a_decree_repeats_its_whole_title(sample, name):
+    text = " ".join(read(load_sample(sample), name).split())
+    title = re.search(r"TENTANG .*? TAHUN ANGGARAN \d{4}", text)[0]
+    assert f"{title}." in text.partition("Menetapkan")[2]

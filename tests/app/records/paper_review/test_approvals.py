@@ -75,7 +75,9 @@ def test_a_typed_letter_number_is_no_change(desk):
 
 
 def test_a_number_in_capitals_is_no_change(desk):
-    desk.begin(load_sample("pengadaan-langsung/spk-lengkap-barang"), "Staf")
+    case = load_sample("pengadaan-langsung/spk-lengkap-barang")
+    del case["isian"]["sk-pejabat-pengadaan"]["nomor"]
+    desk.begin(case, "Staf")
     sign(desk, "sk-pejabat-pengadaan")
     desk.issue(1, "Staf", "sk-pejabat-pengadaan")
     assert not desk.review(1, ["sk-pejabat-pengadaan"]).has_changed
