@@ -86,11 +86,15 @@ class StageBlanks:
         return {place for place in amounts if is_calculated(self.package.office.templates.fields, place)}
 
     def _drop_waiting(self, places: list[str], blanks: Iterable[str]) -> list[str]:
-        """Return the places without those that follow the rows of a table which is still blank."""
+        """Return the places without those that follow the rows of a blank table. A copied value never waits."""
         after_table = self.package.office.templates.definitions.form.after_table
         tables = {strip_indexes(find_table(place) or place) for place in blanks}
         waiting = {place for table in tables for place in after_table.get(table, ())}
-        return [place for place in places if waiting.isdisjoint(list_enclosing(strip_indexes(place)))]
+        return [
+            place
+            for place in places
+            if place in self.copied or waiting.isdisjoint(list_enclosing(strip_indexes(place)))
+        ]
 
     def _add_companions(self, places: list[str]) -> list[str]:
         """Return the places, and after them the empty ones that are asked together with one of them."""

@@ -104,27 +104,21 @@ class NewRow:
 
     def _is_led_to_by_author(self) -> bool:
         """Return whether the office's file sends a row or a branch here by `lanjut`."""
-        targets = (node.value["lanjut"].plain() for node in self._list_written() if "lanjut" in node.value)
+        targets = (
+            node.value["lanjut"].plain() for node in list_written(self.row.file, self.row.sop) if "lanjut" in node.value
+        )
         return any(
             str(target.get("baris") if isinstance(target, dict) else target) == self.row.label for target in targets
         )
 
     def _read_neighbour(self) -> tuple[str, str]:
         """Return `sebelum` or `sesudah` with its label, as written; empty texts for a row placed by its label."""
-        for node in self._list_written():
+        for node in list_written(self.row.file, self.row.sop):
             if node.line == self.row.line and str(node.value.get("label", node).value) == self.row.label:
                 return next(
                     ((word, str(node.value[word].value)) for word in NEIGHBOURS if word in node.value), ("", "")
                 )
         return "", ""
-
-    def _list_written(self) -> list[Node]:
-        """Return every mapping that the row's file writes for its table."""
-        with suppress(InputError):  # the rules of a stored snapshot have no files
-            tables = _walk(read_file(Path(self.row.file), cached=True))
-            own = (table for table in tables if table.value.get("sop", table).value == self.row.sop)
-            return [node for table in own for node in _walk(table)]
-        return []
 
     def _doubt_missed(self, decider: Row, missing: list[Branch]) -> Problem:
         message = f"baris ini terlewat bila `{decider.keputusan[-1].id}` {_name(missing)}"
@@ -136,6 +130,15 @@ class NewRow:
 
     def _warn(self, message: str, remedy: str) -> Problem:
         return Problem(message, self.row.file, self.row.line, f"baris {self.row.id}", remedy=remedy)
+
+
+def list_written(file: str | None, sop: str) -> list[Node]:
+    """Return every mapping that a rule file writes for one table."""
+    with suppress(InputError):  # the rules of a stored snapshot have no files
+        tables = _walk(read_file(Path(file or ""), cached=True))
+        own = (table for table in tables if table.value.get("sop", table).value == sop)
+        return [node for table in own for node in _walk(table)]
+    return []
 
 
 def _walk(node: Node) -> Iterator[Node]:

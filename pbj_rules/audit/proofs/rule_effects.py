@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import suppress
 from typing import Final
 
 from attrs import Factory, define
 
-from pbj_rules.audit.proofs.new_rows import NewRow
+from pbj_rules.audit.proofs.new_rows import NewRow, list_written
 from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import make_loader
+from pbj_rules.engine.regulation.differences import GONE
 from pbj_rules.engine.regulation.library import Library
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
@@ -22,6 +23,10 @@ from pbj_rules.errors import InputError, Problem
 __all__ = ["RuleEffects", "find_rule_effects"]
 
 _MOST_NAMED: Final = 5
+_KEEP: Final = (
+    "untuk menambah naskah, tulis `tambah_output:` sebagai ganti `output:`; "
+    "untuk menghapusnya, tulis `hapus: [output]`, dan yang tersisa dalam `tambah_output`"
+)
 
 
 @define
@@ -42,6 +47,9 @@ def find_rule_effects(library: Library, profile: Profile) -> RuleEffects:
             changes.setdefault(subject, change)
             if doubt is not None:
                 doubts.setdefault(subject, doubt)
+        changed = {row.partition("/")[0] for row, _ in changes if "/" in row}
+        for sop, line in _list_bypassing(shipped, changed):
+            changes[sop, ""] = line  # the newest law knows the most procedures
     return RuleEffects(list(changes.values()), list(doubts.values()))
 
 
@@ -100,12 +108,23 @@ def _describe_loss(row: Row, paper: str, citing: list[str]) -> str:
 
 
 def _doubt_loss(before: Row, after: Row | None, paper: str, citing: list[str]) -> Problem | None:
-    """Whoever deletes a whole row means its papers to go, but may not know who cites them."""
-    message = _describe_loss(before, paper, citing)
-    rewrite = "; bila memang dihapus, hapus juga rujukannya dari templat itu" if citing else ""
-    if after is None:
-        remedy = f"buat naskah itu pada baris lain dengan `tambah_output`{rewrite}"
-        return Problem(message, remedy=remedy) if citing else None
-    file, line = after.written_at
-    remedy = f"untuk menambah naskah tanpa menghapus yang ada, tulis `tambah_output:` sebagai ganti `output:`{rewrite}"
-    return Problem(message, file, line, remedy=remedy)
+    """Whoever writes `hapus` means the paper to go, but may not know who cites it."""
+    file, line = after.written_at if after else (None, None)
+    written = list_written(file, before.sop) if after else ()
+    is_meant = after is None or any(node.line == line and GONE in node.value for node in written)
+    if is_meant and not citing:
+        return None
+    remedies = [] if is_meant else [_KEEP]
+    remedies += ["hapus rujukannya dari templat itu, atau buat naskahnya lagi dengan `tambah_output`"] if citing else []
+    return Problem(_describe_loss(before, paper, citing), file, line, remedy=". Juga ".join(remedies))
+
+
+def _list_bypassing(shipped: Regulation, changed: Collection[str]) -> Iterator[tuple[str, str]]:
+    """Yield a line for each changed table that packages of some methods never enter."""
+    for referral in shipped.rujukan.values():
+        for sop in (sop for sop in referral.sop if sop in changed):
+            papers = {paper for row in shipped.sop[sop].baris.values() for paper in _list_papers(row)}
+            alike = [row.sop for row in shipped.rows() if not papers.isdisjoint(_list_papers(row))]
+            others = [name for name in dict.fromkeys(alike) if name not in referral.sop]
+            advice = f"; bila perlu, ubah juga {', '.join(others)}" if others else ""
+            yield sop, f"{sop} tidak dilalui paket bermetode {', '.join(referral.nilai)}{advice}"

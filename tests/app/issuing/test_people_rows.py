@@ -34,7 +34,8 @@ def test_a_member_is_added_on_the_form(desk, client):  # noqa: F811
     screen = open_stage(client)
     assert "pejabat.pokja[2]" in screen.page.xpath("//button[@name='tambah']/@value")
     screen = screen.send("tambah", {"pejabat.pokja[1].nama": "Ketua Rekaan"}, "pejabat.pokja[2]")
-    assert "Nama anggota Pokja ke-2" in screen.text
+    assert screen.read("pejabat.pokja[2].nama") == ""
+    assert "Anggota Pokja ke-2" in screen.text
     assert desk.package(1).stored.file["pejabat"]["pokja"][0]["nama"] == "Ketua Rekaan"
 
 

@@ -1,5 +1,7 @@
 """A change of papers or steps does what its words suggest, or `pbj check` warns of it."""
 
+import re
+
 import pytest
 import yaml
 
@@ -42,6 +44,7 @@ def test_check_tells_of_lost_papers_and_missed_rows(tmp_path, capsys):
     said = check(amend(tmp_path, tables, dokumen=[PAPER]), capsys)
     told, _, warned = said.partition("Peringatan:")
     assert "naskah baru pada baris persiapan-pemilihan/3: `pernyataan`" in told
+    assert re.search("pelaksanaan-kontrak tidak dilalui paket bermetode .*pengadaan-langsung.* kontrak-nasional", told)
     assert "7y: dilalui bila `ketersediaan-anggaran` tidak-tersedia; terlewat bila tersedia" in told
     assert "`penetapan-metode` tidak lagi dibuat pada baris persiapan-pemilihan/6; masih dirujuk oleh jadwal" in warned
     assert warned.count("`sk-pokja` tidak lagi dibuat") == 1
@@ -53,7 +56,7 @@ def test_check_tells_of_lost_papers_and_missed_rows(tmp_path, capsys):
 def test_the_advised_lines_end_the_warnings(tmp_path):
     tables = {
         "persiapan-pemilihan": [{"label": "3", "tambah_output": [ITEM]}],
-        "pelaksanaan-kontrak": [REVIEW | {"sebelum": "9"}],
+        "pelaksanaan-kontrak": [REVIEW | {"sebelum": "9"}, {"label": "2", "hapus": ["output"]}],
     }
     folder = amend(tmp_path, tables, dokumen=[PAPER, PAPER | {"id": "nota"}])
     later = [{"sop": "persiapan-pemilihan", "baris": [{"label": "3", "tambah_output": [ITEM | {"dokumen": "nota"}]}]}]

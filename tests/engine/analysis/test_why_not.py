@@ -345,7 +345,7 @@ def test_people_read_what_is_and_what_would_have_to_be(capsys: pytest.CaptureFix
     assert main(["why-not", str(path), "kuorum-peserta-perpanjangan=terpenuhi"]) == 0
     shown = capsys.readouterr().out
     for words in (
-        "Sekarang: gagal, karena jumlah peserta setelah perpanjangan (2) kurang dari kuorum peserta",
+        "Sekarang: gagal, karena jumlah peserta setelah perpanjangan adalah 2, kurang dari kuorum peserta",
         "Menjadi terpenuhi dengan 1 perubahan fakta",
         "fakta.jumlah_peserta_perpanjangan: 2 → 3",
         "dibaca prakualifikasi/7: Berapa peserta seluruhnya",

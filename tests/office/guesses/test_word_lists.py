@@ -19,7 +19,10 @@ NAMES = collect_word_lists()
 FLIPPED_ONCE = ("teks:", "sumber_dana:")
 GUESSING = ("method that denies the catalogue", "last instalment of maintenance works", "penalty that matches no word")
 SERVICE = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa"}
-RENT = SERVICE | {"paket.nama": "Sewa tenda", "isian.belanja.penanda_tangan": "PPK dan bendahara"}
+RENT = SERVICE | {
+    "isian.nota-pesanan.rincian[1].uraian": "Sewa tenda",
+    "isian.belanja.penanda_tangan": "PPK dan bendahara",
+}
 EXCUSED = {"alasan.jaminan-pelaksanaan-tidak-diminta": "Keadaan darurat"}
 
 

@@ -50,7 +50,7 @@ def test_a_person_must_choose_the_kind_of_spending_and_a_program_is_warned(kept)
     assert find_doubts(UNCHOSEN, purchase(), ORDER, "kuitansi") == []
     case = with_values(purchase(), {"isian.belanja": None})
     place = "isian.belanja.jenis"
-    warning = f"Naskah ini hanya menduga apa yang dibeli; isi `{place}`"
+    warning = f"Naskah ini hanya memakai usulan untuk apa yang dibeli; isi `{place}`"
     doubt = Doubt(UNCHOSEN, Level.CHOOSE, "Pilih dahulu apa yang dibeli", ("kuitansi",), "", (place,), warning)
     assert find_doubts(UNCHOSEN, case, ORDER, "kuitansi") == [doubt]
     papers = pass_gate(kept, case, ORDER, "bast-pembelian", "kuitansi")

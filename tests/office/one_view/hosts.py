@@ -102,7 +102,7 @@ def run_batch(office, case, folder, *options):
 
 
 def read_winner(award):
-    return re.search(r"penetapan (CV Uji \w+) sebagai", whole_text(award.content))[1]
+    return re.search(r"(CV Uji \w+) ditetapkan sebagai", whole_text(award.content))[1]
 
 
 def list_codes(paper):

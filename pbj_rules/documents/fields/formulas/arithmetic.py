@@ -75,7 +75,8 @@ class Calculated(Formula):
             return 0
         if blank is not None or is_absent:
             return blank
-        total = prod(times, start=add_up(plus) - add_up(minus))
+        is_product = bool(times) and not (self.plus or self.minus)  # else it would always be 0
+        total = prod(times, start=1 if is_product else add_up(plus) - add_up(minus))
         if over:
             total = Decimal(total) / whole if (whole := add_up(over)) else 0
         if not times and not over:

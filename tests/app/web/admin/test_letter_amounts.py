@@ -184,6 +184,13 @@ def test_a_condition_on_an_unstated_value_is_reported(folder):
     assert "paket." not in list_doubts(office, case)
 
 
+def test_a_formula_of_factors_alone_is_their_product(folder):
+    fields = "sebagian: true\nturunan: {sebagian_pagu: {hitung: {kali: [pagu, 11], bagi: [100]}}}\n"
+    office = put_template(folder, "bapp", "Sebesar {{ sebagian_pagu | rupiah }}.", fields=fields)
+    case = load_sample(TENDER)
+    assert office.prepare(case).context("bapp")["sebagian_pagu"] == case["paket"]["pagu"] * 11 // 100
+
+
 def test_the_leftovers_of_word_stay_out(folder):
     document = Document()
     document.add_paragraph("Nomor: [nomor]")
