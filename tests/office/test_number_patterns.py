@@ -49,7 +49,7 @@ def test_a_package_without_a_working_group_leaves_that_part_out(folder):
     case = load_sample("pembelian-lengkap-kuitansi")
     case["isian"]["nota-pesanan"].pop("nomor", None)
     (order,) = Office.open(folder).prepare(case).render(["nota-pesanan"], final=True)
-    assert order.nomor.startswith("027/001/NP/DINAS-KESEHATAN/20")
+    assert order.nomor.startswith("027/001/NOTA-PESANAN/DINAS-KESEHATAN/20")
 
 
 @pytest.mark.parametrize("part", ["{urut:0}", "{urut:012}", "{kode:03}", "{urut:x}"])

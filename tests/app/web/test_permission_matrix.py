@@ -307,6 +307,8 @@ MATRIX = [
     ("POST /api/kasus/{kasus}/catatan/{butir}", REMARKERS & STAFF, {"keadaan": "diterima"}),
     ("DELETE /api/kasus/{kasus}/naskah/{naskah}/ubah-kata/{ke}", REMARKERS),
     ("POST /paket/{number}/naskah/{paper}/ubah-kata", REMARKERS, {"ke": 1, "revisi": 5}),
+    ("POST /paket/{number}/tinjauan/minta", EDITORS),
+    ("POST /api/kasus/{kasus}/tinjauan/minta", EDITORS, {"pesan": "a"}),
     ("POST /paket/{number}/tinjauan", REVIEWERS, {"putusan": "setuju", "segel": "a"}),
     ("POST /api/kasus/{kasus}/tinjauan", REVIEWERS, {"setuju": True, "segel": "a"}),
 ]

@@ -70,6 +70,8 @@ def draft(office, case, papers, forced=None):
     _scored.cache_clear()
     with patch.object(Condition, "_matches", match):
         view = office.prepare(case)
+        if case["paket"].get("jenis") == "konstruksi":
+            view.context(papers[0])  # no shipped paper prints the hints about works, but an office's may
         for paper in papers:
             form = view.form(paper)
             outcome.amounts.extend(_MONEY.findall(_TAG.sub("", form.html)))

@@ -1,5 +1,7 @@
 """Where the stage form's button leads: to the next inputs, to a refusal that links its fields, or to the check page."""
 
+import re
+
 import pytest
 
 from pbj_rules import Desk
@@ -11,6 +13,7 @@ from tests.staff import UNIT
 
 pytestmark = pytest.mark.slow
 
+STATED, PROPOSED = "Uang, tenggat, dan pihak", "Diusulkan program"
 USER_ID = "isian.surat-info-akun.user_id"
 AUDITOR = {
     "*.ada": "ya",
@@ -94,7 +97,7 @@ def test_a_copy_of_the_receiving_clerks_name_is_no_guess(desk, program):
 
 def test_the_end_of_an_audit_is_a_deadline(auditor):
     checked = auditor.check(fill_auditor(auditor))
-    assert list(read_rows(checked, "Tenggat").values()) == ["1 Mei 2020 dugaan"]
+    assert read_rows(checked, PROPOSED)["Masa akhir audit"] == "1 Mei 2020"
 
 
 def test_a_refusal_links_and_marks_the_skipped_field(auditor):
@@ -125,9 +128,10 @@ def test_a_finding_takes_the_tender_code_and_the_suppliers_scale(desk, program):
     begin_direct(desk, penyedia=[supplier], isian={"jadwal": {}, "kontrak": {"uang_muka_persen": 50}})
     form, typed = open_form(program), {"paket.kode_tender": "10012345000", "penyedia[1].skala": "kecil"}
     saved = save(form, typed)
+    assert all(map(form.has, typed))
     for request in ("Isi kode tender", "Isi skala usaha"):
-        assert request in form.text
         assert request not in saved.text
+    assert desk.package(1).typed.paket["kode_tender"] == "10012345000"
 
 
 def test_a_copy_of_the_directors_name_and_the_end_of_a_term_are_no_guesses(desk, program):
@@ -142,14 +146,14 @@ def test_a_copy_of_the_directors_name_and_the_end_of_a_term_are_no_guesses(desk,
 def test_an_award_shows_no_reason_of_the_pa_and_no_unnamed_price(desk, program):
     desk.begin(load_unnumbered("proses-utama/tender-yang-diketik"), WHO)
     checked = open_page(program, "/paket/1/tahap?hanya=ba-penetapan-pemenang&periksa=1")
-    assert "Harga" not in read_rows(checked, "Uang")
+    assert "Harga" not in read_rows(checked, STATED)
     assert "menolak usulan" not in checked.text
 
 
 def test_a_typed_schedule_is_among_the_deadlines(desk, program):
     desk.begin(load_sample("proses-utama/tender-jadwal-spse"), WHO)
     checked = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
-    assert read_rows(checked, "Tenggat")["Tenggat pemasukan"].startswith("15 September 2026 pukul 08")
+    assert read_rows(checked, STATED)["Tenggat pemasukan"].startswith("15 September 2026 pukul 08")
 
 
 def test_a_proposed_deadline_for_bids_is_changed_on_the_form(desk, program):
@@ -159,7 +163,7 @@ def test_a_proposed_deadline_for_bids_is_changed_on_the_form(desk, program):
     (link,) = checked.page.xpath("//li[div='Tenggat pemasukan']//@href")
     save(open_page(program, link), {link.partition("#")[2]: "20/10/2026"})
     changed = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan&periksa=1")
-    assert read_rows(changed, "Tenggat")["Tenggat pemasukan"].startswith("20 Oktober 2026")
+    assert read_rows(changed, STATED)["Tenggat pemasukan"].startswith("20 Oktober 2026")
 
 
 def test_fields_that_follow_from_an_answer_are_the_next_step(desk, program):
@@ -172,7 +176,7 @@ def test_fields_that_follow_from_an_answer_are_the_next_step(desk, program):
 
 
 def test_money_is_written_as_rupiah_and_zeros_are_left_out(purchase):
-    sums = [text for text in read_rows(purchase.check(), "Uang").values() if "dugaan" not in text]
+    sums = [text for text in read_rows(purchase.check(), STATED).values() if re.fullmatch(r"(Rp)?[\d.,]+", text)]
     assert sums
     assert [text for text in sums if not text.startswith("Rp") or text == "Rp0,00"] == []
 
@@ -196,7 +200,7 @@ def test_an_own_edit_in_another_tab_is_no_conflict(purchase, program):
     checked = purchase.check({"penyedia[1].nama": "Toko Akhir"})
     assert (checked.status, read_alert(checked)) == (200, "")
     assert "baru saja berubah" not in checked.text
-    assert read_rows(checked, "Pihak")["Nama penyedia"] == "Toko Akhir"
+    assert read_rows(checked, STATED)["Nama penyedia"] == "Toko Akhir"
 
 
 def test_a_check_page_does_not_issue_a_party_that_it_did_not_show(desk, purchase, program):
@@ -204,7 +208,7 @@ def test_a_check_page_does_not_issue_a_party_that_it_did_not_show(desk, purchase
     save(open_form(program), {"penyedia[1].nama": "Toko Lain"})
     again = checked.send()
     assert not desk.package(1).left
-    assert read_rows(again, "Pihak")["Nama penyedia"] == "Toko Lain"
+    assert read_rows(again, STATED)["Nama penyedia"] == "Toko Lain"
 
 
 @pytest.mark.parametrize("value", ["", "1"])
@@ -231,7 +235,7 @@ def test_a_clean_suppliers_paper_is_not_called_a_return(desk, program):
 
 def test_checks_that_cannot_run_are_not_named_by_their_ids(desk, program):
     desk.begin(load_unnumbered(SPK), WHO)
-    form = open_form(program)
+    form = open_page(program, "/paket/1/tahap?periksa=1")
     assert form.page.xpath("//*[@id='tak-terperiksa']//a")
     assert "pemenang dalam daftar hitam" not in form.text
     assert "Pemeriksaan “" not in form.text

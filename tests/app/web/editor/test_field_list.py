@@ -71,7 +71,7 @@ def fill_everything(desk, client, number, address, wanted):
         page = parse(submit(client, page, {"tambah": rows[0]}))
         assert page.xpath("//fieldset[@id=$row]", row=rows[0])
     # A number typed for a cited paper would add that paper, so each is filled in on its own page.
-    own = page.xpath("//*[@id='isian-lain']/details/@id")[0]
+    own = page.xpath("//*[@id='isian-lain']/fieldset/@id")[0]
     mine = (f"{own}.", "penyedia", *(f"isian.{name}." for name in package.office.templates.fields.shared))
     names = [name for name in page.forms[-1].fields if strip_indexes(name) in wanted and name.startswith(mine)]
     entries = {name: entry_of(package, name) for name in names}

@@ -149,7 +149,7 @@ def test_a_paper_that_waits_for_the_goods_of_the_contract_leads_to_them(program:
     case = {"kasus": "termin", "sop": "pelaksanaan-kontrak", "tanggal": "2020-08-03"}
     begun = program.post("/api/kasus", json={**case, "isian": {"ba-pemeriksaan-termin": {}}}).json()
     clerk = Clerk(program, f"/paket/{begun['id']}/naskah/ba-pemeriksaan-termin")
-    (way,) = findall(r'<li><a href="([^"]*)">Kontrak / surat perjanjian: daftar barang', clerk.sees())
+    (way,) = findall(r'<li><a href="([^"]*)">Kontrak: daftar barang', clerk.sees())
     fields = program.get(unescape(way)).text
     assert 'name="tambah" value="isian.kontrak.barang[1]"' in fields
     (upload,) = findall(r'href="([^"]*barang)">Ambil dari tabel', fields)
