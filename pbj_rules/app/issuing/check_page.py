@@ -24,10 +24,10 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
-_MONEY: Final = "uang"
-_TERMS: Final = "cara bayar dan pajak"
-_DEADLINES: Final = "tenggat"
-_PARTIES: Final = "pihak"
+_MONEY: Final = "Uang"
+_TERMS: Final = "Cara bayar dan pajak"
+_DEADLINES: Final = "Tenggat"
+_PARTIES: Final = "Pihak"
 
 
 @frozen

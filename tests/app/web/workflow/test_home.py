@@ -38,7 +38,9 @@ def test_views_of_a_working_day(program, desk):
         "kini": date(2020, 4, 1),
         "senin": date(2020, 4, 6),
     }
-    states = {name: {"pekerjaan": [Task(jenis="naskah", judul="HPS", tenggat=day)]} for name, day in days.items()}
+    states = {
+        name: {"pekerjaan": [Task(jenis="naskah", judul="HPS", tenggat=day, batas=day)]} for name, day in days.items()
+    }
     states["lama"] = {"status": "diarsipkan", "pekerjaan": ()}
     for name, state in states.items():
         package = desk.begin(CASE | {"kasus": name}, "Staf")

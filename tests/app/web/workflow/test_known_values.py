@@ -70,7 +70,7 @@ def test_an_abbreviation_reaches_the_numbers_whose_form_is_shown_first(desk):
     screen = Screen(client).fill(FIRST)
     assert "Nomor 027/…/NP/DKK/2026" in screen.text
     screen.send("konsep")
-    assert "Nomor 027/…/NP/DKK/2026" in open_stage(client).text
+    assert "027/…/NP/DKK/2026" in client.get("/paket/1/tahap?periksa=1").text
     assert desk.issue(1, WHO, "nota-pesanan").nomor == "027/1/NP/DKK/2026"
 
 
