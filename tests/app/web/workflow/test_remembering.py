@@ -101,6 +101,8 @@ def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
     package = desk.answer(package.id, WHO, "katalog_elektronik", "tidak-tersedia")
     assert "paket.kode_rekening" in list_proposed(package)
     assert "5.1.02.01" in read_words(desk, package.id, "kuitansi")
+    items = [{"uraian": "Kertas", "volume": "100 rim", "harga_satuan": 60_000}]
+    desk.fill(package.id, WHO, {"isian.nota-pesanan.rincian": items, "penyedia": [{"nama": "Toko Uji", "pkp": True}]})
     money = CheckPage(desk.paper_sets.preview(package.id, ["nota-pesanan", "kuitansi"])).sections["Uang"]
     assert {"paket.kode_rekening", "paket.sumber_dana"} <= {value.place for value in money if value.is_guess}
     desk.fill(package.id, WHO, {"paket.kode_rekening": "5.2.09"})
