@@ -16,10 +16,6 @@ paket:
   tahun_anggaran: 2026
   kode_rekening: 5.2.02.05.02.0001
   lokasi: Puskesmas Contoh, Paringin
-pejabat:
-  pejabat_pengadaan: {sk: Keputusan Pengguna Anggaran Nomor 800/12/DINKES/2026 tanggal 5 Januari 2026}
-  pptk: {nama: Nama PPTK Contoh, nip: "000000000000000141"}
-  bendahara: {nama: Nama Bendahara Contoh, nip: "000000000000000142"}
 fakta:
   katalog_elektronik: tidak-tersedia
   dokumen_lengkap: ya
@@ -62,6 +58,6 @@ isian:
         sesuai: ya
   ba-pembayaran: {tagihan: 15/TAG/2026}
   survei-harga: {harga: [{sumber: Toko Contoh Satu, harga: 134000000}, {sumber: Toko Contoh Dua, harga: 131000000}]}
-  sk-pejabat-pengadaan: {nomor: 800/12/DINKES/2026, tanggal: 2026-01-05, sertifikat: CONTOH-0000104}
+  sk-pejabat-pengadaan: {tanggal: 2026-01-05, sertifikat: CONTOH-0000104}
   belanja: {jenis: barang biasa}
   bast: {tanggal: 2026-11-13}

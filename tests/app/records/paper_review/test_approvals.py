@@ -75,9 +75,7 @@ def test_a_typed_letter_number_is_no_change(desk):
 
 
 def test_a_number_in_capitals_is_no_change(desk):
-    case = load_sample("pengadaan-langsung/spk-lengkap-barang")
-    del case["isian"]["sk-pejabat-pengadaan"]["nomor"]
-    desk.begin(case, "Staf")
+    desk.begin(load_sample("pengadaan-langsung/spk-lengkap-barang"), "Staf")
     sign(desk, "sk-pejabat-pengadaan")
     desk.issue(1, "Staf", "sk-pejabat-pengadaan")
     assert not desk.review(1, ["sk-pejabat-pengadaan"]).has_changed
