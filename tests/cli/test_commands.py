@@ -148,7 +148,7 @@ def test_explain_tells_who_decided_on_which_facts_and_words(
     assert main(["explain", str(case_file)]) == 0
     shown = " ".join(capsys.readouterr().out.split())
     assert "oleh Kelompok Kerja Pemilihan" in shown
-    assert "jumlah peserta (2) kurang dari kuorum peserta prakualifikasi (3)" in shown
+    assert "jumlah peserta adalah 2, kurang dari kuorum peserta prakualifikasi, yaitu 3" in shown
     assert "“Jika peserta kurang dari 3 maka dilakukan perpanjangan waktu”" in shown
     assert "AN-33" in shown
     assert "bacaan lain" in shown
@@ -407,11 +407,11 @@ def test_explain_gives_a_reason_that_is_true_of_the_case(capsys: pytest.CaptureF
     sample = samples_directory() / "proses-utama" / "pengadaan-lengkap-konsultansi.yaml"
     assert main(["explain", str(sample)]) == 0
     shown = " ".join(capsys.readouterr().out.split())
-    assert "jenis pengadaan (konsultansi) salah satu dari konstruksi, konsultansi atau jasa-lainnya" in shown
+    assert "karena jenis pengadaan adalah konsultansi bunyi" in shown
     assert "(kak-spesifikasi, rancangan-kontrak) memuat hps, kak-spesifikasi atau rancangan-kontrak" in shown
     ceiling = load_yaml(sample.read_text(encoding="utf-8"))["paket"]["pagu"]
     amount = f"Rp{ceiling:,}".replace(",", ".")
-    assert f"jenis pengadaan (konsultansi) adalah konsultansi dan pagu anggaran paket ({amount}) lebih dari" in shown
+    assert f"jenis pengadaan adalah konsultansi, dan pagu anggaran paket adalah {amount}, lebih dari" in shown
 
 
 def test_a_case_is_written_as_one_zip_whose_page_leads_to_its_papers(

@@ -87,7 +87,7 @@ def test_consultancy_tax_is_asked_on_the_form(mode):
         answers[place] = True
     form = open_form(load_case(24, answers))
     assert form.values["isian.ba-pembayaran.pph"].value == 7_000_000
-    assert form.values[place].source == "ketik"
+    assert place not in form.lacks
 
 
 def test_advance_has_blanks_for_its_guarantee(mode):

@@ -20,6 +20,7 @@ EXCEPTIONS = {
     ("package_rows.py", "hps"): "the amount `paket.hps`, not the paper",
     ("scenarios.py", "hps"): "the amount `paket.hps`, not the paper",
     ("trials.py", "hps"): "the amount `paket.hps`, not the paper",
+    ("methods.py", "hps"): "the amount `paket.hps`, not the paper",
     ("rivals.py", "hps"): "the amount `paket.hps`, not the paper",
     ("case_reader.py", "pa-kpa"): "the case format accepts `pa` and `kpa` for this role",
     ("letters.py", "auditor"): "identifies a case in stored registers, so it must not be configurable",

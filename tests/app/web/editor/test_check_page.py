@@ -241,6 +241,14 @@ def test_checks_that_cannot_run_are_not_named_by_their_ids(desk, program):
     assert "Pemeriksaan “" not in form.text
 
 
+def test_the_answers_behind_a_tax_can_be_changed_although_no_paper_prints_them(desk, program):
+    desk.begin(load_unnumbered("pengadaan-langsung/spk-lengkap-konstruksi-diulang"), WHO)
+    form = open_form(program, "ba-pembayaran")
+    of_firm = [f"penyedia[1].{name}" for name in ("pkp", "sertifikat_konstruksi", "skala", "status_pph")]
+    of_payment = [f"isian.ba-pembayaran.{name}" for name in ("cara_pembayaran", "pemungut_pajak", "perlakuan_pph")]
+    assert [place for place in (KIND, "isian.belanja.dana_bos", *of_firm, *of_payment) if not form.has(place)] == []
+
+
 def test_construction_is_offered_only_its_own_kinds_of_spending(desk, program):
     begin_direct(desk, "konstruksi")
     kinds = open_form(program).page.get_element_by_id(KIND).value_options
