@@ -148,5 +148,6 @@ def _audit(case):
         return {}, []
     start, stated = case["isian"]["surat-info-akun"]["tanggal"], case["fakta"].get("masa_audit_selesai")
     end = stated or start + timedelta(30)
-    period = f"|{spell(start)} sampai dengan {spell(end)}" if start <= end else "<it ends before it starts>"
+    days = f"|sejak akun dibuat pada {spell(start)} sampai dengan {spell(end)}"
+    period = days if start <= end else "<it ends before it starts>"
     return {"masa-audit": "sesuai-surat-tugas" if stated else "default-30-hari"}, [("surat-info-akun", period)]
