@@ -29,6 +29,7 @@ VALUES = {
 # Above the limit of the Pejabat Pengadaan, with an HPS and a guarantee.
 CATALOGUE_VALUES = {
     "*.permohonan_tanggal": "9/10/2026",  # the day after the order
+    "isian.bast.tanggal": "9/10/2026",
     "isian.hps.*.harga_satuan": "3 juta",
     "*.harga_satuan": "3.330.000",
     **{place: text for place, text in VALUES.items() if "harga" not in place},

@@ -19,6 +19,7 @@ TENDER_VALUES = {
     "tempel:penyedia": BIDDERS,
     "*.penawaran.tanggal": "9/2/2027",
     "*.permohonan_tanggal": "12/4/2027",
+    "isian.bast.tanggal": "14/4/2027",
     "penyedia[2].alamat": "Jalan Damar 5, Sukarimba",
     "penyedia[3].alamat": "Jalan Ulin 7, Sukarimba",
 }
