@@ -11,12 +11,12 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import load_visible
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import save_change
+from pbj_rules.app.workflow.methods import is_small_purchase
 from pbj_rules.app.workflow.questioning import Asked, describe_question, parse_answer
 from pbj_rules.documents.fields.definitions import Sitting
 from pbj_rules.engine.evaluation.question import Question
 
 __all__ = ["describe_dropped", "get_sittings", "list_sitting_questions", "save_answers"]
-from pbj_rules.app.workflow.methods import is_small_purchase
 
 
 def get_sittings(package: Package) -> tuple[Sitting, ...]:

@@ -74,8 +74,8 @@ def list_entered(history: Sequence[Change]) -> tuple[frozenset[str], frozenset[s
 
 def _has_words(content: bytes, code: str, signed: str) -> bool:
     """Return whether an issued file has the signed paragraphs and no others, with numbers in place of their blanks."""
-    issued = {"".join(one.replace(code, "").split()) for one in paragraphs_in(open_paper(content))} - {""}
-    wanted = {"".join(one.split()) for one in signed.split("\n")} - {""}
-    patterns = [re.compile(r"[^\[\]]+".join(map(re.escape, _NUMBER.split(one)))) for one in wanted - issued]
-    matches = [{one for one in issued if pattern.fullmatch(one)} for pattern in patterns]
+    issued = {"".join(text.replace(code, "").split()) for text in paragraphs_in(open_paper(content))} - {""}
+    wanted = {"".join(text.split()) for text in signed.split("\n")} - {""}
+    patterns = [re.compile(r"[^\[\]]+".join(map(re.escape, _NUMBER.split(text)))) for text in wanted - issued]
+    matches = [{text for text in issued if pattern.fullmatch(text)} for pattern in patterns]
     return all(matches) and issued <= wanted.union(*matches)

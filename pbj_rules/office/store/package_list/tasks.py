@@ -75,8 +75,8 @@ def load_tasks(stored: Sequence[Mapping[str, Any]] | None) -> tuple[Task, ...]:
     parsers |= dict.fromkeys(("pelaku", "nama_pelaku", "ditinjau"), tuple)
     parsers["jumlah"] = lambda amount: amount if type(amount) is int else Decimal(amount)
     return tuple(
-        Task(**{**one, **{key: parse(one[key]) for key, parse in parsers.items() if one.get(key) is not None}})
-        for one in stored or ()
+        Task(**{**task, **{key: parse(task[key]) for key, parse in parsers.items() if task.get(key) is not None}})
+        for task in stored or ()
     )
 
 
