@@ -70,6 +70,7 @@ nav:
       - kantor/penerbitan.md
       - kantor/server.md
       - kantor/cadangan.md
+      - kantor/memperbarui.md
       - kantor/tahun-baru.md
   - Hukum:
       - hukum/tinjauan.md
