@@ -87,6 +87,12 @@ nav:
       - reference/json.md
       - reference/rule-language.md
       - reference/templates.md
+      - reference/template-values.md
+      - reference/premises.md
+      - reference/guesses.md
+      - reference/later-events.md
+      - reference/seal.md
+      - reference/renderers.md
       - reference/dates.md
       - reference/tables.md
       - reference/audit.md
