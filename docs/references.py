@@ -130,7 +130,7 @@ def generate_routes() -> Iterator[str]:
     rows = []
     for path, operations in sorted(load_routes().items()):
         for method, operation in operations.items():
-            route = f"`{method.upper()} {path.removeprefix('/api')}`"
+            route = f"`{method.upper()} {path}`"
             rows.append((route, operation["description"], format_names(list_query(operation))))
     yield format_table(("Route", "Purpose", "Query"), rows)
 

@@ -55,7 +55,7 @@ def test_guide_keeps_an_issued_paper(page, capsys):
 
 
 def normalize(path):
-    return re.sub(r"{\w+}", "{}", path.removeprefix("/api"))
+    return re.sub(r"{\w+}", "{}", path)
 
 
 def test_route_tables_match_the_api(app):
@@ -64,7 +64,7 @@ def test_route_tables_match_the_api(app):
     served = {(method.upper(), normalize(path)) for path, calls in app.openapi()["paths"].items() for method in calls}
     named = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/[^`?]*)", page)
     listed = {(method, normalize(path)) for method, path in named}
-    assert listed - served == {("GET", "/openapi.json")}
+    assert listed - served == {("GET", "/api/openapi.json")}
     assert served <= listed
 
 
