@@ -316,7 +316,13 @@ class Evaluator(Way):
         return self.engine.evaluator.run(program, self.memory_of(case, self.engine.regulation))
 
     def said(self, answer: Any) -> Mapping[str, str]:
-        return {firing.rule.decision.id: firing.rule.branch.nilai for firing in answer.firings if firing.rule.branch}
+        decided = {}
+        for firing in answer.firings:
+            branch = firing.rule.branch
+            # A branch with `dicatat: tidak` only passes its row by: no result shows it as a decision.
+            if branch is not None and branch.dicatat:
+                decided[firing.rule.decision.id] = branch.nilai
+        return decided
 
 
 class Json(Way):
@@ -343,8 +349,8 @@ WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "zen-engine": Zen,
     "clipspy": Clips,
     "durable-rules' Host": Host,
-    "plain": lambda: Evaluator("plain"),
-    "durable": lambda: Evaluator("durable"),
+    "plain with reuse": lambda: Evaluator("plain"),
+    "durable with reuse": lambda: Evaluator("durable"),
     "plain without reuse": lambda: Evaluator("plain", reuse=False),
     "durable without reuse": lambda: Evaluator("durable", reuse=False),
     "plain, to JSON text": lambda: Json("plain"),

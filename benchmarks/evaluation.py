@@ -26,35 +26,30 @@ EVALUATORS: Final = (
 
 
 def evaluation() -> Iterator[Measurement]:
-    ours = [f"{name} without reuse" for name in EVALUATORS]
-    ways, peers = [*OTHERS, *ours], list(OTHERS[1:])
-    targets = []
-    with_reuse = [faster("plain", "clipspy", least=3)]
+    without_reuse = [f"{name} without reuse" for name in EVALUATORS]
+    with_reuse = [f"{name} with reuse" for name in EVALUATORS]
+    ways = list(OTHERS)
+    peers = list(OTHERS[1:])
+    targets = [faster("plain with reuse", "clipspy", least=3)]
     if "durable" in EVALUATORS:
-        ways.insert(-1, HOST)
-        targets.append(costs("durable without reuse", HOST, most=1.3))
-        with_reuse.append(faster("durable", "clipspy", least=1))
+        ways.append(HOST)
         peers.append("durable-rules")
+        targets.append(faster("durable with reuse", "clipspy", least=1))
+        targets.append(costs("durable without reuse", HOST, most=1.3))
+    ours = [*without_reuse, *with_reuse]
     yield Measurement(
-        "Deciding a case, every step matched anew",
-        {way: asked(way) for way in ways},
+        "Deciding a case",
+        {way: asked(way) for way in (*ways, *ours)},
         targets,
         ours=ours,
         rounds=_ROUNDS,
-        note="This is the like-for-like comparison of engines. Each round has 1,000 new random cases of two SOPs. "
-        "durable, the default, matches on the C core of durable-rules; plain matches in Python. The peers only decide. "
-        "Ours also count visits to rows, select the papers and record why each rule fired. In plain's profile, testing "
-        "the conditions takes about a tenth; recording firings takes a sixth, and the rest is the walk from row to "
-        f"row. Versions: {list_versions(*peers)}.",
-    )
-    yield Measurement(
-        "Deciding a case, with reuse of steps",
-        {way: asked(way) for way in ("clipspy", *EVALUATORS)},
-        with_reuse,
-        rounds=_ROUNDS,
-        note="As shipped, both evaluators reuse the outcome of a step whose inputs they have seen before. No peer "
-        "does, so this shows the gain of that cache, not a faster engine. The cases draw their counts from eight "
-        "values, which favours reuse: nearly every step is reused, except the one that reads the budget.",
+        note="Each round has 1,000 new random cases of two SOPs. Our default evaluator, durable, matches on the C core "
+        "of durable-rules; plain matches in Python. The rows without reuse are the like-for-like comparison. The peers "
+        "only decide; ours also count visits to rows, select the papers and record why each rule fired. "
+        "As shipped, both evaluators reuse the outcome of a step whose inputs they have seen before. No peer "
+        "does, so the rows with reuse show the gain of that cache, not a faster engine. The cases draw their counts "
+        "from eight values, which favours reuse: nearly every step is reused, except the one that reads the budget. "
+        f"Versions: {list_versions(*peers)}.",
     )
 
 
