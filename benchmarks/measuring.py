@@ -20,6 +20,7 @@ from attrs import frozen
 ROOT: Final = Path(__file__).resolve().parents[1]
 PBJ: Final = "from pbj_rules.cli.main import main; main()"
 ROUNDS: Final = 9
+SCALES: Final = {"µs": 1e6, "ms": 1e3, "kB": 1e-3, "MB": 1e-6, "count": 1}  # from seconds or bytes
 WALL: Final = ", wall-clock"  # ends the name of a time that is no CPU time
 INSTALLED: Final = {**os.environ, "PYTHONDONTWRITEBYTECODE": ""}  # users have bytecode caches
 
@@ -32,12 +33,17 @@ class LeftOutError(Exception):
 
 @frozen
 class Must:
-    """A target: a figure computed from the times of one round, and its limits."""
+    """A target: a figure computed from the times of one round, and its limits.
+
+    ``candidate``: the one whose own figure this is, if it is no ratio.
+    """
 
     said: str
     figure: Callable[[Mapping[str, float]], float]
     least: float = 0
     most: float = inf
+    candidate: str = ""
+    is_against_release: bool = False
 
 
 @frozen
@@ -65,6 +71,16 @@ def faster(one: str, other: str, least: float) -> Must:
 def costs(one: str, other: str, most: float) -> Must:
     """One costs at most so many times the other."""
     return Must(f"{one}: {{}} times {other}", lambda took: took[one] / took[other], most=most)
+
+
+def limit_figure(candidate: str, most: float, unit: str) -> Must:
+    """Return the target that a candidate's own figure is at most so much."""
+
+    def scale_figure(figures: Mapping[str, float]) -> float:
+        return figures[candidate] * SCALES[unit]
+
+    said = f"{candidate}: {{}} {unit}".removesuffix(" count")
+    return Must(said, scale_figure, most=most, candidate=candidate)
 
 
 def grows(most: float) -> Must:
@@ -99,17 +115,25 @@ def time_alone(work: Callable[[], object]) -> float:
 
 def python(program: str, *arguments: str | Path, **variables: str) -> Turn:
     """Starts Python with a program, and waits for its end."""
-    from resource import RUSAGE_CHILDREN, getrusage  # Windows has none, and tests import this module
-
     command = [sys.executable, "-P", "-c", program, *arguments]
 
     def turn() -> float:
-        before = getrusage(RUSAGE_CHILDREN)
-        subprocess.run(command, env={**INSTALLED, **variables}, stdout=subprocess.DEVNULL, check=True)
-        after = getrusage(RUSAGE_CHILDREN)
-        return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+        took, _ = time_process(command, variables)
+        return took
 
     return turn
+
+
+def time_process(
+    command: Sequence[str | Path], variables: Mapping[str, str], folder: Path | None = None
+) -> tuple[float, str]:
+    """Run a command in a folder, and return its CPU time and what it printed."""
+    from resource import RUSAGE_CHILDREN, getrusage  # Windows has none, and tests import this module
+
+    before = getrusage(RUSAGE_CHILDREN)
+    printed = subprocess.check_output(command, env={**INSTALLED, **variables}, cwd=folder, text=True)
+    after = getrusage(RUSAGE_CHILDREN)
+    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, printed
 
 
 class Worker:

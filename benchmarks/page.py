@@ -28,7 +28,7 @@ from statistics import median, quantiles
 from typing import Final, NamedTuple
 from urllib.parse import urlencode, urlsplit
 
-from benchmarks.measuring import PBJ, Measurement, Must
+from benchmarks.measuring import PBJ, Measurement, limit_figure
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
@@ -65,7 +65,7 @@ def page() -> Iterator[Measurement]:
             slow: lambda: quantiles(figures().answers, n=20)[-1],
             "CPU time": lambda: figures().cpu,
         },
-        [Must(f"{slow}: {{}} ms", lambda took: took[slow] * 1e3, most=150)],
+        [limit_figure(slow, 150, "ms")],
         unit="ms",
         note=f"{PEOPLE} people each save a field every two seconds. Median and percentile are wall-clock times and "
         "need a quiet machine; CPU time is the server's, per response.",
@@ -74,7 +74,7 @@ def page() -> Iterator[Measurement]:
     yield Measurement(
         "Web page: first view of a paper",
         {"largest download": lambda: figures().first_view},
-        [Must("{} kB", lambda loaded: loaded["largest download"] / 1e3, most=200)],
+        [limit_figure("largest download", 200, "kB")],
         unit="kB",
         rounds=1,
     )

@@ -60,8 +60,7 @@ def papers() -> Iterator[Measurement]:
             dict(ways(Path(folder))),
             note="A synthetic paper: 30 values, a picture and a table of 15 rows. "
             "The peers open their template for each paper, while pbj-rules reuses its compiled one, so "
-            "the real package below is the fairer comparison. Only pbj-rules seals the paper, and the seal is half of "
-            "its time: a quarter reads the words back to digest them, and a quarter digests and packs the parts. "
+            "a real package is the fairer comparison. Only pbj-rules seals the paper. "
             f"Versions: {list_versions('docx-mailmerge2', 'docxtpl')}. docxtemplater needs npm.",
             unit="ms",
         )
@@ -77,7 +76,7 @@ def papers() -> Iterator[Measurement]:
         with Path(folder, "profil.yaml").open("a", encoding="utf-8") as profile:
             profile.write("\nperender: docxtpl\n")
         slow = Office.open(folder)
-        assert render(slow) == render(office)
+        assert read_papers(slow, file) == read_papers(office, file), "docxtpl writes another package"
         turns = {"all papers": here(partial(render, office)), "with docxtpl alone": here(partial(render, slow))}
         note = (
             "A shipped sample, from its case file to sealed Word files, with the computing of every value. "
@@ -85,6 +84,11 @@ def papers() -> Iterator[Measurement]:
         )
         title = f"The {render(office)} papers of a complete package"
         yield Measurement(title, turns, ours=["all papers"], unit="ms", note=note)
+
+
+def read_papers(office: Office, case: Mapping[str, Any]) -> dict[str, list[str]]:
+    """Render a case, and return the words of each paper by its file name."""
+    return {paper.name: words(paper.content) for paper in office.render(case)}
 
 
 def ways(folder: Path) -> Iterator[tuple[str, Turn]]:

@@ -15,27 +15,39 @@ from typing import Final
 from attrs import asdict, frozen
 
 from benchmarks.measuring import Measurement, Must
+from pbj_rules.version import VERSION
 
 FILE: Final = Path(__file__).with_name("results.json")
+MET: Final = "met"
+SLOWER: Final = "met, but **slower**"
+MISSED: Final = "**missed**"
+MISSED_AND_SLOWER: Final = "**missed**, and **slower**"
+
+
+@frozen
+class Target:
+    """A target's outcome, as text. ``candidate``: the one whose own figure it states, if any."""
+
+    figure: str
+    limit: str
+    verdict: str
+    candidate: str
 
 
 @frozen
 class Result:
-    """The outcome of a measurement. ``medians``: seconds or bytes. ``targets``: figure, limit and verdict, as text.
-
-    ``kept_from``: the earlier release that was measured, if the figure was carried over.
-    """
+    """The outcome of a measurement. ``medians``: seconds or bytes. ``release``: the version that was measured."""
 
     title: str
     note: str
     unit: str
     ours: Sequence[str]
     medians: Mapping[str, float]
-    targets: Sequence[Sequence[str]]
+    targets: Sequence[Target]
     rounds: int
     load: float
     machine: str
-    kept_from: str = ""
+    release: str = VERSION
 
 
 Results = Mapping[str, Sequence[Result]]
@@ -50,11 +62,17 @@ def measure(one: Measurement, max_rounds: int) -> Result:
     return Result(one.title, one.note, one.unit, [*one.ours], medians, targets, len(rounds), load, describe_machine())
 
 
-def check_target(must: Must, figure: float) -> tuple[str, str, str]:
+def check_target(must: Must, figure: float) -> Target:
     limit = f"at least {must.least:g}" if must.most == inf else f"at most {must.most:g}"
+    # A ratio that is printed as 1 is no slowdown.
+    is_slower = must.is_against_release and round(figure, 2) > 1
     if must.least <= figure <= must.most:
-        return must.said.format(format_figure(figure)), limit, "met"
-    return must.said.format(format_miss(figure, must)), limit, "**missed**"
+        text = format_figure(figure)
+        verdict = SLOWER if is_slower else MET
+    else:
+        text = format_miss(figure, must)
+        verdict = MISSED_AND_SLOWER if is_slower else MISSED
+    return Target(must.said.format(text), limit, verdict, must.candidate)
 
 
 def format_miss(figure: float, must: Must) -> str:
@@ -77,8 +95,16 @@ def describe_machine() -> str:
 
 
 def load_results() -> dict[str, list[Result]]:
+    """Return the stored results of this version. Those of another are left out, so that no page shows them."""
     stored = json.loads(FILE.read_text(encoding="utf-8")) if FILE.exists() else {}
-    return {part: [Result(**one) for one in results] for part, results in stored.items()}
+    results: dict[str, list[Result]] = {}
+    for part, entries in stored.items():
+        for entry in entries:
+            if entry.get("release") != VERSION:
+                continue
+            entry["targets"] = [Target(**target) for target in entry["targets"]]
+            results.setdefault(part, []).append(Result(**entry))
+    return results
 
 
 def save_results(results: Results) -> None:

@@ -62,9 +62,7 @@ def _edit_many() -> Iterator[Measurement]:
                 unit="ms",
                 note="CPU time of `pbj serve` per request, on SQLite, with an account. "
                 "A first request finds nothing of its package in the process, "
-                "as after a restart or in each further worker; those are measured once, the PATCH after the save. "
-                "In the profile of a save, a fifth stores the change, a fifth renders the paper, a sixth its side "
-                "panel, and a seventh updates the package's row in the list.",
+                "as after a restart or in each further worker; those are measured once, the PATCH after the save.",
             )
             memory[f"with {TENDERS} tenders in use"] = _read_memory(server)
     yield Measurement(
@@ -158,12 +156,10 @@ def _edit_one() -> Iterator[Measurement]:
                 costs("PATCH of an entry", FLOOR, most=0.5),
             ],
             unit="ms",
-            note=f"Whole requests in one process. A tender has {len(drafts.desk.package(1).papers)} papers, of which "
-            f"{papers} are issued where it says so. A new name runs every check again; against issued papers it also "
-            "renders each of them twice, to see whether its words change. In the profile of a new name, a quarter "
-            "runs the checks and a seventh finds those that cannot run; a fifth finds which drafts changed, and as "
-            "much computes those anew. A save on the page is about a third rendering the paper, and a third the "
-            "store's transactions.",
+            note=f"Whole requests in one process. The package is `{SAMPLE.name}`, whose dates are typed. "
+            f"It has {len(drafts.desk.package(1).papers)} papers, of which {papers} are issued where it says so. "
+            "A new name runs every check again; against issued papers it also renders each of them twice, to see "
+            "whether its words change.",
         )
 
 

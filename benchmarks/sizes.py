@@ -15,7 +15,7 @@ from benchmarks.saving import WHO
 from pbj_rules import Desk, Office
 from pbj_rules.cli.init import write_office
 
-SIZES: Final = {"items": (make_items, 100, 1000), "bidders": (make_bidders, 4, 40), "payments": (make_payments, 6, 60)}
+SIZES: Final = {"items": (make_items, 100, 1000), "bidders": (make_bidders, 5, 50), "payments": (make_payments, 6, 60)}
 
 
 def sizes() -> Iterator[Measurement]:

@@ -27,8 +27,6 @@ def start() -> Iterator[Measurement]:
             "Start-up",
             {**turns, cold: python(PBJ, "run", CASE, "--json", PBJ_CACHE="")},
             [costs("pbj version", "imports", most=1)],
-            ours=["pbj version", run, cold],
             unit="ms",
-            note=f"Whole processes, with bytecode caches as after `pip install`. The floor, imports, is `{IMPORTS}`. "
-            "A run also imports some 120 of our own modules, which take as long as all other imports together.",
+            note=f"Whole processes, with bytecode caches as after `pip install`. The floor, imports, is `{IMPORTS}`.",
         )

@@ -9,8 +9,6 @@ from __future__ import annotations
 import json
 import logging
 import os
-import shutil
-import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -19,13 +17,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final, NamedTuple
 
-from benchmarks.measuring import ROOT, Measurement, Turn, Worker, costs, time_alone
+from benchmarks.measuring import ROOT, Measurement, Turn, Worker, time_alone
 from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
+from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, compare_with_release, find_checkouts
 from benchmarks.saving import WHO, Editor
 from pbj_rules import Office
 
-RELEASE: Final = "0.5.0"
-COMMIT: Final = "e39252f"
 ITEMS: Final = 300
 CORRECTED_BEFORE: Final = 15
 ANSWER: Final = "isian.bapp.tanya_jawab[1].jawaban"
@@ -34,55 +31,40 @@ Calls = Iterator[Callable[[], object]]
 
 
 class Job(NamedTuple):
-    """``most``: the target, as a multiple of the release's time."""
-
     title: str
     rounds: int
-    most: float | None
     note: str
 
 
 JOBS: Final = {
-    "tender": Job("The sample tender", 15, 1.15, "Checked, with all its drafts. Each round has another case."),
-    "items": Job(f"A tender of {ITEMS} items", 31, 0.45, "Checked, with all its drafts. Each round has another case."),
-    "stage screen": Job("The stage screen", 5, 0.7, "`GET /paket/1/tahap` after an edit, with no paper issued."),
+    "tender": Job("The sample tender", 15, "Checked, with all its drafts. Each round has another case."),
+    "items": Job(f"A tender of {ITEMS} items", 31, "Checked, with all its drafts. Each round has another case."),
+    "stage screen": Job("The stage screen", 11, "`GET /paket/1/tahap` after an edit, with no paper issued."),
     "correction": Job(
         "Issuing one correction",
-        5,
-        0.4,
+        11,
         "The package was renamed after all its papers were issued. Each round corrects the next one, from halfway.",
     ),
-    "save": Job("A save on the page", 21, None, "Each round types another text in a tender that has a schedule."),
+    "save": Job("A save on the page", 41, "Each round types another text in a tender that has a schedule."),
 }
 
 
 def waits() -> Iterator[Measurement]:
     with TemporaryDirectory() as home:
-        workers = {"": _start_worker(ROOT, Path(home, "today"))}
-        try:
-            workers[f" in {RELEASE}"] = _start_worker(_unpack_release(Path(home)), Path(home, "earlier"))
-        except (OSError, subprocess.CalledProcessError):
-            print(f"Left out: {RELEASE}: it needs Git, and a clone that has commit {COMMIT}\n")
+        workers = {}
+        for suffix, checkout in find_checkouts(Path(home)).items():
+            workers[suffix] = _start_worker(checkout, Path(home, f"run{suffix}"))
         for name, job in JOBS.items():
             turns: dict[str, Turn] = {}
             for suffix, worker in workers.items():
                 worker.ask(name)  # loads the rules and templates
                 turns[name + suffix] = partial(worker.ask, name)
             targets = []
-            if job.most is not None and len(workers) > 1:
-                targets.append(costs(name, f"{name} in {RELEASE}", job.most))
+            if IN_RELEASE in workers:
+                targets.append(compare_with_release(name, MOST_SLOWDOWN))
             yield Measurement(job.title, turns, targets, unit="ms", rounds=job.rounds, note=job.note)
         for worker in workers.values():
             worker.program.communicate()
-
-
-def _unpack_release(home: Path) -> Path:
-    """Leave out the release's benchmarks, so that both sides run these."""
-    archive = home / "release.zip"
-    command = ["git", "archive", "--output", str(archive), COMMIT, "pbj_rules", "rules", "doc_templates", "samples"]
-    subprocess.run(command, cwd=ROOT, check=True, capture_output=True)
-    shutil.unpack_archive(archive, home / RELEASE)
-    return home / RELEASE
 
 
 def _start_worker(checkout: Path, home: Path) -> Worker:

@@ -17,7 +17,7 @@ from attrs import Factory, define
 
 from benchmarks.load.servers import PG_CTL, Cluster, Server, run_cluster, run_server
 from benchmarks.load.trial import ISSUING, MIX, PAUSE, WITHOUT_PDF, Answer, Trial
-from benchmarks.measuring import WALL, Measurement, Must, Turn, faster
+from benchmarks.measuring import WALL, Measurement, Turn, faster, limit_figure
 from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents import find_soffice
@@ -48,8 +48,7 @@ def load(seconds: int) -> Iterator[Measurement]:
         [faster(f"2 workers{clock}", f"1 worker{clock}", least=1.6) for clock in (WALL, "")],
         unit="ms",
         rounds=ROUNDS,
-        note="Measured by `python -m benchmarks.load`, which needs wrk, PostgreSQL and LibreOffice. "
-        f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. The wall-clock rows are what was "
+        note=f"wrk on loopback: {_BUSY_CLERKS} clerks without pauses or PDFs. The wall-clock rows are what was "
         "measured on the clock, with the server, PostgreSQL and wrk sharing two cores. The other row for two workers "
         "is computed: half of their CPU time plus all of the supervisor's. Both servers use one database, and take "
         "turns in each round. PostgreSQL's row is its CPU time beside two workers.",
@@ -68,7 +67,7 @@ def load(seconds: int) -> Iterator[Measurement]:
     yield Measurement(
         "Under load: clerks and faults",
         _report(found.counts),
-        [Must(f"{name}: {{}}", partial(_pick, name), most=0) for name in _FAULTS],
+        [limit_figure(name, 0, "count") for name in _FAULTS],
         unit="count",
         rounds=1,
         note=f"Clerks: the most that two cores held within {LIMIT * 1e3:.0f} ms. In a last run a worker is killed, and "
@@ -174,7 +173,3 @@ def _kill_under_load(trial: Trial, server: Server, cluster: Cluster, seconds: in
 
 def _report(figures: Mapping[str, float]) -> dict[str, Turn]:
     return {name: partial(float, figure) for name, figure in figures.items()}
-
-
-def _pick(name: str, figures: Mapping[str, float]) -> float:
-    return figures[name]

@@ -1,10 +1,48 @@
 """The benchmark page says what was measured."""
 
-import pytest
+import re
+import shutil
 
-from benchmarks import report
-from benchmarks.measuring import costs, faster
-from benchmarks.results import check_target, load_results
+import pytest
+from attrs import evolve
+
+from benchmarks import report, results
+from benchmarks.measuring import costs, faster, limit_figure
+from benchmarks.readme import read_example, read_expected_output
+from benchmarks.release import IN_RELEASE, compare_with_release
+from benchmarks.results import Result, check_target, load_results
+
+PAGES = ("PAGE", "DETAILS", "README")
+
+
+def make_result(title, medians, musts=(), **changes):
+    """Return the result of one round with these times, as a measurement on some machine would."""
+    targets = [check_target(must, must.figure(medians)) for must in musts]
+    result = Result(title, "", "ms", [], medians, targets, 1, 0.5, "Some CPU, 2 cores, Python 3.11.7")
+    return evolve(result, **changes)
+
+
+def make_wait(name, now, before):
+    return make_result(f"The {name}", {name: now, name + IN_RELEASE: before}, [compare_with_release(name, 1.1)])
+
+
+@pytest.fixture
+def write_pages(tmp_path, monkeypatch):
+    """A function that writes the report into copies, and returns the summary, the details and the README."""
+    for name in (*PAGES, "CHART"):
+        copy = tmp_path / name
+        shutil.copy(getattr(report, name), copy)
+        monkeypatch.setattr(report, name, copy)
+
+    def write(measured):
+        report.write_report(measured)
+        return read_pages()
+
+    return write
+
+
+def read_pages():
+    return [getattr(report, name).read_text("utf-8") for name in PAGES]
 
 
 @pytest.mark.parametrize(
@@ -18,8 +56,8 @@ from benchmarks.results import check_target, load_results
     ],
 )
 def test_a_missed_figure_never_reads_as_its_limit(must, figure, printed, verdict):
-    said, _, found = check_target(must, figure)
-    assert (said.split()[1], found) == (printed, verdict)
+    target = check_target(must, figure)
+    assert (target.figure.split()[1], target.verdict) == (printed, verdict)
 
 
 def test_page_opens_with_at_most_twelve_figures():
@@ -27,10 +65,63 @@ def test_page_opens_with_at_most_twelve_figures():
     assert opening.count("\n| ") - 1 == len(report.HEADLINES) <= 12
 
 
-def test_page_matches_the_stored_results(tmp_path, monkeypatch):
-    published = report.PAGE.read_text("utf-8"), report.DETAILS.read_text("utf-8")
-    monkeypatch.setattr(report, "DETAILS", tmp_path / "details.md")
-    monkeypatch.setattr(report, "PAGE", tmp_path / "page.md")
-    monkeypatch.setattr(report, "CHART", tmp_path / "chart.svg")
-    report.write_report(load_results())
-    assert (report.PAGE.read_text("utf-8"), report.DETAILS.read_text("utf-8")) == published
+def test_pages_and_readme_match_the_stored_results(write_pages):
+    published = read_pages()
+    assert write_pages(load_results()) == published, "run `python -m benchmarks.report`"
+
+
+def test_summary_states_every_miss_and_slowdown(write_pages):
+    waits = [make_wait("save", 0.063, 0.06), make_wait("items", 0.6, 0.4), make_wait("tender", 0.09, 0.1)]
+    response = make_result("Response", {"slowest": 0.351}, [limit_figure("slowest", 150, "ms")])
+    summary, _, _ = write_pages({"waits": waits, "page": [response]})
+    section = summary.split("## Missed targets and slowdowns\n\n")[1].split("\n\n")[0]
+    assert section.splitlines()[2:] == [
+        f"| The save | 1.05 times its time{IN_RELEASE} | at most 1.1 | met, but **slower** |",
+        f"| The items | 1.5 times its time{IN_RELEASE} | at most 1.1 | **missed**, and **slower** |",
+        "| Response | slowest: 351 ms | at most 150 | **missed** |",
+    ]
+
+
+def test_each_figure_stands_once(write_pages):
+    measured = {
+        "waits": [make_wait("save", 0.777, 0.666), make_wait("tender", 0.111, 0.222)],
+        "page": [make_result("Response", {"slowest": 0.351, "median": 0.123}, [limit_figure("slowest", 150, "ms")])],
+        "papers": [make_result("Papers", {"ours": 0.234, "theirs": 0.345}, ours=["ours"])],
+        "load": [make_result(report.CAPACITY[1], {"some clerks": 0.456})],
+    }
+    summary, details, _ = write_pages(measured)
+    for figure in ("777", "666", "1.17", "111", "222", "0.5 times", "351", "123", "234", "345", "456"):
+        assert (summary + details).count(figure) == 1, figure
+
+
+def test_hardware_is_named_once(write_pages):
+    other_python = make_result("B", {"b": 1}, machine="Some CPU, 2 cores, Python 3.11.2")
+    summary, details, _ = write_pages({"part": [make_result("A", {"a": 1}), other_python]})
+    assert (summary + details).count("Some CPU") == 1
+    assert "Some CPU, 2 cores, Python 3.11.2 and 3.11.7." in summary
+
+
+def test_results_of_another_release_are_left_out(tmp_path, monkeypatch):
+    current = make_wait("save", 0.05, 0.06)
+    earlier = evolve(current, release="0.4.0")
+    monkeypatch.setattr(results, "FILE", tmp_path / "results.json")
+    results.save_results({"waits": [current], "load": [earlier]})
+    assert load_results() == {"waits": [current]}
+
+
+def test_readme_gets_the_figures_of_its_example(write_pages):
+    before = read_pages()[-1]
+    measured = {
+        "calls": [make_result("Calls", {"example": 0.0123})],
+        "example": [make_result("Process", {"warm cache": 0.876, "empty cache": 3.21})],
+        "waits": [make_wait("tender", 0.134, 0.14)],
+    }
+    _, _, readme = write_pages(measured)
+    section = report.SPEED_SECTION.search(readme)[0]
+    assert re.findall(r"[\d.,]+ ms", section) == ["12.3 ms", "876 ms", "3,210 ms", "134 ms"]
+    assert report.SPEED_SECTION.sub("", readme) == report.SPEED_SECTION.sub("", before)
+
+
+def test_the_benchmark_finds_the_example_in_the_readme():
+    assert "office.prepare(" in read_example()
+    assert read_expected_output()
