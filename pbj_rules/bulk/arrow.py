@@ -28,6 +28,7 @@ _ANSWERS: Final = pa.schema(
         "hasil": pa.string(),
     }
 )
+_MAX_CHARACTERS: Final = 2**28  # a column holds 2 GiB, and a character takes up to four bytes
 
 
 def evaluate_batches(
@@ -48,6 +49,7 @@ def evaluate_batches(
 
     Yields:
         The rows in order, as ``kasus``, ``status``, ``keputusan`` (latest values by id) and ``hasil`` (the JSON).
+        One batch for each that came in, or several where its results exceed about 270 million characters.
 
     Raises:
         OfficeError: The office cannot be read on this worker.
@@ -58,8 +60,20 @@ def evaluate_batches(
         rows = list(read_batch(batch, LIMITS))
         header, notes = _make_header(batch.schema.names, columns)
         converter = Converter.from_rows(header, rows)
-        answers = [_answer(office, converter, row, notes, perbedaan, pemeriksaan) for row in rows]
-        yield pa.RecordBatch.from_pylist(answers, _ANSWERS)
+        yield from _pack_answers(_answer(office, converter, row, notes, perbedaan, pemeriksaan) for row in rows)
+
+
+def _pack_answers(answers: Iterable[dict[str, Any]]) -> Iterator[pa.RecordBatch]:
+    """Yield the answers as one batch, or as several if their text is too long for one."""
+    held: list[dict[str, Any]] = []
+    size = 0
+    for answer in answers:
+        if size >= _MAX_CHARACTERS:
+            yield pa.RecordBatch.from_pylist(held, _ANSWERS)
+            held, size = [], 0
+        held.append(answer)
+        size += len(answer["hasil"]) + len(answer["kasus"] or "")
+    yield pa.RecordBatch.from_pylist(held, _ANSWERS)
 
 
 def _make_header(names: Sequence[str], columns: CaseColumns) -> tuple[Header, list[str]]:
@@ -83,9 +97,19 @@ def _answer(
         result = evaluate_case(office, case, perbedaan, pemeriksaan)
         result = evolve(result, peringatan=(*result.peringatan, *notes))
         decided = {decision.id: decision.nilai for decision in result.keputusan}
-        return {"kasus": name, "status": result.status, "keputusan": decided, "hasil": result.to_json()}
+        return {
+            "kasus": result.kasus,
+            "status": result.status,
+            "keputusan": decided,
+            "hasil": _escape(result.to_json()),
+        }
     except (OSError, MemoryError):
         raise
     except Exception as error:  # a defect that one case reveals stops no other
         reraise_outage(error)
-        return {"kasus": name if isinstance(name, str) else None, "hasil": refused(error)}
+        return {"kasus": _escape(str(name)) if isinstance(name, str | int) else None, "hasil": _escape(refused(error))}
+
+
+def _escape(text: str) -> str:
+    """Write half an emoji as JSON does, because Arrow holds only valid UTF-8."""
+    return text.encode(errors="backslashreplace").decode()

@@ -166,3 +166,39 @@ def test_both_evaluators_and_the_bulk_path_give_the_same_bytes(engine: Engine, c
     lines = (tmp_path / "hasil.jsonl").read_text("utf-8").splitlines()
     for case, row, line in zip(drawn, answers(rows), lines, strict=True):
         assert engine.evaluate(case).to_json() == plain.evaluate(case).to_json() == row["hasil"] == line
+
+
+@pytest.mark.parametrize(
+    ("name", "answered", "is_evaluated"), [(123, "123", True), ("a\ud83d", "a\\ud83d", False), (["a"], None, False)]
+)
+def test_an_odd_name_stops_no_other_row(name: Any, answered: str | None, is_evaluated: bool) -> None:
+    cases = [json.dumps(case) for case in (CASE, {**CASE, "kasus": name}, {**CASE, "kasus": name, "\ud83d": 1}, CASE)]
+    (batch,) = evaluate_batches([pa.record_batch({"json": cases})])
+    rows = batch.to_pylist()
+    assert [row["kasus"] for row in rows] == [CASE["kasus"], answered, answered, CASE["kasus"]]
+    assert [row["status"] is not None for row in rows] == [True, is_evaluated, False, True]
+    assert all(json.loads(row["hasil"]) for row in rows)
+
+
+def test_a_column_of_numbers_names_its_cases() -> None:
+    for batch in (batch_of({**CASE, "kasus": 123}), batch_of({"berkas": {**CASE, "kasus": 123}})):
+        assert [row["kasus"] for row in next(evaluate_batches([batch])).to_pylist()] == ["123"]
+
+
+@pytest.mark.parametrize("zone", [None, "UTC"])
+@pytest.mark.parametrize("is_nested", [False, True])
+def test_nanoseconds_are_dropped(zone: str | None, is_nested: bool) -> None:
+    moments = pa.array([1585706400000000000, 1585706400123456789], pa.timestamp("ns", zone))
+    batch = pa.record_batch({"kasus": ["a", "a"], "sop": ["prakualifikasi"] * 2, "tanggal": moments})
+    batch = pa.record_batch({"berkas": batch.to_struct_array()}) if is_nested else batch
+    whole, fine = next(evaluate_batches([batch])).to_pylist()
+    assert (fine, fine["status"]) == (whole, "menunggu")
+
+
+def test_long_results_come_in_several_batches(monkeypatch: pytest.MonkeyPatch) -> None:
+    batch = batch_of(*({**CASE, "kasus": f"k{number}"} for number in range(5)))
+    (whole,) = evaluate_batches([batch])
+    monkeypatch.setattr("pbj_rules.bulk.arrow._MAX_CHARACTERS", 2 * len(whole["hasil"][0].as_py()))
+    parts = list(evaluate_batches([batch]))
+    assert [part.num_rows for part in parts] == [2, 2, 1]
+    assert pa.Table.from_batches(parts).to_pylist() == whole.to_pylist()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from datetime import datetime, time
 from typing import Any, BinaryIO, Final
 
@@ -39,6 +40,9 @@ def read_batch(batch: pa.RecordBatch, limits: Limits, first: int = 1) -> Iterato
 
 
 def _read_column(array: pa.Array, first: int, column: int, limits: Limits) -> list[Cell]:
+    if (coarser := _drop_nanoseconds(array.type)) != array.type:
+        with suppress(*_UNREADABLE):
+            array = array.cast(coarser, safe=False)
     try:
         values = [_simplify(value) for value in array.to_pylist(maps_as_pydicts="strict")]
     except _UNREADABLE:  # Arrow holds values that Python cannot, such as the year 20000
@@ -47,6 +51,24 @@ def _read_column(array: pa.Array, first: int, column: int, limits: Limits) -> li
         clean_text(value, line, column, limits.cell) if isinstance(value, str) else value
         for line, value in enumerate(values, first)
     ]
+
+
+def _drop_nanoseconds(kind: pa.DataType) -> pa.DataType:
+    """Return a type with microseconds in place of nanoseconds, which Python's times cannot hold."""
+    if pa.types.is_timestamp(kind) and kind.unit == "ns":
+        return pa.timestamp("us", kind.tz)
+    if pa.types.is_time64(kind):
+        return pa.time64("us")
+    if pa.types.is_struct(kind):
+        return pa.struct([field.with_type(_drop_nanoseconds(field.type)) for field in kind])
+    if pa.types.is_map(kind):
+        return pa.map_(kind.key_field, kind.item_field.with_type(_drop_nanoseconds(kind.item_type)), kind.keys_sorted)
+    if pa.types.is_dictionary(kind):
+        return pa.dictionary(kind.index_type, _drop_nanoseconds(kind.value_type), kind.ordered)
+    if pa.types.is_list(kind) or pa.types.is_large_list(kind) or pa.types.is_fixed_size_list(kind):
+        inner = _drop_nanoseconds(kind.value_type)
+        return kind if inner == kind.value_type else pa.large_list(inner)
+    return kind
 
 
 def _read_scalar(scalar: pa.Scalar, line: int, column: int) -> Any:
