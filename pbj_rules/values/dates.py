@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from contextlib import suppress
-from datetime import date, datetime, timedelta, timezone
+from datetime import date, datetime, timedelta
 from typing import Final, NamedTuple
 
 from pbj_rules.values.convention import DAY_FIRST, FORM, MONTH_FIRST, Convention, ParseError
 from pbj_rules.values.formatting import MONTHS, hari, tanggal_panjang
 from pbj_rules.values.numbers import to_decimal
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
-from pbj_rules.values.zones import find_local_day
+from pbj_rules.values.zones import ZONES, Clock, find_local_day
 
 __all__ = ["FoundDate", "find_date", "find_date_orders", "infer_date_order", "parse_date"]
 
@@ -46,7 +46,7 @@ _FORMS: Final = (
 _COMPACT: Final = r"(?P<year>(?:19|20)[0-9]{2})(?P<month>0[1-9]|1[0-2])(?P<day>[0-9]{2})"
 _TIME: Final = (
     r"(?:(?:t|,? (?:pukul |pkl\.? |jam |at |- )?)(?P<hour>[01]?[0-9]|2[0-4])[:.](?P<minute>[0-5][0-9])"
-    r"(?:[:.][0-5][0-9](?:[.,][0-9]+)?)?(?: ?(?P<half>[ap])m)?(?: ?(?:(?P<utc>z|utc|gmt)|wib|wita|wit))?"
+    r"(?:[:.][0-5][0-9](?:[.,][0-9]+)?)?(?: ?(?P<half>[ap])m)?(?: ?(?:(?P<utc>z|utc|gmt)|(?P<zone>wib|wita|wit)))?"
     r"(?: ?(?P<offset>[-+][0-9]{2})(?::?(?P<minutes>[0-9]{2}))?)?)?\.?"
 )
 _SERIAL_ZERO: Final = date(1899, 12, 30)
@@ -89,40 +89,46 @@ def parse_date(raw: object, convention: Convention, today: date | None = None) -
     raise ParseError
 
 
-def find_time(raw: object) -> str:
-    """Return the time that `parse_date` drops; empty if there is none.
+def find_time(raw: object) -> Clock | None:
+    """Return the time that `parse_date` drops, if there is one.
 
-    >>> find_time("14 April 2026 9:05"), find_time("14.04.2026")
-    ('09.05', '')
+    >>> str(find_time("14 April 2026 9:05")), find_time("14.04.2026")
+    ('09.05', None)
     """
-    if isinstance(raw, datetime):  # a spreadsheet gives plain dates as midnight
-        return f"{raw:%H.%M}" if raw.hour or raw.minute else ""
+    if isinstance(raw, datetime):
+        offset = raw.utcoffset()
+        is_plain_date = offset is None and not (raw.hour or raw.minute)  # a spreadsheet gives those as midnight
+        return None if is_plain_date else Clock(raw.hour, raw.minute, offset)
     _, text = _split_weekday(normalize_text(str(raw)))
     for form in _FORMS:
         found = re.fullmatch(form + _TIME, text)
         if found and found["hour"]:
-            zone = f" UTC{found['offset'] or ''}" if found["utc"] or "+" in (found["offset"] or "") else ""
-            return f"{_read_hour(found):02}.{found['minute']}{zone}"
-    return ""
+            return _read_clock(found, is_iso="gap" in found.re.groupindex)
+    return None
 
 
-def _read_hour(found: re.Match[str]) -> int:
-    return int(found["hour"]) % 12 + 12 * (found["half"] == "p") if found["half"] else int(found["hour"])
+def parse_clock(text: str) -> Clock | None:
+    """Return the time of a text that holds nothing else, such as `10:00 WIB`."""
+    found = re.fullmatch(_TIME, f" {normalize_text(text)}")
+    return _read_clock(found, is_iso=False) if found and found["hour"] else None
+
+
+def _read_clock(found: re.Match[str], *, is_iso: bool) -> Clock:
+    hour = int(found["hour"]) % 12 + 12 * (found["half"] == "p") if found["half"] else int(found["hour"])
+    offset = found["offset"] or ""
+    shift = None
+    if found["zone"]:
+        shift = ZONES[found["zone"].upper()].utcoffset(None)
+    elif found["utc"] or offset.startswith("+") or (offset and is_iso):  # in prose, `10.00-12` is a span
+        shift = timedelta(hours=int(offset or 0), minutes=int(offset[:1] + (found["minutes"] or "0")))
+    return Clock(hour, int(found["minute"]), shift)
 
 
 def _localize(day: date, found: re.Match[str], zone: str) -> date:
-    offset = found["offset"] or ""
-    is_iso = "gap" in found.re.groupindex
-    if not (found["utc"] or offset.startswith("+") or (offset and is_iso)):  # in prose, `10.00-12` is a span
+    if not found["hour"] or found["zone"]:  # who writes `WIB` means that day
         return day
-    hour = _read_hour(found)
-    try:
-        shift = timedelta(hours=int(offset or 0), minutes=int(offset[:1] + (found["minutes"] or "0")))
-        midnight = datetime(day.year, day.month, day.day, tzinfo=timezone(shift))
-        moment = midnight + timedelta(hours=hour, minutes=int(found["minute"]))
-    except (ValueError, OverflowError):
-        raise ParseError("memuat jam atau zona waktu yang tidak ada") from None
-    return find_local_day(moment, zone)
+    clock = _read_clock(found, is_iso="gap" in found.re.groupindex)
+    return day if clock.offset is None else find_local_day(clock.build_moment(day), zone)
 
 
 def find_date_orders(text: str) -> tuple[str, ...]:

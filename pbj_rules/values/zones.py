@@ -3,15 +3,34 @@
 from __future__ import annotations
 
 from datetime import date, datetime, timedelta, timezone
-from typing import Final
+from typing import Final, NamedTuple
 
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["ZONES", "find_local_day"]
+__all__ = ["ZONES", "Clock", "find_local_day"]
 
 # None has summer time, so no zone database is needed.
 ZONES: Final = {name: timezone(timedelta(hours=hours), name) for name, hours in (("WIB", 7), ("WITA", 8), ("WIT", 9))}
+
+
+class Clock(NamedTuple):
+    """An hour as it is written, which may be 24.00. ``offset``: from UTC, if it names a zone."""
+
+    hour: int
+    minute: int
+    offset: timedelta | None = None
+
+    def __str__(self) -> str:
+        return f"{self.hour:02}.{self.minute:02}"
+
+    def build_moment(self, day: date) -> datetime:
+        """Return this hour on a day, in its own zone. Raises ParseError if there is no such moment."""
+        try:
+            midnight = datetime(day.year, day.month, day.day, tzinfo=timezone(self.offset or timedelta()))
+            return midnight + timedelta(hours=self.hour, minutes=self.minute)
+        except (ValueError, OverflowError):
+            raise ParseError("memuat jam atau zona waktu yang tidak ada") from None
 
 
 def find_local_day(moment: datetime, zone: str) -> date:

@@ -15,7 +15,7 @@ from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.importing.bill_checks import multiply
+from pbj_rules.office.importing.bill_checks import compute_amount
 from pbj_rules.office.importing.incoming import AGENCY, Fault, Record
 from pbj_rules.office.importing.matching import Arrival, read_update
 from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target
@@ -64,14 +64,7 @@ class Grid:
     @cached_property
     def total(self) -> Decimal:
         """The sum of the ticked rows, less a ticked discount."""
-        amounts = (self._read_amount(one) for one in self.taken.values())
-        return sum(filter(None, amounts), Decimal(0)) - sum(self.account.discounts.values())
-
-    @property
-    def stated(self) -> tuple[int, Decimal] | None:
-        """The line and amount of the file's own total: the one that agrees with the ticked rows, else the largest."""
-        totals = [(line, Decimal(amount)) for line, amount in self.account.totals]
-        return max(totals, key=lambda one: (one[1] == self.total, one[1]), default=None)
+        return sum(map(self._read_amount, self.taken.values()), Decimal(0)) - sum(self.account.discounts.values())
 
     def list_rows(self, page: int) -> list[GridRow]:
         """Return the rows of a page, counted from 1."""
@@ -131,16 +124,15 @@ class Grid:
         elif AGENCY in record.value and AGENCY not in table.header.places:
             yield str(record.value[AGENCY])
 
-    def _read_amount(self, record: Record) -> Decimal | None:
+    def _read_amount(self, record: Record) -> Decimal:
         if self.target.place == PACKAGES_PLACE:
             return Decimal(record.value.get("pagu") or 0)
         places = {one.role: one.place for one in self.target.columns if one.role}
-        values = {place: record.value.get(place) for place in places.values()}
+        values = {place: record.value[place] for place in places.values() if place in record.value}
         for role in (Role.PRICE, Role.AMOUNT):  # a file holds an amount with sen as text
             if values.get(places.get(role, "")):
                 values[places[role]] = Decimal(values[places[role]] or 0)
-        amount, product = values.get(places.get(Role.AMOUNT, "")), multiply(values, places)
-        return Decimal(product[1]) if amount is None and product else amount
+        return Decimal(compute_amount(values, places))
 
 
 def describe_update(columns: Sequence[Field], stored: Mapping[str, Any], row: Mapping[str, Any]) -> str:

@@ -16,6 +16,7 @@ from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.app.workflow.tables import DISCOUNT_DROPPED, locate_discount, replace_table
 from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.reader import ABOVE_HEADINGS
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
@@ -183,7 +184,7 @@ def import_packages(
 
 def require_rows(records: Sequence[Record], account: Account) -> None:
     """Raise InputError for a table that has nothing below its headings."""
-    if not records and set(account.reasons.values()) <= {"di atas judul kolom"}:
+    if not records and set(account.reasons.values()) <= {ABOVE_HEADINGS}:
         message, remedy = "tabel ini hanya berisi judul kolom, tanpa baris", "isi barisnya, lalu pilih lagi"
         raise InputError.of(message, remedy=remedy, kode="bukan-tabel")
 

@@ -13,6 +13,7 @@ from pbj_rules.app.editor.paper_tax import add_tax_rule
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.workflow.tables import DISCOUNT_DROPPED, locate_discount, replace_table
+from pbj_rules.documents.papers.zone import locate_printed_zone
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Limits, Row, Sheet
 from pbj_rules.documents.tables.conversion import Converter
@@ -29,8 +30,9 @@ from pbj_rules.office.importing.hours import omit_hour_columns
 from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit
 from pbj_rules.office.importing.targets import Target, build_target
 from pbj_rules.values.money import Money
+from pbj_rules.values.zones import ZONES
 
-__all__ = ["Pasted", "build_paste_target", "parse_clipboard", "parse_table"]
+__all__ = ["Pasted", "build_paste_target", "fit_to_package", "parse_clipboard", "parse_table"]
 
 _SAMPLE_ROWS: Final = 20
 _MAX_OPTIONAL: Final = 5  # each doubles the column orders to try
@@ -66,7 +68,7 @@ def parse_clipboard(text: str, headings: Headings, cursor: str, tender: str = ""
     """
     account, target = Account(), headings.target
     source = load_source(text, separator="\t")
-    table = _find_headed_table(source, headings) or _lay_out(source.sheets[0], target, cursor, shown)
+    table = _find_headed_table(source, headings, account) or _lay_out(source.sheets[0], target, cursor, shown)
     records = read_rows(target, [table], account, tender)
     if records and not table.header.rows and cursor != target.columns[0].place:
         # These cells complete existing rows, so an empty line must keep its place.
@@ -94,7 +96,15 @@ def build_paste_target(package: Package, place: str) -> Target:
     """Return what cells pasted into a package's table become. A bill is read as an imported one is."""
     target = build_target(place, "", entries_in(package, place), package.office.templates.fields.words)
     target = evolve(target, takes_discount=target.is_bill and entry_of(package, locate_discount(place)) is not None)
-    return add_tax_rule(target, package, place)
+    return fit_to_package(target, package, place)
+
+
+def fit_to_package(target: Target, package: Package, place: str) -> Target:
+    """Return a target with what its table takes from a package: the time zone, and its paper's PPN."""
+    *_, paper, entry = locate_printed_zone()
+    typed = str(value_at(package.stored.file, f"isian.{paper}.{entry}")).upper()
+    zone = typed if typed in ZONES else package.office.zone or ""
+    return add_tax_rule(evolve(target, zone=zone), package, place)
 
 
 def parse_table(package: Package, place: str, text: str) -> tuple[dict[str, Any], str]:
@@ -105,15 +115,18 @@ def parse_table(package: Package, place: str, text: str) -> tuple[dict[str, Any]
     return pasted.replace(package, place)
 
 
-def _find_headed_table(source: Source, headings: Headings) -> Table | None:
+def _find_headed_table(source: Source, headings: Headings, account: Account) -> Table | None:
+    """Return the table that has headings. Of several, return the best, and record the others in ``account``."""
     top = list(islice(source.sheets[0].rows(), 2))
-    aliases = headings.aliases()
+    aliases, found = headings.aliases(), Account()
     with suppress(InputError):
-        (table,) = headings.find_tables(source, Account())
+        table, *others = headings.find_tables(source, found)
         first = table.header.rows[0]
         exact = len({find_alias(aliases, heading) for heading in table.headings} - {None})
         leads = len(top) > 1 and first == top[0] and (exact or len(table.header.places) > 1)
         if exact > 2 or ((exact > 1 or leads) and not any(map(is_figure, first.cells))):
+            account.unread |= found.unread | {other.sheet.name: "tabel lain" for other in others}
+            account.notes += found.notes if others else []
             return table
     return None
 
@@ -170,6 +183,8 @@ def _score_fit(header: Header, rows: Sequence[Row]) -> int:
 
 
 def _describe(records: Sequence[Record], account: Account) -> Iterator[str]:
+    if account.gap:
+        yield account.gap
     yield f"{len(records)} baris ditempel."
     if account.unused:
         yield f"Tidak dipakai: {', '.join(account.unused)}."
@@ -178,4 +193,4 @@ def _describe(records: Sequence[Record], account: Account) -> Iterator[str]:
         yield f"Baris {fault.row}, {fault.heading or 'seluruhnya'}: {fault.problem.message}."
     if len(faults) > _MAX_FAULTS:
         yield f"{len(faults) - _MAX_FAULTS} sel lain juga tidak terbaca."
-    yield from evolve(account, unused=[]).lines()[1:]
+    yield from evolve(account, unused=[], gap="").lines()[1:]

@@ -2,22 +2,47 @@
 
 from __future__ import annotations
 
-from collections import Counter, deque
+from collections import Counter
 from collections.abc import Collection, Iterable
-from typing import Final, TypeAlias
+from typing import Final, NamedTuple, TypeAlias
 
 from attrs import Factory, define
 
+from pbj_rules.documents.tables.cells import name_sheet
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.money import Money
 
-__all__ = ["Account", "RowKey"]
+__all__ = ["Account", "FileTotal", "RowKey"]
 
 RowKey: TypeAlias = tuple[str, int]  # a sheet and a line
 
 _EXAMPLES: Final = 5  # line numbers kept per reason
-_MAX_TOTALS: Final = 2_000
 _MAX_REASONS: Final = 20  # reasons may quote cells, and memory must not grow with the table
+
+
+class FileTotal(NamedTuple):
+    """A grand total that a file states. Its items give it with the stated ``tax``, less the stated ``discount``.
+
+    ``slack``: the rupiah that the rounding of rows explains. ``is_rounded``: its row says that it rounds.
+    ``ppn``: the sum on which its table charges PPN, and that PPN. ``doubts``: its table's, about tax in the prices.
+    """
+
+    sheet: str
+    line: int
+    amount: Money
+    tax: Money = 0
+    discount: Money = 0
+    slack: Money = 0
+    is_rounded: bool = False
+    ppn: tuple[Money, Money] | None = None
+    doubts: tuple[str, ...] = ()
+
+    def locate(self, sheets: Collection[str]) -> str:
+        """Return its place in words. It names its sheet unless that is the only one of those that are read."""
+        sheet = name_sheet(self.sheet)
+        return (
+            f"baris {self.line}" if set(map(name_sheet, sheets)) == {sheet} else f"baris {self.line} lembar “{sheet}”"
+        )
 
 
 @define
@@ -47,7 +72,8 @@ class _Tally:
 class Account:
     """``sheets``: rows taken per sheet. ``unread``: why each other sheet was left. ``unused``: column headings.
 
-    ``totals``: the lines and amounts of the last total rows. ``discounts``: those that a paper takes.
+    ``total``: the file's own for the rows that are read. ``gap``: the sentence that says that they miss it.
+    ``discounts``: those that a paper takes.
     With ``by_row``, it also keeps the ``reasons`` to skip each row and the ``doubts`` about each.
     """
 
@@ -56,7 +82,8 @@ class Account:
     unread: dict[str, str] = Factory(dict)
     unused: list[str] = Factory(list)
     notes: list[str] = Factory(list)
-    totals: deque[tuple[int, Money]] = Factory(lambda: deque(maxlen=_MAX_TOTALS))
+    total: FileTotal | None = None
+    gap: str = ""
     discounts: dict[RowKey, Money] = Factory(dict)
     by_row: bool = False
     reasons: dict[RowKey, str] = Factory(dict)
@@ -114,8 +141,9 @@ class Account:
             self.notes.append(text)
 
     def lines(self) -> list[str]:
-        """The account in Indonesian sentences, the totals first."""
-        lines = [f"{angka(self.taken)} baris diambil, {angka(self.skipped)} dilewati, {angka(self.refused)} ditolak."]
+        """The account in Indonesian sentences, a missed total first, then the counts."""
+        counts = f"{angka(self.taken)} baris diambil, {angka(self.skipped)} dilewati, {angka(self.refused)} ditolak."
+        lines = [self.gap, counts] if self.gap else [counts]
         if len(self.sheets) + len(self.unread) > 1:
             lines += [f"Lembar “{name}”: {angka(count)} baris diambil." for name, count in self.sheets.items() if name]
         lines += [f"Lembar “{name}” tidak dibaca: {reason.rstrip('.')}." for name, reason in self.unread.items()]

@@ -25,6 +25,8 @@ __all__ = [
     "cell_text",
     "clean_text",
     "fill_merged",
+    "name_part",
+    "name_sheet",
     "trim_cells",
 ]
 
@@ -32,6 +34,7 @@ _ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!
 _SCIENTIFIC: Final = re.compile(r"[0-9](?:[.,]([0-9]+))?E\+([0-9]{1,3})")  # how Excel saves a long number in CSV
 _CONTROL: Final = re.compile(r"[\x01-\x08\x0b\x0c]")  # invisible in Excel; text copied from PDF or Word brings them
 _FORMULA: Final = re.compile(r"=[\w(+$'\"@-]")
+_LINES: Final = re.compile(r"(?:^|, )baris [0-9]+-[0-9]+$")
 _FORCED_TEXT: Final = re.compile(r'="([^"]*)"')  # how exports keep leading zeros
 
 
@@ -51,10 +54,14 @@ Cell: TypeAlias = str | bool | int | float | Decimal | date | time | list[Any] |
 
 
 class Doubt(NamedTuple):
-    """Why a row may not be meant. Unless ``is_taken``, it is left out until a person ticks it."""
+    """Why a row may not be meant. Unless ``is_taken``, it is left out until a person ticks it.
+
+    ``is_proved``: the file's total bears that out, so nobody need check.
+    """
 
     reason: str
     is_taken: bool = False
+    is_proved: bool = False
 
 
 class Row(NamedTuple):
@@ -136,6 +143,20 @@ def cell_name(line: int, column: int) -> str:
         letters = chr(ord("A") + column % 26) + letters
         column = column // 26 - 1
     return f"{letters}{line}"
+
+
+def name_part(sheet: str, first: int, last: int) -> str:
+    """Return the name of some lines of a sheet that hold a table of their own."""
+    return f"{name_sheet(sheet)}, baris {first}-{last}".removeprefix(", ")
+
+
+def name_sheet(part: str) -> str:
+    """Return the name of the sheet that a part was cut from.
+
+    >>> name_sheet("RAB, baris 1-10"), name_sheet("baris 1-10"), name_sheet("RAB")
+    ('RAB', '', 'RAB')
+    """
+    return _LINES.sub("", part)
 
 
 def clean_text(text: str, line: int, column: int, limit: int) -> Cell:

@@ -14,7 +14,7 @@ from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit, norm
 from pbj_rules.documents.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
 
-__all__ = ["SEARCHED_ROWS", "Header", "find_header"]
+__all__ = ["SEARCHED_ROWS", "Header", "find_header", "list_headers"]
 
 SEARCHED_ROWS: Final = 40
 _MAX_LINES: Final = 3
@@ -56,6 +56,19 @@ def find_header(rows: Sequence[Row], layout: Layout) -> Header | None:
         return None
     titles = (text for row in rows if row.line < header.rows[0].line for text in _texts(row))
     return evolve(header, units=tuple(title for title in titles if find_unit(title)))
+
+
+def list_headers(rows: Sequence[Row], layout: Layout) -> Iterator[Header]:
+    """Yield the headings of every table among a sheet's rows: those that name at least two fields."""
+    last = 0
+    for at, row in enumerate(rows):
+        is_words = all(cell is None or isinstance(cell, str) for cell in row.cells)
+        if row.line <= last or not is_words or not _may_head(row) or _count_words(row) < 2:
+            continue
+        header = _read_header(rows[at : at + _MAX_LINES], layout)
+        if len(header.places) > 1:
+            last = header.last_line
+            yield header
 
 
 def _rank(header: Header) -> tuple[int, int]:

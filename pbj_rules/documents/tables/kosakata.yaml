@@ -30,6 +30,8 @@ pola:
     - (dibuat|disusun|dihitung|diperiksa|disetujui|ditetapkan|dicetak|diunduh) (oleh|di|pada|dari|tanggal)( .*)?
     - nip [0-9 ]+
   benar: ["1", "1 0", "true", "ya", "y", pemenang, menang]
+  # Kolom yang menyebut barangnya bila kolom uraian hanya mengulang jenis belanjanya.
+  kolom_rincian: ["(detail|detil|rincian)( .*)?", "uraian (detail|detil|rinci|rincian)"]
   kolom_catatan: ["(catatan|keterangan|ket|status|note|remarks?)( .*)?"]
   ditarik: [(di)?batal(kan)?, dicabut, dihapus, dicoret, ditunda, drop, mengundurkan diri, "tidak (jadi|dilaksanakan)"]
   tidak_ditarik: ["(tidak|tdk|bukan|belum|jangan)( jadi| boleh| dapat)? ((di)?batal(kan)?|dicabut|dihapus|dicoret|ditunda)"]

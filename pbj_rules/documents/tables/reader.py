@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property, partial
 from itertools import islice
+from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.account import Account, FileTotal
 from pbj_rules.documents.tables.cells import Row, Sheet, cell_name, fill_merged
 from pbj_rules.documents.tables.conversion import Converter, Record
 from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header, find_header
@@ -20,16 +21,23 @@ from pbj_rules.documents.tables.shared_columns import can_share, join_row
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError, Problem
 
-__all__ = ["Record", "Table", "find_tables"]
+__all__ = ["ABOVE_HEADINGS", "HIDDEN_ROWS", "Record", "Table", "find_tables"]
+
+ABOVE_HEADINGS: Final = "di atas judul kolom"
+HIDDEN_ROWS: Final = "Baris yang disembunyikan atau tersaring di Excel ikut dibaca."
 
 
 @frozen(slots=False)
 class Table:
-    """A sheet with its headings. Every pass over it is a stream."""
+    """A sheet with its headings. Every pass over it is a stream.
+
+    ``total``: the grand total that another table of the file states for this one, as a summary does.
+    """
 
     sheet: Sheet
     header: Header
     file: str | None = None
+    total: FileTotal | None = None
 
     @property
     def line(self) -> int:
@@ -47,6 +55,11 @@ class Table:
     def unused(self) -> list[str]:
         columns = enumerate(zip(self.headings, self.fields, strict=True))
         return [heading for at, (heading, field) in columns if field is None and at not in self.header.shared]
+
+    def get_heading(self, place: str) -> str:
+        """Return the heading of a field's column; empty if it has none."""
+        columns = zip(self.headings, self.fields, strict=True)
+        return next((heading for heading, field in columns if field and field.place == place), "")
 
     def with_fields(self, fields: Iterable[Field | None]) -> Table:
         """The same table with other fields for its columns. Of two columns for one place, the first is used."""
@@ -115,7 +128,7 @@ class Table:
         """Each row below the headings with the reason to skip it, which the caller records. It is empty for data."""
         for row, reason in classify_rows(self._body(account), self.header):
             if row.hidden and not reason:
-                account.note("Baris yang disembunyikan atau tersaring di Excel ikut dibaca.")
+                account.note(HIDDEN_ROWS)
             if len(row.cells) > len(self.headings) and not (reason or row.problem):
                 column = cell_name(1, len(self.headings))[:-1]
                 account.note(f"Isi mulai kolom {column} tidak dibaca, karena kolomnya tidak berjudul.")
@@ -136,7 +149,7 @@ class Table:
             if row.line > last:
                 yield row
             elif row.line < self.header.rows[0].line:
-                account.skip(row.line, "di atas judul kolom", self.sheet.name)
+                account.skip(row.line, ABOVE_HEADINGS, self.sheet.name)
 
 
 def find_tables(source: Source, layout: Layout, account: Account) -> list[Table]:

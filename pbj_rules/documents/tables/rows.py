@@ -16,9 +16,11 @@ from pbj_rules.errors import Problem
 
 __all__ = [
     "NUMBER_KINDS",
+    "REPEATED_HEADINGS",
     "SECTION",
     "TOTAL",
     "UNIT_NOTE",
+    "UNUSED_CELLS",
     "classify_rows",
     "is_figure",
     "is_ordinal",
@@ -28,6 +30,8 @@ __all__ = [
 NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran"})
 TOTAL: Final = "baris jumlah"
 SECTION: Final = "judul bagian atau catatan"
+REPEATED_HEADINGS: Final = "judul kolom yang diulang"
+UNUSED_CELLS: Final = "tidak ada isi di kolom yang dipakai"
 UNIT_NOTE: Final = "keterangan satuan angka"
 _TAX: Final = "baris pajak, yang dihitung sendiri oleh naskah"
 _SIGNATURE: Final = "tanda tangan"
@@ -93,8 +97,9 @@ class _Classifier:
         after_headings, self.after_headings = self.after_headings, False
         if self._repeats_headings(row, cells):
             self.after_headings, self.in_signatures = True, False
-            return "judul kolom yang diulang"
-        if after_headings and _numbers_columns(cells):
+            return REPEATED_HEADINGS
+        used = {at: cell for at, cell in cells.items() if at <= max(self.fields, default=0)}
+        if (after_headings and _numbers_columns(cells)) or (self.is_bill and len(used) > 4 and _numbers_columns(used)):
             return "nomor kolom"
         if self.numbers and not any(is_figure(cells.get(at)) for at in self.numbers) and find_unit_note(row):
             return UNIT_NOTE
@@ -102,7 +107,7 @@ class _Classifier:
             return ""
         if self.fields and self.fields.keys().isdisjoint(cells):
             self._is_signature(cells)
-            return "tidak ada isi di kolom yang dipakai"
+            return UNUSED_CELLS
         if len(cells) == 1 and not cell_text(*cells.values()).strip("`-=_. "):
             return "garis pemisah"
         if self._is_signature(cells):

@@ -3,20 +3,32 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
-from typing import Final
+from typing import Any, Final
 
+from pbj_rules.documents.tables.account import FileTotal
 from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.office.importing.bill_columns import locate_roles
+from pbj_rules.office.importing.file_totals import adds_up
 from pbj_rules.office.importing.products import includes_tax
 from pbj_rules.office.importing.subtotals import Line, Stated, Sums, is_near
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["check_discounts", "check_rows", "check_scale", "check_tax", "find_tax", "multiply"]
+__all__ = [
+    "check_discounts",
+    "check_left_out",
+    "check_rows",
+    "check_scale",
+    "check_tax",
+    "check_total",
+    "compute_amount",
+    "find_tax",
+    "multiply",
+]
 
 _EXAMPLES: Final = 5
 _SMALL_TOTAL: Final = 1_000
@@ -35,13 +47,24 @@ def multiply(values: Mapping[str, object], places: Mapping[Role, str]) -> tuple[
     return Decimal(volume), round_money(Decimal(volume * price))
 
 
-def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterator[str]:
-    """Whether volume times price gives each amount, and the amounts the total. ``taxed``: amounts include a tax."""
+def compute_amount(values: Mapping[str, Any], places: Mapping[Role, str]) -> Money:
+    """Return the amount that a paper shows for a row: the written one, else its volume times its price."""
+    product = multiply(values, places)
+    amount: Money = values.get(places.get(Role.AMOUNT, ""), product[1] if product else 0)
+    return amount
+
+
+def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool, agrees: bool) -> Iterator[str]:
+    """Whether volume times price gives each amount. ``taxed``: amounts include a tax. ``agrees``: they add up."""
     wrong: list[tuple[Line, Money]] = []
     zeros, checked = [], 0
+    blanks: list[Line] = []
     for item in sums.items:
         written = item.record.values.get(places.get(Role.AMOUNT, ""))
-        if (found := multiply(item.record.values, places)) is None or written is None:
+        if (found := multiply(item.record.values, places)) is None:
+            continue
+        if written is None:
+            blanks += [item] if found[1] else []
             continue
         volume, result = found
         if result and not written:
@@ -54,7 +77,7 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterat
     empty = [item for item in sums.items if not (item.amount or item.record.problems)]
     if not places.keys() >= {Role.QUANTITY, Role.PRICE}:
         empty = []
-    elif sums.agrees:  # a written 0 is a price
+    elif agrees:  # a written 0 is a price
         empty = [item for item in empty if item.record.values.get(places[Role.PRICE]) != 0]
     if wrong:
         item, result = wrong[0]
@@ -66,18 +89,43 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool) -> Iterat
         )
     elif checked and not empty:
         yield f"Volume kali harga satuan cocok dengan jumlahnya di {checked} baris."
+    doubt = "; periksa apakah butir itu memang dibayar" if checked and not agrees else ""
     if zeros:
-        doubt = "; periksa apakah butir itu memang dibayar" if checked and not sums.agrees else ""
         yield f"Jumlah harga 0 di baris {_name(zeros)} dihitung ulang dari volume dan harga satuan{doubt}."
+    if blanks and doubt:
+        yield f"Jumlah harga yang kosong di baris {_name(blanks)} dihitung dari volume dan harga satuan{doubt}."
     if unread := [item for item in sums.items if item.record.problems]:
         yield f"Baris {_name(unread)} tidak terbaca utuh dan belum ikut dijumlahkan; periksa selnya."
     if empty:
         yield f"Jumlah harga baris {_name(empty)} kosong atau 0; periksa volume dan harga satuannya."
-    if verdict := sums.describe():
-        if not (empty and sums.agrees):
-            yield verdict
-    elif sums.items and Role.DESCRIPTION in places and len(places) > 1:
-        yield "Tabel tidak menyebut jumlah seluruhnya" + ("." if checked else ", jadi tidak ada yang dapat dicocokkan.")
+
+
+def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *, is_alone: bool) -> Iterator[str]:
+    """Whether the items give the totals. ``net``: their sum as it is stored.
+
+    ``is_alone``: no other table is read, so that `Account.gap` will speak of a missed grand total.
+    """
+    is_own = total is not None and total.sheet == table.sheet.name
+    if sums.difference:
+        is_said = is_alone and is_own and sums.missed and sums.difference.startswith(f"Baris {sums.missed.line} ")
+        yield from () if is_said else (sums.difference,)
+    elif total is not None:
+        if adds_up(total, net):
+            yield f"Butirnya cocok dengan jumlah yang tertulis di {total.locate([table.sheet.name])}."
+    elif sums.in_parts:
+        yield "Butirnya cocok dengan jumlah tiap bagian; jumlah seluruhnya tidak tertulis."
+    elif sums.items and Role.DESCRIPTION in (roles := locate_roles(table)) and len(roles) > 1:
+        is_checked = roles.keys() >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}
+        yield "Tabel tidak menyebut jumlah seluruhnya" + (
+            "." if is_checked else ", jadi tidak ada yang dapat dicocokkan."
+        )
+
+
+def check_left_out(lines: Sequence[Line], hidden: Container[int], places: Mapping[Role, str]) -> Iterator[str]:
+    """A visible row with a volume is needed, so its price may be forgotten. ``lines``: those that are not charged."""
+    needed = [line for line in lines if line.volume and line.record.line not in hidden]
+    if forgotten := [line for line in needed if places.get(Role.PRICE) not in line.record.values]:
+        yield f"Harga satuan baris {_name(forgotten)} kosong, jadi baris itu tidak diambil; periksa apakah terlupa."
 
 
 def check_tax(

@@ -10,17 +10,20 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import BadCell, Row, cell_text
+from pbj_rules.documents.tables.account import Account, FileTotal
+from pbj_rules.documents.tables.cells import BadCell, Doubt, Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal
+from pbj_rules.documents.tables.reader import HIDDEN_ROWS, Record, Table
+from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
 from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.office.importing.bill_checks import (
     check_discounts,
+    check_left_out,
     check_rows,
     check_scale,
     check_tax,
+    check_total,
+    compute_amount,
     find_tax,
     multiply,
 )
@@ -33,7 +36,9 @@ from pbj_rules.office.importing.bill_columns import (
 )
 from pbj_rules.office.importing.descriptions import Label, join_descriptions
 from pbj_rules.office.importing.discounts import find_discounts
+from pbj_rules.office.importing.file_totals import adds_up, find_total, find_uncharged, list_unpriced
 from pbj_rules.office.importing.products import Figures, Product, read_number
+from pbj_rules.office.importing.sections import find_sections
 from pbj_rules.office.importing.subtotals import Line, Stated, Sums, find_items
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
@@ -53,19 +58,42 @@ _CODE: Final = re.compile(r"[0-9]+(?:\.[0-9]+)+\.?")
 
 @frozen
 class Bill:
-    """``records``: the items as they are stored. ``prices``: the unit prices of those that are no lump sum.
+    """``records``: the rows as they are stored, of which those with ``doubts`` are left out. ``items``: the others.
 
+    ``total``: the sum of the items. ``sums``: that, with and without the rows that have no amount.
+    ``stated``: the file's own total for them. ``closing``: the table's totals and taxes.
+    ``sections``: the titles above each row, by line.
     ``repeats``: it is many small tables under the same headings, without a grand total, as a price analysis is.
-    ``lumps``: the amounts of the items without a measured volume. ``tax``: as `find_tax` gives it.
+    ``tax``: as `find_tax` gives it.
     """
 
     records: Sequence[Record]
+    doubts: Mapping[int, Doubt]
+    items: Sequence[Line]
     total: Money
-    prices: frozenset[int]
-    subtotals: frozenset[int]
+    sums: tuple[Money, Money]
+    stated: FileTotal | None
+    closing: Sequence[Stated]
+    sections: Mapping[int, tuple[str, ...]]
     repeats: bool
-    lumps: frozenset[int]
     tax: tuple[Money, Money] | None
+
+
+@frozen
+class _Rows:
+    """A table's rows, told apart. ``lines``: those that may be items, each ``stored`` as values and an amount.
+
+    ``untaxed``: tax rows without an amount. ``taxed``: the amounts include a tax column's.
+    """
+
+    lines: Sequence[Line]
+    stored: Mapping[int, tuple[dict[str, Any], Money]]
+    stated: Sequence[Stated]
+    untaxed: Sequence[Stated]
+    cuts: Sequence[Stated]
+    numbers: Mapping[int, str]
+    skipped: Mapping[int, Row]
+    taxed: bool
 
 
 class _Skips(Account):
@@ -86,6 +114,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
     """
     roles, skips = locate_roles(table), _Skips()
     numbers = {row.line: _find_number(row, roles) for row in table.sheet.rows()}
+    hidden = {row.line for row in table.sheet.rows() if row.hidden}
     table = join_split_cells(table)
     figures = Figures.from_table(table)
     products = figures.find_products()
@@ -94,10 +123,81 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
         table = _add_helpers(table, product)
         account.unused = [one for one in account.unused if one in table.unused]
     places = {field.role: field.place for field in table.fields if field and field.role}
+    rows = _read_rows(table, numbers, products, product, skips)
+
+    is_described = Role.DESCRIPTION in places
+    unpriced = list_unpriced(rows.lines, places, hidden) if is_described else []
+    doubts = find_uncharged(table, rows.lines, unpriced, rows.stated, rows.cuts)
+    charged = [line for line in rows.lines if line.record.line not in doubts]
+    left_out = [line for line in rows.lines if line.record.line in doubts]
+    sums = find_items(charged, rows.stated, skips, rows.cuts) if is_described else Sums(charged, None, False)
+    switched_off = hidden if hidden.isdisjoint(item.record.line for item in sums.items) else set()
+    if switched_off:
+        skips.notes = [note for note in skips.notes if note != HIDDEN_ROWS]
+
+    items = {item.record.line: item for item in sorted((*sums.items, *left_out), key=lambda item: item.record.line)}
+    texts, used = join_descriptions(_list_labels(table, items, rows, skips.by_line))
+    # The heading of a section may carry a volume, such as `1 unit`.
+    priceless = (line for line in left_out if places.get(Role.PRICE) not in line.record.values)
+    reasons = skips.by_line | {line.record.line: SECTION for line in priceless if is_section_number(line.number)}
+    sections = (
+        find_sections(table, numbers, items.keys() - reasons, reasons, used, switched_off) if is_described else {}
+    )
+    for line, reason in sorted(skips.by_line.items()):
+        account.skip(line, "digabungkan ke uraian butirnya" if line in used else reason, table.sheet.name)
+    records = []
+    for line, item in items.items():
+        described = {places[Role.DESCRIPTION]: texts[line]} if texts.get(line) else {}
+        records.append(evolve(item.record, values=rows.stored[line][0] | described))
+
+    counted = {one.line for one in rows.stated}
+    others = [row for line, row in rows.skipped.items() if line not in counted]
+    remarks = [" ".join(filter(None, map(cell_text, row.cells))) for row in others]
+    total = _sum_stored(sums.items, rows)
+    tax_doubts = tuple(check_tax(table, sums, rows.stated, remarks, taxed=rows.taxed))
+    tax = None if tax_doubts else find_tax(sums, [*rows.stated, *rows.untaxed], rows.cuts, total)
+    stated = _choose_total(table, sums, rows, total)
+    if stated and stated.sheet == table.sheet.name:
+        stated = stated._replace(ppn=tax, doubts=tax_doubts)
+    elif stated and adds_up(stated, total) and not (tax or tax_doubts):
+        tax, tax_doubts = stated.ppn, stated.doubts
+
+    first_tax = min((one.line for one in rows.stated if one.is_tax and one.line), default=inf)
+    taken_cuts = [one for one in rows.cuts if takes_discount and one.line < first_tax and not rows.taxed]
+    account.discounts |= {(table.sheet.name, one.line): one.amount for one in taken_cuts}
+    agrees = sums.agrees or (stated is not None and adds_up(stated, total))
+    notes = [
+        *skips.notes,
+        *_check_columns(table, figures, products, product, sums),
+        *check_rows(sums, places, taxed=rows.taxed, agrees=agrees),
+        *check_left_out(left_out, hidden, places),
+        *check_total(table, sums, stated, total, is_alone=not one_of_several),
+        *check_discounts(rows.cuts, taken_cuts),
+        *tax_doubts,
+        *check_scale(table, sums, remarks),
+    ]
+    heading = table.header.rows[0].cells if table.header.rows else None
+    first = min(items, default=0)
+    tables = 1 + sum(row.cells == heading for line, row in rows.skipped.items() if line > first)
+    repeats = tables > 1 and len(sums.items) < tables * _ANALYSIS_ROWS and not (stated and adds_up(stated, total))
+    if repeats:
+        notes.append("Ada beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB.")
+    for note in (*notes, *([f"Jumlah semua butir {rupiah(total)}."] if total else ())):
+        account.note(f"Lembar “{table.sheet.name}”: {note}" if one_of_several else note)
+
+    with_unpriced = total + _sum_stored(left_out, rows)
+    both = with_unpriced, with_unpriced - _sum_stored(unpriced, rows)
+    return Bill(records, doubts, sums.items, total, both, stated, rows.stated, sections, repeats, tax)
+
+
+def _read_rows(
+    table: Table, numbers: Mapping[int, str], products: Sequence[Product], product: Product | None, skips: _Skips
+) -> _Rows:
+    places = {field.role: field.place for field in table.fields if field and field.role}
     records = (_excuse_lost_amount(_merge_helpers(one, table), places, skips) for one in table.records(skips))
     lines = [Line.from_record(_complete_lump_sum(record, table), places, numbers[record.line]) for record in records]
-    rows = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
-    stated = [one for row in rows.values() if row.line > table.line and (one := _read_stated(table, row))]
+    skipped = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
+    stated = [one for row in skipped.values() if row.line > table.line and (one := _read_stated(table, row))]
     untaxed = [one for one in stated if not one.amount]
     stated = [one for one in stated if one.amount]
     lines, cuts, reduced = find_discounts(table, lines, stated)
@@ -115,52 +215,35 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
         )
         added = sum(map(read_number, gross_cells)) - float(sum(line.amount for line in lines))
         stated.insert(0, Stated(0, round(added), is_tax=True))
-    sums = find_items(lines, stated, skips, cuts) if Role.DESCRIPTION in places else Sums(lines, None, False)
+    return _Rows(lines, stored, stated, untaxed, cuts, numbers, skipped, taxed)
 
-    items = {item.record.line: item for item in sums.items}
+
+def _sum_stored(lines: Sequence[Line], rows: _Rows) -> Money:
+    return sum(rows.stored[line.record.line][1] for line in lines if not line.record.problems)
+
+
+def _list_labels(table: Table, items: Mapping[int, Line], rows: _Rows, reasons: Mapping[int, str]) -> list[Label]:
+    column = locate_roles(table).get(Role.DESCRIPTION)
     labels = [Label(line, item.number, item.label, True) for line, item in items.items()]
-    for line, reason in skips.by_line.items():
-        cells = rows[line].cells if line in rows and reason == SECTION and Role.DESCRIPTION in roles else ()
-        text = "".join(map(cell_text, cells[roles.get(Role.DESCRIPTION, 0) :][:1]))
-        labels += [Label(line, numbers[line] if text else "", text, False)] if line > table.line else []
-    texts, used = join_descriptions(sorted(labels))
-    for line, reason in sorted(skips.by_line.items()):
-        account.skip(line, "digabungkan ke uraian butirnya" if line in used else reason, table.sheet.name)
+    for line, reason in reasons.items():
+        text = ""
+        if column is not None and reason == SECTION and line in rows.skipped:
+            text = "".join(map(cell_text, rows.skipped[line].cells[column : column + 1]))
+        if line > table.line:
+            labels.append(Label(line, rows.numbers[line] if text else "", text, False))
+    return sorted(labels)
 
-    counted = {one.line for one in stated}
-    remarks = [" ".join(filter(None, map(cell_text, row.cells))) for line, row in rows.items() if line not in counted]
-    heading = table.header.rows[0].cells if table.header.rows else None
-    tables = 1 + sum(row.cells == heading for row in rows.values())
-    repeats = sums.whole is None and tables > 1 and len(items) < tables * _ANALYSIS_ROWS
-    first_tax = min((one.line for one in stated if one.is_tax and one.line), default=inf)
-    taken_cuts = [one for one in cuts if takes_discount and one.line < first_tax and not taxed]
-    account.discounts |= {(table.sheet.name, one.line): one.amount for one in taken_cuts}
-    account.totals += ((one.line, one.amount) for one in stated if not one.is_tax and one.line < first_tax)
-    tax_doubts = list(check_tax(table, sums, stated, remarks, taxed=taxed))
-    notes = [
-        *skips.notes,
-        *_check_columns(table, figures, products, product, sums),
-        *check_rows(sums, places, taxed=taxed),
-        *check_discounts(cuts, taken_cuts),
-        *tax_doubts,
-        *check_scale(table, sums, remarks),
-    ]
-    if repeats:
-        notes.append("Ada beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB.")
-    total = sum(stored[line][1] for line, item in items.items() if not item.record.problems)
-    for note in (*notes, *([f"Jumlah semua butir {rupiah(total)}."] if total else ())):
-        account.note(f"Lembar “{table.sheet.name}”: {note}" if one_of_several else note)
-    described = {line: {places[Role.DESCRIPTION]: text} for line, text in texts.items() if text}
-    volumes = [(item, multiply(item.record.values, places)) for item in sums.items]
-    return Bill(
-        [evolve(item.record, values=stored[line][0] | described.get(line, {})) for line, item in items.items()],
-        total,
-        frozenset(round(item.record.values[places[Role.PRICE]]) for item, found in volumes if found and found[0] != 1),
-        frozenset(round(one.amount) for one in stated),
-        repeats,
-        frozenset(round(item.amount) for item, found in volumes if item.amount and (not found or found[0] == 1)),
-        None if tax_doubts else find_tax(sums, [*stated, *untaxed], cuts, total),
-    )
+
+def _choose_total(table: Table, sums: Sums, rows: _Rows, stored: Money) -> FileTotal | None:
+    """Return the file's total for a table: the one that another table states for it, else its own."""
+    total = table.total or find_total(table.sheet.name, sums, rows.stated, rows.cuts)
+    if total is None:
+        return None
+    unstored = sums.total - stored
+    if rows.taxed and not table.total:
+        return total._replace(tax=total.tax + unstored)
+    # A paper without a column of amounts multiplies rounded prices; `check_rows` reports more than that.
+    return total._replace(slack=max(total.slack, len(sums.items) + 1) + abs(Decimal(unstored)))
 
 
 def read_as_items(table: Table, lines: Container[int]) -> list[Record]:
@@ -187,7 +270,8 @@ def _check_columns(
     def name(columns: Sequence[int]) -> str:
         return ", ".join(f"“{table.headings[at]:.40}” (ke-{at + 1})" for at in columns)
 
-    if product and (rivals := list_rivals(figures, products, product)):
+    units = locate_roles(table).get(Role.UNIT)  # `M2` holds a figure
+    if product and (rivals := [at for at in list_rivals(figures, products, product) if at != units]):
         yield (
             f"Jumlah harga diambil dari kolom {name([product.amount])}, tetapi kolom {name(rivals)} memuat jumlah "
             "lain; periksa mana yang berlaku."
@@ -283,11 +367,10 @@ def _store(line: Line, places: Mapping[Role, str], *, taxed: bool) -> tuple[dict
     name = line.record.values.get(unit) if unit.startswith("_") else None
     if name and quantity in values and quantity_unit(values[quantity]) != name:
         values[quantity] = f"{values[quantity]} {name}"
-    found = multiply(values, places)
     # Some programs store 0 for every formula.
-    if (taxed and found) or not values.get(amount):
+    if (taxed and multiply(values, places)) or not values.get(amount):
         values.pop(amount, None)
-    return values, values.get(amount, found[1] if found else _ZERO)
+    return values, compute_amount(values, places)
 
 
 def _excuse_lost_amount(record: Record, places: Mapping[Role, str], account: Account) -> Record:

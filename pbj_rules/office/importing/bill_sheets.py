@@ -1,27 +1,31 @@
-"""Chooses the sheet of a workbook that holds the bill. Beside it lie summaries, price lists and price analyses.
+"""Chooses the table of a workbook that holds the bill. Beside it lie summaries, schedules, price lists and analyses.
 
-It takes the largest sheet with volumes and prices. An analysis is recognised by its repeated headings, or by totals
-that are unit prices on another sheet.
+The bill is the table with volumes and prices that gives the file's own total. Failing that, it is the largest.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import islice, permutations
-from typing import Final
+from typing import Final, NamedTuple
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.declared import MAX_ROWS
-from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.account import Account, FileTotal
+from pbj_rules.documents.tables.cells import name_sheet
 from pbj_rules.documents.tables.layout import Layout, Role
 from pbj_rules.documents.tables.reader import Table, find_tables
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError
 from pbj_rules.office.importing.bill_columns import locate_roles
+from pbj_rules.office.importing.bill_outlines import Outline
 from pbj_rules.office.importing.bill_reader import Bill, read_bill
+from pbj_rules.office.importing.file_totals import adds_up
+from pbj_rules.office.importing.sheet_parts import cut_at_summary
 from pbj_rules.values.formatting import rupiah
+from pbj_rules.values.money import Money
 
 __all__ = ["check_overlap", "find_unnamed_bills", "rank_sheets"]
 
@@ -43,49 +47,181 @@ def find_unnamed_bills(
     return found
 
 
+@frozen(eq=False)
+class _Candidate:
+    table: Table
+    bill: Bill
+    outline: Outline
+
+    @classmethod
+    def from_table(cls, table: Table) -> _Candidate:
+        bill = read_bill(_shorten(table).join_shared(), Account())
+        return cls(table, bill, Outline.from_bill(bill))
+
+    @property
+    def name(self) -> str:
+        return self.table.sheet.name
+
+    @property
+    def claim(self) -> Money:
+        """What the file says that its items cost, else their sum."""
+        stated = self.bill.stated
+        return self.bill.total if stated is None or self.table.total else stated.amount - stated.tax + stated.discount
+
+    def gives(self, total: FileTotal | None) -> bool:
+        """Return whether its items give a total, with or without the rows that have no amount."""
+        return total is not None and any(net and adds_up(total, net) for net in self.bill.sums)
+
+    def offer_total(self) -> FileTotal | None:
+        """Return its total for the judging of other tables, which do not take its discount."""
+        return self.bill.stated and self.bill.stated._replace(discount=0)
+
+
+class _Rank(NamedTuple):
+    """What speaks for a table being the bill, the weightiest first."""
+
+    is_bill: bool
+    is_no_analysis: bool
+    is_no_copy: bool
+    adds_up: bool
+    claim: Money
+    places: int
+
+
 def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
-    """The bill first: of the sheets with volumes and prices, the largest that is not a price analysis."""
-    if len(tables) < 2:
+    """Return the tables, the bill first, each with the total that another one states for it."""
+    found = [_Candidate.from_table(table) for table in tables]
+    candidates: list[_Candidate] = []
+    for whole in found:
+        parts = cut_at_summary(whole.table, whole.bill)
+        candidates += map(_Candidate.from_table, parts) if len(parts) > 1 else [whole]
+    if len(candidates) < 2:
         return list(tables)
-    bills = [read_bill(_shorten(table).join_shared(), Account()) for table in tables]
-    ranks = []
-    for table, bill in zip(tables, bills, strict=True):
-        is_analysis = bill.repeats or any(_feeds(bill, other) for other in bills if other is not bill)
-        ranks.append((_is_priced(table) and bill.total > 0 and not is_analysis, not is_analysis, bill.total))
-    order = sorted(range(len(tables)), key=lambda at: (ranks[at], len(tables[at].header.places)), reverse=True)
-    largest = bills[order[0]].total + _ROUNDING
-    # A summary, which has no volumes, counts only if it holds more than the chosen sheet.
-    if rivals := [at for at in order[1:] if ranks[at][0] or (ranks[at][1] and bills[at].total > largest)]:
-        named = (order[0], *rivals[:_EXAMPLES])
-        sheets = ", ".join(f"“{tables[at].sheet.name}” {rupiah(bills[at].total)}" for at in named)
-        account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
-    return [tables[at] for at in order]
+    analyses = {candidate.name for candidate in candidates if _is_analysis(candidate, candidates)}
+    costs = [candidate for candidate in candidates if candidate.name not in analyses]
+    judged = [_attach_total(candidate, costs) for candidate in candidates]
+    ranks = {candidate.name: _rank(candidate, judged, analyses) for candidate in judged}
+    judged.sort(key=lambda candidate: ranks[candidate.name], reverse=True)
+    _note_rivals(judged, ranks, account)
+    return [candidate.table for candidate in judged]
 
 
 def check_overlap(bills: Mapping[str, Bill]) -> Iterator[str]:
     """Whether one of the chosen sheets, by name, sums up another."""
-    seen = set()
-    for (name, recap), (other, detail) in permutations(bills.items(), 2):
-        sums = {round(detail.total), *detail.subtotals}
-        shared = [one for one in sums if not {one - 1, one, one + 1}.isdisjoint(recap.lumps | recap.prices)]
-        if not recap.prices and detail.prices and round(detail.total) in {round(recap.total), *recap.subtotals}:
-            shared.append(round(detail.total))
-        if any(shared) and (other, name) not in seen:
-            seen.add((name, other))
+    outlines = {name: Outline.from_bill(bill) for name, bill in bills.items()}
+    for (name, recap), (other, detail) in permutations(outlines.items(), 2):
+        is_same = recap.has_total_of(detail) and detail.is_measured and not recap.is_measured
+        if is_same or recap.holds(detail) or recap.sums_up(detail) or detail.feeds(recap):
             yield (
-                f"Lembar “{name}” memuat jumlah {rupiah(max(shared))} dari lembar “{other}”, jadi biaya itu terhitung "
+                f"Lembar “{name}” sudah memuat biaya dari lembar “{other}”, jadi biaya itu terhitung "
                 "dua kali; periksa, dan centang salah satu saja, atau hapus baris rekapnya setelah diambil."
             )
 
 
+def _is_analysis(candidate: _Candidate, candidates: Sequence[_Candidate]) -> bool:
+    others = [other for other in candidates if other is not candidate]
+    if any(candidate.gives(other.offer_total()) or other.outline.sums_up(candidate.outline) for other in others):
+        return False
+    return candidate.bill.repeats or any(
+        candidate.outline.feeds(other.outline) for other in others if not other.bill.repeats
+    )
+
+
+def _attach_total(candidate: _Candidate, candidates: Sequence[_Candidate]) -> _Candidate:
+    total = _find_outer_total(candidate, [other for other in candidates if other.bill.stated], candidates)
+    return candidate if total is None else _Candidate.from_table(evolve(candidate.table, total=total))
+
+
+def _find_outer_total(
+    candidate: _Candidate, totalled: Sequence[_Candidate], candidates: Sequence[_Candidate]
+) -> FileTotal | None:
+    """Return the total that another table states for this one, unless its own total is the file's."""
+    others = [other for other in totalled if other is not candidate]
+    # A schedule repeats the summary, with more columns and no tax.
+    others.sort(key=lambda other: (other.bill.tax is None, len(other.table.unused)))
+    summaries = [other for other in others if not other.outline.is_measured]
+    agreeing = [other for other in summaries if candidate.gives(other.offer_total())]
+    holding = [other for other in summaries if other.outline.holds(candidate.outline) and other not in agreeing]
+    closing = [other for other in others if _closes_sheet(other, candidate, candidates)]
+    outdated = [other for other in summaries if other.outline.sums_up(candidate.outline)]
+    if candidate.bill.stated and not candidate.outline.is_measured:
+        agreeing = [other for other in agreeing if other in outdated]  # two summaries prove nothing of each other
+    if candidate.gives(candidate.bill.stated) and candidate.bill.tax:
+        agreeing = []
+    for other in (*holding, *closing, *agreeing, *(() if candidate.bill.stated else outdated)):
+        return other.offer_total()
+    return None
+
+
+def _closes_sheet(last: _Candidate, part: _Candidate, candidates: Sequence[_Candidate]) -> bool:
+    """Return whether a table's total is that of all the tables on its sheet down to it, of which ``part`` is one."""
+    sheet = name_sheet(last.name)
+    above = [other for other in candidates if name_sheet(other.name) == sheet and other.table.line <= last.table.line]
+    total = last.bill.stated
+    if total is None or part not in above or not part.bill.total or last.gives(total):
+        return False
+    return adds_up(total, sum(other.bill.total for other in above))
+
+
+def _rank(candidate: _Candidate, candidates: Sequence[_Candidate], analyses: Collection[str]) -> _Rank:
+    others = [other for other in candidates if other is not candidate and other.name not in analyses]
+    outline, total = candidate.outline, candidate.bill.total
+    details = [other for other in others if _is_priced(other.table) and outline.holds(other.outline)]
+    # A summary of several tables is the only one that gives the file's total.
+    is_whole = len(details) > 1 and candidate.gives(candidate.bill.stated)
+    is_bill = total > 0 and (is_whole or _is_priced(candidate.table)) and candidate.name not in analyses
+    is_copy = not is_whole and any(_is_copy(candidate, other) for other in others)
+    is_largest = all(candidate.claim >= other.claim for other in others if not _is_copy(other, candidate))
+    is_proved = candidate.gives(candidate.bill.stated) and (is_largest or _is_confirmed(candidate, others))
+    places = len(candidate.table.header.places)
+    return _Rank(is_bill, candidate.name not in analyses, not is_copy, is_proved, candidate.claim, places)
+
+
+def _is_confirmed(candidate: _Candidate, others: Sequence[_Candidate]) -> bool:
+    """Return whether a summary states the very total that a table's items give."""
+    summaries = [other for other in others if not other.outline.is_measured and other.table.total is None]
+    return any(candidate.gives(summary.offer_total()) for summary in summaries)
+
+
+def _is_copy(candidate: _Candidate, original: _Candidate) -> bool:
+    """Return whether a table sums up another, or repeats its items beside columns of its own, as a schedule does."""
+    outline = candidate.outline
+    if not (_is_priced(original.table) and original.bill.total):
+        return False
+    if outline.sums_up(original.outline) or outline.holds(original.outline):
+        return True
+    if not outline.is_measured and original.outline.is_measured and outline.has_total_of(original.outline):
+        return True
+    is_wider = len(candidate.table.unused) > len(original.table.unused) + 1
+    return is_wider and outline.repeats(original.outline)
+
+
+def _note_rivals(candidates: Sequence[_Candidate], ranks: Mapping[str, _Rank], account: Account) -> None:
+    """Name the other tables that may hold costs of the same work."""
+    chosen, *others = candidates
+    is_confirmed = _is_confirmed(chosen, others)
+    analysed = {name_sheet(name) for name, rank in ranks.items() if not rank.is_no_analysis} - {name_sheet(chosen.name)}
+    rivals = []
+    for other in others:
+        rank = ranks[other.name]
+        if not rank.is_no_analysis or name_sheet(other.name) in analysed:
+            continue
+        if _is_copy(other, chosen):
+            is_rival = not (is_confirmed or other.outline.has_total_of(chosen.outline))
+        elif is_confirmed:
+            is_rival = rank.is_bill and other.gives(other.bill.stated)
+        else:  # a table without volumes counts only if it holds more than the chosen one
+            is_rival = rank.is_bill or other.bill.total > chosen.bill.total + _ROUNDING
+        if is_rival:
+            rivals.append(other)
+    if rivals:
+        named = (chosen, *rivals[:_EXAMPLES])
+        sheets = ", ".join(f"“{candidate.name}” {rupiah(candidate.bill.total)}" for candidate in named)
+        account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
+
+
 def _is_priced(table: Table) -> bool:
     return locate_roles(table).keys() >= {Role.DESCRIPTION, Role.QUANTITY, Role.PRICE}
-
-
-def _feeds(analysis: Bill, bill: Bill) -> bool:
-    """The totals of an analysis are the unit prices of the bill. A few are equal by chance."""
-    shared = len(analysis.subtotals & bill.prices)
-    return not bill.repeats and 2 * shared > min(len(analysis.subtotals), len(bill.prices))
 
 
 def _shorten(table: Table) -> Table:

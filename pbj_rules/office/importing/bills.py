@@ -11,21 +11,36 @@ from typing import Final, NamedTuple
 from attrs import evolve
 
 from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import cell_text
+from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.rows import is_figure
+from pbj_rules.documents.tables.rows import SECTION, is_figure
 from pbj_rules.documents.tables.vocabulary import matches
+from pbj_rules.office.importing.bill_columns import locate_roles
 from pbj_rules.office.importing.bill_reader import Bill, read_bill
 from pbj_rules.office.importing.bill_sheets import check_overlap
 from pbj_rules.office.importing.subtotals import is_near
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 
-__all__ = ["PaperTax", "TaxRule", "assign_roles", "bill_aliases", "correct_fields", "guess_description", "read_items"]
+__all__ = [
+    "SECTION_PLACE",
+    "PaperTax",
+    "TaxRule",
+    "add_section",
+    "assign_roles",
+    "bill_aliases",
+    "correct_fields",
+    "describe_sections",
+    "guess_description",
+    "prefer_details",
+    "read_bills",
+]
 
+SECTION_PLACE: Final = "bagian"
 _UNIT: Final = Field("_satuan", title="satuan", role=Role.UNIT)
 _AMOUNT: Final = Field("_jumlah", "rupiah", title="jumlah harga (tidak disimpan)", role=Role.AMOUNT)
+_NAMED_SECTIONS: Final = 12
 _SAMPLE_ROWS: Final = 20
 _ROLES: Final = {role.value: role for role in Role} | {"kuantitas": Role.QUANTITY}
 
@@ -90,10 +105,33 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
     return table
 
 
-def read_items(
+def prefer_details(table: Table) -> Table:
+    """Take the goods from `Detail Uraian` where `Uraian` repeats itself: beside it, or alone if it never changes."""
+    at = locate_roles(table).get(Role.DESCRIPTION)
+    unused = [column for column, field in enumerate(table.fields) if not field and column not in table.header.shared]
+    details = [column for column in unused if matches("kolom_rincian", table.headings[column])]
+    if at is None or not details or table.header.shared:
+        return table
+    rows = [row for row, reason in table.classify(Account()) if reason in ("", SECTION)]
+    names = [_read_texts(row, at) for row in rows]
+    pairs = {_read_texts(row, at, details[0]) for row in rows}
+    if len(pairs) == len(set(names)) and len(rows) > 1:
+        return table  # the details tell no rows apart
+    fields = list(table.fields)
+    fields[details[0]] = fields[at]
+    if len(set(names)) == 1 and len(rows) > 1 and all(detail for _, detail in pairs):
+        fields[at] = None
+    return table.share_fields(fields)
+
+
+def _read_texts(row: Row, *columns: int) -> tuple[str, ...]:
+    return tuple("".join(map(cell_text, row.cells[column : column + 1])) for column in columns)
+
+
+def read_bills(
     tables: Sequence[Table], account: Account, rule: TaxRule | None = None, *, takes_discount: bool = False
-) -> list[tuple[Table, Record]]:
-    """The items of a bill's sheets. Sections, totals, taxes and doubts are recorded in ``account``."""
+) -> list[tuple[Table, Bill]]:
+    """Return the bill of each table, and record the file's total for them all in ``account``."""
     read = partial(read_bill, one_of_several=len(tables) > 1, takes_discount=takes_discount)
     bills = [(table, read(table, account)) for table in tables]
     overlaps = list(check_overlap({table.sheet.name: bill for table, bill in bills}))
@@ -101,7 +139,25 @@ def read_items(
         account.note(note)
     if rule and not overlaps and (note := _compare_tax([bill for _, bill in bills], rule)):
         account.note(note)
-    return [(table, record) for table, bill in bills for record in bill.records]
+    # Tables with totals of their own have no common one.
+    totals = [bill.stated for _, bill in bills]
+    if totals and totals[0] and len({total and (total.sheet, total.line) for total in totals}) == 1:
+        account.total = totals[0]._replace(slack=sum(total.slack for total in totals if total))
+    return bills
+
+
+def add_section(record: Record, bill: Bill) -> Record:
+    """Return a row with the titles that it stands under, unless a column gives its section."""
+    titles = bill.sections.get(record.line)
+    return evolve(record, values={SECTION_PLACE: ": ".join(titles), **record.values}) if titles else record
+
+
+def describe_sections(bill: Bill) -> str:
+    """Name the sections that a paper will print; empty if there are none."""
+    sections = dict.fromkeys(bill.sections.get(item.record.line, ()) for item in bill.items)
+    names = [f"“{': '.join(titles):.80}”" for titles in sections if titles]
+    more = f" dan {len(names) - _NAMED_SECTIONS} lainnya" if len(names) > _NAMED_SECTIONS else ""
+    return f"Bagian dari berkas: {', '.join(names[:_NAMED_SECTIONS])}{more}." if names else ""
 
 
 def _compare_tax(bills: Sequence[Bill], rule: TaxRule) -> str:

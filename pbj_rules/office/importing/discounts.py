@@ -37,6 +37,9 @@ def find_discounts(table: Table, lines: Sequence[Line], stated: Sequence[Stated]
     cuts = {one.record.line: cut for one in lines if one.record.line in loose and (cut := _read_negative(table, one))}
     named = {one.record.line for one in lines if one.record.line in loose and _NAME.match(one.label)}
     is_priced = len(loose) < len(lines)
+    # A lump sum without an amount may be unused. That a total lacks it does not make it a discount.
+    amount = places.get(Role.AMOUNT)
+    loose -= {line.record.line for line in lines if amount and not line.record.values.get(amount)} - named - cuts.keys()
     totals: list[Stated] = []
     run: list[Line] = []
     net: Money = 0

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.layout import Field, Layout, Role, find_alias, normalize_heading
@@ -19,8 +19,15 @@ from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_alias
 from pbj_rules.engine.case.writer import case_text
 from pbj_rules.office.importing.bill_columns import fit_columns, is_volume_proved
 from pbj_rules.office.importing.bill_sheets import find_unnamed_bills, rank_sheets
-from pbj_rules.office.importing.bills import bill_aliases, correct_fields, guess_description
+from pbj_rules.office.importing.bills import (
+    SECTION_PLACE,
+    bill_aliases,
+    correct_fields,
+    guess_description,
+    prefer_details,
+)
 from pbj_rules.office.importing.exports import complete_portal_columns
+from pbj_rules.office.importing.sheet_parts import cut_at_headings
 from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.files import write_files
@@ -55,6 +62,10 @@ class Headings:
         """The tables of a source with a field proposed for each column, the best match first. Raises InputError."""
         aliases = self.aliases()
         layout = Layout.from_fields(self.target.columns, aliases, interactive=True)
+        if self.target.is_bill:
+            source = evolve(
+                source, sheets=tuple(part for sheet in source.sheets for part in cut_at_headings(sheet, layout))
+            )
         tables = find_tables(source, layout, account)
         account.unused.clear()  # known only once the sheets and columns are chosen
         if self.target.place == PACKAGES_PLACE:
@@ -99,10 +110,13 @@ class Headings:
                     for one in self.target.columns
                     if one not in fields and one.place not in dict(table.header.doubts)
                 ]
-                fields[at] = _find_similar(heading, [one for one in free if one.role in (None, Role.DESCRIPTION)])
+                guessable = [field for field in free if field.role in (None, Role.DESCRIPTION)]
+                if self.target.is_bill:  # `Bobot Pekerjaan` is like `bagian pekerjaan`, but names no section
+                    guessable = [field for field in guessable if field.place != SECTION_PLACE]
+                fields[at] = _find_similar(heading, guessable)
         table = fit_columns(table.with_fields(fields), self.target.columns, layout)
         unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]
-        return self._share_sequels(guess_description(table, self.target.columns, unknown), layout)
+        return prefer_details(self._share_sequels(guess_description(table, self.target.columns, unknown), layout))
 
     def _share_sequels(self, table: Table, layout: Layout) -> Table:
         """`Vol 2` beside `Vol`, and `Sub Uraian` beside `Uraian`, add to it. So does what the office chose before."""

@@ -17,13 +17,15 @@ from pbj_rules.documents.tables.account import Account, RowKey
 from pbj_rules.documents.tables.cells import Doubt, Limits, Sheet, cell_text
 from pbj_rules.documents.tables.conversion import restore_code
 from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.rows import UNUSED_CELLS
 from pbj_rules.documents.tables.sources import Source, open_source
 from pbj_rules.documents.tables.vocabulary import matches
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import with_values
+from pbj_rules.office.importing.bill_checks import compute_amount
 from pbj_rules.office.importing.bill_reader import read_as_items
-from pbj_rules.office.importing.bills import read_items
+from pbj_rules.office.importing.bills import SECTION_PLACE, add_section, describe_sections, read_bills
 from pbj_rules.office.importing.exports import (
     RECORDED,
     START,
@@ -33,6 +35,7 @@ from pbj_rules.office.importing.exports import (
     excuse_mixed_kind,
     is_cancelled,
 )
+from pbj_rules.office.importing.file_totals import describe_gap
 from pbj_rules.office.importing.hours import add_hours
 from pbj_rules.office.importing.package_rows import read_package_rows
 from pbj_rules.office.importing.row_doubts import find_doubt, list_remark_columns
@@ -150,6 +153,10 @@ def read_rows(
         Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
     read = _apply_ticks(target, tables, _read_tables(target, tables, account), account, answers.ticks)
     Limits(rows=row_limit(target)).check_size(len(read), 0)
+    if account.total and target.is_bill:
+        places = {column.role: column.place for column in target.columns if column.role}
+        net = sum(compute_amount(row.values, places) for _, row in read if not row.problems)
+        account.gap = describe_gap(account.total, net, [table.sheet.name for table in tables])
     tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}
     titled = {table.sheet.name: _read_title_year(table, account) for table in tables if target.place == PACKAGES_PLACE}
     records = []
@@ -160,15 +167,16 @@ def read_rows(
             values = values and titled[row.sheet] | values
             values = {AGENCY: answers.agency} | values if values and answers.agency else values
         elif target.place == BIDDERS_PLACE:
-            values, reason = adjust_bidder(add_hours(target, row, account)), _check_tender(row, tender, len(tenders))
+            values = adjust_bidder(add_hours(target, table, row, account))
+            reason = _check_tender(row, tender, len(tenders))
         else:
-            values = add_hours(target, row, account)
+            values = add_hours(target, table, row, account)
         if (reason and not is_ticked) or not (values or row.problems):
-            account.skip(row.line, reason or "tidak ada isi di kolom yang dipakai", row.sheet)
+            account.skip(row.line, reason or UNUSED_CELLS, row.sheet)
             continue
         if row.values.get("penawaran.harga") == 0:
             account.note("Harga 0 dibaca sebagai tidak menawar.")
-        faults = tuple(Fault(row.line, _heading(table, one.path), one, row.sheet) for one in row.problems)
+        faults = tuple(Fault(row.line, table.get_heading(one.path), one, row.sheet) for one in row.problems)
         value = written_value(with_values({}, values))
         start = str(row.values.get(START, ""))
         days = filter(None, map(row.values.get, RECORDED))
@@ -187,16 +195,26 @@ _Read: TypeAlias = tuple[Table, reader.Record]
 def _read_tables(target: Target, tables: Sequence[Table], account: Account) -> list[tuple[_Read, Doubt | None]]:
     """Return the rows that the guesses take for data, each with its doubt."""
     if target.place == PACKAGES_PLACE:
-        return [((table, row), doubt) for table in tables for row, doubt in _read_packages(table, account)]
-    if target.is_bill:
-        read = read_items(tables, account, target.tax, takes_discount=target.takes_discount)
-    else:
-        read = [(table, row) for table in tables for row in table.records(account)]
+        packages = [((table, row), doubt) for table in tables for row, doubt in _read_packages(table, account)]
+        if len(tables) > 1:  # each sheet's total is a subtotal
+            account.total = None
+        return packages
     doubts: dict[RowKey, Doubt | None] = {}
     for table in tables:
         remarks = list_remark_columns(table)
         doubts |= {(table.sheet.name, row.line): find_doubt(row, table, remarks) for row in table.sheet.rows()}
-    return [((table, row), doubts.get((row.sheet, row.line))) for table, row in read]
+    if not target.is_bill:
+        read = [(table, row) for table in tables for row in table.records(account)]
+        return [((table, row), doubts.get((row.sheet, row.line))) for table, row in read]
+    has_sections = any(column.place == SECTION_PLACE for column in target.columns)
+    items = []
+    for table, bill in read_bills(tables, account, target.tax, takes_discount=target.takes_discount):
+        if has_sections and SECTION_PLACE not in table.header.places and (note := describe_sections(bill)):
+            account.note(note)
+        for record in bill.records:
+            doubt = bill.doubts.get(record.line) or doubts.get((record.sheet, record.line))
+            items.append(((table, add_section(record, bill) if has_sections else record), doubt))
+    return items
 
 
 def _apply_ticks(
@@ -208,16 +226,20 @@ def _apply_ticks(
 ) -> list[_Read]:
     """Return the ticked rows. They follow the guesses, so that one tick never changes another row."""
     taken, known = [], set(account.discounts)
+    is_changed = False
     for (table, row), doubt in read:
         known.add(key := (row.sheet, row.line))
-        if doubt:
+        proof = doubt.reason if doubt and doubt.is_proved else ""
+        if doubt and not proof:
             account.doubt(row.line, doubt.reason, row.sheet)
-        if ticks.get(key, doubt is None or doubt.is_taken):
+        is_ticked = ticks.get(key, doubt is None or doubt.is_taken)
+        is_changed = is_changed or is_ticked == bool(proof)
+        if is_ticked:
             taken.append((table, row))
         else:
-            account.skip(row.line, _UNTICKED if key in ticks else "diragukan", row.sheet)
+            account.skip(row.line, proof or (_UNTICKED if key in ticks else "diragukan"), row.sheet)
     added = {key for key, is_ticked in ticks.items() if is_ticked and key not in known}
-    if added or len(taken) < len(read):  # the sum of a bill was that of other rows
+    if added or is_changed:  # the sum of a bill was that of other rows
         account.notes = [note for note in account.notes if "Jumlah semua butir" not in note and "cocok" not in note]
         if account.discounts or any("RAB menyebut PPN" in note for note in account.notes):
             account.note("Diskon dan PPN dalam RAB dihitung dari semua barisnya; periksa apakah masih benar.")
@@ -298,11 +320,6 @@ def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:
     if tender:
         return "" if restore_code(code) == restore_code(tender) else f"kode tendernya bukan {tender:.40}"
     return f"tabel ini memuat {tenders} tender, dan kode tender paket ini belum diisi" if tenders > 1 else ""
-
-
-def _heading(table: Table, place: str) -> str:
-    columns = zip(table.headings, table.fields, strict=True)
-    return next((heading for heading, field in columns if field and field.place == place), "")
 
 
 def _validate(office: Office, head: Mapping[str, Any], slot: str, value: Mapping[str, Any]) -> Sequence[Problem]:

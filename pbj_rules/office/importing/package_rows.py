@@ -78,7 +78,8 @@ def read_package_rows(
     agency = find_title_agency(table, _AGENCY in reader.columns, account)
     lines = reader.join_names(reader.assign_agencies(starmap(reader.read_line, rows), agency))
     packages = reader.sums.drop_parents(map(reader.measure, reader.group(lines)))
-    return reader.sums.check_totals(mark_sums(packages, reader.columns["nama"], window))
+    marked = mark_sums(packages, reader.columns["nama"], window, reader.sums.totals)
+    return reader.sums.check_totals(marked)
 
 
 class _Reader:
@@ -123,7 +124,6 @@ class _Reader:
             if line.reason or (title and is_section_number(number)):
                 if line.reason == TOTAL and (stated := self._read_budget(line.row)):
                     self.sums.totals.append((line.row.line, stated))
-                    self.account.totals.append((line.row.line, stated))
                 opens = opens or line.reason == TOTAL or bool(title)
                 self.skip(line, line.reason or SECTION)
                 continue

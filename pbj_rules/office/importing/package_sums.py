@@ -11,14 +11,15 @@ from typing import Final, NamedTuple
 
 from attrs import Factory, define
 
-from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.account import Account, FileTotal
 from pbj_rules.documents.tables.cells import Row
 from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import rupiah
 
-__all__ = ["SUB_LEVEL", "Amount", "Package", "Sums", "find_level"]
+__all__ = ["SUB_LEVEL", "Amount", "Package", "Sums", "Total", "find_level"]
 
 Amount = int | Decimal
+Total = tuple[int, Amount]  # with its line
 SUB_LEVEL: Final = 3  # the first level below plain running numbers
 _WINDOW: Final = 2_000  # rows and sections that are remembered; memory must not grow with the table
 _MAX_NOTES: Final = 5
@@ -65,7 +66,7 @@ class Sums:
 
     account: Account
     sheet: str
-    totals: deque[tuple[int, Amount]] = Factory(deque)
+    totals: deque[Total] = Factory(deque)
 
     def drop_parents(self, packages: Iterable[Package]) -> Iterator[Package]:
         """Count an amount once: in a row, or in the sub-numbered rows below it."""
@@ -94,17 +95,20 @@ class Sums:
         starts: deque[Amount] = deque([0], maxlen=_WINDOW)  # the running sum where a section began
         doubts: dict[Amount, str] = {}  # by the running sum that would prove a total to stand above its rows
         agency = ""
+        outer: list[Total] = []  # the totals above all packages, then those below the last one so far
+        above = None
 
         def compare(before: float) -> None:
             while self.totals and self.totals[0][0] < before:
                 line, stated = self.totals.popleft()
+                outer.append((line, stated))
                 if stated != running and running - stated not in starts and len(doubts) < _WINDOW:
-                    sums = [running, *(running - start for start in starts if start != running)]
-                    nearest = min(sums, key=lambda one: abs(Decimal(one - stated)))
-                    doubts[running + stated] = self._describe_gap(line, stated, nearest)
+                    doubts[running + stated] = self._describe_gap(line, stated, _find_nearest(stated, running, starts))
 
         for package in packages:
             compare(package.row.line)
+            above = len(outer) if above is None else above
+            del outer[above:]
             if package.opens or package.agency != agency:
                 starts.append(running)
             agency = package.agency
@@ -112,6 +116,10 @@ class Sums:
             doubts.pop(running, None)
             yield package.row
         compare(float("inf"))
+        whole = [total for total in outer if total[1] == running]
+        missed = [total for total in outer[above:] if _find_nearest(total[1], running, starts) == running]
+        if whole or missed:
+            self.account.total = FileTotal(self.sheet, *(whole or missed)[0])
         for doubt in islice(doubts.values(), _MAX_NOTES):
             self.account.note(doubt)
 
@@ -121,6 +129,12 @@ class Sums:
             f"Jumlah di {where} tertulis {rupiah(stated)}, sedangkan pagu paket di atasnya {rupiah(computed)}; "
             "periksa apakah ada paket yang terlewat atau terhitung dua kali."
         )
+
+
+def _find_nearest(stated: Amount, running: Amount, starts: Iterable[Amount]) -> Amount:
+    """Return the sum that a total most likely means: of all rows above it, or of those since a section began."""
+    sums = [running, *(running - start for start in starts if start != running)]
+    return min(sums, key=lambda amount: abs(Decimal(amount - stated)))
 
 
 def _list_parts(head: Package, ahead: Iterable[Package]) -> list[Package]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from decimal import Decimal
 from itertools import islice
 from typing import Final, NamedTuple
@@ -12,7 +12,7 @@ from unicodedata import normalize
 from pbj_rules.documents.tables.cells import Doubt, Row, cell_text
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.vocabulary import matches, mentions, remove_mentions
-from pbj_rules.office.importing.package_sums import Amount, Package
+from pbj_rules.office.importing.package_sums import Amount, Package, Total
 
 __all__ = ["find_doubt", "list_remark_columns", "mark_sums"]
 
@@ -38,33 +38,62 @@ def find_doubt(row: Row, table: Table, remarks: Iterable[int]) -> Doubt | None:
 
 
 class _Branch(NamedTuple):
-    """A row with all that it adds up."""
+    """A row with all that it adds up. ``parts``: how many rows or branches that is; 0 for a package."""
 
     package: Package
     amount: Amount
-    is_parent: bool
+    parts: int
 
 
-def mark_sums(packages: Iterable[Package], name: int, window: int) -> Iterator[Package]:
+class _Hierarchy(NamedTuple):
+    """Positions of the rows that equal the rows below them: the ``headings``, and ``others`` that may do so by chance.
+
+    ``is_nested``: a heading adds up only other headings, which chance does not bring about.
+    """
+
+    headings: set[int]
+    others: set[int]
+    is_nested: bool
+
+
+def mark_sums(packages: Iterable[Package], name: int, window: int, totals: Collection[Total]) -> Iterator[Package]:
     """Doubt each row whose amount is that of the rows below it, within ``window`` rows. ``name``: a column.
 
-    Round amounts add up by chance, so such a row is left out only if it also looks like a heading.
+    Round amounts add up by chance, and a package may be named like a heading. So names count only where the list's
+    own ``totals``, or sums within sums, bear them out.
     """
     stream = iter(packages)
     while part := list(islice(stream, window)):
-        below: list[_Branch] = []  # the nearest last
-        for at, package in reversed(list(enumerate(part))):
-            if not package.amount or package.row.doubt:
-                continue
-            parts = _find_parts(package.amount, below)
-            is_parent = bool(parts) and _is_heading(package, parts, name)
-            if is_parent:
-                del below[-len(parts) :]
-                part[at] = package._replace(row=package.row._replace(doubt=Doubt(_SUM)), amount=None)
-            elif len(parts) > 1 and not package.has_details:
-                part[at] = package._replace(row=package.row._replace(doubt=Doubt(_SUM, is_taken=True)))
-            below.append(_Branch(package, package.amount, is_parent))
-        yield from part
+        named = _find_hierarchy(part, name, trusts_names=True)
+        kept = sum(package.amount or 0 for at, package in enumerate(part) if at not in named.headings)
+        is_proved = named.is_nested or any(amount == kept for _, amount in totals)
+        found = named if is_proved else _find_hierarchy(part, name, trusts_names=False)
+        for at, package in enumerate(part):
+            if at in found.headings:
+                yield package._replace(row=package.row._replace(doubt=Doubt(_SUM)), amount=None)
+            elif at in found.others or at in named.headings:
+                yield package._replace(row=package.row._replace(doubt=Doubt(_SUM, is_taken=True)))
+            else:
+                yield package
+
+
+def _find_hierarchy(packages: Sequence[Package], name: int, *, trusts_names: bool) -> _Hierarchy:
+    headings, others, is_nested = set(), set(), False
+    below: list[_Branch] = []  # the nearest last
+    for at, package in reversed(list(enumerate(packages))):
+        if not package.amount or package.row.doubt:
+            continue
+        parts = _find_parts(package.amount, below)
+        if parts and _is_heading(package, parts, name, trusts_names=trusts_names):
+            headings.add(at)
+            counts = [part.parts for part in parts]
+            is_nested = is_nested or (min(counts) > 0 and max(counts) > 1)
+            below[-len(parts) :] = [_Branch(package, package.amount, len(parts))]
+            continue
+        if len(parts) > 1 and not package.has_details:
+            others.add(at)
+        below.append(_Branch(package, package.amount, 0))
+    return _Hierarchy(headings, others, is_nested)
 
 
 def _find_parts(amount: Amount, below: Sequence[_Branch]) -> list[_Branch]:
@@ -77,20 +106,38 @@ def _find_parts(amount: Amount, below: Sequence[_Branch]) -> list[_Branch]:
     return parts if total == amount else []
 
 
-def _is_heading(package: Package, parts: Sequence[_Branch], name: int) -> bool:
-    """A heading's code begins those of its rows, or it alone has one; or it stands over other headings."""
-    row, rows = package.row, [part.package.row for part in parts]
+def _is_heading(package: Package, parts: Sequence[_Branch], name: int, *, trusts_names: bool) -> bool:
+    """A heading has the code of its rows, lacks their details, or stands over other headings."""
+    if _has_outer_code(package.row, [part.package.row for part in parts], name):
+        return True
+    is_named = _is_named_as_heading(package, parts, name)
+    if not package.has_details and all(part.package.has_details for part in parts):
+        return len(parts) > 1 or is_named
+    if len(parts) > 1 and all(part.parts for part in parts):
+        return True
+    return is_named and trusts_names
+
+
+def _has_outer_code(row: Row, rows: Sequence[Row], name: int) -> bool:
+    """Return whether a row's code begins those of the other rows, or it alone has one."""
     for at in range(len(row.cells)):
-        code, codes = _read(row, at).rstrip("."), [_read(one, at) for one in rows]
+        code, codes = _read(row, at).rstrip("."), [_read(other, at) for other in rows]
         if at != name and _CODE.fullmatch(code) and isinstance(row.cells[at], str | int):
-            is_prefix = all(one.startswith((f"{code}.", f"{code} ")) for one in codes)
+            is_prefix = all(other.startswith((f"{code}.", f"{code} ")) for other in codes)
             if (is_prefix and at < name) or (is_prefix and "." in code) or (code.count(".") > 1 and not any(codes)):
                 return True
-    is_capital = _read(row, name).isupper() and not any(_read(one, name).isupper() for one in rows)
-    is_above = all(part.is_parent for part in parts) and len(parts) > 1
-    lacks_details = not package.has_details and all(part.package.has_details for part in parts) and len(parts) > 1
-    is_labelled = matches("label_kelompok", " ".join(_read(row, name).removeprefix("Sub").split()[:1]))
-    return is_labelled or is_above or lacks_details or (is_capital and (len(parts) > 1 or parts[0].is_parent))
+    return False
+
+
+def _is_named_as_heading(package: Package, parts: Sequence[_Branch], name: int) -> bool:
+    """Return whether a row alone is in capitals, or alone begins with a word such as `Program`."""
+    text = _read(package.row, name)
+    texts = [_read(part.package.row, name) for part in parts]
+    if text.isupper() and not any(other.isupper() for other in texts) and (len(parts) > 1 or parts[0].parts):
+        return True
+    if any(other.split()[:1] == text.split()[:1] for other in texts):
+        return False
+    return matches("label_kelompok", " ".join(text.removeprefix("Sub").split()[:1]))
 
 
 def _read(row: Row, at: int) -> str:

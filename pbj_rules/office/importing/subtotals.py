@@ -21,7 +21,17 @@ from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = ["Line", "Stated", "Sums", "find_items", "is_near", "number_style"]
+__all__ = [
+    "Line",
+    "Stated",
+    "Sums",
+    "describe_difference",
+    "find_items",
+    "is_near",
+    "is_rounded",
+    "list_taxes",
+    "number_style",
+]
 
 _ROUNDING: Final = 1_000  # a grand total is often rounded to thousands
 
@@ -35,6 +45,7 @@ class Line:
     label: str
     amount: Money
     bare: bool
+    volume: Decimal = Decimal(0)
 
     @classmethod
     def from_record(cls, record: Record, places: Mapping[Role, str], number: str) -> Line:
@@ -42,7 +53,7 @@ class Line:
         quantity = quantity_amount(str(row.get(Role.QUANTITY, ""))) or 0
         amount = row.get(Role.AMOUNT) or round_money(Decimal(quantity * row.get(Role.PRICE, 0)))
         bare = row.keys() - {Role.DESCRIPTION} == {Role.AMOUNT}
-        return cls(record, number, row.get(Role.DESCRIPTION, ""), amount, bare)
+        return cls(record, number, row.get(Role.DESCRIPTION, ""), amount, bare, Decimal(quantity))
 
 
 class Stated(NamedTuple):
@@ -59,13 +70,14 @@ class Sums:
     """How the ``items`` compare with the bill's totals.
 
     ``whole``: the total that equals them all. ``in_parts``: subtotals account for every item.
-    ``difference``: what does not agree, as a sentence.
+    ``difference``: what does not agree, as a sentence. ``missed``: a total that is meant for them all, but differs.
     """
 
     items: Sequence[Line]
     whole: Stated | None
     in_parts: bool
     difference: str = ""
+    missed: Stated | None = None
 
     @property
     def total(self) -> Money:
@@ -74,14 +86,6 @@ class Sums:
     @property
     def agrees(self) -> bool:
         return not self.difference and (self.whole is not None or self.in_parts)
-
-    def describe(self) -> str:
-        """The verdict as a sentence; empty if the bill states no total."""
-        if self.difference:
-            return self.difference
-        if self.whole:
-            return f"Butirnya cocok dengan jumlah yang tertulis di baris {self.whole.line}."
-        return "Butirnya cocok dengan jumlah tiap bagian; jumlah seluruhnya tidak tertulis." if self.in_parts else ""
 
 
 def number_style(number: str) -> str:
@@ -99,7 +103,7 @@ def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account
     ``cuts``: the discounts, which the totals below them may subtract.
     """
     stated = [*stated, *(Stated(one.record.line, one.amount) for one in lines if one.bare and not one.label)]
-    taxes = _list_taxes(stated)
+    taxes = list_taxes(stated)
     sure, possible = (_find_summaries(lines, taxes, strict=strict) for strict in (True, False))
     totals = {one.amount for one in stated if not one.is_tax}
     recap = {at: TOTAL for at, line in enumerate(lines) if line.bare and line.amount in totals}
@@ -126,7 +130,7 @@ def _omit(lines: Sequence[Line], dropped: Collection[int]) -> list[Line]:
     return [line for at, line in enumerate(lines) if at not in dropped]
 
 
-def _list_taxes(stated: Iterable[Stated]) -> list[Money]:
+def list_taxes(stated: Iterable[Stated]) -> list[Money]:
     """What may come on top of all items: one of the last tax rows, or those of all sections together."""
     taxes = [one.amount for one in stated if one.is_tax]
     return [0, *taxes[-3:], sum(taxes)]
@@ -146,7 +150,7 @@ def _find_summaries(lines: Sequence[Line], taxes: Sequence[Money], *, strict: bo
             heads = near is not None and reason == SECTION and near.number.startswith(f"{line.number}.")
             if near and at in only and (line.bare or heads):
                 parts = _count_parts(line.amount, sums)
-                if reason == TOTAL and any(tax and _is_rounded(line.amount, sums[-1] + tax) for tax in taxes):
+                if reason == TOTAL and any(tax and is_rounded(line.amount, sums[-1] + tax) for tax in taxes):
                     parts = len(sums)
                 alike = _are_siblings(line, near) or (parts == 1 and not (line.number or near.number or at in worded))
                 if parts and not (strict and alike):
@@ -174,7 +178,7 @@ def _count_parts(amount: Money, sums: Sequence[Money], end: int = -1) -> int:
     return end - start if abs(Decimal(sums[end] - sums[start] - amount)) <= slack else 0
 
 
-def _is_rounded(amount: Money, exact: Money) -> bool:
+def is_rounded(amount: Money, exact: Money) -> bool:
     gap = abs(Decimal(amount - exact))
     steps = (10**power for power in range(1, 7) if not amount % 10**power)
     return gap <= 1 or (100 * gap < exact and any(gap < step for step in steps))
@@ -183,31 +187,34 @@ def _is_rounded(amount: Money, exact: Money) -> bool:
 def _is_rounding_of(amount: Money, total: Money) -> bool:
     """Whether a row that says that it rounds holds the remainder or the result, however small the total."""
     to_thousands = not amount % _ROUNDING and abs(Decimal(amount - total)) < _ROUNDING
-    return amount < _ROUNDING or to_thousands or _is_rounded(amount, total)
+    return amount < _ROUNDING or to_thousands or is_rounded(amount, total)
 
 
 def is_near(amount: Money, exact: Money, slack: int) -> bool:
     """Whether an amount is the exact one, but for the rounding of its rows or of itself to at most thousands."""
     gap = abs(Decimal(amount - exact))
-    return gap <= slack or (gap < _ROUNDING and _is_rounded(amount, exact))
+    return gap <= slack or (gap < _ROUNDING and is_rounded(amount, exact))
 
 
 def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> Sums:
     counted = [item for item in items if item.amount and not item.record.problems]
     lines, sums = [item.record.line for item in counted], [0, *accumulate(item.amount for item in counted)]
-    taxes, above = _list_taxes(stated), _list_taxes(())
-    whole, strays, spans = None, [], []
+    taxes, above = list_taxes(stated), list_taxes(())
+    whole, missed, strays, spans = None, None, [], []
+    is_sectioned = any(lines[0] < total.line < lines[-1] for total in stated if lines and not total.is_tax)
     known: set[Money] = set()
     last: Money = 0
     tax: Money = 0
     end = 0
+    section: Money = 0  # the sum of the last section that has a total, unless it is the first
     for one in sorted(stated):
         if one.is_tax:
             tax = one.amount
             # A total below its items can only hold the taxes above it.
-            above = _list_taxes(other for other in stated if other.line <= one.line)
+            above = list_taxes(other for other in stated if other.line <= one.line)
             continue
         start, end = end, bisect_left(lines, one.line)
+        section = sums[end] - sums[start] if start < end and start else section
         ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
         rounds = "bulat" in one.label.lower()
         slack = len(lines) + 1
@@ -220,7 +227,8 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Sta
         elif abs(Decimal(sums[ahead] - sums[end] - one.amount)) <= slack:
             spans.append((end, ahead))
         elif (rounds or not one.amount % _ROUNDING) and any(
-            is_near(one.amount, sums[-1] - less[-1] + added, 0) for added in (above if end else taxes)
+            is_near(one.amount, exact, 0) or (rounds and is_rounded(one.amount, exact))
+            for exact in (sums[-1] - less[-1] + added for added in (above if end else taxes))
         ):
             whole = whole or one
         elif not (
@@ -232,7 +240,12 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Sta
         ):
             bases = [((sums[end] or sums[-1]) - less[-1], added) for added in above]
             bases += [(sums[end] - sums[start], 0)] * (start < end)
-            strays.append((one, *min(bases, key=lambda parts: abs(Decimal(sum(parts) - one.amount)))))
+            base = min(bases, key=lambda parts: abs(Decimal(sum(parts) - one.amount)))
+            strays.append((one, *base))
+            # A total beside the items is a section's if it is nearer to that section's sum than to theirs.
+            is_nearer = not section or abs(Decimal(sum(base) - one.amount)) <= abs(Decimal(section - one.amount))
+            if end in (0, len(lines)) and base[0] == sums[-1] - less[-1] and (is_nearer if end else not is_sectioned):
+                missed = missed or one
         known.add(last := one.amount)
     if whole:
         strays = [one for one in strays if not lines or not lines[0] < one[0].line < lines[-1]]
@@ -240,16 +253,20 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Sta
         totals = sorted(one for one in stated if not one.is_tax)
         closing = [one for one in totals if one.line > max(lines, default=0)]
         strays = [(one, sums[-1], 0) for one in closing[:1] or totals[-1:]]
+        missed = closing[0] if closing and not is_sectioned else None
     if strays:
-        return Sums(items, whole, False, _describe_difference(*strays[0]))
+        stray, net, tax = strays[0]
+        difference = describe_difference(f"Baris {stray.line}", stray.amount, net, tax)
+        return Sums(items, whole, False, difference, None if whole else missed)
     return Sums(items, whole, bool(spans), "" if whole or not spans else _check_parts(counted, spans))
 
 
-def _describe_difference(stray: Stated, net: Money, tax: Money) -> str:
+def describe_difference(where: str, stated: Money, net: Money, tax: Money) -> str:
+    """Say that a total is not what its items give."""
     computed = f"{rupiah(net)} ditambah pajak {rupiah(tax)}" if tax > 0 else rupiah(net + tax)
     return (
-        f"Baris {stray.line} menyebut jumlah {rupiah(stray.amount)}, tetapi butirnya memberi {computed}: "
-        f"selisih {rupiah(abs(Decimal(stray.amount - net - tax)))}; periksa butirnya dan rumus jumlah itu."
+        f"{where} menyebut jumlah {rupiah(stated)}, tetapi butirnya memberi {computed}: "
+        f"selisih {rupiah(abs(Decimal(stated - net - tax)))}; periksa butirnya dan rumus jumlah itu."
     )
 
 

@@ -29,6 +29,7 @@ class Target:
     """``place``: where in a case file its rows go. ``optional``: the places that a row may leave empty.
 
     ``tax``: how the paper of one package computes PPN on these rows. ``takes_discount``: it has a field for a discount.
+    ``zone``: the time zone that the papers of one package print; empty if it is unknown.
     """
 
     place: str
@@ -38,6 +39,7 @@ class Target:
     methods: Spellings = ()
     tax: TaxRule | None = None
     takes_discount: bool = False
+    zone: str = ""
 
     @property
     def is_bill(self) -> bool:

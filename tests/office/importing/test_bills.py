@@ -19,6 +19,7 @@ from tests.app.web.admin.test_importing import workbook
 INPUTS = Path(__file__).with_name("inputs")
 OFFICE = Office()
 HPS = "isian.hps.rincian"
+SECTION = "bagian"  # test_sections.py holds it
 HEAD = "No|Uraian|Volume|Satuan|Harga Satuan|Jumlah\n"
 ROW = "1|Galian|10|m3|100.000|1.000.000\n"
 DIG = ("Galian", "10 m3", 100_000, 1_000_000)
@@ -28,13 +29,14 @@ def upload(content):
     target, account = target_named(OFFICE, HPS), Account()
     records = read_rows(target, Headings(None, target).find_tables(load_source(content), account), account)
     assert [fault for record in records for fault in record.faults] == []
-    rows = [tuple(one.value[column.place] for column in target.columns if column.place in one.value) for one in records]
+    places = [column.place for column in target.columns if column.place != SECTION]
+    rows = [tuple(record.value[place] for place in places if place in record.value) for record in records]
     return rows, " ".join(account.lines())
 
 
 def paste(text, place=HPS, cursor="uraian"):
     pasted = parse_clipboard(text.replace("|", "\t"), Headings(None, target_named(OFFICE, place)), cursor)
-    return [tuple(value for value in row.values() if value is not None) for row in pasted.rows]
+    return [tuple(value for key, value in row.items() if value is not None and key != SECTION) for row in pasted.rows]
 
 
 def read(text):

@@ -21,7 +21,7 @@ _MAX_DOUBTS: Final = 20
 
 def save_doubts(answer: Response, package: int, account: Account) -> None:
     """Replace the doubts of the package's previous import."""
-    doubts = [" ".join(note.split()) for note in account.notes if "; periksa" in note]
+    doubts = [" ".join(note.split()) for note in (account.gap, *account.notes) if "; periksa" in note]
     for shown in range(min(len(doubts), _MAX_DOUBTS), -1, -1):
         more = [f"Dan {len(doubts) - shown} hal lain dari pratinjau."] * (shown < len(doubts))
         if len(packed := pack_upload("\n".join((*doubts[:shown], *more)))) <= _MAX_LENGTH:

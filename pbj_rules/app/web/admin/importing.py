@@ -16,7 +16,7 @@ from pbj_rules.app.admin.import_grid import Grid
 from pbj_rules.app.admin.importing import Importing, require_rows, settle_account
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
-from pbj_rules.app.editor.paper_tax import add_tax_rule
+from pbj_rules.app.editor.pasting import fit_to_package
 from pbj_rules.app.packages.refusals import ReasonRequiredError
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.admin.import_doubts import load_doubts, save_doubts
@@ -28,6 +28,7 @@ from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.uploads import MAX_TABLE_BYTES, pack_upload, unpack_upload
 from pbj_rules.app.workflow.tables import describe_table
 from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.cells import name_sheet
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.engine.case.writer import case_text
@@ -178,8 +179,8 @@ def _bring_table(request: Request, who: str, into: Importing, sent: Sent, report
     with Refusal() as unreadable:
         into = evolve(into, start=parse_start(into.office(), start, into.session.now().date()) if start else None)
     target = target_named(into.office(), into.place)
-    if into.package is not None and target.is_bill:
-        target = add_tax_rule(target, into.session.package(into.package), into.place)
+    if into.package is not None:
+        target = fit_to_package(target, into.session.package(into.package), into.place)
     try:
         reading = _read_table(into, target, sent, report)
     except InputError as error:
@@ -321,7 +322,10 @@ def check_size(content: bytes | str) -> None:
 
 def _choose_sheets(tables: Sequence[Table], target: Target, names: Sequence[str], account: Account) -> list[Table]:
     """By default a paper takes one sheet: beside a RAB lie its summary and price analyses, which would count twice."""
-    chosen = [table for table in tables if table.sheet.name in names] or [*(tables[:1] if target.in_paper else tables)]
+    chosen = [table for table in tables if table.sheet.name in names]
+    for name in names:  # the name of a sheet with several tables means the best of them
+        chosen += [table for table in tables if table.sheet.name != name == name_sheet(table.sheet.name)][:1]
+    chosen = chosen or [*(tables[:1] if target.in_paper else tables)]
     for table in tables:
         if table not in chosen:
             account.skip_sheet(table.sheet.name, "tidak dipilih")

@@ -15,6 +15,8 @@ from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.values.formatting import rupiah
 from tests.documents.reading_word import whole_text
+from tests.office.importing import workbooks
+from tests.office.importing.test_file_totals import DETAILS, LAYOUTS
 from tests.reviewer import load_short_case
 from tests.trials import subset
 
@@ -29,7 +31,9 @@ class Preview:
 
     def __init__(self, client, table, address="/impor"):
         self.client, self.address = client, address
-        content = table.encode() if "\n" in table else next(TABLES.glob(f"{table}-*")).read_bytes()
+        content = table
+        if isinstance(table, str):
+            content = table.encode() if "\n" in table else next(TABLES.glob(f"{table}-*")).read_bytes()
         self._show(client.post(address, files={"berkas": ("tabel", content)}))
 
     def _show(self, answer):
@@ -183,6 +187,62 @@ def test_a_hierarchy_without_codes_is_known_by_its_names(program):
     rows = {"Program Sehat": 100, "Kegiatan Sarana": 70, "Meja": 30, "Kursi": 40, "Kegiatan Obat": 30, "Obat": 30}
     table = "Nama Paket;Pagu\n" + "".join(f"{name};{amount}000000\n" for name, amount in rows.items())
     assert [row[0] for row in Preview(program, table).list_ticked()] == ["Meja", "Kursi", "Obat"]
+
+
+@pytest.mark.parametrize(
+    ("rows", "left_out", "warned"),
+    [
+        ("SUMUR DESA SATU;120|Sumur Desa Dua;60|Sumur Desa Tiga;60", 0, True),
+        ("Program Sanitasi Empat;35|Program Sanitasi Lima;35", 0, False),
+        ("Program Sehat;70|Meja;30|Kursi;40", 0, True),
+        ("Kegiatan Rapat;30|Meja;30", 0, True),
+        ("Program Sehat;70|Meja;30|Kursi;40|Jumlah;140", 0, True),
+        ("Program Sehat;70|Meja;30|Kursi;40|Jumlah;70", 1, True),
+    ],
+)
+def test_wording_alone_unticks_no_package(desk, program, rows, left_out, warned):
+    table = "Nama Paket;Pagu\n" + "".join(f"{row}000000\n" for row in rows.split("|"))
+    count = sum(not row.startswith("Jumlah") for row in rows.split("|")) - left_out
+    preview = Preview(program, table)
+    assert (len(preview.list_ticked()), "diragukan:" in preview.text) == (count, warned)
+    assert import_packages(desk, table.encode(), "Sari", "tidak", ignore_progress)["baru"] == count
+
+
+@pytest.mark.parametrize(
+    ("last", "said"), [("", "tidak menyebut jumlah seluruhnya"), ("Total;10000000\n", "(baris 7): Rp10.000.000,00")]
+)
+def test_a_lists_subtotal_is_not_shown_as_its_total(program, last, said):
+    table = "Nama Paket;Pagu\nMeja;1000000\nKursi;2000000\nJumlah;3000000\nRak;7000000\nJumlah;7000000\n"
+    assert said in Preview(program, table + last).text
+
+
+@pytest.mark.usefixtures("package")
+@pytest.mark.parametrize("layout", ["summary above", "outdated schedule", "unused rows"])
+def test_a_workbook_comes_in_with_its_own_total_and_sections(desk, program, layout):
+    preview = Preview(program, workbooks.write_workbook(**LAYOUTS[layout]), HPS)
+    assert re.search(r"4 baris, Rp20\.050\.000,00\. Jumlah dalam berkas \(baris \d+\): Rp20\.050\.000", preview.text)
+    assert not preview.tree.xpath("//*[@id='selisih']")
+    preview.take()
+    printed = whole_text(desk.download(1, "hps"))
+    assert re.search(r"(?s)Pekerjaan Tanah.*Galian parit.*Rp4\.000\.000.*Pekerjaan Pagar.*Rp22\.055\.000", printed)
+
+
+@pytest.mark.usefixtures("package")
+def test_a_missed_total_is_said_first_and_the_person_chooses(desk, program):
+    summary = [workbooks.HEADINGS, *workbooks.OUTDATED, *workbooks.close(18_000_000)]
+    preview = Preview(program, workbooks.write_workbook(RAB=[*summary, *DETAILS]), HPS)
+    (gap,) = preview.tree.xpath("//h1/following-sibling::*[1][@id='selisih']/text()")
+    assert "Rp18.000.000,00, tetapi butirnya memberi Rp20.050.000,00" in gap
+    assert "4 baris, Rp20.050.000" in preview.send(lembar="RAB").text
+    assert not preview.send(lembar="RAB, baris 1-7").tree.xpath("//*[@id='selisih']")
+    preview.take()
+    assert len(desk.package(1).stored.file["isian"]["hps"]["rincian"]) == 2
+
+
+@pytest.mark.usefixtures("package")
+def test_a_bills_subtotal_is_not_shown_as_its_total(program):
+    text = Preview(program, workbooks.write_workbook(RAB=DETAILS), HPS).text
+    assert "4 baris, Rp20.050.000,00. Berkas tidak menyebut jumlah seluruhnya." in text
 
 
 def test_only_the_cells_that_their_format_scales_are_not_multiplied(desk):

@@ -1,0 +1,89 @@
+"""Compares two tables of a file by their amounts: one may sum up the other, repeat it, or work out its prices."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Iterable
+from math import inf
+
+from attrs import frozen
+
+from pbj_rules.documents.tables.layout import normalize_heading
+from pbj_rules.office.importing.bill_reader import Bill
+from pbj_rules.office.importing.subtotals import Line, is_near
+from pbj_rules.values.money import Money
+
+__all__ = ["Outline"]
+
+
+@frozen
+class Outline:
+    """Some rows of a bill. ``subtotals``: the stated totals, and each section's sum. ``titles``: the sections'.
+
+    Amounts are in whole rupiah, and words are normalized.
+    """
+
+    items: tuple[Line, ...]
+    total: Money
+    subtotals: frozenset[int]
+    titles: frozenset[str]
+
+    @classmethod
+    def from_bill(cls, bill: Bill, after: float = -1, until: float = inf) -> Outline:
+        """Return the outline of a bill, or of its rows between two lines."""
+        items = tuple(item for item in bill.items if after < item.record.line <= until and item.amount)
+        sections: Counter[tuple[str, ...]] = Counter()
+        for item in items:
+            titles = bill.sections.get(item.record.line, ())
+            for depth in range(len(titles)):
+                sections[titles[: depth + 1]] += round(item.amount)
+        stated = [round(row.amount) for row in bill.closing if after < row.line <= until and not row.is_tax]
+        names = frozenset(normalize_heading(titles[-1]) for titles in sections)
+        return cls(items, sum(item.amount for item in items), frozenset((*stated, *sections.values())), names)
+
+    @property
+    def prices(self) -> set[int]:
+        """The unit prices of the items that are no lump sum."""
+        return {round(item.amount / item.volume) for item in self.items if item.volume not in (0, 1)}
+
+    @property
+    def is_measured(self) -> bool:
+        return any(item.volume not in (0, 1) for item in self.items)
+
+    def has_total_of(self, other: Outline) -> bool:
+        return bool(self.items) and is_near(self.total, other.total, len(self.items) + len(other.items))
+
+    def holds(self, detail: Outline) -> bool:
+        """Return whether this is a summary in which another table is one row or group among several."""
+        amounts = {round(item.amount) for item in self.items} | self.subtotals
+        is_larger = self.total > detail.total > 0 and not self.has_total_of(detail)
+        return is_larger and not self.is_measured and _has_amount(amounts, detail.total)
+
+    def sums_up(self, detail: Outline) -> bool:
+        """Return whether these lump sums stand for the sections of another table, even if some are out of date."""
+        if self.is_measured or not self.items or not detail.items:
+            return False
+        amounts = detail.subtotals | {round(detail.total)}
+        found = sum(
+            _has_amount(amounts, item.amount) or normalize_heading(item.label) in detail.titles for item in self.items
+        )
+        is_shorter = detail.is_measured or len(self.items) < len(detail.items)
+        return is_shorter and (2 * found > len(self.items) or (found > 0 and self.has_total_of(detail)))
+
+    def repeats(self, other: Outline) -> bool:
+        """Return whether most of these items are named in another table too."""
+        names = _list_names(self.items)
+        return 2 * len(names & (_list_names(other.items) | other.titles)) > len(names)
+
+    def feeds(self, bill: Outline) -> bool:
+        """Return whether these totals are a bill's unit prices, as a price analysis's are. A few are so by chance."""
+        prices = bill.prices
+        return 2 * len(self.subtotals & prices) > min(len(self.subtotals), len(prices))
+
+
+def _has_amount(amounts: Collection[int], amount: Money) -> bool:
+    return any(round(amount) + step in amounts for step in (-1, 0, 1))
+
+
+def _list_names(items: Iterable[Line]) -> set[str]:
+    return {normalize_heading(item.label) for item in items}

@@ -1,0 +1,94 @@
+"""Cuts a sheet that holds several tables into parts, each of which is then read as a sheet of its own."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.documents.tables.cells import Row, Sheet, cell_text, name_part
+from pbj_rules.documents.tables.headings import Header, list_headers
+from pbj_rules.documents.tables.layout import Layout
+from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.rows import is_figure, is_ordinal
+from pbj_rules.office.importing.bill_outlines import Outline
+from pbj_rules.office.importing.bill_reader import Bill
+from pbj_rules.office.importing.file_totals import adds_up
+
+__all__ = ["cut_at_headings", "cut_at_summary"]
+
+_MAX_PARTS: Final = 5  # a sheet with more is one of price analyses, whose headings vary
+_TITLE_ROWS: Final = 10
+_TRIED_GAPS: Final = 3  # at either end of a table, where a summary can stand
+
+
+def cut_at_headings(sheet: Sheet, layout: Layout) -> list[Sheet]:
+    """Return a part for each table that has other headings than the one above. Repeated ones only begin a page."""
+    rows = list(sheet.rows())
+    lines = [row.line for row in rows]
+    starts = [0]
+    current: Header | None = None
+    for header in list_headers(rows, layout):
+        if current and _fold(header.rows[0]) in map(_fold, current.rows):
+            continue
+        at = bisect_left(lines, header.rows[0].line)
+        if current:
+            body = bisect_left(lines, current.last_line + 1)
+            filled = [position for position in range(body, at) if _has_figures(rows[position])]
+            if filled:
+                starts.append(max(filled[-1] + 1, at - _TITLE_ROWS))
+        current = header
+    if not 1 < len(starts) <= _MAX_PARTS:
+        return [sheet]
+    return [_make_part(sheet, rows[start:end]) for start, end in pairwise([*starts, len(rows)])]
+
+
+def cut_at_summary(table: Table, bill: Bill) -> list[Table]:
+    """Return a table in two parts if it begins or ends with its own summary, or ends with its price analysis."""
+    if bill.stated and adds_up(bill.stated, bill.total):
+        return [table]
+    rows = list(table.sheet.rows())
+    first_line = _fold(table.header.rows[0]) if table.header.rows else None
+    repeated = [row.line for row in rows if row.line > table.line and _fold(row) == first_line]
+    cut = _find_cut(bill, repeated)
+    if cut is None:
+        return [table]
+    above, below = [row for row in rows if row.line <= cut], [row for row in rows if row.line > cut]
+    return [evolve(table, sheet=_make_part(table.sheet, part)) for part in (above, below)]
+
+
+def _find_cut(bill: Bill, repeated: Sequence[int]) -> int | None:
+    """Return the last line of the first table. Tables part at a total, or at ``repeated`` headings."""
+    lines = [item.record.line for item in bill.items if item.amount]
+    gaps: dict[int, int] = {}  # the cut, by the number of items above it
+    for row in bill.closing:
+        gaps[bisect_left(lines, row.line)] = row.line
+    for line in reversed(repeated):
+        gaps[bisect_left(lines, line)] = line - 1
+    inner = sorted(count for count in gaps if 0 < count < len(lines))
+    taxed = [bisect_left(lines, row.line) for row in bill.closing if row.is_tax]
+    taxed = [count for count in taxed[:_TRIED_GAPS] if 0 < count < len(lines)]
+    found = []
+    for count in dict.fromkeys((*taxed, *inner[:_TRIED_GAPS], *inner[-_TRIED_GAPS:])):
+        above, below = Outline.from_bill(bill, until=gaps[count]), Outline.from_bill(bill, after=gaps[count])
+        is_equal = above.has_total_of(below)
+        is_closed = count in taxed and ((is_equal and not above.is_measured) or below.feeds(above))
+        if is_closed or above.sums_up(below) or below.sums_up(above):
+            found.append((is_equal, count in taxed, gaps[count]))
+    return max(found)[-1] if found else None
+
+
+def _make_part(sheet: Sheet, rows: Sequence[Row]) -> Sheet:
+    return evolve(sheet, name=name_part(sheet.name, rows[0].line, rows[-1].line), rows=rows.__iter__)
+
+
+def _fold(row: Row) -> tuple[str, ...]:
+    return tuple(cell_text(cell).lower() for cell in row.cells)
+
+
+def _has_figures(row: Row) -> bool:
+    """Return whether a row ends in an amount, as no title or row of column numbers does."""
+    return any(is_figure(cell) and not (is_ordinal(cell) and len(cell_text(cell)) < 3) for cell in row.cells[1:])

@@ -1,0 +1,69 @@
+"""Made-up workbooks in the layouts that offices use."""
+
+from io import BytesIO
+
+from openpyxl import Workbook
+
+HEADINGS = ["No", "Uraian", "Satuan", "Volume", "Harga Satuan", "Jumlah Harga"]
+SHORT_HEADINGS = ["No", "Uraian", None, None, None, "Jumlah Harga"]
+
+
+class Hidden(list):
+    """A row that its author has hidden."""
+
+
+def item(number, name, unit, volume, price):
+    return [number, name, unit, volume, price, (volume or 0) * price]
+
+
+def total(label, amount):
+    return [None, label, None, None, None, amount]
+
+
+def close(net):
+    """Return the rows that add PPN to a sum, and round it."""
+    gross = net * 111 // 100
+    return [
+        total("Jumlah", net),
+        total("PPN 11%", gross - net),
+        total("Total", gross),
+        total("Dibulatkan", gross // 10_000 * 10_000),
+    ]
+
+
+def write_workbook(**sheets):
+    book = Workbook()
+    book.remove(book.active)
+    for name, rows in sheets.items():
+        sheet = book.create_sheet(name)
+        for line, row in enumerate(rows, 1):
+            sheet.append(list(row))
+            sheet.row_dimensions[line].hidden = isinstance(row, Hidden)
+    book.save(file := BytesIO())
+    return file.getvalue()
+
+
+def write_text(rows):
+    return "\n".join("\t".join("" if cell is None else str(cell) for cell in row) for row in rows)
+
+
+EARTH = [
+    ["I", "Pekerjaan Tanah"],
+    item(1, "Galian parit", "m3", 20, 90_000),
+    item(2, "Urugan sirtu", "m3", 10, 220_000),
+]
+FENCE = [["II", "Pekerjaan Pagar"], item(1, "Tiang beton", "bh", 30, 335_000), item(2, "Kawat duri", "m", 400, 15_000)]
+ITEMS = [*EARTH, total("JUMLAH", 4_000_000), *FENCE, total("JUMLAH", 16_050_000)]
+NAMES = ["Galian parit", "Urugan sirtu", "Tiang beton", "Kawat duri"]
+NET = 20_050_000
+SUMMARY = [item("I", "Pekerjaan Tanah", "paket", 1, 4_000_000), item("II", "Pekerjaan Pagar", "paket", 1, 16_050_000)]
+BARE_SUMMARY = [[*row[:2], None, None, None, row[5]] for row in SUMMARY]
+OUTDATED = [SUMMARY[0], item("II", "Pekerjaan Pagar", "paket", 1, 14_000_000)]
+SCHEDULE = [
+    [*HEADINGS, "Bobot", "Minggu ke"],
+    [*OUTDATED[0], 22, 1],
+    [*OUTDATED[1], 78, 2],
+    total("JUMLAH", 18_000_000),
+]
+NOTES = [[None, f"Keterangan ke-{line}"] for line in range(40)]
+UNUSED = [Hidden(item(3, "Bongkar aspal", "m2", None, 48_000)), Hidden(item(4, "Sewa pompa", "Ls", None, 5_000_000))]
