@@ -29,10 +29,14 @@ class Corrections:
     session: Session
 
     def list_affected(self, number: int | str, paper: str) -> tuple[PaperState, ...]:
-        """Return the other issued papers that a correction of this one leaves wrong, oldest first."""
+        """Return the other issued papers that a correction of this one leaves wrong, oldest first.
+
+        Before a value has changed, that may be any paper that reads this one or shares a value, so all are listed.
+        """
         package = self.session.package(number)
         package.require_paper(paper)
-        return list_repeating(package, one_paper(package, paper))
+        name = one_paper(package, paper)
+        return list_repeating(package, name, _list_exposed(package, PaperKey.from_name(name)))
 
     def begin(
         self,
@@ -43,7 +47,7 @@ class Corrections:
         others: Collection[str] | None = None,
         seen: int | None = None,
     ) -> Package:
-        """Begin the correction of a paper and of ``others``, by default all of `list_affected`. Raises InputError."""
+        """Begin the correction of a paper and of ``others``, by default all that are wrong. Raises InputError."""
 
         def plan(package: Package, names: Collection[str]) -> dict[str, Any]:
             values: dict[str, Any] = {}
@@ -65,7 +69,9 @@ class Corrections:
             visible = access.view(package)
             visible.require_paper(paper)
             affected = [state.id for state in list_repeating(visible, paper)]
-            names = affected if others is None else others
+            names = (
+                affected if others is None else _omit_unrelated(visible, PaperKey.from_name(paper), others, affected)
+            )
             values = plan(visible, names)
             is_of_all = set(map(PaperKey.from_name, affected)) <= set(map(PaperKey.from_name, names))
             details = {OF_ALL: True} if values and is_of_all else None
@@ -84,38 +90,54 @@ class Corrections:
         return fill_package(self.session, number, who, plan, seen)
 
 
-def list_repeating(package: Package, paper: str) -> tuple[PaperState, ...]:
+def list_repeating(package: Package, paper: str, also: Collection[PaperKey] = ()) -> tuple[PaperState, ...]:
     """Return the issued papers, other than this one, that disagree with the case or will after its correction."""
-    binding, key = package.binding, PaperKey.from_name(paper)
+    binding, corrected = package.binding, PaperKey.from_name(paper)
     states = {
-        PaperKey.from_name(one.id): one
-        for one in package.papers
-        if one.keadaan == "terbit" and one.id in package.produced
+        PaperKey.from_name(state.id): state
+        for state in package.papers
+        if state.keadaan == "terbit" and state.id in package.produced
     }
-    return tuple(
-        states[one]
-        for one in binding.differences.find_affected([key, *binding.pending])
-        if one != key and one in states
-    )
+    affected = binding.differences.find_affected([corrected, *binding.pending, *also])
+    return tuple(states[key] for key in affected if key != corrected and key in states)
+
+
+def _list_exposed(package: Package, key: PaperKey) -> list[PaperKey]:
+    """Return the papers that a coming edit may make wrong together with this one; none once the edit is made."""
+    differences = package.binding.differences
+    if key not in package.binding.in_force:
+        return []
+    citing = differences.find_citing(key)
+    if any(map(differences.is_edited, (key, *citing))):
+        return []
+    return [*citing, *differences.find_sharing(key)]
+
+
+def _omit_unrelated(package: Package, key: PaperKey, others: Collection[str], affected: Collection[str]) -> list[str]:
+    """A caller who passes on all of `list_affected` did not choose the papers that only share a value."""
+    exposed = _list_exposed(package, key)
+    if not exposed or not set(exposed) <= set(map(PaperKey.from_name, others)):
+        return list(others)
+    citing = package.binding.differences.find_citing(key)
+    unrelated = set(exposed) - {*citing, *map(PaperKey.from_name, affected)}
+    return [name for name in others if PaperKey.from_name(name) not in unrelated]
 
 
 def plan_joining(access: Access, package: Package, papers: Collection[str]) -> dict[str, Any]:
-    """Return the values that add wrong papers to the correction of a paper which they cite.
+    """Return the values that add wrong papers to the correction of a paper which they read, or whose edit they share.
 
     A program may begin a correction before its edit. Which other papers go wrong is only known afterwards.
     """
-    binding = package.binding
+    binding, differences = package.binding, package.binding.differences
     values: dict[str, Any] = {}
     for key in map(PaperKey.from_name, papers):
         if key not in binding.in_force or key not in binding.pending or binding.is_begun(key):
             continue
-        printed = binding.in_force[key].values
         begun = filter(binding.is_begun, binding.pending)
-        for corrected in (*begun, *binding.differences.issued.list_corrected_since(key)):
-            place = corrected.place
-            reason = binding.differences.read_entered(f"{place}.koreksi.sebab")
-            is_cited = printed and any(read.startswith(f"{place}.") for read in printed.stated)
-            if reason and is_cited and _was_begun_for_all(access, package, corrected):
+        for corrected in (*begun, *differences.issued.list_corrected_since(key)):
+            reason = differences.read_entered(f"{corrected.place}.koreksi.sebab")
+            is_joined = key in differences.find_citing(corrected) or differences.is_changed_with(key, corrected)
+            if reason and is_joined and _was_begun_for_all(access, package, corrected):
                 values |= plan_correction(package.stored.file, package.binding.in_force[key], reason)
     return values
 

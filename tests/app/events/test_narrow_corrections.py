@@ -18,6 +18,7 @@ from tests.app.events.cases import (
 )
 from tests.app.events.routes import REASON, StoredPackage, plain_in_trials
 from tests.app.issuing.test_stage_screens import Screen
+from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
 
@@ -237,3 +238,51 @@ def test_only_a_correction_of_all_affected_papers_takes_in_a_later_one(desk, is_
     assert (package.issue("bast-pembelian").nomor == handover.nomor) == is_left_out
     if not is_left_out:  # those that cite only the handover must be able to join in turn
         assert sum(OF_ALL in change.details for change in desk.history(package.id)) == 2
+
+
+def issue_purchase(desk):
+    package = StoredPackage.begin(desk, load_unnumbered(PURCHASE))
+    package.issue(*(paper.id for paper in package.now.papers))
+    return package
+
+
+@pytest.mark.parametrize("route", ["one by one", "together", "listed as others"])
+@pytest.mark.parametrize(
+    "edit",
+    [
+        {"isian.nota-pesanan.rincian[1].harga_satuan": 2_109_000},
+        {"penyedia[1].nama": "Toko Ejaan Benar"},
+        {"paket.nama": "Belanja Lain"},
+    ],
+)
+def test_a_correction_that_begins_before_its_edit_leaves_no_paper_wrong(desk, edit, route):
+    package = issue_purchase(desk)
+    numbers = {paper.id: paper.nomor for paper in package.now.papers}
+    listed = [paper.id for paper in desk.corrections.list_affected(package.id, "nota-pesanan")]
+    desk.corrections.begin(package.id, WHO, "nota-pesanan", REASON, listed if route == "listed as others" else None)
+    package.fill(edit)
+    wrong = set(package.pending)
+    assert "kuitansi" in wrong
+    if route == "together":
+        desk.paper_sets.issue(package.id, WHO, ["nota-pesanan", *listed])
+    else:
+        for name in ("nota-pesanan", *listed):
+            desk.issue(package.id, WHO, name)
+    assert package.pending == []
+    assert {paper.id for paper in package.now.papers if paper.nomor != numbers[paper.id]} == wrong
+
+
+def test_passing_on_the_whole_list_corrects_no_paper_that_came_before(desk):
+    package = issue_purchase(desk)
+    listed = [paper.id for paper in desk.corrections.list_affected(package.id, "nota-pesanan")]
+    desk.corrections.begin(package.id, WHO, "nota-pesanan", REASON, listed)
+    assert ("hps" in listed, package.pending) == (True, ["nota-pesanan", "bast-pembelian", "kuitansi"])
+
+
+def test_a_later_edit_does_not_join_an_earlier_correction(desk):
+    package = issue_purchase(desk)
+    number = package.issue("hps").nomor
+    desk.corrections.begin(package.id, WHO, "nota-pesanan", REASON)
+    package.issue("nota-pesanan")
+    package.fill({"paket.nama": "Belanja Lain"})
+    assert package.issue("hps").nomor == number
