@@ -12,7 +12,7 @@ from pbj_rules.office.issuing.doubts import (
     Level,
     Subject,
 )
-from pbj_rules.office.issuing.review_points import count_open_points
+from pbj_rules.office.issuing.review_points import ACT, count_open_points
 from pbj_rules.office.issuing.signed_package import SignedPackage
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -23,7 +23,8 @@ def find_unapproved_texts(subject: Subject) -> Iterator[Doubt]:
         return
     kept, case = subject.kept, subject.stored.id
     verdicts = kept.signoffs.list_all(case)
-    open_points = count_open_points(kept.cases.history(case))
+    has_remarks = kept.cases.has_act(case, ACT)  # asked first, because the history grows with every save
+    open_points = count_open_points(kept.cases.history(case) if has_remarks else ())
     is_package_changed = None
     for paper in subject.new:
         name = paper.key.name
