@@ -211,6 +211,7 @@ rab: # setiap tabel naskah yang mempunyai harga satuan
   Jlh: jumlah
   Jumlah Harga: jumlah
   Jumlah Harga-Harga: jumlah
+  Jumlah Harga Pekerjaan: jumlah
   Jml Harga: jumlah
   Jlh Harga: jumlah
   Jumlah Biaya: jumlah

@@ -24,6 +24,7 @@ pola:
   pajak:
     - (ppn|pajak|pajak ppn|pajak pertambahan nilai|dpp|dpp nilai lain|dasar pengenaan pajak)( ?[0-9].*| (x|dari|sebesar) .*)?
     - (ppn|p p n)( .*)?
+  keuntungan: [keuntungan, over ?head, profit, biaya tidak langsung, (jasa|fee) (kontraktor|pemborong|pelaksana)] # hanya untuk peringatan
   catatan: ["(catatan|keterangan|ket|sumber|sumber data|nb|note|source)"]
   tanda_tangan:
     - (mengetahui|menyetujui|mengesahkan)( .*)?

@@ -10,6 +10,7 @@ from typing import Any, Final
 from pbj_rules.documents.tables.account import FileTotal
 from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Table
+from pbj_rules.documents.tables.vocabulary import mentions
 from pbj_rules.office.importing.bill_columns import locate_roles
 from pbj_rules.office.importing.file_totals import adds_up
 from pbj_rules.office.importing.products import includes_tax
@@ -21,6 +22,7 @@ from pbj_rules.values.quantities import quantity_amount
 __all__ = [
     "check_discounts",
     "check_left_out",
+    "check_overhead",
     "check_rows",
     "check_scale",
     "check_tax",
@@ -122,10 +124,30 @@ def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *
 
 
 def check_left_out(lines: Sequence[Line], hidden: Container[int], places: Mapping[Role, str]) -> Iterator[str]:
-    """A visible row with a volume is needed, so its price may be forgotten. ``lines``: those that are not charged."""
-    needed = [line for line in lines if line.volume and line.record.line not in hidden]
-    if forgotten := [line for line in needed if places.get(Role.PRICE) not in line.record.values]:
+    """A visible row with a volume looks needed, so the file may be wrong. ``lines``: those that are not charged."""
+    quantity, price = places.get(Role.QUANTITY), places.get(Role.PRICE)
+    needed = [
+        line for line in lines if line.volume and quantity in line.record.cells and line.record.line not in hidden
+    ]
+    if forgotten := [line for line in needed if price not in line.record.values]:
         yield f"Harga satuan baris {_name(forgotten)} kosong, jadi baris itu tidak diambil; periksa apakah terlupa."
+    if priced := [line for line in needed if line.amount]:
+        worth = rupiah(sum(line.amount for line in priced))
+        yield (
+            f"Baris {_name(priced)} mempunyai volume dan harga senilai {worth}, tetapi berkas tidak menghitungnya, "
+            "jadi tidak diambil; periksa apakah rumus jumlahnya terlupa."
+        )
+
+
+def check_overhead(sums: Sums) -> Iterator[str]:
+    """An estimate says that its prices include profit, unless its own field states it."""
+    for item in sums.items:
+        if item.volume <= 1 and mentions("keuntungan", item.label) and not includes_tax(item.label):
+            remedy = f"hapus baris itu lalu ketik {rupiah(item.amount)} pada isian keuntungan naskahnya"
+            yield (
+                f"Baris {item.record.line} (“{item.label:.40}”) diambil sebagai butir; periksa, dan bila itu "
+                f"keuntungan atau biaya tidak langsung, {remedy}."
+            )
 
 
 def check_tax(

@@ -19,6 +19,7 @@ from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.office.importing.bill_checks import (
     check_discounts,
     check_left_out,
+    check_overhead,
     check_rows,
     check_scale,
     check_tax,
@@ -172,6 +173,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
         *check_rows(sums, places, taxed=rows.taxed, agrees=agrees),
         *check_left_out(left_out, hidden, places),
         *check_total(table, sums, stated, total, is_alone=not one_of_several),
+        *(check_overhead(sums) if takes_discount else ()),
         *check_discounts(rows.cuts, taken_cuts),
         *tax_doubts,
         *check_scale(table, sums, remarks),
@@ -315,7 +317,9 @@ def _merge_helpers(record: Record, table: Table) -> Record:
                 factors.append(values.pop(field.place))
             elif field.place.startswith(_FACTOR) or (field.role is Role.UNIT and field.place.startswith("_")):
                 unit = values.pop(field.place)
-                if before and before.place in record.values and factors and quantity.kind == "ukuran":
+                is_beside = before is not None and before.place in record.values
+                is_of_all = field.role is Role.UNIT and factors and not quantity_unit(str(factors[-1]))
+                if (is_beside or is_of_all) and factors and quantity.kind == "ukuran":
                     factors[-1] = f"{factors[-1]} {unit}"
         if factors:
             text = " x ".join(map(str, factors))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from itertools import islice
@@ -134,6 +135,7 @@ def read_bills(
     """Return the bill of each table, and record the file's total for them all in ``account``."""
     read = partial(read_bill, one_of_several=len(tables) > 1, takes_discount=takes_discount)
     bills = [(table, read(table, account)) for table in tables]
+    bills = _name_sites(bills)
     overlaps = list(check_overlap({table.sheet.name: bill for table, bill in bills}))
     for note in overlaps:
         account.note(note)
@@ -144,6 +146,20 @@ def read_bills(
     if totals and totals[0] and len({total and (total.sheet, total.line) for total in totals}) == 1:
         account.total = totals[0]._replace(slack=sum(total.slack for total in totals if total))
     return bills
+
+
+def _name_sites(bills: list[tuple[Table, Bill]]) -> list[tuple[Table, Bill]]:
+    """Put each sheet's name above its sections if several sheets have the same section or item, as sites do."""
+    seen = Counter(
+        name for _, bill in bills for name in {bill.sections.get(item.record.line) or item.label for item in bill.items}
+    )
+    if max(seen.values(), default=0) < 2:
+        return bills
+    named = []
+    for table, bill in bills:
+        sections = {row.line: (table.sheet.name, *bill.sections.get(row.line, ())) for row in bill.records}
+        named.append((table, evolve(bill, sections=sections)))
+    return named
 
 
 def add_section(record: Record, bill: Bill) -> Record:

@@ -68,10 +68,12 @@ def mark_sums(packages: Iterable[Package], name: int, window: int, totals: Colle
         kept = sum(package.amount or 0 for at, package in enumerate(part) if at not in named.headings)
         is_proved = named.is_nested or any(amount == kept for _, amount in totals)
         found = named if is_proved else _find_hierarchy(part, name, trusts_names=False)
+        taken = sum(package.amount or 0 for at, package in enumerate(part) if at not in found.headings)
+        is_counted = any(amount == taken for _, amount in totals)
         for at, package in enumerate(part):
             if at in found.headings:
                 yield package._replace(row=package.row._replace(doubt=Doubt(_SUM)), amount=None)
-            elif at in found.others or at in named.headings:
+            elif (at in found.others or at in named.headings) and not (is_counted or package.has_details):
                 yield package._replace(row=package.row._replace(doubt=Doubt(_SUM, is_taken=True)))
             else:
                 yield package

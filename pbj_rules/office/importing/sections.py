@@ -126,6 +126,8 @@ def _select_headings(
             headings.append(row)
         elif row.kind == REPEATED_HEADINGS:
             headings = [heading for heading in headings if heading.number]
+        elif row.kind == TOTAL:
+            headings = headings[:-1]  # a section without items
         is_open = is_open or row.kind == TOTAL or bool(headings)
     return headings
 

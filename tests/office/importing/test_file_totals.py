@@ -173,6 +173,26 @@ def test_a_row_that_is_left_out_is_named_and_can_be_ticked():
     assert rupiah(NET + 5_000_000) in account.gap
 
 
+def test_a_visible_row_with_volume_and_price_that_the_file_forgot_is_questioned():
+    rows, account = propose({"RAB": [HEADINGS, *EARTH, [3, "Pasir", "m3", 2, 500_000, 0], *FENCE, *close(NET)]})
+    assert add_up(rows) == NET
+    assert any("senilai Rp1.000.000,00" in note and "periksa" in note for note in account.notes)
+
+
+def test_a_row_of_profit_is_pointed_to_its_field():
+    sheets = {
+        "RAB": [*DETAILS, total("Jumlah", NET), total("Keuntungan dan Overhead 10%", 2_005_000), *close(22_055_000)]
+    }
+    assert any("Rp2.005.000,00 pada isian keuntungan" in note for note in propose(sheets)[1].notes)
+
+
+def test_a_unit_is_kept_beside_an_empty_factor():
+    headings = ["Uraian", "Jumlah Orang", "Waktu (Bulan)", "Satuan", "Harga Satuan", "Jumlah"]
+    staff = [["Ahli", 2, 3, "OB", 9_000, 54_000], ["Juru ukur", 4, 2, "OB", 5_000, 40_000]]
+    rows, _ = propose({"RAB": [headings, *staff, ["Laporan", 5, None, "Buku", 1_000, 5_000]]})
+    assert [row["volume"] for row in rows] == ["2 x 3 OB", "4 x 2 OB", "5 Buku"]
+
+
 def test_the_summarys_word_on_tax_holds_for_its_details():
     recap = [HEADINGS, *SUMMARY, total("Jumlah termasuk PPN", NET)]
     assert any("sudah termasuk PPN" in note for note in propose({"RAB": [*recap, *DETAILS]})[1].notes)

@@ -15,6 +15,7 @@ SECOND = "2" + ROW[1:]
         (f"I|Tanah\n{ROW}II|Pagar\n{ROW}", ["Tanah", "Pagar"]),
         (f"I. Tanah\n{ROW}II. Pagar\n{ROW}", ["Tanah", "Pagar"]),
         (f"|TANAH\n{ROW}|PAGAR\n{ROW}", ["TANAH", "PAGAR"]),
+        (f"|DIVISI 1\n{ROW}{SUM}|DIVISI 2\n|Jumlah||||0\n|DIVISI 3\n{ROW}", ["DIVISI 1", "DIVISI 3"]),
         (f"|Bahan\n{ROW}|Upah\n{ROW}", ["Bahan", "Upah"]),
         (f"I|Tanah||||1.000.000\n{ROW}II|Pagar||||1.000.000\n{ROW}", ["Tanah", "Pagar"]),
         (f"1|Tanah\n1.{ROW}{SUM}2|Pagar\n2.{ROW}{SUM}|Total||||2.000.000", ["Tanah", "Pagar"]),

@@ -231,8 +231,12 @@ def _read_table(into: Importing, target: Target, sent: Sent, report: Report) -> 
     office, file, account = into.office(), into.beginning(), Account(by_row=True)
     check_size(sent.content)
     headings = Headings(office.folder, target)
-    found = headings.find_tables(load_source(sent.content), account)
+    source = load_source(sent.content)
+    found = headings.find_tables(source, account)
     proposed = _choose_sheets(found, target, sent.sheets, account)
+    if target.is_bill:  # a paper prints them in the file's order
+        order = {name_sheet(sheet.name): at for at, sheet in enumerate(source.sheets)}
+        proposed.sort(key=lambda table: (order[name_sheet(table.sheet.name)], table.line))
     sheets = "".join(f"{table.sheet.name}/" for table in proposed) if len(found) > 1 else ""
     # Columns that were chosen for another sheet do not carry over.
     same_sheet = not sheets or sent.seen.startswith(f"{proposed[0].sheet.name}/")

@@ -196,7 +196,7 @@ def test_a_hierarchy_without_codes_is_known_by_its_names(program):
         ("Program Sanitasi Empat;35|Program Sanitasi Lima;35", 0, False),
         ("Program Sehat;70|Meja;30|Kursi;40", 0, True),
         ("Kegiatan Rapat;30|Meja;30", 0, True),
-        ("Program Sehat;70|Meja;30|Kursi;40|Jumlah;140", 0, True),
+        ("Program Sehat;70|Meja;30|Kursi;40|Jumlah;140", 0, False),
         ("Program Sehat;70|Meja;30|Kursi;40|Jumlah;70", 1, True),
     ],
 )
@@ -237,6 +237,14 @@ def test_a_missed_total_is_said_first_and_the_person_chooses(desk, program):
     assert not preview.send(lembar="RAB, baris 1-7").tree.xpath("//*[@id='selisih']")
     preview.take()
     assert len(desk.package(1).stored.file["isian"]["hps"]["rincian"]) == 2
+
+
+@pytest.mark.usefixtures("package")
+def test_a_sheet_for_each_site_keeps_its_name_and_place(desk, program):
+    content = workbooks.write_workbook(Mawar=DETAILS[:5], Melati=DETAILS)
+    Preview(program, content, HPS).send(lembar=["Melati", "Mawar"]).take()
+    sections = dict.fromkeys(row["bagian"] for row in desk.package(1).stored.file["isian"]["hps"]["rincian"])
+    assert list(sections) == ["Mawar: Pekerjaan Tanah", "Melati: Pekerjaan Tanah", "Melati: Pekerjaan Pagar"]
 
 
 @pytest.mark.usefixtures("package")
