@@ -21,7 +21,7 @@ PARAPHRASES = {
     r"checklist-.*\.(ada|sesuai_asli)": "ceklisnya mencatat berkas yang tidak ada",
     r"penawaran\.harga": "harga atau nilainya sama dengan penawaran lain",
     r"penawaran\.memenuhi": "belum lengkap: tahap gugur",
-    r"metode_pemilihan": "lengkapi metode evaluasi, harga, dan nilainya",
+    r"metode_pemilihan": "lengkapi metode evaluasi pada penetapan metode, harga, dan nilainya",
 }
 ALSO_IN_TEMPLATES = (".tahap", "tanda-terima-surat.berkas[1].uraian")  # papers have the same words of their own
 

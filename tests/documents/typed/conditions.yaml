@@ -34,6 +34,8 @@
   set: {paket.tahun_jamak: true}
 - places: [isian.kontrak.cacat_mutu_bulan]
   sample: cases/kontrak-barang
+- places: [isian.kontrak.e_purchasing]
+  sample: tender-yang-diketik
 - places: [isian.kontrak.edisi_syarat]
   sample: kontrak-diputus
 - places: [isian.ba-pemeriksaan-termin.pekerjaan.bobot]

@@ -43,3 +43,9 @@
 - side: passed
   places: [fakta.*.tipe_swakelola, fakta.*.aset_dikuasai_pengguna, fakta.*.kebutuhan_strategis]
   reason: The sample does reach a decision that reads it, but the package's method or kind settles that decision alone.
+- side: unread
+  places: [isian.kontrak.denda_dari, isian.kontrak.e_purchasing, isian.belanja.dana_bos]
+  reason: It describes the contract or its funds, so it is true also where no penalty, bond or tax depends on it.
+- side: unread
+  places: [isian.ba-pemeriksaan-hasil.hasil_periksa.setara]
+  reason: A check reads it, and is silent about any amount that covers the order, as both tried values do.
