@@ -15,6 +15,10 @@ import yaml
 from benchmarks.cases import cases
 from benchmarks.measuring import ROOT, Measurement, grows, here
 from pbj_rules import Engine, Office
+from pbj_rules.documents.tables.account import Account
+from pbj_rules.office.importing.headings import Headings
+from pbj_rules.office.importing.incoming import load_source, read_rows
+from pbj_rules.office.importing.targets import Target, target_named
 
 BOUGHT: Final = ROOT / "samples" / "proses-utama" / "tender-yang-diketik.yaml"
 DECIDED: Final = {"kasus": "contoh", "sop": "panjang", "tanggal": "2020-04-01", "fakta": {"jumlah": 3}}
@@ -30,6 +34,8 @@ def growth() -> Iterator[Measurement]:
     )
     yield growing("bidders in a case", 4800, bidding, lambda case: engine.evaluate(case).to_json())
     yield growing("rows in the table of a paper", 480, estimate, lambda case: office.render(case, only=["hps"]))
+    target = target_named(office, "isian.hps.rincian")
+    yield growing("rows in an imported cost plan", 960, write_cost_plan, partial(read_cost_plan, target))
     with TemporaryDirectory() as folder:
         ruled = partial(long_sop, Path(folder))
         yield growing("decisions of an SOP", 800, ruled, lambda engine: engine.evaluate(DECIDED).to_json())
@@ -55,6 +61,29 @@ def estimate(size: int) -> Mapping[str, Any]:
         for number in range(size)
     ]
     return case
+
+
+def write_cost_plan(size: int) -> str:
+    """A summary above its sections, each with an unused row of a price list."""
+    headings = "No;Uraian;Volume;Satuan;Harga Satuan;Jumlah"
+    summary, details, total = [], [], 0
+    for section in range(1, size // 10 + 1):
+        prices = [1000 * (section + number) for number in range(7)]
+        amount = 2 * sum(prices)
+        details.append(f";BAGIAN {section};;;;")
+        details += [f"{number};Butir {number};2;m2;{price};{2 * price}" for number, price in enumerate(prices, 1)]
+        details += ["8;Tidak dipakai;;Ls;5000000;0", f";Jumlah;;;;{amount}"]
+        summary.append(f"{section};Bagian {section};1;paket;{amount};{amount}")
+        total += amount
+    return "\n".join((headings, *summary, f";Jumlah;;;;{total}", headings, *details))
+
+
+def read_cost_plan(target: Target, text: str) -> None:
+    account = Account()
+    tables = Headings(None, target).find_tables(load_source(text), account)
+    read_rows(target, tables[:1], account)
+    assert account.total is not None
+    assert not account.gap
 
 
 def long_sop(home: Path, size: int) -> Engine:

@@ -20,6 +20,7 @@ from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 
 __all__ = [
+    "check_closing",
     "check_discounts",
     "check_left_out",
     "check_overhead",
@@ -120,6 +121,17 @@ def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *
         is_checked = roles.keys() >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}
         yield "Tabel tidak menyebut jumlah seluruhnya" + (
             "." if is_checked else ", jadi tidak ada yang dapat dicocokkan."
+        )
+
+
+def check_closing(sums: Sums, stated: Sequence[Stated]) -> Iterator[str]:
+    """Tax closes a table, so items below the last tax may be another one, such as the details of a summary."""
+    last_tax = max((row.line for row in stated if row.is_tax), default=0)
+    below = [item for item in sums.items if item.record.line > last_tax]
+    if last_tax and sums.agrees and not sums.whole and 0 < len(below) < len(sums.items):
+        yield (
+            f"Butir mulai baris {below[0].record.line} berada di bawah baris pajak, dan tidak ada jumlah untuk "
+            "semuanya; periksa apakah itu tabel lain yang membuat biaya terhitung dua kali."
         )
 
 

@@ -60,15 +60,18 @@ class Outline:
         return is_larger and not self.is_measured and _has_amount(amounts, detail.total)
 
     def sums_up(self, detail: Outline) -> bool:
-        """Return whether these lump sums stand for the sections of another table, even if some are out of date."""
-        if self.is_measured or not self.items or not detail.items:
+        """Return whether these rows stand for the sections of another table, even if some are out of date."""
+        is_shorter = len(self.items) < len(detail.items) or (detail.is_measured and not self.is_measured)
+        if not (is_shorter and self.items):
             return False
-        amounts = detail.subtotals | {round(detail.total)}
-        found = sum(
-            _has_amount(amounts, item.amount) or normalize_heading(item.label) in detail.titles for item in self.items
-        )
-        is_shorter = detail.is_measured or len(self.items) < len(detail.items)
-        return is_shorter and (2 * found > len(self.items) or (found > 0 and self.has_total_of(detail)))
+        amounts, is_equal = detail.subtotals | {round(detail.total)}, self.has_total_of(detail)
+        # A summary may count houses or wells. Other measured items equal a subtotal by chance.
+        trusts_amounts = is_equal or not self.is_measured
+        found = 0
+        for item in self.items:
+            if normalize_heading(item.label) in detail.titles or (trusts_amounts and _has_amount(amounts, item.amount)):
+                found += 1
+        return 2 * found > len(self.items) or (found > 0 and is_equal and not self.is_measured)
 
     def repeats(self, other: Outline) -> bool:
         """Return whether most of these items are named in another table too."""

@@ -17,6 +17,7 @@ from pbj_rules.documents.tables.reader import HIDDEN_ROWS, Record, Table
 from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
 from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.office.importing.bill_checks import (
+    check_closing,
     check_discounts,
     check_left_out,
     check_overhead,
@@ -171,6 +172,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
         *skips.notes,
         *_check_columns(table, figures, products, product, sums),
         *check_rows(sums, places, taxed=rows.taxed, agrees=agrees),
+        *check_closing(sums, rows.stated),
         *check_left_out(left_out, hidden, places),
         *check_total(table, sums, stated, total, is_alone=not one_of_several),
         *(check_overhead(sums) if takes_discount else ()),

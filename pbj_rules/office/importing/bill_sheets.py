@@ -72,6 +72,9 @@ class _Candidate:
         """Return whether its items give a total, with or without the rows that have no amount."""
         return total is not None and any(net and adds_up(total, net) for net in self.bill.sums)
 
+    def may_sum_up(self, detail: _Candidate) -> bool:
+        return not self.outline.is_measured or self.outline.sums_up(detail.outline)
+
     def offer_total(self) -> FileTotal | None:
         """Return its total for the judging of other tables, which do not take its discount."""
         return self.bill.stated and self.bill.stated._replace(discount=0)
@@ -139,7 +142,7 @@ def _find_outer_total(
     others = [other for other in totalled if other is not candidate]
     # A schedule repeats the summary, with more columns and no tax.
     others.sort(key=lambda other: (other.bill.tax is None, len(other.table.unused)))
-    summaries = [other for other in others if not other.outline.is_measured]
+    summaries = [other for other in others if other.may_sum_up(candidate)]
     agreeing = [other for other in summaries if candidate.gives(other.offer_total())]
     holding = [other for other in summaries if other.outline.holds(candidate.outline) and other not in agreeing]
     closing = [other for other in others if _closes_sheet(other, candidate, candidates)]
@@ -179,7 +182,7 @@ def _rank(candidate: _Candidate, candidates: Sequence[_Candidate], analyses: Col
 
 def _is_confirmed(candidate: _Candidate, others: Sequence[_Candidate]) -> bool:
     """Return whether a summary states the very total that a table's items give."""
-    summaries = [other for other in others if not other.outline.is_measured and other.table.total is None]
+    summaries = [other for other in others if other.may_sum_up(candidate) and other.table.total is None]
     return any(candidate.gives(summary.offer_total()) for summary in summaries)
 
 

@@ -68,6 +68,13 @@ LAYOUTS = {
     "summary without tax": {"RAB": [HEADINGS, *SUMMARY, total("Jumlah", NET), *DETAILS]},
     "summary of one row": {"RAB": [HEADINGS, item(1, "Pagar kantor", "paket", 1, NET), *close(NET), *DETAILS]},
     "summary a page above": {"RAB": [*SHORT_RECAP, *NOTES, *DETAILS]},
+    "summary that counts units": {
+        "RAB": [HEADINGS, SUMMARY[0], item("II", "Pekerjaan Pagar", "sisi", 2, 8_025_000), *close(NET), *DETAILS]
+    },
+    "summary with a switched-off row": {
+        "RAB": [*RECAP[:4], Hidden(item("III", "Pekerjaan Atap", "paket", 1, 0)), *close(NET), *DETAILS, *SWITCHED_OFF]
+    },
+    "summary without a total": {"RAB": [HEADINGS, *SUMMARY, *DETAILS, *close(NET)]},
     "summary below": {"RAB": [*DETAILS, *RECAP]},
     "short summary below": {"RAB": [*DETAILS, *SHORT_RECAP]},
     "details on two pages": {"RAB": [*RECAP, HEADINGS, *ITEMS[:4], ["RENCANA ANGGARAN BIAYA"], HEADINGS, *ITEMS[4:]]},
@@ -152,6 +159,22 @@ def test_a_section_of_lump_sums_is_no_summary():
     first = [["I", "Persiapan"], item(1, "Papan nama", "Ls", 1, 4_000_000), item(2, "Direksi keet", "Ls", 1, 700_000)]
     rows, _ = propose({"RAB": [HEADINGS, *first, total("Jumlah", 4_700_000), *DETAILS]})
     assert add_up(rows) == NET + 4_700_000
+
+
+def test_an_outdated_summary_that_counts_units_is_not_added_to_its_details():
+    summary = [HEADINGS, SUMMARY[0], item("II", "Pekerjaan Pagar", "sisi", 2, 7_000_000), *close(18_000_000)]
+    rows, account = propose({"RAB": [*summary, *DETAILS]})
+    assert (add_up(rows), rupiah(18_000_000) in account.gap) == (NET, True)
+
+
+def test_items_below_the_last_tax_are_questioned():
+    unlike = [HEADINGS, item(1, "Bahan", "Ls", 1, 9_000_000), item(2, "Upah", "Ls", 1, 8_000_000), *close(17_000_000)]
+    assert any("di bawah baris pajak" in note for note in propose({"RAB": [*unlike, *DETAILS]})[1].notes)
+
+
+def test_two_sites_with_the_same_items_both_come():
+    site = [*DETAILS, *close(NET)]
+    assert add_up(propose({"RAB": [*site, *site]})[0]) == 2 * NET
 
 
 def test_a_row_without_an_amount_stays_if_the_total_counts_it():
