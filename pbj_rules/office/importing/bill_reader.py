@@ -123,7 +123,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
     product = find_product(products, roles)
     if product:
         table = _add_helpers(table, product)
-        account.unused = [one for one in account.unused if one in table.unused]
+        account.unused = [heading for heading in account.unused if heading in table.unused]
     places = {field.role: field.place for field in table.fields if field and field.role}
     rows = _read_rows(table, numbers, products, product, skips)
 
@@ -137,22 +137,11 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
     if switched_off:
         skips.notes = [note for note in skips.notes if note != HIDDEN_ROWS]
 
-    items = {item.record.line: item for item in sorted((*sums.items, *left_out), key=lambda item: item.record.line)}
-    texts, used = join_descriptions(_list_labels(table, items, rows, skips.by_line))
-    # The heading of a section may carry a volume, such as `1 unit`.
-    priceless = (line for line in left_out if places.get(Role.PRICE) not in line.record.values)
-    reasons = skips.by_line | {line.record.line: SECTION for line in priceless if is_section_number(line.number)}
-    sections = (
-        find_sections(table, numbers, items.keys() - reasons, reasons, used, switched_off) if is_described else {}
-    )
+    records, sections = _describe_items(table, rows, sums.items, left_out, switched_off, skips)
     for line, reason in sorted(skips.by_line.items()):
-        account.skip(line, "digabungkan ke uraian butirnya" if line in used else reason, table.sheet.name)
-    records = []
-    for line, item in items.items():
-        described = {places[Role.DESCRIPTION]: texts[line]} if texts.get(line) else {}
-        records.append(evolve(item.record, values=rows.stored[line][0] | described))
+        account.skip(line, reason, table.sheet.name)
 
-    counted = {one.line for one in rows.stated}
+    counted = {row.line for row in rows.stated}
     others = [row for line, row in rows.skipped.items() if line not in counted]
     remarks = [" ".join(filter(None, map(cell_text, row.cells))) for row in others]
     total = _sum_stored(sums.items, rows)
@@ -164,9 +153,9 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
     elif stated and adds_up(stated, total) and not (tax or tax_doubts):
         tax, tax_doubts = stated.ppn, stated.doubts
 
-    first_tax = min((one.line for one in rows.stated if one.is_tax and one.line), default=inf)
-    taken_cuts = [one for one in rows.cuts if takes_discount and one.line < first_tax and not rows.taxed]
-    account.discounts |= {(table.sheet.name, one.line): one.amount for one in taken_cuts}
+    first_tax = min((row.line for row in rows.stated if row.is_tax and row.line), default=inf)
+    taken_cuts = [cut for cut in rows.cuts if takes_discount and cut.line < first_tax and not rows.taxed]
+    account.discounts |= {(table.sheet.name, cut.line): cut.amount for cut in taken_cuts}
     agrees = sums.agrees or (stated is not None and adds_up(stated, total))
     notes = [
         *skips.notes,
@@ -181,7 +170,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
         *check_scale(table, sums, remarks),
     ]
     heading = table.header.rows[0].cells if table.header.rows else None
-    first = min(items, default=0)
+    first = min((record.line for record in records), default=0)
     tables = 1 + sum(row.cells == heading for line, row in rows.skipped.items() if line > first)
     repeats = tables > 1 and len(sums.items) < tables * _ANALYSIS_ROWS and not (stated and adds_up(stated, total))
     if repeats:
@@ -198,28 +187,50 @@ def _read_rows(
     table: Table, numbers: Mapping[int, str], products: Sequence[Product], product: Product | None, skips: _Skips
 ) -> _Rows:
     places = {field.role: field.place for field in table.fields if field and field.role}
-    records = (_excuse_lost_amount(_merge_helpers(one, table), places, skips) for one in table.records(skips))
+    records = (_excuse_lost_amount(_merge_helpers(row, table), places, skips) for row in table.records(skips))
     lines = [Line.from_record(_complete_lump_sum(record, table), places, numbers[record.line]) for record in records]
     skipped = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
-    stated = [one for row in skipped.values() if row.line > table.line and (one := _read_stated(table, row))]
-    untaxed = [one for one in stated if not one.amount]
-    stated = [one for one in stated if one.amount]
+    closing = list(filter(None, (_read_stated(table, row) for row in skipped.values() if row.line > table.line)))
+    untaxed = [row for row in closing if not row.amount]
+    stated = [row for row in closing if row.amount]
     lines, cuts, reduced = find_discounts(table, lines, stated)
     stated = sorted((*stated, *reduced))
-    skips.by_line |= {one.line: "diskon" for one in cuts} | {one.line: TOTAL for one in reduced}
+    skips.by_line |= {cut.line: "diskon" for cut in cuts} | {row.line: TOTAL for row in reduced}
     taxed = product is not None and product.tax is not None
     stored = {line.record.line: _store(line, places, taxed=taxed) for line in lines}
     if taxed:  # the totals may be with or without the tax
         net = sum(stored[line.record.line][1] - line.amount for line in lines if not line.bare)
         stated.insert(0, Stated(0, net, is_tax=True))
         skips.note("Jumlah harga diambil tanpa pajak yang ditambahkan oleh kolom pajak.")
-    elif product and (gross := next((one for one in products if _adds_tax(one, product)), None)):
+    elif product and (gross := next((other for other in products if _adds_tax(other, product)), None)):
         gross_cells = (
             cell for row in table.sheet.rows() if row.line in stored for cell in row.cells[gross.amount :][:1]
         )
         added = sum(map(read_number, gross_cells)) - float(sum(line.amount for line in lines))
         stated.insert(0, Stated(0, round(added), is_tax=True))
     return _Rows(lines, stored, stated, untaxed, cuts, numbers, skipped, taxed)
+
+
+def _describe_items(
+    table: Table, rows: _Rows, taken: Sequence[Line], left_out: Sequence[Line], switched_off: set[int], skips: _Skips
+) -> tuple[list[Record], dict[int, tuple[str, ...]]]:
+    """Return the rows as they are stored, with their whole descriptions, and the titles above each by line."""
+    places = {field.role: field.place for field in table.fields if field and field.role}
+    items = {item.record.line: item for item in sorted((*taken, *left_out), key=lambda item: item.record.line)}
+    texts, used = join_descriptions(_list_labels(table, items, rows, skips.by_line))
+    records = []
+    for line, item in items.items():
+        described = {places[Role.DESCRIPTION]: texts[line]} if texts.get(line) else {}
+        records.append(evolve(item.record, values=rows.stored[line][0] | described))
+    if Role.DESCRIPTION not in places:
+        return records, {}
+    reasons = dict(skips.by_line)
+    for item in left_out:  # the heading of a section may carry a volume, such as `1 unit`
+        if is_section_number(item.number) and places.get(Role.PRICE) not in item.record.values:
+            reasons[item.record.line] = SECTION
+    sections = find_sections(table, rows.numbers, items.keys() - reasons, reasons, used, switched_off)
+    skips.by_line |= dict.fromkeys(used, "digabungkan ke uraian butirnya")
+    return records, sections
 
 
 def _sum_stored(lines: Sequence[Line], rows: _Rows) -> Money:

@@ -151,9 +151,8 @@ def _find_outer_total(
         agreeing = [other for other in agreeing if other in outdated]  # two summaries prove nothing of each other
     if candidate.gives(candidate.bill.stated) and candidate.bill.tax:
         agreeing = []
-    for other in (*holding, *closing, *agreeing, *(() if candidate.bill.stated else outdated)):
-        return other.offer_total()
-    return None
+    judges = [*holding, *closing, *agreeing, *(() if candidate.bill.stated else outdated)]
+    return judges[0].offer_total() if judges else None
 
 
 def _closes_sheet(last: _Candidate, part: _Candidate, candidates: Sequence[_Candidate]) -> bool:
@@ -170,8 +169,9 @@ def _rank(candidate: _Candidate, candidates: Sequence[_Candidate], analyses: Col
     others = [other for other in candidates if other is not candidate and other.name not in analyses]
     outline, total = candidate.outline, candidate.bill.total
     details = [other for other in others if _is_priced(other.table) and outline.holds(other.outline)]
-    # A summary of several tables is the only one that gives the file's total.
-    is_whole = len(details) > 1 and candidate.gives(candidate.bill.stated)
+    # Where no one table details most of a summary, only the summary gives the file's total.
+    is_spread = len(details) > 1 or any(2 * detail.bill.total < total for detail in details)
+    is_whole = is_spread and candidate.gives(candidate.bill.stated)
     is_bill = total > 0 and (is_whole or _is_priced(candidate.table)) and candidate.name not in analyses
     is_copy = not is_whole and any(_is_copy(candidate, other) for other in others)
     is_largest = all(candidate.claim >= other.claim for other in others if not _is_copy(other, candidate))

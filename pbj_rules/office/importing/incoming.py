@@ -176,7 +176,7 @@ def read_rows(
             continue
         if row.values.get("penawaran.harga") == 0:
             account.note("Harga 0 dibaca sebagai tidak menawar.")
-        faults = tuple(Fault(row.line, table.get_heading(one.path), one, row.sheet) for one in row.problems)
+        faults = tuple(Fault(row.line, table.get_heading(wrong.path), wrong, row.sheet) for wrong in row.problems)
         value = written_value(with_values({}, values))
         start = str(row.values.get(START, ""))
         days = filter(None, map(row.values.get, RECORDED))

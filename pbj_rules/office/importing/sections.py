@@ -52,8 +52,10 @@ def find_sections(
     for row in table.sheet.rows():
         kind = _ITEM if row.line in items else reasons.get(row.line, REPEATED_HEADINGS)
         entries.append(_read_entry(row.line, row.cells[:width], described, kind, numbers.get(row.line, "")))
-    shown = [entry for entry in entries if entry.line not in switched_off]
-    return (_list_titles(entries, used) if switched_off else {}) | _list_titles(shown, used)
+    sections = _list_titles([entry for entry in entries if entry.kind == _ITEM or entry.line not in switched_off], used)
+    if switched_off:
+        sections |= {line: titles for line, titles in _list_titles(entries, used).items() if line in switched_off}
+    return sections
 
 
 def _list_titles(entries: Sequence[_Entry], used: Collection[int]) -> dict[int, tuple[str, ...]]:

@@ -207,52 +207,52 @@ def _compare(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Sta
     tax: Money = 0
     end = 0
     section: Money = 0  # the sum of the last section that has a total, unless it is the first
-    for one in sorted(stated):
-        if one.is_tax:
-            tax = one.amount
+    for row in sorted(stated):
+        if row.is_tax:
+            tax = row.amount
             # A total below its items can only hold the taxes above it.
-            above = list_taxes(other for other in stated if other.line <= one.line)
+            above = list_taxes(other for other in stated if other.line <= row.line)
             continue
-        start, end = end, bisect_left(lines, one.line)
+        start, end = end, bisect_left(lines, row.line)
         section = sums[end] - sums[start] if start < end and start else section
-        ahead = bisect_left(sums, sums[end] + one.amount - len(lines), lo=end, hi=len(lines))
-        rounds = "bulat" in one.label.lower()
+        ahead = bisect_left(sums, sums[end] + row.amount - len(lines), lo=end, hi=len(lines))
+        rounds = "bulat" in row.label.lower()
         slack = len(lines) + 1
-        less = [0, *accumulate(cut.amount for cut in reversed(cuts) if cut.line < one.line)]
+        less = [0, *accumulate(cut.amount for cut in reversed(cuts) if cut.line < row.line)]
         grand = [sums[-1] - less[-1] + added for added in taxes]
-        if any(abs(Decimal(one.amount - total)) <= slack for total in grand):
-            whole = whole or one
-        elif parts := max(_count_parts(one.amount + cut, sums, end) for cut in less):
+        if any(abs(Decimal(row.amount - total)) <= slack for total in grand):
+            whole = whole or row
+        elif parts := max(_count_parts(row.amount + cut, sums, end) for cut in less):
             spans.append((end - parts, end))
-        elif abs(Decimal(sums[ahead] - sums[end] - one.amount)) <= slack:
+        elif abs(Decimal(sums[ahead] - sums[end] - row.amount)) <= slack:
             spans.append((end, ahead))
-        elif (rounds or not one.amount % _ROUNDING) and any(
-            is_near(one.amount, exact, 0) or (rounds and is_rounded(one.amount, exact))
+        elif (rounds or not row.amount % _ROUNDING) and any(
+            is_near(row.amount, exact, 0) or (rounds and is_rounded(row.amount, exact))
             for exact in (sums[-1] - less[-1] + added for added in (above if end else taxes))
         ):
-            whole = whole or one
+            whole = whole or row
         elif not (
-            one.amount in known
-            or (last and abs(Decimal(one.amount - last - tax)) <= slack)
-            or (whole and rounds and _is_rounding_of(one.amount, last))
-            or (whole and includes_tax(one.label) and not tax)
-            or (whole and abs(Decimal(one.amount + tax - sums[-1])) <= slack)
+            row.amount in known
+            or (last and abs(Decimal(row.amount - last - tax)) <= slack)
+            or (whole and rounds and _is_rounding_of(row.amount, last))
+            or (whole and includes_tax(row.label) and not tax)
+            or (whole and abs(Decimal(row.amount + tax - sums[-1])) <= slack)
         ):
             bases = [((sums[end] or sums[-1]) - less[-1], added) for added in above]
             bases += [(sums[end] - sums[start], 0)] * (start < end)
-            base = min(bases, key=lambda parts: abs(Decimal(sum(parts) - one.amount)))
-            strays.append((one, *base))
+            base = min(bases, key=lambda parts: abs(Decimal(sum(parts) - row.amount)))
+            strays.append((row, *base))
             # A total beside the items is a section's if it is nearer to that section's sum than to theirs.
-            is_nearer = not section or abs(Decimal(sum(base) - one.amount)) <= abs(Decimal(section - one.amount))
+            is_nearer = not section or abs(Decimal(sum(base) - row.amount)) <= abs(Decimal(section - row.amount))
             if end in (0, len(lines)) and base[0] == sums[-1] - less[-1] and (is_nearer if end else not is_sectioned):
-                missed = missed or one
-        known.add(last := one.amount)
+                missed = missed or row
+        known.add(last := row.amount)
     if whole:
-        strays = [one for one in strays if not lines or not lines[0] < one[0].line < lines[-1]]
+        strays = [stray for stray in strays if not lines or not lines[0] < stray[0].line < lines[-1]]
     elif not strays and len(spans) < 2:
-        totals = sorted(one for one in stated if not one.is_tax)
-        closing = [one for one in totals if one.line > max(lines, default=0)]
-        strays = [(one, sums[-1], 0) for one in closing[:1] or totals[-1:]]
+        totals = sorted(row for row in stated if not row.is_tax)
+        closing = [row for row in totals if row.line > max(lines, default=0)]
+        strays = [(row, sums[-1], 0) for row in closing[:1] or totals[-1:]]
         missed = closing[0] if closing and not is_sectioned else None
     if strays:
         stray, net, tax = strays[0]

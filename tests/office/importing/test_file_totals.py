@@ -172,6 +172,18 @@ def test_items_below_the_last_tax_are_questioned():
     assert any("di bawah baris pajak" in note for note in propose({"RAB": [*unlike, *DETAILS]})[1].notes)
 
 
+def test_a_bill_of_lump_sums_is_not_replaced_by_the_details_of_one_row():
+    rows, account = propose({"Tanah": [HEADINGS, *ITEMS[:4]], "RAB": RECAP})
+    assert (len(rows), add_up(rows), account.gap) == (2, NET, "")
+
+
+def test_a_section_of_hidden_rows_does_not_stand_over_the_next():
+    rows, _ = propose(
+        {"RAB": [HEADINGS, [None, "ATAP"], *UNUSED, [None, "TANAH"], *EARTH[1:], *FENCE[1:], *close(NET)]}
+    )
+    assert {row["bagian"] for row in rows} == {"TANAH"}
+
+
 def test_two_sites_with_the_same_items_both_come():
     site = [*DETAILS, *close(NET)]
     assert add_up(propose({"RAB": [*site, *site]})[0]) == 2 * NET
