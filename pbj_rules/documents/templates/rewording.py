@@ -17,7 +17,7 @@ from pbj_rules.documents.templates.locked_words import LockedWords
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _REPEATED: Final = "kata-kata itu ada lebih dari sekali; sebut yang keberapa dengan `ke`"
 _VALUE: Final = "bagian ini sebuah nilai atau satuannya; nilai diubah pada isian naskah atau di profil kantor"
-_QUOTATION: Final = "bagian ini kutipan; kutipan diubah di halaman Peraturan atau pada templat kantor"
+_QUOTATION: Final = "bagian ini kutipan; kutipan tidak diubah dalam konsep, hanya pada templat yang memuatnya"
 _LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
 _CONTEXT: Final = 8  # words and spaces that a change quotes on either side
 _PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
