@@ -30,7 +30,7 @@ def issue_shown(clerk):
 
 @pytest.mark.lama
 def test_a_sanctioned_winner_gives_way_to_the_reserve(desk, page, tmp_path):
-    package, clerk = StoredPackage.begin(desk, tender()), StageClerk(page, {}, {})
+    package, clerk = StoredPackage.begin(desk, tender()), StageClerk(page, {"penyedia[2].pkp": "ya"}, {})
     names = [paper.id for paper in package.now.papers]
     first = package.issue(*names[: names.index("sppbj") + 1])
     package.fill(sanction(1, "2026-10-02") | {"isian.kontrak.tanggal": "2026-10-08"})

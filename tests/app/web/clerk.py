@@ -7,6 +7,10 @@ from playwright.sync_api import expect
 
 from tests.app.web.places import KIND
 
+_ASKED = """#utama :is(
+    select:invalid, input[name=nilai][value='']:not([placeholder^='Bila dikosongkan'], [placeholder='Isi bila berubah'])
+)"""
+
 
 class Clerk:
     """Fills in only what the page asks for, and fails on a question that the test did not foresee.
@@ -44,6 +48,8 @@ class Clerk:
         self.page.goto(self.package_url)
         while self.page.locator('form[action$="/jawaban"]').count():
             self.answer_question()
+            if "/tahap" in self.page.url:  # a sitting's questions lead to its form
+                self.page.goto(self.package_url)
 
     def answer_question(self):
         form, question = self.page.locator('form[action$="/jawaban"]'), self.page.locator("#pertanyaan").inner_text()
@@ -71,9 +77,16 @@ class Clerk:
         """Fill in the open paper's blanks. Numbers come from the register."""
         self.state_results()
         self.fill_blanks()
-        if self.page.locator(f'#utama [name="tempat"][value="{KIND}"]').count():
-            self.choose_kind()
+        while self.page.locator(_ASKED).count():
+            self.answer_beside_paper()
             self.fill_blanks()
+
+    def answer_beside_paper(self):
+        """Answer what the side column asks outright, and leave its optional fields alone."""
+        for field in self.page.locator(_ASKED).element_handles():
+            place = field.evaluate("field => field.parentElement.querySelector('[name=tempat]').value")
+            self.enter(field, place, self._find_value(place))
+        self.follow(self.page.locator("#utama").get_by_role("button", name="Simpan"))
 
     def choose_kind(self):
         form = self.page.locator("#utama")
@@ -119,7 +132,7 @@ class Clerk:
         if value is True:
             field.check()
         elif field.evaluate("field => field.tagName") == "SELECT":
-            options = field.evaluate("field => [...field.options].flatMap(one => [one.value, one.label])")
+            options = field.evaluate("field => [...field.options].flatMap(option => [option.value, option.label])")
             assert value in options, f"{name} has no option {value!r}"
             field.select_option(value)
         else:

@@ -23,6 +23,14 @@ TENDER_VALUES = {
     "penyedia[2].alamat": "Jalan Damar 5, Sukarimba",
     "penyedia[3].alamat": "Jalan Ulin 7, Sukarimba",
 }
+# Asked instead of guessed. A package may need three such answers; these are counted apart from the other values.
+ASKED_OUTRIGHT = ["penyedia[1].pkp", "isian.bast.tanggal"]
+
+
+def check_entered(clerk, most):
+    assert [name for name in clerk.entered if name in ASKED_OUTRIGHT] == ASKED_OUTRIGHT
+    others = [name for name in clerk.entered if name not in ASKED_OUTRIGHT]
+    assert len(others) <= most, others
 
 
 class TenderClerk(StageClerk):
@@ -46,7 +54,7 @@ def test_a_tender_reaches_its_last_paper(page):  # noqa: F811
     while "ba-pembayaran" not in clerk.issued:
         assert clerk.take_step()
     assert clerk.checks == 10
-    assert len(clerk.entered) <= 81
+    check_entered(clerk, 81)
     clerk.values |= {"*.ada": "ya", "*": "Contoh"}
     clerk.work()
     assert "Tidak ada naskah yang menunggu terbit" in page.inner_text("main")
@@ -61,4 +69,4 @@ def test_an_order_reaches_payment(page):  # noqa: F811
     clerk.work()
     assert clerk.issued[-1] == "ba-pembayaran"
     assert (clerk.refusals, clerk.checks) == ([], 3)
-    assert len(clerk.entered) <= 44
+    check_entered(clerk, 44)

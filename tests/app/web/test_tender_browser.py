@@ -87,6 +87,7 @@ VALUES = {
     "*.rekening.nomor": "1410002027",
     "*.permohonan_nomor": "115/ARUNA/2027",
     "*.permohonan_tanggal": "3/5/2027",
+    "isian.bast.tanggal": "5/5/2027",
     "*.mutu": "Baik",
     "*.sesuai": "ya",
     "*.tagihan": "121/ARUNA/2027 tanggal 4 Juni 2027",

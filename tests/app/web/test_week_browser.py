@@ -9,6 +9,7 @@ from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.clock import NOW
 from tests.app.web.pages import list_places
+from tests.app.web.places import find_value
 from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
 from tests.app.web.test_tender_browser import PASTE
 from tests.app.web.workflow.test_purchases import STATIONERY
@@ -56,6 +57,22 @@ class WatchfulClerk(Clerk):
         field.press("Enter")
         self.page.wait_for_function("field => !field.isConnected", arg=field)
         self.page.reload()
+
+    def fill_paper(self):
+        super().fill_paper()
+        if (link := self.page.get_by_role("link", name="Periksa salinannya")).count():
+            self.check_copy(link)
+            super().fill_paper()
+
+    def check_copy(self, link):
+        """Change the copied values that differ for this purchase, save the rest, and come back."""
+        page, url = self.page, self.page.url
+        self.follow(link)
+        for place in page.locator('[name="disalin"]').input_value().split():
+            if text := find_value(self.values, place):
+                self.enter(page.locator(f'[name="{place}"]'), place, text)
+        self.follow(page.get_by_role("button", name="Simpan", exact=True))
+        page.goto(url)
 
     def issue_paper(self):
         items = self.page.locator("[data-usulan]:visible").all()
@@ -120,13 +137,10 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     assert next(one["nomor"] for one in state["naskah"] if one["id"] == SET[0]) in receipt
 
     start = NOW.date() + timedelta(40)
-    copier = hire({"penyedia[1].nama": "Warung Sedap", KIND: "makanan dari restoran atau warung"})
-    page.goto(clerk.package_url)
-    copier.follow(page.get_by_role("link", name="Paket baru seperti ini"))
-    for label, text in {"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Tanggal mulai": start.isoformat()}.items():
-        page.get_by_label(label).first.fill(text)
-    copier.follow(page.get_by_role("button", name="Mulai"))
-    copier.package_url = page.url.partition("?")[0]
+    handover = {"isian.bast-pembelian.tanggal": (start + timedelta(2)).isoformat()}
+    copier = hire({"penyedia[1].nama": "Warung Sedap", KIND: "makanan dari restoran atau warung", **handover})
+    snacks = {"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Tanggal mulai": start.isoformat()}
+    copier.begin(snacks | {"Seperti paket terdahulu": clerk.package_url.rpartition("/")[2]})
     copier.answer_questions()
     copier.open(SET[0])
     copier.paste(SNACKS, "Air mineral")

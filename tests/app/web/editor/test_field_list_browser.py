@@ -34,7 +34,9 @@ def test_instalments_are_no_dead_end(browser, tmp_path):  # noqa: F811
         with page.expect_navigation():
             page.keyboard.press("Enter")
         inspect(page, tmp_path / "formulir")
-        page.goto(page.get_by_role("link", name="Lihat naskahnya").get_attribute("href"))
+        page.locator("#pilihan-naskah summary").click()
+        chosen = page.locator("#pilihan-naskah .naskah:has(:checked)")
+        page.goto(chosen.get_by_role("link", name="Buka").get_attribute("href"))
         expect(page.locator("#lembar")).to_contain_text("Galian")
 
         page.get_by_role("button", name="Tambah satu lagi").click()

@@ -27,7 +27,9 @@ def read_contract(desk):
 def test_the_issued_contract_is_the_approved_one(browser, tmp_path):  # noqa: F811
     with serving(tmp_path) as address:
         desk = Desk.open(tmp_path / "kantor")
-        names = list(desk.begin(load_tender(), "Budi").produced)
+        case = load_tender()
+        del case["isian"]["belanja"]  # answered on the form, after the approval
+        names = list(desk.begin(case, "Budi").produced)
         appointment = desk.paper_sets.issue(2, "Budi", names[: names.index("kontrak")])[-1]
         staff, lawyer = (browser.new_page(base_url=address.partition("?")[0]) for _ in range(2))
         for name, role, page in (("sari", "hukum", lawyer), ("budi", "ppk", staff)):
