@@ -138,7 +138,8 @@ def test_a_winner_that_changed_among_drafts_is_asked_about(desk, before, after, 
     papers = desk.paper_sets.issue(1, WHO, [*names[: names.index("kontrak") + 1], "spmk", "adendum-kontrak"])
     notes = " ".join(paper.catatan or "" for paper in papers)
     assert {name for name in ("rekening", "rekening baru") if f"Pastikan {name} yang diketik" in notes} == asked
-    assert "masih milik" not in notes
+    is_respelled = "penyedia[1].nama" in before  # one letter may tell two firms apart
+    assert ("masih milik" in notes) == is_respelled
 
 
 @pytest.mark.lama

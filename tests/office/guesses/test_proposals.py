@@ -17,6 +17,7 @@ from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
+PRODUCTS = "isian.penilaian-katalog.produk"
 # A sample for each way to buy and to pay.
 IN_CI = (
     "katalog-lengkap-berjaminan",
@@ -76,6 +77,13 @@ def list_unseen(client, package, copied=()):
     return sorted(place for place in unseen if not is_exempted(strip_indexes(place)))
 
 
+def name_product(desk, package):
+    """The form asks about the supplier only once the catalogue's product has named it."""
+    if "penilaian-katalog" not in package.produced or value_at(package.stored.file, PRODUCTS):
+        return package
+    return desk.fill(package.id, WHO, {PRODUCTS: [{"nama": "Kursi", "penyedia": "CV Contoh", "harga": 900_000}]})
+
+
 def copy_package(desk, case):
     """Return a copy that has the answers and bidders of its original again, and the places that it brought along."""
     first = desk.begin(case, WHO)
@@ -94,13 +102,13 @@ def copy_package(desk, case):
 
 @pytest.mark.parametrize("sample", subset(FILLED, IN_CI))
 def test_no_weighty_proposal_of_a_sample_goes_unseen(desk, client, sample):
-    assert list_unseen(client, desk.begin(load_sample(sample), WHO)) == []
+    assert list_unseen(client, name_product(desk, desk.begin(load_sample(sample), WHO))) == []
 
 
 @pytest.mark.parametrize("sample", subset(FILLED, IN_CI))
 def test_nothing_of_a_sample_reaches_its_copy_unseen(desk, client, sample):
     package, copied = copy_package(desk, load_sample(sample))
-    assert list_unseen(client, package, copied) == []
+    assert list_unseen(client, name_product(desk, package), copied) == []
 
 
 def test_it_notices_a_copy_whose_values_count_as_typed(desk, client):
