@@ -77,13 +77,17 @@ def find_uncharged(
     table: Table, lines: Sequence[Line], unpriced: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]
 ) -> dict[int, Doubt]:
     """Return why to leave out rows, by line. The bill is tried only with and without its ``unpriced`` rows."""
+    hidden = {row.line for row in table.sheet.rows() if row.hidden}
     numbers = {line.record.line for line in unpriced}
+    last_total = max((row.line for row in stated), default=0)
+    if table.total is None and lines and lines[0].record.line < last_total:
+        # A total between the items is a subtotal, and says nothing of the visible rows below it.
+        numbers -= {line.record.line for line in unpriced if line.amount and line.record.line > last_total} - hidden
     if not numbers:
         return {}
     charged = [line for line in lines if line.record.line not in numbers]
     with_them, without = (_measure_gap(table, rows, stated, cuts) for rows in (lines, charged))
     if with_them is None and without is None:  # nothing judges, but nobody hides a row that is meant
-        hidden = {row.line for row in table.sheet.rows() if row.hidden}
         return dict.fromkeys(numbers & hidden, Doubt(f"disembunyikan, dan {_UNCHARGED}"))
     if with_them is None or (without is not None and without <= with_them):
         return dict.fromkeys(numbers, Doubt(_UNCHARGED) if without else _PROVED)

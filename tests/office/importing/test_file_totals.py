@@ -184,6 +184,13 @@ def test_a_section_of_hidden_rows_does_not_stand_over_the_next():
     assert {row["bagian"] for row in rows} == {"TANAH"}
 
 
+@pytest.mark.parametrize("row", [[1, "Tiang beton", "bh", 10, 500_000], [1, "Sewa pompa", "Ls", None, 5_000_000]])
+def test_a_subtotal_does_not_judge_the_visible_rows_below_it(row):
+    rows, account = propose({"RAB": [HEADINGS, *ITEMS[:4], FENCE[0], row]})
+    assert (add_up(rows), account.total) == (9_000_000, None)
+    assert any("periksa" in line for line in account.lines())
+
+
 def test_two_sites_with_the_same_items_both_come():
     site = [*DETAILS, *close(NET)]
     assert add_up(propose({"RAB": [*site, *site]})[0]) == 2 * NET
