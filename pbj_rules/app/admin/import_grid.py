@@ -16,6 +16,7 @@ from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.importing.bill_checks import compute_amount
+from pbj_rules.office.importing.bill_columns import map_places
 from pbj_rules.office.importing.incoming import AGENCY, Fault, Record
 from pbj_rules.office.importing.matching import Arrival, read_update
 from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target
@@ -127,7 +128,7 @@ class Grid:
     def _read_amount(self, record: Record) -> Decimal:
         if self.target.place == PACKAGES_PLACE:
             return Decimal(record.value.get("pagu") or 0)
-        places = {one.role: one.place for one in self.target.columns if one.role}
+        places = map_places(self.target.columns)
         values = {place: record.value[place] for place in places.values() if place in record.value}
         for role in (Role.PRICE, Role.AMOUNT):  # a file holds an amount with sen as text
             if values.get(places.get(role, "")):

@@ -22,6 +22,7 @@ __all__ = [
     "UNIT_NOTE",
     "UNUSED_CELLS",
     "classify_rows",
+    "fold_row",
     "is_figure",
     "is_ordinal",
     "is_section_number",
@@ -80,7 +81,7 @@ class _Classifier:
         self.roles = {field.role: at for at, field in self.fields.items() if field.role}
         self.numbers = {at for at, field in self.fields.items() if field.kind in NUMBER_KINDS}
         self.is_bill = Role.DESCRIPTION in self.roles and len(self.roles) > 1
-        self.heading_lines = [_fold(row) for row in header.rows]
+        self.heading_lines = [fold_row(row) for row in header.rows]
         self.heading_words = {text for line in self.heading_lines for text in line if text}
         self.width = max((row.width for row in header.rows), default=0)
         self.narrowest = 0
@@ -145,7 +146,7 @@ class _Classifier:
         known = {cell.lower() for cell in cells.values() if isinstance(cell, str)} & self.heading_words
         if not known:
             return False
-        if _fold(row) in self.heading_lines:
+        if fold_row(row) in self.heading_lines:
             self.other_table = 0
             return True
         if len(known) > max(1, len(cells) // 2) and not any(map(is_figure, cells.values())):
@@ -204,7 +205,8 @@ def _is_number(cell: Cell) -> bool:
     return not cell_text(cell).strip("0123456789.,")
 
 
-def _fold(row: Row) -> tuple[str, ...]:
+def fold_row(row: Row) -> tuple[str, ...]:
+    """Return the texts by which a row is recognised as repeating the headings."""
     return tuple(cell_text(cell).lower() for cell in row.cells)
 
 

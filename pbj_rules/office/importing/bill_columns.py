@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain, count, islice, repeat
 from typing import Final
 
@@ -22,6 +22,7 @@ __all__ = [
     "join_split_cells",
     "list_rivals",
     "locate_roles",
+    "map_places",
     "names_units",
 ]
 
@@ -33,6 +34,11 @@ _SIGNS: Final = frozenset("xX*\u00d7=@")
 def locate_roles(table: Table) -> dict[Role, int]:
     """The position of each column that has a role."""
     return {field.role: at for at, field in enumerate(table.fields) if field and field.role}
+
+
+def map_places(fields: Iterable[Field | None]) -> dict[Role, str]:
+    """Return the place of each field that has a role."""
+    return {field.role: field.place for field in fields if field and field.role}
 
 
 def fit_columns(table: Table, columns: Sequence[Field], layout: Layout) -> Table:

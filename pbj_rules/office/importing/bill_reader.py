@@ -34,6 +34,7 @@ from pbj_rules.office.importing.bill_columns import (
     join_split_cells,
     list_rivals,
     locate_roles,
+    map_places,
     names_units,
 )
 from pbj_rules.office.importing.descriptions import Label, join_descriptions
@@ -124,7 +125,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
     if product:
         table = _add_helpers(table, product)
         account.unused = [heading for heading in account.unused if heading in table.unused]
-    places = {field.role: field.place for field in table.fields if field and field.role}
+    places = map_places(table.fields)
     rows = _read_rows(table, numbers, products, product, skips)
 
     is_described = Role.DESCRIPTION in places
@@ -186,7 +187,7 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
 def _read_rows(
     table: Table, numbers: Mapping[int, str], products: Sequence[Product], product: Product | None, skips: _Skips
 ) -> _Rows:
-    places = {field.role: field.place for field in table.fields if field and field.role}
+    places = map_places(table.fields)
     records = (_excuse_lost_amount(_merge_helpers(row, table), places, skips) for row in table.records(skips))
     lines = [Line.from_record(_complete_lump_sum(record, table), places, numbers[record.line]) for record in records]
     skipped = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
@@ -215,7 +216,7 @@ def _describe_items(
     table: Table, rows: _Rows, taken: Sequence[Line], left_out: Sequence[Line], switched_off: set[int], skips: _Skips
 ) -> tuple[list[Record], dict[int, tuple[str, ...]]]:
     """Return the rows as they are stored, with their whole descriptions, and the titles above each by line."""
-    places = {field.role: field.place for field in table.fields if field and field.role}
+    places = map_places(table.fields)
     items = {item.record.line: item for item in sorted((*taken, *left_out), key=lambda item: item.record.line)}
     texts, used = join_descriptions(_list_labels(table, items, rows, skips.by_line))
     records = []
@@ -266,7 +267,7 @@ def read_as_items(table: Table, lines: Container[int]) -> list[Record]:
     table = join_split_cells(table)
     if product := find_product(Figures.from_table(table).find_products(), locate_roles(table)):
         table = _add_helpers(table, product)
-    places = {field.role: field.place for field in table.fields if field and field.role}
+    places = map_places(table.fields)
     items = []
     for row in (one for one in table.sheet.rows() if one.line in lines):
         record = _complete_lump_sum(_merge_helpers(table.converter.convert(row), table), table)

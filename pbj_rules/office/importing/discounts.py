@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Table
-from pbj_rules.office.importing.bill_columns import locate_roles
+from pbj_rules.office.importing.bill_columns import locate_roles, map_places
 from pbj_rules.office.importing.subtotals import Line, Stated, is_near
 from pbj_rules.values.money import Money
 
@@ -32,7 +32,7 @@ class Discounts(NamedTuple):
 
 
 def find_discounts(table: Table, lines: Sequence[Line], stated: Sequence[Stated]) -> Discounts:
-    places = {field.role: field.place for field in table.fields if field and field.role}
+    places = map_places(table.fields)
     loose = {one.record.line for one in lines if one.label and _is_loose(one, places)}
     cuts = {one.record.line: cut for one in lines if one.record.line in loose and (cut := _read_negative(table, one))}
     named = {one.record.line for one in lines if one.record.line in loose and _NAME.match(one.label)}

@@ -24,6 +24,7 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.bill_checks import compute_amount
+from pbj_rules.office.importing.bill_columns import map_places
 from pbj_rules.office.importing.bill_reader import read_as_items
 from pbj_rules.office.importing.bills import SECTION_PLACE, add_section, describe_sections, read_bills
 from pbj_rules.office.importing.exports import (
@@ -154,7 +155,7 @@ def read_rows(
     read = _apply_ticks(target, tables, _read_tables(target, tables, account), account, answers.ticks)
     Limits(rows=row_limit(target)).check_size(len(read), 0)
     if account.total and target.is_bill:
-        places = {column.role: column.place for column in target.columns if column.role}
+        places = map_places(target.columns)
         net = sum(compute_amount(row.values, places) for _, row in read if not row.problems)
         account.gap = describe_gap(account.total, net, [table.sheet.name for table in tables])
     tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}

@@ -13,7 +13,7 @@ from pbj_rules.documents.tables.cells import Row, Sheet, cell_text, name_part
 from pbj_rules.documents.tables.headings import Header, list_headers
 from pbj_rules.documents.tables.layout import Layout
 from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rows import is_figure, is_ordinal
+from pbj_rules.documents.tables.rows import fold_row, is_figure, is_ordinal
 from pbj_rules.office.importing.bill_outlines import Outline
 from pbj_rules.office.importing.bill_reader import Bill
 from pbj_rules.office.importing.file_totals import adds_up
@@ -32,7 +32,7 @@ def cut_at_headings(sheet: Sheet, layout: Layout) -> list[Sheet]:
     starts = [0]
     current: Header | None = None
     for header in list_headers(rows, layout):
-        if current and _fold(header.rows[0]) in map(_fold, current.rows):
+        if current and fold_row(header.rows[0]) in map(fold_row, current.rows):
             continue
         at = bisect_left(lines, header.rows[0].line)
         if current:
@@ -51,8 +51,8 @@ def cut_at_summary(table: Table, bill: Bill) -> list[Table]:
     if bill.stated and adds_up(bill.stated, bill.total):
         return [table]
     rows = list(table.sheet.rows())
-    first_line = _fold(table.header.rows[0]) if table.header.rows else None
-    repeated = [row.line for row in rows if row.line > table.line and _fold(row) == first_line]
+    first_line = fold_row(table.header.rows[0]) if table.header.rows else None
+    repeated = [row.line for row in rows if row.line > table.line and fold_row(row) == first_line]
     cut = _find_cut(bill, repeated)
     if cut is None:
         return [table]
@@ -83,10 +83,6 @@ def _find_cut(bill: Bill, repeated: Sequence[int]) -> int | None:
 
 def _make_part(sheet: Sheet, rows: Sequence[Row]) -> Sheet:
     return evolve(sheet, name=name_part(sheet.name, rows[0].line, rows[-1].line), rows=rows.__iter__)
-
-
-def _fold(row: Row) -> tuple[str, ...]:
-    return tuple(cell_text(cell).lower() for cell in row.cells)
 
 
 def _has_figures(row: Row) -> bool:
