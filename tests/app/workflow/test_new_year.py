@@ -168,6 +168,7 @@ def test_an_early_tender_may_be_signed_later_than_proposed_but_not_begun_in_dece
         tender.fill({"isian.kontrak.mulai": "2026-12-11"})
         assert EARLY in tender.list_findings()
         tender.fill({"isian.kontrak.tanggal": "2027-01-11", "isian.kontrak.mulai": None})
+        tender.fill({"isian.belanja.jenis": "barang biasa"})
         assert not tender.list_findings()
         assert not desk.issue(tender.id, WHO, "kontrak").catatan
 

@@ -92,6 +92,13 @@ def test_no_value_of_a_long_package_is_silently_replaced(office, sample):
             "Pengawas Pekerjaan",
         ),
         ("tahap-perjanjian-dipilih", "paket.bentuk_kontrak", "sppbj", "yang paling sederhana"),
+        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "bukan jaminan pelaksanaan"),
+        (
+            "pengadaan-lengkap-jalan",
+            "isian.kontrak.termin[2].persen",
+            "adendum-kontrak.1",
+            "tidak dirinci dalam adendum",
+        ),
     ],
 )
 def test_a_fallback_is_a_proposal(office, sample, place, paper, words):
