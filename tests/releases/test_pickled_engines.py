@@ -44,6 +44,7 @@ def pickle_with(release, folder):
     return pickle.loads(dumped.stdout)
 
 
+@pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")  # a pickle names the old modules
 @pytest.mark.parametrize(
     "release",
     [
