@@ -11,7 +11,7 @@ from attrs import evolve
 
 from benchmarks.measuring import ROOT, Must, costs
 
-RELEASE: Final = "0.6.0"
+RELEASE: Final[str] = "0.6.0"
 COMMIT: Final = "1069172"
 IN_RELEASE: Final = f" in {RELEASE}"  # ends the name of a candidate that runs on that release
 MOST_SLOWDOWN: Final = 1.1  # the target of a job that this release does not set out to speed up
