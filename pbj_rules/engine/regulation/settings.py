@@ -7,6 +7,7 @@ thus becomes an ordinary regulation, and nothing that reads one needs to know ab
 from __future__ import annotations
 
 import re
+from collections import ChainMap, UserDict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any, Final
@@ -51,6 +52,17 @@ class _Change:
             name = {key: holder.value[key] for _, key, _ in self.trail[:depth][-1:]}
             tree = Node({**name, self.trail[depth][0]: Node([tree], tree.line)}, holder.line)
         return tree
+
+
+class _OtherEntries(UserDict[Trail, Node]):
+    """The entries of every law, which ``read`` is asked for only when one of them is looked up."""
+
+    def __init__(self, read: Callable[[], dict[Trail, Node]]) -> None:
+        self._read = read
+
+    @property
+    def data(self) -> dict[Trail, Node]:  # type: ignore[override]
+        return self._read()
 
 
 class Settings:
@@ -124,13 +136,16 @@ class Settings:
 
     def _declare(self, overlay: Overlay, amendments: Sequence[tuple[AmendingAct, Files]]) -> list[AmendedEntries]:
         """Overlay the new names of amendments, and return those amendments that are in force."""
-        known = self._others | _index_overlay(overlay) if amendments else {}
+        if not amendments:
+            return []
+        # Most amendments name only what this law has, and then the other laws are never read.
+        known = ChainMap(_index_overlay(overlay), _OtherEntries(lambda: self._others))
         due = []
         for act, files in sorted(amendments, key=lambda amendment: amendment[0].sejak):
             entries = AmendedEntries(act, files, known).move_durations()
             names = entries.build_files(declaring=True)
             overlay.lay_files(names.parts, names.tables)
-            known = dict(list_entries(files.merge())) | known
+            known = ChainMap(*known.maps, dict(list_entries(files.merge())))
             self.acts.append(evolve(act, baris=entries.list_rows()))
             self.starts.add(act.sejak)
             if act.sejak <= self._day:

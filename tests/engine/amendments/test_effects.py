@@ -1,6 +1,7 @@
 """A change of papers or steps does what its words suggest, or `pbj check` warns of it."""
 
 import re
+from datetime import date
 
 import pytest
 import yaml
@@ -10,7 +11,8 @@ from pbj_rules.audit.proofs.rule_effects import find_rule_effects
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.library import shipped_regulations
-from pbj_rules.runtime.resources import holds_whole_regulation, samples_directory
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.runtime.resources import holds_whole_regulation, rules_directory, samples_directory
 from tests.yaml_files import load_yaml
 
 pytestmark = pytest.mark.slow
@@ -153,3 +155,14 @@ def test_a_step_after_any_row_follows_it_or_is_warned_about(tmp_path, sops):
     assert len(followed) > len(tables) * 3
     assert missed - warned == set()
     assert len(warned) < len(followed) / 2
+
+
+@pytest.mark.parametrize(("name", "reads_others"), [("kuorum_penawaran", False), ("ambang_baru", True)])
+def test_other_laws_are_read_only_for_a_name_that_this_one_lacks(name, reads_others, tmp_path, monkeypatch):
+    reads = []
+    monkeypatch.setattr("pbj_rules.engine.regulation.layers.list_layer_changes", lambda base: reads.append(base) or ())
+    parameter = {"id": name, "judul": "Ambang", "tipe": "jumlah", "nilai": 4}
+    (tmp_path / "ubah.yaml").write_text(yaml.safe_dump(HEAD | {"parameter": [parameter]}), "utf-8")
+    regulation = load_regulation(rules_directory() / PERBUP, tmp_path, day=date.max)
+    assert regulation.parameter[name].nilai == 4
+    assert bool(reads) is reads_others
