@@ -239,6 +239,7 @@ decision_table.Condition:
     di_atas: It is above this
     ada: If given, yes means that it is present, and no that it is missing
     bukan: It differs from this other value
+    seperti: It equals this other value, ignoring case and spacing
     toleransi: The largest difference that `bukan` ignores
 
 tables.Picked:

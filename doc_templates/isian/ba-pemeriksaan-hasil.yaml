@@ -47,12 +47,11 @@ turunan:
         satuan_tertulis: {satuan: {dari: volume_diterima}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
         banyak_dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
-        satuan_acuan: {baris: {isi: [{nama: "{satuan_dipesan}"}]}}
-        sesatuan: {saring: {dari: satuan_acuan, kolom: nama, seperti: satuan_tertulis}} # tanpa membedakan huruf besar dan spasi
         satuan_lain:
           tabel:
             baris:
+              - {bila: {satuan_tertulis: {seperti: satuan_dipesan}}, maka: 0}
               - {bila: {volume_diterima: {ada: ya, sama: ["100%", "100 %"]}}, maka: 0}
-              - {bila: {satuan_tertulis: {bukan: satuan_dipesan}, sesatuan.nama: {ada: tidak}}, maka: 1, menduga: {setara: sebanyak angka yang tertulis}}
+              - {bila: {satuan_tertulis: {bukan: satuan_dipesan}}, maka: 1, menduga: {setara: sebanyak angka yang tertulis}}
               - maka: 0
   tempat: {cadangan: true, pakai: {yang_ada: [lokasi]}}

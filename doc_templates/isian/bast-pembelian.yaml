@@ -45,13 +45,12 @@ turunan:
         volume: {pakai: {yang_ada: [volume_sisa, pesanan.volume]}}
         harga_satuan: {judul: harga satuan dalam nota pesanan, pakai: {yang_ada: [pesanan.harga_satuan, senama.harga_satuan]}}
         satuan_datang: {satuan: {dari: volume}}
-        satuan_acuan: {baris: {isi: [{nama: "{satuan_pesanan}"}]}}
-        sesatuan: {saring: {dari: satuan_acuan, kolom: nama, seperti: satuan_datang}} # tanpa membedakan huruf besar dan spasi
         volume_dinilai:
           tabel:
             baris:
               - {bila: {setara: {ada: ya}}, maka: "{setara}"}
-              - bila: {satuan_datang: {bukan: satuan_pesanan}, sesatuan.nama: {ada: tidak}}
+              - {bila: {satuan_datang: {seperti: satuan_pesanan}}, maka: "{volume}"}
+              - bila: {satuan_datang: {bukan: satuan_pesanan}}
                 maka: "{volume}"
                 menduga: {setara: sebanyak angka yang tertulis}
               - maka: "{volume}"

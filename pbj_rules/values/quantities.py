@@ -67,6 +67,7 @@ def _find_factor(text: str) -> list[str]:
     return find_figures(re.sub(rf"(?>{_NUMBER})\w+", "", text)) or find_figures(text)
 
 
+@lru_cache(1024)
 def quantity_unit(text: str) -> str | None:
     """Return `m3` for `10 m3`; None where there is no unit, or more than one number."""
     found = re.fullmatch(rf"(?>{_NUMBER})\s*+(.+)", text)

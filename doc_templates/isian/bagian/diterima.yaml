@@ -12,13 +12,11 @@ turunan:
         tidak_lengkap: {tabel: {baris: [{bila: {datang: {ada: ya}, kurang: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
         satuan_tertulis: {satuan: {dari: volume_diterima}}
-        satuan_acuan: {baris: {isi: [{nama: "{satuan_dipesan}"}]}}
-        sesatuan: {saring: {dari: satuan_acuan, kolom: nama, seperti: satuan_tertulis}} # tanpa membedakan huruf besar dan spasi
         satuan_datang:
           tabel:
             baris:
               - {bila: {setara: {ada: ya}}, maka: "{satuan_dipesan}"}
-              - {bila: {sesatuan.nama: {ada: ya}}, maka: "{satuan_dipesan}"}
+              - {bila: {satuan_tertulis: {seperti: satuan_dipesan}}, maka: "{satuan_dipesan}"}
               - maka: "{satuan_tertulis}"
         dalam_kontrak: {saring: {dari: kontrak.barang, kolom: uraian, seperti: uraian}}
         dikenal: {tabel: {baris: [{bila: {dalam_kontrak.uraian: {ada: ya}}, maka: 1}, {maka: 0}]}}

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.formulas.base import NAME, NUMBER_OR_TEXT, Formula, Use
-from pbj_rules.documents.fields.formulas.operands import Values, is_known, look_up
+from pbj_rules.documents.fields.formulas.operands import Values, is_known, is_same, look_up
 from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
 from pbj_rules.inputs import Node, shapes
@@ -42,7 +42,7 @@ _AMOUNT_LIMIT: Final = _or_name(_AMOUNT)
 
 @frozen(kw_only=True)
 class Condition:
-    """What one value must satisfy. ``present`` and ``differs_from`` never ask for a missing value."""
+    """What one value must satisfy. ``present``, ``differs_from`` and ``alike`` never ask for a missing value."""
 
     one_of: tuple[Any, ...] = key(TupleOf(NUMBER_OR_TEXT), default=(), name="sama")
     none_of: tuple[Any, ...] = key(TupleOf(NUMBER_OR_TEXT), default=(), name="selain")
@@ -55,6 +55,7 @@ class Condition:
     present: bool | None = key(Flag(), default=None, name="ada")
     differs_from: str = key(NAME, default="", name="bukan")
     tolerance: int = key(_AMOUNT, default=0, name="toleransi")
+    alike: str = key(NAME, default="", name="seperti")
 
     @cached_property
     def _folded(self) -> frozenset[str]:
@@ -79,12 +80,12 @@ class Condition:
 
     def list_uses(self, name: str) -> Iterator[Use]:
         kind = "tanggal" if self.since or self.before else "bilangan" if self._limits or self.tolerance else "nilai"
-        names = (name, self.differs_from, *(limit for limit, _ in self._limits))
+        names = (name, self.differs_from, self.alike, *(limit for limit, _ in self._limits))
         yield from (Use("bila", one, kind) for one in names if one and isinstance(one, str))
 
     def test(self, value: Any, known: Values) -> bool | Blank:
         """Return whether the value satisfies it, or the blank that would decide."""
-        asks = self.present is None and not self.differs_from
+        asks = self.present is None and not self.differs_from and not self.alike
         if not is_known(value):
             return value if asks and isinstance(value, Blank) else self.present is False
         if self.present is False or not self._matches(value):
@@ -95,6 +96,8 @@ class Condition:
                 return other if asks and isinstance(other, Blank) else False
             if not holds(_to_number(value), _to_number(other)):
                 return False
+        if self.alike and not is_same(value, look_up(known, self.alike)):
+            return False
         return not self.differs_from or self._differs(value, look_up(known, self.differs_from))
 
     def _matches(self, value: Any) -> bool:

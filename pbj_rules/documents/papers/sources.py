@@ -222,13 +222,15 @@ def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
 
 def drop_blanks(value: Any) -> Any:
     """Return a value with None for each part that nobody knows, and tuples for lists."""
+    if not isinstance(value, (dict, list, Blank, PartlyBlank)):  # most cells
+        return value
     if isinstance(value, PartlyBlank) and all(isinstance(piece, str) for piece in value.pieces):
         return "".join(value.pieces)  # a number that the register has just completed
     if isinstance(value, (Blank, PartlyBlank, MissingList)):
         return None
     if isinstance(value, dict):
         return {key: drop_blanks(part) for key, part in value.items()}
-    return tuple(map(drop_blanks, value)) if isinstance(value, list) else value
+    return tuple(map(drop_blanks, value))
 
 
 def merge_typed(typed: Any, other: Any) -> Any:

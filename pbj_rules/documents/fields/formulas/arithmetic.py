@@ -147,6 +147,8 @@ def _has_fraction(value: Any) -> bool:
 
 def _rounded(number: int | Decimal, places: int) -> int | Decimal:
     """Round half up. The finest precision stands for "as it is", so it pads no more than two places."""
+    if number == (whole := int(number)):  # most quantities and prices
+        return whole
     rounded = _HALF_UP.quantize(Decimal(number), _STEPS[places])
     return _plain(rounded.normalize() + Decimal("0.00") if places == _MAX_PLACES else rounded)
 
