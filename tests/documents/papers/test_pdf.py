@@ -67,11 +67,14 @@ def stands_in(folder: Path, monkeypatch: pytest.MonkeyPatch, script: str) -> Non
 
 
 def is_running(process: int) -> bool:
-    """Whether it lives; one that has ended but that nobody has asked after does not."""
+    """Whether it can still act. The kernel closes a dying process's pipes before its state says that it has ended."""
     try:
-        return Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except FileNotFoundError:
+        status = Path(f"/proc/{process}/stat").read_text()
+    except (FileNotFoundError, ProcessLookupError):
         return False
+    state, *_, flags = status.rpartition(")")[2].split()[:7]
+    is_exiting = int(flags) & 0x4  # PF_EXITING
+    return state != "Z" and not is_exiting
 
 
 @pytest.mark.needs("LibreOffice")
@@ -179,6 +182,7 @@ def test_what_libreoffice_started_ends_with_it(
         to_pdf(papers[:1], limit=1)
     assert time.monotonic() - started < 20
     assert not is_running(int((tmp_path / "child").read_text()))
+    assert is_running(os.getpid())
 
 
 @pytest.mark.posix
