@@ -250,7 +250,7 @@ tables.Picked:
     kolom: The column to test
     ada: Keeps the rows where it is filled
     kosong: Keeps those where it is empty
-    sama: Keeps those where it is exactly one of these
+    sama: Keeps those where it is exactly one of these. A row that lacks a required value there is left out, as a [guess](../reference/guesses.md#guesses)
     selain: Keeps those where it is empty or none of these
     seperti: Keeps those where it equals this value, ignoring case and spacing
 

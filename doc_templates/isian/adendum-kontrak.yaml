@@ -219,16 +219,7 @@ turunan:
   hari_tanpa_denda: {hitung: {tambah: [tambahan_hari], kurang: [pengurangan_hari], kali: [bebas_denda]}}
   tanpa_denda_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
   tanpa_denda_sampai: {tanggal: {sesudah: tanpa_denda_semula, hari: hari_tanpa_denda}}
-  jaminan_berjenis: # selama jenisnya belum diisi, adendum memakai kalimat yang umum
-    setiap:
-      dari: kontrak.jaminan
-      turunan:
-        menjamin:
-          tabel:
-            baris:
-              - {bila: {jenis: {ada: ya}}, maka: "{jenis}"}
-              - {maka: belum disebut, menduga: {jenis: bukan jaminan pelaksanaan}}
-  jaminan_pelaksanaan: {saring: {dari: jaminan_berjenis, kolom: menjamin, sama: [pelaksanaan]}}
+  jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
   jaminan_awal: {ambil: {dari: jaminan_pelaksanaan, kolom: selesai}}
   berjaminan: {saring: {dari: sebelumnya.adendum_kontrak, kolom: jaminan_baru, ada: true}} # kontrak boleh tanpa jaminan
   jaminan_semula: {pakai: {yang_ada: [berjaminan.jaminan_baru, jaminan_awal]}}

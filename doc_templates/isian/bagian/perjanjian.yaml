@@ -28,4 +28,10 @@ turunan:
   tahun_anggaran_diisi: {judul: tahun anggaran sudah diisi, tabel: {baris: [{bila: {tahun_anggaran: {ada: ya}}, maka: 1}, {maka: 0}]}}
   rekening_diisi:
     judul: rekening penyedia sudah diisi
-    tabel: {baris: [{bila: {kontrak.rekening.bank: {ada: ya}, kontrak.rekening.nomor: {ada: ya}}, maka: 1}, {maka: 0}]}
+    tabel:
+      baris:
+        - {bila: {kontrak.rekening.bank: {ada: ya}, kontrak.rekening.nomor: {ada: ya}}, maka: 1}
+        # Rekening yang baru diketik separuh tidak boleh hilang tanpa ditanyakan.
+        - {bila: {kontrak.rekening.bank: {ada: ya}}, maka: 0, menduga: {kontrak.rekening.nomor: rekening tidak dicetak}}
+        - {bila: {kontrak.rekening.nomor: {ada: ya}}, maka: 0, menduga: {kontrak.rekening.bank: rekening tidak dicetak}}
+        - maka: 0

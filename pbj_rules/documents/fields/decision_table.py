@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.formulas.base import NAME, NUMBER_OR_TEXT, Formula, Use
-from pbj_rules.documents.fields.formulas.operands import Values, is_known, is_same, look_up
+from pbj_rules.documents.fields.formulas.operands import Values, guess_missing, is_known, is_same, look_up
 from pbj_rules.documents.fields.formulas.wording import Worded
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value
 from pbj_rules.inputs import Node, shapes
@@ -164,10 +164,7 @@ class TableRow:
     def note_guesses(self, known: Values) -> None:
         """Record the missing values that its result takes for granted."""
         for name, value in self.guesses.items():
-            missing = look_up(known, name)
-            # Where the whole record is missing, its blank is asked anyway.
-            if isinstance(missing, Blank) and missing.path.endswith(f".{name.rpartition('.')[2]}"):
-                missing.guess(value)
+            guess_missing(known, name, value)
 
     def test(self, known: Values) -> bool | Blank:
         """Return whether all conditions hold, or the first blank that leaves this open."""

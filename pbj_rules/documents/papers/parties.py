@@ -323,10 +323,12 @@ def _conclude(prices: Prices, row: dict[str, Any]) -> dict[str, Any]:
     row["tahap_tercatat"] = True
     row["diubah"] = False
     row["harga"] = row["harga_disepakati"] = bid[choose_price(bid, prices.final)]
+    if bid["gugur"] is None:
+        bid["tahap_gugur"] = None  # only a failed bid can lack its stage
     if bid["gugur"] is not None:
         row["hasil"] = "Gugur"
     elif bid["dievaluasi"] is False:
-        row["hasil"], bid["tahap_gugur"] = "Tidak dievaluasi", None
+        row["hasil"] = "Tidak dievaluasi"
     elif isinstance(bid["peringkat"], Blank):
         row["hasil"] = bid["peringkat"]
     else:

@@ -96,7 +96,7 @@ class Assumption(ValueSource):
 
 
 class Guess(Assumption):
-    """A missing value that a table's row passed over with `menduga`. ``value`` is what the row goes by."""
+    """A missing value that a formula passed over, by `menduga` or `saring`. ``value`` is what it goes by."""
 
     __slots__ = ()
 

@@ -8,13 +8,43 @@ import pytest
 import yaml
 
 from pbj_rules import InputError, Office, with_values
+from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.sources import Assumption, load_assumptions
-from pbj_rules.inputs.places import values_at_places
+from pbj_rules.inputs.places import strip_indexes, values_at_places
 from tests.covering_samples import COVERING, SAMPLES
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow
+
+# Required values that these papers only mention in passing. Without one they say less, and nothing false.
+MENTIONED_IF_KNOWN = {
+    # The closing time for bids, and the dates of papers that are cited.
+    "isian.adendum.perubahan_jadwal.menjadi": "ba-evaluasi ba-pembukaan-penawaran bahp",
+    "isian.pengumuman-prakualifikasi.unggah_selesai": "ba-evaluasi-kualifikasi",
+    "isian.pengumuman-tender.jadwal.selesai": "ba-evaluasi ba-tender-gagal bahp",
+    "isian.pengumuman-tender.jadwal.tahapan": "ba-evaluasi ba-tender-gagal bahp",
+    "isian.undangan-tender-cepat.pukul": "ba-pembukaan-penawaran bahp",
+    "isian.bahp.tanggal": "ba-penetapan-pemenang",
+    "isian.jawaban-sanggah.tanggal": "laporan-hasil-pemilihan",
+    "isian.jawaban-sanggah-banding.tanggal": "laporan-hasil-pemilihan",
+    # Lines about the package, which not every method has.
+    "paket.hps": "ba-evaluasi ba-klarifikasi-negosiasi ba-pembukaan-penawaran ba-pembuktian ba-reviu-dpp bapp "
+    "dok-persiapan-pengadaan permohonan-pemilihan sppbj",
+    "paket.kode_tender": "ba-evaluasi ba-klarifikasi-negosiasi ba-pembukaan-penawaran ba-pembuktian bapp "
+    "undangan-langsung",
+    "paket.tahun_anggaran": "kontrak pembayaran-swakelola spk",
+    # Clauses that depend on the kind of work, or on a decision that is then still open.
+    "paket.jenis": "surat-peringatan",
+    "paket.pagu": "surat-pesanan",
+    # Names that are written in by hand.
+    "pejabat.bendahara.nama": "kuitansi",
+    "pejabat.pptk.nama": "kuitansi",
+    # Lists and counts of bidders, which are printed only of those whose facts are known.
+    "penyedia.nama": "ba-tender-gagal",
+    "penyedia.pembuktian.sesuai": "ba-pembuktian",
+    "penyedia.penawaran.tahap_gugur": "bahp",
+}
 
 
 @pytest.fixture(scope="module")
@@ -28,12 +58,17 @@ def render(office, file):
 
 def count_words(draft):
     text = " ".join(part.decode() for part in draft.parts.values()).replace("</w:p>", " ")
-    text = re.sub(r"(\d:\d\d)-(?=\d\d:)", r"\1 sampai ", text)  # the dash between two hours is this word
+    text = re.sub(r"(\d[:.]\d\d)-(?=\d\d[:.])", r"\1 sampai ", text)  # the dash between two hours is this word
     return Counter(re.findall(r"\w+", re.sub("<[^>]+>", "", text)))
 
 
+def may_say_less(office, place, paper):
+    entry = find_entry(office.templates.fields, place)
+    return not entry.required or paper in MENTIONED_IF_KNOWN.get(strip_indexes(place), "").split()
+
+
 def find_silent_changes(office, file, places):
-    """Return the words that papers print only once a value is removed, without asking or proposing."""
+    """Return the words that papers gain or lose once a value is removed, without asking or proposing."""
     whole, found = render(office, file), {}
     for place in places:
         try:
@@ -44,7 +79,10 @@ def find_silent_changes(office, file, places):
             before, after = whole[key], drafts[key]
             if after.parts == before.parts or set(after.kosong) - set(before.kosong) or after.usulan != before.usulan:
                 continue
-            if words := set(count_words(after) - count_words(before)):
+            words = set(count_words(after) - count_words(before))
+            if not may_say_less(office, place, key[0]):
+                words |= set(count_words(before) - count_words(after))
+            if words:
                 found[place, key[0]] = words
     return found
 
@@ -92,7 +130,24 @@ def test_no_value_of_a_long_package_is_silently_replaced(office, sample):
             "Pengawas Pekerjaan",
         ),
         ("tahap-perjanjian-dipilih", "paket.bentuk_kontrak", "sppbj", "yang paling sederhana"),
-        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "bukan jaminan pelaksanaan"),
+        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "selain “pelaksanaan”"),
+        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "ba-pembayaran.3", "selain “pemeliharaan”"),
+        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "bast-akhir", "selain “pemeliharaan”"),
+        ("kontrak-diputus", "isian.kontrak.jaminan[1].jenis", "pemutusan-kontrak.2", "selain “pelaksanaan”"),
+        (
+            "pengadaan-lengkap-jalan",
+            "isian.ba-pemeriksaan-hasil.hasil_periksa[1].sesuai",
+            "bast-pertama",
+            "selain “ya”",
+        ),
+        (
+            "tidak-ada-pelaku-usaha-yang-memenuhi",
+            "isian.laporan-analisa-penyedia.pelaku_usaha[1].memenuhi",
+            "laporan-analisa-penyedia",
+            "selain “tidak”",
+        ),
+        ("spk-lengkap-barang", "isian.kontrak.rekening.bank", "spk", "rekening tidak dicetak"),
+        ("tender-cepat-lengkap", "isian.kontrak.rekening.nomor", "kontrak", "rekening tidak dicetak"),
         (
             "pengadaan-lengkap-jalan",
             "isian.kontrak.termin[2].persen",
@@ -139,6 +194,27 @@ def test_the_property_notices_a_change(office, monkeypatch):
     file = with_values(file, {"isian.sppbj.jaminan_nilai": 114750000})  # else it is a proposal that follows the price
     place = "penyedia[2].penawaran.harga_terkoreksi"
     assert find_silent_changes(office, file, [place])[place, "sppbj"] == {"290"}
+
+
+def test_the_property_notices_a_lost_sentence(office, monkeypatch):
+    monkeypatch.setattr(Blank, "guess", lambda *_: None)
+    file = office.engine.read(SAMPLES["kontrak-diputus"]).to_dict()
+    place = "isian.kontrak.jaminan[1].jenis"
+    assert "dicairkan" in find_silent_changes(office, file, [place])[place, "pemutusan-kontrak"]
+
+
+def test_a_blank_is_not_also_a_guess(office):
+    file = office.engine.read(SAMPLES["kontrak-diputus"]).to_dict()
+    place = "isian.kontrak.jaminan[1].jenis"
+    (contract,) = office.prepare(with_values(file, {place: None})).render_drafts(["kontrak"])
+    assert place in contract.kosong
+    assert place not in contract.usulan
+
+
+def test_a_bid_that_passed_is_not_asked_where_it_failed(office):
+    prepared = office.prepare(SAMPLES["pengadaan-lengkap-konsultansi"])
+    (announcement,) = prepared.render_drafts(["pengumuman-hasil-teknis"])
+    assert not [place for place in announcement.usulan if place.endswith(".tahap_gugur")]
 
 
 def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
