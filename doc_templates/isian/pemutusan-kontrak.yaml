@@ -48,7 +48,9 @@ turunan:
   dalam_pemeliharaan:
     tabel: {baris: [{bila: {sebelumnya.bast.tanggal: {ada: ya, sebelum: tanggal}, kontrak.pemeliharaan_hari: {di_atas: 0}}, maka: 1}, {maka: 0}]}
   jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
-  pencairan: {jumlah: {dari: jaminan_pelaksanaan, kolom: nilai}}
+  dijamin: {jumlah: {dari: jaminan_pelaksanaan, kolom: nilai}}
+  masih_dijamin: {hitung: {tambah: [1], kurang: [dalam_pemeliharaan]}} # Pasal 33 ayat (5): jaminan itu berakhir pada serah terima
+  pencairan: {hitung: {tambah: [dijamin], kali: [masih_dijamin]}}
 
   # ======== untuk daftar pekerjaan: yang diselesaikan perhitungan akhir
   keterlambatan: {sertakan: keterlambatan}

@@ -753,6 +753,9 @@
 - pemeriksaan: pemutusan-tanpa-usulan-daftar-hitam
   salah: {kasus: kontrak-diputus, hapus: [isian.usulan-daftar-hitam]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.usulan-daftar-hitam, 'isian.pemutusan-kontrak[2]'], karena: baru diberitahukan}
+- pemeriksaan: pemutusan-tanpa-pencairan-jaminan
+  salah: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan]}
+  boleh: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan], ubah: {'isian.pemutusan-kontrak[2].pencairan': 0}, karena: dinyatakan tidak ada}
 - pemeriksaan: retensi-dibayar-tanpa-jaminan
   salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[3].tanggal': 2020-11-02}}
   boleh: {kasus: kontrak-sampai-pembayaran, karena: jasa lainnya tanpa serah terima akhir}

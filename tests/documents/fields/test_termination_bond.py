@@ -1,0 +1,53 @@
+"""A termination letter cashes the performance bond that is in force, or says why it cannot."""
+
+import pytest
+
+from pbj_rules import Office, with_values
+from tests.covering_samples import SAMPLES
+from tests.documents.reading_word import whole_text
+
+CASHED = "Jaminan pelaksanaan dicairkan"
+UNRECORDED = "pemutusan-tanpa-pencairan-jaminan"
+AMOUNT = "isian.pemutusan-kontrak[2].pencairan"
+
+
+@pytest.fixture(scope="module")
+def office():
+    return Office.open()
+
+
+def issue_letter(office, changes):
+    file = office.engine.read(SAMPLES["kontrak-diputus"]).to_dict()
+    (letter,) = office.prepare(with_values(file, changes)).render(["pemutusan-kontrak.2"], final=True)
+    warnings = {warning.pemeriksaan or warning.kode for warning in letter.peringatan}
+    return whole_text(letter.content), warnings & {"belum-dipilih", UNRECORDED}
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_cashed", "warnings"),
+    [
+        ({}, True, set()),
+        ({"isian.kontrak.jaminan[1].jenis": None}, False, {"belum-dipilih", UNRECORDED}),
+        ({"isian.kontrak.jaminan": None}, False, {UNRECORDED}),
+        ({"isian.kontrak.jaminan": None, AMOUNT: 138_435_000}, True, set()),
+        ({"isian.kontrak.jaminan": None, AMOUNT: 0}, False, set()),
+    ],
+)
+def test_a_bond_is_cashed_or_asked_for(office, changes, is_cashed, warnings):
+    text, found = issue_letter(office, changes)
+    assert (CASHED in text) is is_cashed
+    assert ("Rp138.435.000,00" in text) is is_cashed
+    assert found == warnings
+
+
+@pytest.mark.parametrize("changes", [{}, {"isian.kontrak.jaminan": None}])
+def test_the_bond_has_ended_once_maintenance_begins(office, changes):
+    file = office.engine.read(SAMPLES["pengadaan-lengkap-jalan"]).to_dict()
+    notice = {"tanggal": "2020-12-01", "sebab": "lalai", "uraian": "Cacat tidak diperbaiki"}
+    terminated = {"isian.bast-akhir": None, "isian.pemutusan-kontrak": [notice, {"tanggal": "2020-12-21"}]}
+    prepared = office.prepare(with_values(file, terminated | changes))
+    (letter,) = prepared.render(["pemutusan-kontrak.2"])
+    text = whole_text(letter.content)
+    assert CASHED not in text
+    assert "Retensi tidak dibayarkan, atau jaminan pemeliharaan dicairkan" in text
+    assert UNRECORDED not in {finding.id for finding in prepared.findings}
