@@ -51,3 +51,17 @@ def test_the_bond_has_ended_once_maintenance_begins(office, changes):
     assert CASHED not in text
     assert "Retensi tidak dibayarkan, atau jaminan pemeliharaan dicairkan" in text
     assert UNRECORDED not in {finding.id for finding in prepared.findings}
+
+
+@pytest.mark.parametrize(("repaid", "is_doubted"), [(0, False), (39_600_000, True)])
+def test_cashing_more_of_the_advance_than_is_owed_is_reported(office, repaid, is_doubted):
+    file = office.engine.read(SAMPLES["kontrak-sampai-pembayaran"]).to_dict()
+    notice = {"tanggal": "2020-07-06", "sebab": "lalai", "uraian": "Pekerjaan berhenti"}
+    accepted = 100 * repaid // file["isian"]["kontrak"]["nilai"]
+    changes = {
+        "isian.pemutusan-kontrak": [notice, {"tanggal": "2020-07-21", "prestasi": accepted}],
+        "isian.surat-jaminan": [{"tanggal": "2020-07-22", "jaminan_ke": 2, "sebab_pencairan": "Kontrak diputus"}],
+        "isian.ba-pembayaran": None,
+    }
+    findings = office.prepare(with_values(file, changes)).findings
+    assert ("surat-jaminan-belum-pasti" in {finding.id for finding in findings}) is is_doubted
