@@ -34,4 +34,7 @@ turunan:
         # Rekening yang baru diketik separuh tidak boleh hilang tanpa ditanyakan.
         - {bila: {kontrak.rekening.bank: {ada: ya}}, maka: 0, menduga: {kontrak.rekening.nomor: rekening tidak dicetak}}
         - {bila: {kontrak.rekening.nomor: {ada: ya}}, maka: 0, menduga: {kontrak.rekening.bank: rekening tidak dicetak}}
+        - bila: {kontrak.rekening.atas_nama: {ada: ya}}
+          maka: 0
+          menduga: {kontrak.rekening.bank: rekening tidak dicetak, kontrak.rekening.nomor: rekening tidak dicetak}
         - maka: 0

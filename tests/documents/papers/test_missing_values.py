@@ -162,6 +162,14 @@ def test_a_fallback_is_a_proposal(office, sample, place, paper, words):
     assert office.prepare(with_values(file, {place: None})).render_drafts([paper])[0].usulan[place] == words
 
 
+def test_an_account_of_which_only_the_holder_is_typed_is_asked_for(office):
+    file = office.engine.read(SAMPLES["pengadaan-lengkap-jalan"]).to_dict()
+    prepared = office.prepare(with_values(file, {"isian.kontrak.rekening": {"atas_nama": "PT Rekaan"}}))
+    (contract,) = prepared.render(["kontrak"], final=True)
+    asked = {warning.tempat[0] for warning in contract.peringatan if warning.kode == "belum-dipilih"}
+    assert asked == {"isian.kontrak.rekening.bank", "isian.kontrak.rekening.nomor"}
+
+
 def test_only_the_prices_that_rank_or_are_printed_are_assumed(office):
     (letter,) = office.prepare(SAMPLES["tender-yang-diketik"]).render_drafts(["sppbj"])
     assert [one for one in letter.usulan if ".penawaran.harga" in one] == [
