@@ -37,14 +37,10 @@ turunan:
   peringatan: {saring: {dari: sebelumnya.surat_peringatan, kolom: ke, ada: true}}
   paling_cepat: {tanggal: {sesudah: tanggal, hari: menurut_aturan.jeda_pemutusan_hari}}
   prestasi: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}
-  nilai_kontrak: {pakai: {yang_ada: [kontrak.nilai]}}
-  nilai_prestasi: {hitung: {tambah: [nilai_kontrak], kali: [prestasi], bagi: [100]}}
-  dibayar: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: bruto}}
-  belum_dibayar: {hitung: {tambah: [nilai_prestasi], kurang: [dibayar], paling_sedikit: 0}}
-  lebih_bayar: {hitung: {tambah: [dibayar], kurang: [nilai_prestasi], paling_sedikit: 0}}
-  uang_muka: {jumlah: {dari: sebelumnya.ba_uang_muka, kolom: nilai}}
-  uang_muka_dikembalikan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: potongan_uang_muka}}
-  sisa_uang_muka: {hitung: {tambah: [uang_muka], kurang: [uang_muka_dikembalikan], paling_sedikit: 0}}
+  perhitungan: {sertakan: perhitungan-pemutusan}
+  retensi_disebut: # bila diketahui; tidak ditanyakan
+    judul: retensi yang masih ditahan
+    tabel: {baris: [{bila: {retensi_ditahan: {ada: ya, di_atas: 0}}, maka: "{retensi_ditahan}"}]}
   dalam_pemeliharaan:
     tabel: {baris: [{bila: {sebelumnya.bast.tanggal: {ada: ya, sebelum: tanggal}, kontrak.pemeliharaan_hari: {di_atas: 0}}, maka: 1}, {maka: 0}]}
   jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
@@ -55,9 +51,6 @@ turunan:
   # ======== untuk daftar pekerjaan: yang diselesaikan perhitungan akhir
   keterlambatan: {sertakan: keterlambatan}
   hari_lewat: {hari: {dari: harus_selesai, sampai: tanggal}}
-  retensi_ditahan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi}}
-  belum_selesai: {tabel: {baris: [{bila: {sebelumnya.bast.tanggal: {ada: ya, sebelum: tanggal}}, maka: 0}, {maka: 1}]}}
-  hak_penyedia: {hitung: {tambah: [belum_dibayar, retensi_ditahan], kali: [belum_selesai]}}
   utang_penyedia: {hitung: {tambah: [sisa_uang_muka, lebih_bayar], kurang: [hak_penyedia], kali: [belum_selesai], paling_sedikit: 0}}
   perlu_diperhitungkan:
     tabel:

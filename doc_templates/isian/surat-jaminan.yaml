@@ -1,5 +1,6 @@
 # Isian naskah surat-jaminan: lihat ../isian.yaml untuk arti kuncinya. Dibuat bila `isian` kasus memuat id ini, satu isian tiap surat.
-# Surat pertama tentang jaminan pertama dalam isian.kontrak.jaminan, dan seterusnya, kecuali `jaminan_ke` menyebut yang lain.
+# Jaminannya diambil dari isian.kontrak.jaminan menurut `jaminan_ke`, nomor, atau jenis yang diketik. Tanpa ketiganya, surat pertama
+# tentang jaminan pertama, dan seterusnya; pada surat pencairan itu hanya dugaan.
 
 pelengkap:
   judul: Permintaan kebenaran jaminan, dan surat pencairannya
@@ -11,6 +12,7 @@ isian:
   jaminan_ke: {judul: jaminan keberapa dalam daftar jaminan, tipe: jumlah}
   alamat_penerbit: {judul: alamat penerbit jaminan, tipe: teks, wajib: false}
   sebab_pencairan: {judul: sebab jaminan dicairkan, tipe: paragraf, wajib: false}
+  nilai_pencairan: {judul: jumlah yang dicairkan, tipe: rupiah, wajib: false, dapat_diduga: true}
   rekening_kas: {judul: nomor rekening kas umum daerah, tipe: teks, wajib: false}
   # Dibaca pemeriksaan. Permintaan kebenaran tidak mencetaknya, karena jawaban baru ada sesudah surat itu dikirim.
   jawaban_penerbit: {judul: jawaban penerbit, tipe: pilihan, wajib: false, pilihan: [benar, tidak benar, belum dijawab]}
@@ -22,13 +24,88 @@ isian:
   selesai: {judul: jaminan berlaku sampai, tipe: tanggal}
 turunan:
   ketentuan: {sertakan: ketentuan-kontrak}
-  jaminan_ke: {hitung: {tambah: [naskah_ke]}}
-  jenis: {ambil: {dari: kontrak.jaminan, kolom: jenis, ke: jaminan_ke}}
-  penerbit: {ambil: {dari: kontrak.jaminan, kolom: penerbit, ke: jaminan_ke}}
-  nomor_jaminan: {ambil: {dari: kontrak.jaminan, kolom: nomor, ke: jaminan_ke}}
-  nilai: {ambil: {dari: kontrak.jaminan, kolom: nilai, ke: jaminan_ke}}
-  mulai: {ambil: {dari: kontrak.jaminan, kolom: mulai, ke: jaminan_ke}}
-  selesai: {ambil: {dari: kontrak.jaminan, kolom: selesai, ke: jaminan_ke}}
+  pemutusan: {saring: {dari: sebelumnya.pemutusan_kontrak, kolom: tahap, sama: [pemutusan]}}
+  prestasi: {ambil: {dari: pemutusan, kolom: prestasi}}
+  perhitungan: {sertakan: perhitungan-pemutusan}
+
+  # ======== jaminan yang dimaksud
+  urutan: {pakai: {yang_ada: [jaminan_ke, naskah_ke]}}
+  jenis_seurutan: {ambil: {dari: kontrak.jaminan, kolom: jenis, ke: urutan}}
+  nomor_seurutan: {ambil: {dari: kontrak.jaminan, kolom: nomor, ke: urutan}}
+  senomor: {saring: {dari: kontrak.jaminan, kolom: nomor, seperti: nomor_jaminan}}
+  sejenis: {saring: {dari: kontrak.jaminan, kolom: jenis, seperti: jenis}}
+  dipilih_menurut:
+    tabel:
+      baris:
+        - {bila: {jaminan_ke: {ada: ya}}, maka: urutan}
+        - {bila: {nomor_seurutan: {seperti: nomor_jaminan}}, maka: urutan}
+        - {bila: {senomor.nomor: {ada: ya}}, maka: nomor}
+        - {bila: {jenis_seurutan: {seperti: jenis}}, maka: urutan}
+        - {bila: {sejenis.jenis: {ada: ya}}, maka: jenis}
+        # Jaminan yang tidak tercatat tidak boleh memakai data jaminan lain.
+        - bila: {jenis: {ada: ya, sama: [pelaksanaan, uang muka, pemeliharaan, sanggah banding, penawaran]}, jenis_seurutan: {ada: ya}}
+          maka: tidak tercatat
+        - maka: urutan
+  jenis_diketik: {pakai: {yang_ada: [jenis]}} # di dalam `setiap`, `jenis` adalah kolom barisnya
+  jaminan_dicocokkan:
+    setiap:
+      dari: kontrak.jaminan
+      turunan:
+        cocok:
+          tabel:
+            baris:
+              - {bila: {dipilih_menurut: urutan}, maka: 1}
+              - {bila: {dipilih_menurut: nomor, nomor: {seperti: nomor_jaminan}}, maka: 1}
+              - {bila: {dipilih_menurut: jenis, jenis: {seperti: jenis_diketik}}, maka: 1}
+  calon: {saring: {dari: jaminan_dicocokkan, kolom: cocok, ada: true}}
+  banyak_jaminan: {banyak: {dari: kontrak.jaminan}}
+  banyak_sejenis: {banyak: {dari: sejenis}}
+  calon_diduga: {tabel: {baris: [{bila: {dipilih_menurut: urutan}, maka: "{urutan}"}, {maka: 1}]}}
+  calon_ke:
+    tabel:
+      baris:
+        - {bila: {sebab_pencairan: {ada: tidak}}, maka: "{calon_diduga}"}
+        - {bila: {jaminan_ke: {ada: ya}}, maka: "{calon_diduga}"}
+        - {bila: {senomor.nomor: {ada: ya}}, maka: "{calon_diduga}"}
+        - {bila: {banyak_sejenis: {di_atas: 1}}, maka: "{calon_diduga}", menduga: {nomor_jaminan: salah satu dari jaminan sejenis}}
+        - {bila: {banyak_jaminan: {di_atas: 1}}, maka: "{calon_diduga}", menduga: {jenis: menurut urutan surat}}
+        # Jaminan uang muka dapat diketik pada berita acaranya saja.
+        - bila: {uang_muka: {ada: ya, di_atas: 0}, jenis_seurutan: {ada: ya, selain: [uang muka]}}
+          maka: "{calon_diduga}"
+          menduga: {jenis: menurut urutan surat}
+        - maka: "{calon_diduga}"
+  menurut_urutan: {menurut: {nilai: dipilih_menurut, isi: {urutan: 1}}}
+  jaminan_ke: {hitung: {tambah: [naskah_ke], kali: [menurut_urutan]}}
+  jenis: {ambil: {dari: calon, kolom: jenis, ke: calon_ke}}
+  penerbit: {ambil: {dari: calon, kolom: penerbit, ke: calon_ke}}
+  nomor_jaminan: {ambil: {dari: calon, kolom: nomor, ke: calon_ke}}
+  nilai: {ambil: {dari: calon, kolom: nilai, ke: calon_ke}}
+  mulai: {ambil: {dari: calon, kolom: mulai, ke: calon_ke}}
+  selesai: {ambil: {dari: calon, kolom: selesai, ke: calon_ke}}
+
+  # ======== jumlah yang dicairkan
+  sisa_menurut_jaminan: {hitung: {tambah: [nilai], kurang: [uang_muka_dikembalikan], paling_sedikit: 0}}
+  sisa_sesudah_prestasi: {hitung: {tambah: [sisa_uang_muka], kurang: [hak_penyedia], paling_sedikit: 0}}
+  uang_muka_terutang:
+    judul: uang muka yang belum dikembalikan
+    tabel:
+      baris:
+        - {bila: {uang_muka: {ada: ya, sampai: 0}}, maka: "{sisa_menurut_jaminan}"} # berita acaranya tidak ada dalam paket
+        - {bila: {prestasi: {ada: ya}, sisa_sesudah_prestasi: {ada: ya}}, maka: "{sisa_sesudah_prestasi}"}
+        - maka: "{sisa_uang_muka}"
+  sisa_sesudah_setoran: {hitung: {tambah: [uang_muka_terutang], kurang: [kontrak.disetor], paling_banyak: nilai, paling_sedikit: 0}}
+  # Uang muka dapat dilunasi di luar paket ini, jadi sisanya selalu ditanyakan.
+  nilai_pencairan:
+    tabel:
+      baris:
+        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}, sisa_sesudah_setoran: {ada: ya}}, maka: "{sisa_sesudah_setoran}",
+           menduga: {nilai_pencairan: sisa uang muka}}
+        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}}, maka: "{nilai}", menduga: {nilai_pencairan: seluruh nilai jaminan}}
+        - bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}, nilai: {ada: ya, di_atas: pemutusan.pencairan}}
+          maka: "{nilai}"
+          menduga: {nilai_pencairan: "seluruh nilai jaminan, lebih dari yang disebut surat pemutusan"}
+  dicairkan_sebagian: {tabel: {baris: [{bila: {nilai_pencairan: {bukan: nilai}}, maka: 1}, {maka: 0}]}}
+
   # Jaminan dari masa pemilihan tidak diatur kontrak.
   hukum_umum: {kalimat: {bunyi: "Pasal 30 ayat (4) {perpres}"}}
   dasar_pencairan:

@@ -159,6 +159,9 @@ class Papers:
     terms: ContractTerms | None = key(Made(ContractTerms), default=None, name="syarat_kontrak")
     must_serve: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(ID), ID.pattern), default={}, name="wajib_dilayani")
     overrides: Mapping[str, str] = key(MapOf(Text()), default={}, name="pengganti_data_paket")
+    must_print: Mapping[str, Mapping[str, str]] = key(
+        MapOf(MapOf(Text()), ID.pattern), default={}, name="wajib_dicetak"
+    )
     awaits: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(ID), ID.pattern), default={}, name="menunggu_jawaban")
     clauses: str = key(Text(), default="", name="kalimat_tambahan")
     offered: Mapping[str, Any] = key(MapOf(MapOf(TupleOf(Text()))), default={}, name="pilihan_menurut_jenis")

@@ -94,7 +94,8 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
             continue
         declared, place = templates.fields.papers[paper.id], graph.typed.locate(paper.id, paper.number)
         names = [*declared.serves, *list_unread_decisions(graph.profile, paper.id)]
-        for message in (*_list_ignored_entries(graph, paper), *_list_open_negations(templates, paper)):
+        ignored = (*_list_ignored_entries(graph, paper), *_list_unprinted_entries(graph, paper))
+        for message in (*ignored, *_list_open_negations(templates, paper)):
             yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
         for sentence in (*list_printed_steps(templates, paper.id), *list_unstated_values(graph, paper)):
             message = f"Templat kantor untuk {paper.title} {sentence}"
@@ -130,6 +131,20 @@ def _list_ignored_entries(graph: ValueGraph, paper: Production) -> Iterator[str]
             yield (
                 f"Templat kantor untuk {paper.title} mencetak data paket, padahal {node.entries[entry].title} "
                 f"“{value}”. Dalam templat itu, ganti `{usual}` dengan `{entry} or {usual}`."
+            )
+
+
+def _list_unprinted_entries(graph: ValueGraph, paper: Production) -> Iterator[str]:
+    """Yield a sentence where a template lacks an entry without which this paper would mislead."""
+    node = graph.get_paper(paper.id, paper.number)
+    for name, condition in graph.profile.templates.definitions.papers.must_print.get(paper.id, {}).items():
+        if name not in node.entries or not node.read(condition):
+            continue
+        reads = _match_template(graph.profile, paper)
+        if reads and not reads(f"isian.{paper.id}.{name}"):
+            yield (
+                f"Templat kantor untuk {paper.title} tidak mencetak {node.entries[name].title}, sehingga isinya dapat "
+                f"keliru. Tambahkan `{name}` dalam templat itu."
             )
 
 

@@ -753,17 +753,17 @@
 - pemeriksaan: pemutusan-tanpa-usulan-daftar-hitam
   salah: {kasus: kontrak-diputus, hapus: [isian.usulan-daftar-hitam]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.usulan-daftar-hitam, 'isian.pemutusan-kontrak[2]'], karena: baru diberitahukan}
-- pemeriksaan: surat-jaminan-belum-pasti
-  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].jenis': uang muka}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].jenis': uang muka, 'isian.surat-jaminan[1].jaminan_ke': 2}, karena: jaminannya disebut}
-- pemeriksaan: surat-jaminan-belum-pasti
-  pokok: pencairan menurut urutan surat
-  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].jaminan_ke': 1}, karena: jaminannya disebut}
-- pemeriksaan: surat-jaminan-belum-pasti
+- pemeriksaan: pencairan-jaminan-berlebih
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].nilai_pencairan': 19800001}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].nilai_pencairan': 19800000}, karena: seluruh nilainya}
+- pemeriksaan: pencairan-jaminan-berlebih
   pokok: uang muka yang sudah diangsur
-  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].jaminan_ke': 2, 'isian.surat-jaminan[2].tanggal': 2020-08-03}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].jaminan_ke': 2}, karena: belum ada angsuran}
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}, karena: belum ada angsuran}
+- pemeriksaan: pencairan-jaminan-berlebih
+  pokok: uang muka yang sudah lunas
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-09-15}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03}, karena: masih ada sisanya}
 - pemeriksaan: pemutusan-tanpa-pencairan-jaminan
   salah: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan], ubah: {'isian.pemutusan-kontrak[2].pencairan': 0}, karena: dinyatakan tidak ada}

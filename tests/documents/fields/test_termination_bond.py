@@ -1,5 +1,7 @@
 """A termination letter cashes the performance bond that is in force, or says why it cannot."""
 
+import re
+
 import pytest
 
 from pbj_rules import Office, with_values
@@ -53,15 +55,10 @@ def test_the_bond_has_ended_once_maintenance_begins(office, changes):
     assert UNRECORDED not in {finding.id for finding in prepared.findings}
 
 
-@pytest.mark.parametrize(("repaid", "is_doubted"), [(0, False), (39_600_000, True)])
-def test_cashing_more_of_the_advance_than_is_owed_is_reported(office, repaid, is_doubted):
+@pytest.mark.parametrize(("days", "retention"), [(90, ["7.920.000"]), (0, [])])
+def test_retention_that_is_still_held_does_not_pass_for_paid(office, days, retention):
     file = office.engine.read(SAMPLES["kontrak-sampai-pembayaran"]).to_dict()
-    notice = {"tanggal": "2020-07-06", "sebab": "lalai", "uraian": "Pekerjaan berhenti"}
-    accepted = 100 * repaid // file["isian"]["kontrak"]["nilai"]
-    changes = {
-        "isian.pemutusan-kontrak": [notice, {"tanggal": "2020-07-21", "prestasi": accepted}],
-        "isian.surat-jaminan": [{"tanggal": "2020-07-22", "jaminan_ke": 2, "sebab_pencairan": "Kontrak diputus"}],
-        "isian.ba-pembayaran": None,
-    }
-    findings = office.prepare(with_values(file, changes)).findings
-    assert ("surat-jaminan-belum-pasti" in {finding.id for finding in findings}) is is_doubted
+    notice = {"tanggal": "2020-07-23", "sebab": "lalai", "uraian": "Pekerjaan berhenti"}
+    changes = {"isian.kontrak.pemeliharaan_hari": days, "isian.pemutusan-kontrak": [notice, {"tanggal": "2020-08-07"}]}
+    (letter,) = office.prepare(with_values(file, changes)).render(["pemutusan-kontrak.2"])
+    assert re.findall(r"termasuk retensi Rp([\d.]+),00 yang masih ditahan", whole_text(letter.content)) == retention
