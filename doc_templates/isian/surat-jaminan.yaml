@@ -43,7 +43,7 @@ turunan:
         - {bila: {jenis_seurutan: {seperti: jenis}}, maka: urutan}
         - {bila: {sejenis.jenis: {ada: ya}}, maka: jenis}
         # Jaminan yang tidak tercatat tidak boleh memakai data jaminan lain.
-        - bila: {jenis: {ada: ya, sama: [pelaksanaan, uang muka, pemeliharaan, sanggah banding, penawaran]}, jenis_seurutan: {ada: ya}}
+        - bila: {jenis: {ada: ya, sama: [pelaksanaan, uang muka, pemeliharaan, sanggah banding]}, jenis_seurutan: {ada: ya}}
           maka: tidak tercatat
         - maka: urutan
   jenis_diketik: {pakai: {yang_ada: [jenis]}} # di dalam `setiap`, `jenis` adalah kolom barisnya
