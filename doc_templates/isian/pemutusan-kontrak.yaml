@@ -24,7 +24,7 @@ isian:
       - menghentikan pekerjaan
   uraian: {judul: uraian kejadian, tipe: paragraf}
   prestasi: {judul: pekerjaan yang diterima dalam persen, tipe: bilangan}
-  pencairan: {judul: jaminan yang dicairkan, tipe: rupiah}
+  pencairan: {judul: jaminan pelaksanaan yang dicairkan, tipe: rupiah}
 turunan:
   ketentuan: {sertakan: ketentuan-kontrak}
   tahap: {menurut: {nilai: naskah_ke, isi: {"1": pemberitahuan}, lain: pemutusan}}
@@ -45,7 +45,14 @@ turunan:
     tabel: {baris: [{bila: {sebelumnya.bast.tanggal: {ada: ya, sebelum: tanggal}, kontrak.pemeliharaan_hari: {di_atas: 0}}, maka: 1}, {maka: 0}]}
   jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
   dijamin: {jumlah: {dari: jaminan_pelaksanaan, kolom: nilai}}
-  masih_dijamin: {hitung: {tambah: [1], kurang: [dalam_pemeliharaan]}} # Pasal 33 ayat (5): jaminan itu berakhir pada serah terima
+  banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}
+  masih_dijamin:
+    tabel:
+      baris:
+        - {bila: {dalam_pemeliharaan: 1}, maka: 0} # Pasal 33 ayat (5): jaminan itu berakhir pada serah terima
+        # Jaminan kedua dapat menambah yang pertama, atau menggantikannya.
+        - {bila: {banyak_jaminan: {di_atas: 1}}, maka: 1, menduga: {pencairan: jumlah semua jaminan pelaksanaan}}
+        - maka: 1
   pencairan: {hitung: {tambah: [dijamin], kali: [masih_dijamin]}}
 
   # ======== untuk daftar pekerjaan: yang diselesaikan perhitungan akhir

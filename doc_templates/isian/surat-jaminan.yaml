@@ -11,7 +11,7 @@ tahap: pemenang
 isian:
   jaminan_ke: {judul: jaminan keberapa dalam daftar jaminan, tipe: jumlah}
   alamat_penerbit: {judul: alamat penerbit jaminan, tipe: teks, wajib: false}
-  sebab_pencairan: {judul: sebab jaminan dicairkan, tipe: paragraf, wajib: false}
+  sebab_pencairan: {judul: sebab jaminan dicairkan, tipe: paragraf, wajib: false, utama: true}
   nilai_pencairan: {judul: jumlah yang dicairkan, tipe: rupiah, wajib: false, dapat_diduga: true}
   rekening_kas: {judul: nomor rekening kas umum daerah, tipe: teks, wajib: false}
   # Dibaca pemeriksaan. Permintaan kebenaran tidak mencetaknya, karena jawaban baru ada sesudah surat itu dikirim.
@@ -29,24 +29,29 @@ turunan:
   perhitungan: {sertakan: perhitungan-pemutusan}
 
   # ======== jaminan yang dimaksud
+  jenis_diketik:
+    tabel:
+      baris:
+        - {bila: {jenis: {ada: ya, sama: [pelaksanaan, jaminan pelaksanaan]}}, maka: pelaksanaan}
+        - {bila: {jenis: {ada: ya, sama: [uang muka, jaminan uang muka]}}, maka: uang muka}
+        - {bila: {jenis: {ada: ya, sama: [pemeliharaan, jaminan pemeliharaan]}}, maka: pemeliharaan}
+        - {bila: {jenis: {ada: ya, sama: [sanggah banding, jaminan sanggah banding]}}, maka: sanggah banding}
   urutan: {pakai: {yang_ada: [jaminan_ke, naskah_ke]}}
   jenis_seurutan: {ambil: {dari: kontrak.jaminan, kolom: jenis, ke: urutan}}
   nomor_seurutan: {ambil: {dari: kontrak.jaminan, kolom: nomor, ke: urutan}}
   senomor: {saring: {dari: kontrak.jaminan, kolom: nomor, seperti: nomor_jaminan}}
-  sejenis: {saring: {dari: kontrak.jaminan, kolom: jenis, seperti: jenis}}
+  sejenis: {saring: {dari: kontrak.jaminan, kolom: jenis, seperti: jenis_diketik}}
   dipilih_menurut:
     tabel:
       baris:
         - {bila: {jaminan_ke: {ada: ya}}, maka: urutan}
         - {bila: {nomor_seurutan: {seperti: nomor_jaminan}}, maka: urutan}
         - {bila: {senomor.nomor: {ada: ya}}, maka: nomor}
-        - {bila: {jenis_seurutan: {seperti: jenis}}, maka: urutan}
+        - {bila: {jenis_seurutan: {seperti: jenis_diketik}}, maka: urutan}
         - {bila: {sejenis.jenis: {ada: ya}}, maka: jenis}
         # Jaminan yang tidak tercatat tidak boleh memakai data jaminan lain.
-        - bila: {jenis: {ada: ya, sama: [pelaksanaan, uang muka, pemeliharaan, sanggah banding]}, jenis_seurutan: {ada: ya}}
-          maka: tidak tercatat
+        - {bila: {jenis_diketik: {ada: ya}, jenis_seurutan: {ada: ya}}, maka: tidak tercatat}
         - maka: urutan
-  jenis_diketik: {pakai: {yang_ada: [jenis]}} # di dalam `setiap`, `jenis` adalah kolom barisnya
   jaminan_dicocokkan:
     setiap:
       dari: kontrak.jaminan
@@ -84,22 +89,28 @@ turunan:
   selesai: {ambil: {dari: calon, kolom: selesai, ke: calon_ke}}
 
   # ======== jumlah yang dicairkan
-  sisa_menurut_jaminan: {hitung: {tambah: [nilai], kurang: [uang_muka_dikembalikan], paling_sedikit: 0}}
-  sisa_sesudah_prestasi: {hitung: {tambah: [sisa_uang_muka], kurang: [hak_penyedia], paling_sedikit: 0}}
-  uang_muka_terutang:
-    judul: uang muka yang belum dikembalikan
+  uang_muka_dijamin: # tanpa berita acara uang muka, besarnya hanya diketahui dari jaminannya
+    tabel: {baris: [{bila: {uang_muka: {ada: ya, di_atas: 0}}, maka: "{uang_muka}"}, {maka: "{nilai}"}]}
+  baru_ditagih: # setoran dalam perhitungan akhir adalah tagihan, belum penerimaan
     tabel:
       baris:
-        - {bila: {uang_muka: {ada: ya, sampai: 0}}, maka: "{sisa_menurut_jaminan}"} # berita acaranya tidak ada dalam paket
-        - {bila: {prestasi: {ada: ya}, sisa_sesudah_prestasi: {ada: ya}}, maka: "{sisa_sesudah_prestasi}"}
-        - maka: "{sisa_uang_muka}"
-  sisa_sesudah_setoran: {hitung: {tambah: [uang_muka_terutang], kurang: [kontrak.disetor], paling_banyak: nilai, paling_sedikit: 0}}
+        - {bila: {sebelumnya.ba_pembayaran.tanggal: {ada: ya, sejak: pemutusan.tanggal}}, maka: "{sebelumnya.ba_pembayaran.uang_muka_disetor}"}
+        - maka: 0
+  diperhitungkan: {tabel: {baris: [{bila: {prestasi: {ada: ya}, hak_penyedia: {ada: ya}}, maka: "{hak_penyedia}"}, {maka: 0}]}}
+  uang_muka_terutang:
+    judul: uang muka yang masih dapat dituntut
+    hitung:
+      tambah: [uang_muka_dijamin, baru_ditagih]
+      kurang: [uang_muka_dikembalikan, uang_muka_sudah_disetor, dilunasi, diperhitungkan]
+      paling_sedikit: 0
+  sisa_dijamin: {hitung: {tambah: [uang_muka_terutang], paling_banyak: nilai}}
   # Uang muka dapat dilunasi di luar paket ini, jadi sisanya selalu ditanyakan.
   nilai_pencairan:
     tabel:
       baris:
-        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}, sisa_sesudah_setoran: {ada: ya}}, maka: "{sisa_sesudah_setoran}",
-           menduga: {nilai_pencairan: sisa uang muka}}
+        - bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}, sisa_dijamin: {ada: ya}}
+          maka: "{sisa_dijamin}"
+          menduga: {nilai_pencairan: sisa uang muka}
         - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}}, maka: "{nilai}", menduga: {nilai_pencairan: seluruh nilai jaminan}}
         - bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}, nilai: {ada: ya, di_atas: pemutusan.pencairan}}
           maka: "{nilai}"

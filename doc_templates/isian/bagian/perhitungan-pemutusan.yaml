@@ -6,9 +6,7 @@ turunan:
   dibayar: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: bruto}}
   belum_dibayar: {hitung: {tambah: [nilai_prestasi], kurang: [dibayar], paling_sedikit: 0}}
   lebih_bayar: {hitung: {tambah: [dibayar], kurang: [nilai_prestasi], paling_sedikit: 0}}
-  uang_muka: {jumlah: {dari: sebelumnya.ba_uang_muka, kolom: nilai}}
-  uang_muka_dikembalikan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: potongan_uang_muka}}
-  sisa_uang_muka: {hitung: {tambah: [uang_muka], kurang: [uang_muka_dikembalikan], paling_sedikit: 0}}
+  angsuran: {sertakan: sisa-uang-muka}
   retensi_dipotong: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi}}
   retensi_dibayarkan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: retensi_dibayarkan}}
   retensi_ditahan: {hitung: {tambah: [retensi_dipotong], kurang: [retensi_dibayarkan], paling_sedikit: 0}}

@@ -756,14 +756,40 @@
 - pemeriksaan: pencairan-jaminan-berlebih
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].nilai_pencairan': 19800001}}
   boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].nilai_pencairan': 19800000}, karena: seluruh nilainya}
-- pemeriksaan: pencairan-jaminan-berlebih
+- pemeriksaan: jaminan-perlu-dipastikan
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].jenis': uang muka, 'isian.surat-jaminan[1].nomor_jaminan': JP-0000202}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].jenis': uang muka}, karena: jenisnya memilih jaminannya}
+- pemeriksaan: jaminan-perlu-dipastikan
   pokok: uang muka yang sudah diangsur
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}}
   boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}, karena: belum ada angsuran}
-- pemeriksaan: pencairan-jaminan-berlebih
-  pokok: uang muka yang sudah lunas
-  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-09-15}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03}, karena: masih ada sisanya}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: tidak ada yang dicairkan
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 0}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 1000000}, karena: sebagian boleh}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: jaminan yang sudah berakhir
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03, 'isian.kontrak.jaminan[2].selesai': 2020-07-31}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03, 'isian.kontrak.jaminan[2].selesai': 2020-08-03}, karena: hari terakhirnya}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: jaminan pelaksanaan sesudah serah terima
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].tanggal': 2020-09-11}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[1].tanggal': 2020-09-09}, karena: belum serah terima}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: dicairkan dua kali
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].jaminan_ke': 1}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai}, karena: dua jaminan}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: pemutusan dalam masa pemeliharaan
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.pemutusan-kontrak': [{tanggal: 2020-10-01, sebab: lalai, uraian: Cacat dibiarkan}, {tanggal: 2020-10-20, pencairan: 19800000}]}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.pemutusan-kontrak': [{tanggal: 2020-10-01, sebab: lalai, uraian: Cacat dibiarkan}, {tanggal: 2020-10-20, pencairan: 0}]}, karena: tidak dicairkan}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: pemutusan mencairkan lebih dari jaminannya
+  salah: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[2].pencairan': 138435001}}
+  boleh: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[2].pencairan': 138435000}, karena: sebesar jaminannya}
+- pemeriksaan: pelunasan-uang-muka-belum-pasti
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pembayaran[2].uang_muka_dilunasi': 79200000}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pembayaran[2].uang_muka_dilunasi': 47520000}, karena: seluruh sisanya}
 - pemeriksaan: pemutusan-tanpa-pencairan-jaminan
   salah: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan], ubah: {'isian.pemutusan-kontrak[2].pencairan': 0}, karena: dinyatakan tidak ada}

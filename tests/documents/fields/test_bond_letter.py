@@ -19,7 +19,7 @@ CASHING = {"sebab_pencairan": "penyedia lalai"}
 ADVANCE = CASHING | {"jenis": "uang muka"}
 NOTICE = {"nomor": "9/P", "tanggal": "2020-07-23", "sebab": "lalai", "uraian": "Pekerjaan berhenti"}
 CONFLICT = "satu-fakta-dua-nilai"
-EXCESS = "pencairan-jaminan-berlebih"
+DOUBT = "jaminan-perlu-dipastikan"
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +37,7 @@ def issue_letter(office, entries, changes=None):
     """Return the letter's text, and the fields that it asks for together with its findings about the bond."""
     (letter,) = prepare_letter(office, entries, changes).render(["surat-jaminan"], final=True)
     asked = {warning.tempat[0].rpartition(".")[2] for warning in letter.peringatan if warning.kode == "belum-dipilih"}
-    findings = {warning.pemeriksaan for warning in letter.peringatan} & {CONFLICT, EXCESS}
+    findings = {warning.pemeriksaan for warning in letter.peringatan} & {CONFLICT, DOUBT}
     return whole_text(letter.content), asked | findings
 
 
@@ -64,9 +64,20 @@ def test_the_named_bond_is_printed_or_the_contradiction_reported(office, positio
         entries["nomor_jaminan"] = BONDS[number][1]
     named = {position, kind, number} - {None}
     text, warnings = issue_letter(office, entries)
-    assert warnings == [{"jenis"}, set(), {CONFLICT}][len(named)]
-    if len(named) == 1:
+    if not named:
+        assert warnings == {"jenis"}
+    elif len(named) == 1:
+        assert not warnings
         assert all(words in text for words in BONDS[named.pop()])
+    else:
+        assert warnings & {CONFLICT, DOUBT}
+
+
+@pytest.mark.parametrize("kind", ["Uang Muka", "jaminan uang muka"])
+def test_every_spelling_of_a_kind_finds_its_bond(office, kind):
+    text, warnings = issue_letter(office, CASHING | {"jenis": kind})
+    assert (read_claim(text), warnings) == (47_520_000, {"nilai_pencairan"})
+    assert issue_letter(office, CASHING | {"jenis": kind, "nilai_pencairan": 79_200_000})[1] == {DOUBT}
 
 
 def test_a_request_for_confirmation_follows_the_order_of_the_bonds(office):
@@ -108,7 +119,9 @@ def test_a_bond_that_is_not_recorded_borrows_nothing_from_another(office):
         ({}, {}, 47_520_000),  # the first instalment repaid 40%
         ({}, {"isian.pemutusan-kontrak": [NOTICE]}, 47_520_000),
         ({}, terminate(prestasi=45), 19_800_000),  # less 19,800,000 of unpaid work and 7,920,000 of retention
-        ({}, {"isian.kontrak.disetor": 7_000_000}, 40_520_000),
+        ({"uang_muka_dilunasi": 7_000_000}, {}, 40_520_000),
+        ({}, terminate(prestasi=45, uang_muka_dilunasi=7_000_000), 12_800_000),
+        ({}, terminate(prestasi=45) | {"isian.ba-pembayaran[2].tanggal": "2020-08-08"}, 19_800_000),  # final account
         ({}, {"isian.ba-uang-muka": None, "isian.ba-pembayaran[1].potongan_uang_muka": 9_200_000}, 70_000_000),
     ],
 )

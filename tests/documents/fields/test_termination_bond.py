@@ -5,6 +5,7 @@ import re
 import pytest
 
 from pbj_rules import Office, with_values
+from tests.app.workflow.money import bond
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
 
@@ -40,6 +41,14 @@ def test_a_bond_is_cashed_or_asked_for(office, changes, is_cashed, warnings):
     assert (CASHED in text) is is_cashed
     assert ("Rp138.435.000,00" in text) is is_cashed
     assert found == warnings
+
+
+def test_a_second_bond_is_lawful_and_its_share_is_asked(office):
+    top_up = bond("pelaksanaan", 1_000_000, "2020-08-03", "2020-12-31")
+    assert issue_letter(office, {"isian.kontrak.jaminan[2]": top_up})[1] == {"belum-dipilih"}
+    text, warnings = issue_letter(office, {"isian.kontrak.jaminan[2]": top_up, AMOUNT: 139_435_000})
+    assert "Rp139.435.000,00" in text
+    assert not warnings
 
 
 @pytest.mark.parametrize("changes", [{}, {"isian.kontrak.jaminan": None}])

@@ -1,0 +1,37 @@
+# Uang muka yang belum kembali pada tanggal naskah, untuk pembayaran, surat pemutusan, dan surat pencairan jaminan.
+
+isian:
+  uang_muka_dilunasi:
+    judul: seluruh uang muka yang sudah kembali di luar pembayaran, dari setoran atau pencairan jaminan
+    tipe: rupiah
+    wajib: false
+    dapat_diduga: true
+
+turunan:
+  uang_muka: {jumlah: {dari: sebelumnya.ba_uang_muka, kolom: nilai}}
+  uang_muka_dikembalikan: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: potongan_uang_muka}}
+  uang_muka_sudah_disetor: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_disetor}}
+  sisa_menurut_pembayaran: {hitung: {tambah: [uang_muka], kurang: [uang_muka_dikembalikan, uang_muka_sudah_disetor], paling_sedikit: 0}}
+
+  # Jumlahnya kumulatif, jadi yang berlaku adalah yang terbesar dalam naskah terdahulu.
+  pembayaran_berpelunasan: {saring: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_dilunasi, ada: true}}
+  pemutusan_berpelunasan: {saring: {dari: sebelumnya.pemutusan_kontrak, kolom: uang_muka_dilunasi, ada: true}}
+  dilunasi_terdahulu:
+    hitung: {tambah: [pembayaran_berpelunasan.uang_muka_dilunasi], paling_sedikit: pemutusan_berpelunasan.uang_muka_dilunasi}
+
+  # Surat pencairan belum berarti uangnya diterima, jadi hanya menjadi sebab untuk bertanya.
+  surat_pencairan: {saring: {dari: sebelumnya.surat_jaminan, kolom: sebab_pencairan, ada: true}}
+  pencairan_dinilai:
+    setiap:
+      dari: surat_pencairan
+      turunan:
+        atas_uang_muka: {tabel: {baris: [{bila: {jenis: {ada: ya, kata: [uang muka]}}, maka: 1}, {maka: 0}]}}
+  banyak_pencairan: {jumlah: {dari: pencairan_dinilai, kolom: atas_uang_muka}}
+  dilunasi:
+    tabel:
+      baris:
+        - {bila: {uang_muka_dilunasi: {ada: ya}}, maka: "{uang_muka_dilunasi}"}
+        - {bila: {sisa_menurut_pembayaran: {ada: ya, sampai: dilunasi_terdahulu}}, maka: "{dilunasi_terdahulu}"}
+        - {bila: {banyak_pencairan: {di_atas: 0}}, maka: "{dilunasi_terdahulu}", menduga: {uang_muka_dilunasi: belum ada yang baru diterima}}
+        - maka: "{dilunasi_terdahulu}"
+  sisa_uang_muka: {hitung: {tambah: [sisa_menurut_pembayaran], kurang: [dilunasi], paling_sedikit: 0}}
