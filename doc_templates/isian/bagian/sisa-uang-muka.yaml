@@ -21,17 +21,14 @@ turunan:
 
   # Surat pencairan belum berarti uangnya diterima, jadi hanya menjadi sebab untuk bertanya.
   surat_pencairan: {saring: {dari: sebelumnya.surat_jaminan, kolom: sebab_pencairan, ada: true}}
-  pencairan_dinilai:
-    setiap:
-      dari: surat_pencairan
-      turunan:
-        atas_uang_muka: {tabel: {baris: [{bila: {jenis: {ada: ya, kata: [uang muka]}}, maka: 1}, {maka: 0}]}}
-  banyak_pencairan: {jumlah: {dari: pencairan_dinilai, kolom: atas_uang_muka}}
+  jenis_dicairkan: {gabung: {dari: surat_pencairan, kolom: jenis, pemisah: ","}}
   dilunasi:
     tabel:
       baris:
         - {bila: {uang_muka_dilunasi: {ada: ya}}, maka: "{uang_muka_dilunasi}"}
         - {bila: {sisa_menurut_pembayaran: {ada: ya, sampai: dilunasi_terdahulu}}, maka: "{dilunasi_terdahulu}"}
-        - {bila: {banyak_pencairan: {di_atas: 0}}, maka: "{dilunasi_terdahulu}", menduga: {uang_muka_dilunasi: belum ada yang baru diterima}}
+        - bila: {jenis_dicairkan: {ada: ya, kata: [uang muka]}}
+          maka: "{dilunasi_terdahulu}"
+          menduga: {uang_muka_dilunasi: belum ada yang baru diterima}
         - maka: "{dilunasi_terdahulu}"
   sisa_uang_muka: {hitung: {tambah: [sisa_menurut_pembayaran], kurang: [dilunasi], paling_sedikit: 0}}

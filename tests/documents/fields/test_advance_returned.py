@@ -95,6 +95,14 @@ def test_a_deposit_that_the_final_account_demanded_is_not(office):
     assert UNCERTAIN not in {finding.id for finding in prepare(office, TERMINATED, owing).findings}
 
 
+@pytest.mark.parametrize("day", [None, "2020-08-07"])
+def test_papers_without_an_order_may_read_each_other(office, day):
+    letter = {"isian.surat-jaminan[3]": CLAIM | {"tanggal": day, "nilai_pencairan": None}}
+    dates = {f"{NOTICES}[2].tanggal": day, "isian.ba-pembayaran[2].tanggal": day}
+    prepared = prepare(office, TERMINATED, letter, dates)
+    assert len(prepared.render(["surat-jaminan.3", "pemutusan-kontrak.2", "ba-pembayaran.2"])) == 3
+
+
 def test_a_termination_counts_the_deposit_that_a_payment_recorded(office):
     deposit = {"isian.ba-pembayaran[1].potongan_uang_muka": 0, "isian.ba-pembayaran[1].uang_muka_disetor": 31_680_000}
     content, _ = draft(prepare(office, TERMINATED, deposit), "pemutusan-kontrak.2")

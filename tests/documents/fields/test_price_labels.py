@@ -11,7 +11,7 @@ NOT_PRICES = {
     "a tax": ["*.ppn", "*.ppn_faktur", "*.pph", "*.ppnbm", "*.pajak_daerah", "*.pajak"],
     "a bond": ["*.jaminan_nilai", "*jaminan.nilai", "*.pencairan", "*.nilai_pencairan"],
     "a deduction": ["*retensi*", "*.potongan_uang_muka", "*.denda", "perhitungan-denda.jumlah"],
-    "a transfer": ["*.diterima", "*disetor", "*.lebih_bayar", "pembayaran-swakelola.jumlah"],
+    "a transfer": ["*.diterima", "*disetor", "*.uang_muka_dilunasi", "*.lebih_bayar", "pembayaran-swakelola.jumlah"],
     "a budget": ["*.pagu", "ba-uang-muka.*.jumlah"],
 }
 
