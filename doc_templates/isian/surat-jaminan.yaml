@@ -82,6 +82,7 @@ turunan:
   menurut_urutan: {menurut: {nilai: dipilih_menurut, isi: {urutan: 1}}}
   jaminan_ke: {hitung: {tambah: [naskah_ke], kali: [menurut_urutan]}}
   jenis: {ambil: {dari: calon, kolom: jenis, ke: calon_ke}}
+  sebutan_jenis: {judul: jenis jaminan, pakai: {yang_ada: [jenis_diketik, jenis]}} # tanpa kata "jaminan", yang dicetak templat
   penerbit: {ambil: {dari: calon, kolom: penerbit, ke: calon_ke}}
   nomor_jaminan: {ambil: {dari: calon, kolom: nomor, ke: calon_ke}}
   nilai: {ambil: {dari: calon, kolom: nilai, ke: calon_ke}}

@@ -77,6 +77,7 @@ def test_the_named_bond_is_printed_or_the_contradiction_reported(office, positio
 def test_every_spelling_of_a_kind_finds_its_bond(office, kind):
     text, warnings = issue_letter(office, CASHING | {"jenis": kind})
     assert (read_claim(text), warnings) == (47_520_000, {"nilai_pencairan"})
+    assert "\nPencairan Jaminan Uang Muka\n" in text
     assert issue_letter(office, CASHING | {"jenis": kind, "nilai_pencairan": 79_200_000})[1] == {DOUBT}
 
 
