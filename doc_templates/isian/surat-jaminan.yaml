@@ -116,6 +116,12 @@ turunan:
         - bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}, nilai: {ada: ya, di_atas: pemutusan.pencairan}}
           maka: "{nilai}"
           menduga: {nilai_pencairan: "seluruh nilai jaminan, lebih dari yang disebut surat pemutusan"}
+  pelaksanaan_dicairkan: # dijumlahkan pemeriksaan atas semua surat
+    tabel:
+      baris:
+        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}, nilai_pencairan: {ada: ya}}, maka: "{nilai_pencairan}"}
+        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}}, maka: "{nilai}"}
+        - maka: 0
   dicairkan_sebagian: {tabel: {baris: [{bila: {nilai_pencairan: {bukan: nilai}}, maka: 1}, {maka: 0}]}}
 
   # Jaminan dari masa pemilihan tidak diatur kontrak.

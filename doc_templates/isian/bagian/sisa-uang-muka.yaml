@@ -13,7 +13,7 @@ turunan:
   uang_muka_sudah_disetor: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_disetor}}
   sisa_menurut_pembayaran: {hitung: {tambah: [uang_muka], kurang: [uang_muka_dikembalikan, uang_muka_sudah_disetor], paling_sedikit: 0}}
 
-  # Jumlahnya kumulatif, jadi yang berlaku adalah yang terbesar dalam naskah terdahulu.
+  # Jumlahnya kumulatif, jadi yang berlaku adalah yang terakhir disebut, bukan jumlahnya.
   pembayaran_berpelunasan: {saring: {dari: sebelumnya.ba_pembayaran, kolom: uang_muka_dilunasi, ada: true}}
   pemutusan_berpelunasan: {saring: {dari: sebelumnya.pemutusan_kontrak, kolom: uang_muka_dilunasi, ada: true}}
   dilunasi_terdahulu:

@@ -790,6 +790,18 @@
 - pemeriksaan: pelunasan-uang-muka-belum-pasti
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pembayaran[2].uang_muka_dilunasi': 79200000}}
   boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pembayaran[2].uang_muka_dilunasi': 47520000}, karena: seluruh sisanya}
+- pemeriksaan: pelunasan-uang-muka-belum-pasti
+  pokok: hanya yang baru diterima
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pembayaran[1].uang_muka_dilunasi': 5000000, 'isian.ba-pembayaran[2].uang_muka_dilunasi': 3000000}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.ba-pembayaran[1].uang_muka_dilunasi': 5000000, 'isian.ba-pembayaran[2].uang_muka_dilunasi': 8000000}, karena: jumlah seluruhnya}
+- pemeriksaan: pelunasan-uang-muka-belum-pasti
+  pokok: setoran sebelum pencairan
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2]': {tanggal: 2020-08-03, sebab_pencairan: lalai, nilai_pencairan: 47520000}, 'isian.kontrak.disetor': 7520000}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2]': {tanggal: 2020-08-03, sebab_pencairan: lalai, nilai_pencairan: 40000000}, 'isian.kontrak.disetor': 7520000}, karena: setorannya dikurangkan}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: lebih dari yang disebut surat pemutusan
+  salah: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[2].pencairan': 100000000, 'isian.surat-jaminan': [{tanggal: 2020-10-01, sebab_pencairan: lalai, nilai_pencairan: 100002000}]}}
+  boleh: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[2].pencairan': 100000000, 'isian.surat-jaminan': [{tanggal: 2020-10-01, sebab_pencairan: lalai, nilai_pencairan: 100000000}]}, karena: sama}
 - pemeriksaan: pemutusan-tanpa-pencairan-jaminan
   salah: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan], ubah: {'isian.pemutusan-kontrak[2].pencairan': 0}, karena: dinyatakan tidak ada}
