@@ -113,15 +113,19 @@ turunan:
           maka: "{sisa_dijamin}"
           menduga: {nilai_pencairan: sisa uang muka}
         - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}}, maka: "{nilai}", menduga: {nilai_pencairan: seluruh nilai jaminan}}
-        - bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}, nilai: {ada: ya, di_atas: pemutusan.pencairan}}
-          maka: "{nilai}"
-          menduga: {nilai_pencairan: "seluruh nilai jaminan, lebih dari yang disebut surat pemutusan"}
-  pelaksanaan_dicairkan: # dijumlahkan pemeriksaan atas semua surat
-    tabel:
-      baris:
-        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}, nilai_pencairan: {ada: ya}}, maka: "{nilai_pencairan}"}
-        - {bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}}, maka: "{nilai}"}
-        - maka: 0
+  dicairkan: {pakai: {yang_ada: [nilai_pencairan, nilai]}}
+  pencairan_terdahulu:
+    setiap:
+      dari: surat_pencairan
+      turunan:
+        dituntut:
+          tabel:
+            baris:
+              - {bila: {jenis: {ada: ya, kata: [pelaksanaan]}, nilai_pencairan: {ada: ya}}, maka: "{nilai_pencairan}"}
+              - {bila: {jenis: {ada: ya, kata: [pelaksanaan]}}, maka: "{nilai}"}
+              - maka: 0
+  dicairkan_terdahulu: {jumlah: {dari: pencairan_terdahulu, kolom: dituntut}}
+  dicairkan_sampai_kini: {hitung: {tambah: [dicairkan_terdahulu, dicairkan]}} # jaminan pelaksanaan saja; dibandingkan dengan surat pemutusan
   dicairkan_sebagian: {tabel: {baris: [{bila: {nilai_pencairan: {bukan: nilai}}, maka: 1}, {maka: 0}]}}
 
   # Jaminan dari masa pemilihan tidak diatur kontrak.

@@ -98,6 +98,7 @@ def test_a_deposit_that_the_final_account_demanded_is_not(office):
 @pytest.mark.parametrize("day", [None, "2020-08-07"])
 def test_papers_without_an_order_may_read_each_other(office, day):
     letter = {"isian.surat-jaminan[3]": CLAIM | {"tanggal": day, "nilai_pencairan": None}}
+    letter["isian.surat-jaminan[4]"] = CLAIM | {"tanggal": day, "jenis": "pelaksanaan", "nilai_pencairan": None}
     dates = {f"{NOTICES}[2].tanggal": day, "isian.ba-pembayaran[2].tanggal": day}
     prepared = prepare(office, TERMINATED, letter, dates)
     assert len(prepared.render(["surat-jaminan.3", "pemutusan-kontrak.2", "ba-pembayaran.2"])) == 3

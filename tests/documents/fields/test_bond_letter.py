@@ -96,13 +96,23 @@ def test_a_request_for_confirmation_follows_the_order_of_the_bonds(office):
         ({"jenis": "Pelaksanaan Pekerjaan"}, {}, set()),
         ({"jenis": "pelaksanaan"}, {"isian.kontrak.jaminan[1].jenis": None}, set()),
         ({"jenis": "pelaksanaan"}, terminate(prestasi=45), set()),
-        ({"jenis": "pelaksanaan"}, terminate(prestasi=45, pencairan=1_000_000), {"nilai_pencairan"}),
+        ({"jenis": "pelaksanaan"}, terminate(prestasi=45, pencairan=1_000_000), {DOUBT}),
     ],
 )
 def test_cashing_asks_only_what_is_open(office, entries, changes, asked):
     text, warnings = issue_letter(office, CASHING | entries, changes)
     assert warnings == asked
     assert read_claim(text) == 19_800_000
+
+
+@pytest.mark.parametrize(("said", "doubted"), [(19_800_000, ["isian.surat-jaminan[2]"]), (23_800_000, [])])
+def test_claims_are_added_up_against_the_termination(office, said, doubted):
+    changes = terminate(prestasi=45, pencairan=said) | {
+        "isian.kontrak.jaminan[3]": bond("pelaksanaan", 4_000_000, "2020-07-01", "2020-09-14"),
+        "isian.surat-jaminan": [CASHING | {"tanggal": "2020-08-10", "jaminan_ke": position} for position in (1, 3)],
+    }
+    findings = prepare_letter(office, {}, changes).findings
+    assert [finding.tempat[0].rpartition(".")[0] for finding in findings if finding.id == DOUBT] == doubted
 
 
 def test_a_bond_that_is_not_recorded_borrows_nothing_from_another(office):
