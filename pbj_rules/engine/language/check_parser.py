@@ -250,8 +250,10 @@ class _CheckParser(Parser[Statement]):
         for item, token in zip(items, of, strict=True):
             if not item.parts:
                 raise self.error(f"`{token.text}` bukan daftar", token)
-        first = items[0]
-        shared = {name: part for name, part in first.parts.items() if all(name in one.parts for one in items)}
+        first, *others = items
+        shared = first.parts
+        for other in others:
+            shared = {name: part for name, part in shared.items() if name in other.parts}
         return Subject(first.title, parts={**shared, "ke": _POSITION}, element=True)
 
     def field(self, token: Token) -> Symbol:
