@@ -13,7 +13,7 @@ from typing import Any
 import attrs
 import pytest
 
-from pbj_rules import Case, Engine, EvaluationError, InputError, Keputusan, Result, RuleError, Versi
+from pbj_rules import Case, Engine, EvaluationError, InputError, Keputusan, Result, RuleError, Versi, why_not
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.result import NaskahTambahan
@@ -122,6 +122,16 @@ def test_an_engine_can_be_sent_to_another_process(engine: Engine) -> None:
     for regulation in engine.regulations:
         case = {**CASE, "regulasi": regulation}
         assert sent.evaluate(case) == engine.evaluate(case)
+
+
+def test_an_engine_that_was_used_before_it_was_sent_still_compares_and_explains(engine: Engine) -> None:
+    facts = {"perubahan_dokumen": [], "jumlah_penawaran": 2}
+    case = {"kasus": "contoh", "sop": "tender-seleksi", "tanggal": "2025-06-02", "fakta": facts}
+    compared = engine.evaluate(case, perbedaan=True)
+    ways = why_not(engine, case, "kuorum-penawaran=terpenuhi").ways
+    sent = pickle.loads(pickle.dumps(engine))
+    assert sent.evaluate(case, perbedaan=True) == compared
+    assert len(why_not(sent, case, "kuorum-penawaran=terpenuhi").ways) == len(ways) > 0
 
 
 def _altered(tmp_path: Path, file: str, old: str, new: str) -> Engine:

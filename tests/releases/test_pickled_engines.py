@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules import Engine, InputError
+from pbj_rules import Engine, InputError, why_not
 
 pytestmark = pytest.mark.slow
 
@@ -62,4 +62,5 @@ def test_an_older_engine_is_refused_with_a_remedy(release, tmp_path):
 
 def test_an_engine_of_0_6_0_works(tmp_path):
     engine, case, _ = map(pickle.loads, pickle_with("1069172", tmp_path))
-    assert engine.evaluate(case).status == "gagal"
+    assert engine.evaluate(case, perbedaan=True).status == "gagal"
+    assert why_not(engine, case, "kuorum-lulus=terpenuhi").ways
