@@ -272,6 +272,20 @@ def test_a_correction_that_begins_before_its_edit_leaves_no_paper_wrong(desk, ed
     assert {paper.id for paper in package.now.papers if paper.nomor != numbers[paper.id]} == wrong
 
 
+@pytest.mark.parametrize("is_together", [True, False])
+def test_a_correction_cites_the_new_numbers_or_warns(desk, is_together):
+    package = issue_purchase(desk)
+    old_order = package.issue("nota-pesanan").nomor
+    listed = [paper.id for paper in desk.corrections.list_affected(package.id, "kuitansi")]
+    desk.corrections.begin(package.id, WHO, "kuitansi", REASON)
+    package.fill({"penyedia[1].nama": "Toko Ejaan Benar"})
+    papers = desk.paper_sets.issue(package.id, WHO, ["kuitansi", *listed] if is_together else ["kuitansi"])
+    (receipt,) = (paper for paper in papers if paper.id == "kuitansi")
+    cites_old_order = old_order in read_amounts(receipt.content).text
+    warns = "rujukan-belum-dikoreksi" in [warning.kode for warning in receipt.peringatan]
+    assert cites_old_order == warns == (not is_together)
+
+
 def test_passing_on_the_whole_list_corrects_no_paper_that_came_before(desk):
     package = issue_purchase(desk)
     listed = [paper.id for paper in desk.corrections.list_affected(package.id, "nota-pesanan")]
