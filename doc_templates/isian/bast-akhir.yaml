@@ -19,6 +19,7 @@ isian:
       uraian: {judul: uraian perbaikan, tipe: paragraf}
       selesai: {judul: selesai atau belum, tipe: ya-tidak}
   pengembalian: {judul: pembayaran retensi atau pengembalian jaminan, tipe: paragraf}
+  nilai_dikembalikan: {judul: retensi atau jaminan yang dikembalikan, tipe: rupiah, wajib: false}
 turunan:
   ketentuan: {sertakan: ketentuan-kontrak}
   perbaikan:
@@ -51,7 +52,7 @@ turunan:
         - {bila: {retensi_dilepas: {di_atas: 0}}, maka: tidak ada}
         - maka: "{sebelumnya.bast_pertama.cara_retensi}"
   retensi_disepakati: {ambil: {dari: sebelumnya.bast_pertama, kolom: nilai_retensi}}
-  nilai_retensi:
+  nilai_ditahan:
     tabel:
       baris:
         - {bila: {banyak_pembayaran: 0}, maka: "{retensi_disepakati}"}
@@ -59,6 +60,7 @@ turunan:
         - {bila: {yang_ditahan: jaminan}, maka: "{nilai_jaminan}"}
         - {bila: {yang_ditahan: tidak ada}, maka: 0}
         - maka: "{sebelumnya.bast_pertama.nilai_retensi}"
+  nilai_retensi: {pakai: {yang_ada: [nilai_dikembalikan, nilai_ditahan]}}
   tanpa_retensi: {judul: tiadanya retensi, tabel: {baris: [{bila: {nilai_retensi: {ada: ya, sampai: 0}}, maka: 1}, {maka: 0}]}}
   pengembalian:
     menurut:

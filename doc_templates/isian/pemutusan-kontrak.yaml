@@ -38,6 +38,8 @@ turunan:
   paling_cepat: {tanggal: {sesudah: tanggal, hari: menurut_aturan.jeda_pemutusan_hari}}
   prestasi: {ambil: {dari: sebelumnya.ba_pemeriksaan_termin, kolom: kemajuan}}
   perhitungan: {sertakan: perhitungan-pemutusan}
+  dibayar_seluruhnya: {hitung: {tambah: [uang_muka, dibayar]}}
+  pembayaran_dihitung: {tabel: {baris: [{bila: {tahap: pemutusan}, maka: "{dibayar_seluruhnya}"}]}} # dibaca definisi.yaml
   retensi_disebut: # bila diketahui; tidak ditanyakan
     judul: retensi yang masih ditahan
     tabel: {baris: [{bila: {retensi_ditahan: {ada: ya, di_atas: 0}}, maka: "{retensi_ditahan}"}]}

@@ -64,13 +64,18 @@ turunan:
               - {bila: {dipilih_menurut: jenis, jenis: {seperti: jenis_diketik}}, maka: 1}
   calon: {saring: {dari: jaminan_dicocokkan, kolom: cocok, ada: true}}
   banyak_jaminan: {banyak: {dari: kontrak.jaminan}}
+  banyak_senomor: {banyak: {dari: senomor}}
   banyak_sejenis: {banyak: {dari: sejenis}}
   calon_diduga: {tabel: {baris: [{bila: {dipilih_menurut: urutan}, maka: "{urutan}"}, {maka: 1}]}}
   calon_ke:
     tabel:
       baris:
-        - {bila: {sebab_pencairan: {ada: tidak}}, maka: "{calon_diduga}"}
         - {bila: {jaminan_ke: {ada: ya}}, maka: "{calon_diduga}"}
+        # Perpanjangan dapat memakai nomor yang sama.
+        - bila: {nomor_jaminan: {ada: ya}, banyak_senomor: {di_atas: 1}}
+          maka: "{calon_diduga}"
+          menduga: {jaminan_ke: salah satu dari jaminan senomor}
+        - {bila: {sebab_pencairan: {ada: tidak}}, maka: "{calon_diduga}"}
         - {bila: {senomor.nomor: {ada: ya}}, maka: "{calon_diduga}"}
         - {bila: {banyak_sejenis: {di_atas: 1}}, maka: "{calon_diduga}", menduga: {nomor_jaminan: salah satu dari jaminan sejenis}}
         - {bila: {banyak_jaminan: {di_atas: 1}}, maka: "{calon_diduga}", menduga: {jenis: menurut urutan surat}}
@@ -104,6 +109,8 @@ turunan:
       tambah: [uang_muka_dijamin, baru_ditagih]
       kurang: [uang_muka_dikembalikan, uang_muka_sudah_disetor, dilunasi, diperhitungkan]
       paling_sedikit: 0
+  pembayaran_dihitung: # dibaca definisi.yaml
+    tabel: {baris: [{bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [uang muka]}}, maka: "{sisa_menurut_pembayaran}"}]}
   sisa_dijamin: {hitung: {tambah: [uang_muka_terutang], paling_banyak: nilai}}
   # Uang muka dapat dilunasi di luar paket ini, jadi sisanya selalu ditanyakan.
   nilai_pencairan:

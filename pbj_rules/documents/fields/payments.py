@@ -80,17 +80,21 @@ class PaymentLabels:
 
 @frozen(kw_only=True)
 class Payments:
-    """The forms by paper. ``repeats``: for a paper, those that may print the same payment."""
+    """The forms by paper. ``repeats``: for a paper, those that may print the same payment.
+
+    ``earlier``: for a paper, its value that adds up the payments before it.
+    """
 
     forms: Mapping[str, tuple[PaymentForm, ...]] = key(
         MapOf(TupleOf(Made(PaymentForm)), ID.pattern), default={}, name="naskah"
     )
     titles: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="sebutan")
     repeats: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="mengulang")
+    earlier: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="terdahulu")
     labels: PaymentLabels = key(Made(PaymentLabels), default=PaymentLabels(), name="label")
 
     def check(self, at: Place) -> None:
-        for name, papers in (("naskah", self.forms), ("mengulang", self.repeats)):
+        for name, papers in (("naskah", self.forms), ("mengulang", self.repeats), ("terdahulu", self.earlier)):
             for paper in papers:
                 at.known.validate("naskah", paper, at.at(name).at(paper))
 

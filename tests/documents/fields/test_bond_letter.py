@@ -115,6 +115,14 @@ def test_claims_are_added_up_against_the_termination(office, said, doubted):
     assert [finding.tempat[0].rpartition(".")[0] for finding in findings if finding.id == DOUBT] == doubted
 
 
+def test_a_number_that_two_bonds_share_asks_which_is_meant(office):
+    renewal = bond("pelaksanaan", 19_800_000, "2020-09-15", "2020-10-30") | {"nomor": BONDS[0][1]}
+    changes, named = {"isian.kontrak.jaminan[3]": renewal}, {"nomor_jaminan": BONDS[0][1]}
+    assert issue_letter(office, named, changes)[1] == {"jaminan_ke"}
+    text, warnings = issue_letter(office, named | {"jaminan_ke": 3}, changes)
+    assert ("30 Oktober 2020" in text, warnings) == (True, set())
+
+
 def test_a_bond_that_is_not_recorded_borrows_nothing_from_another(office):
     with pytest.raises(InputError, match=r"surat-jaminan\[1\].nomor_jaminan"):
         issue_letter(office, {"jenis": "pemeliharaan"})

@@ -14,7 +14,7 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.office.issuing.doubts import Doubt, Subject
-from pbj_rules.office.issuing.finders import corrections, dates, findings, other_packages, reviews, unstated
+from pbj_rules.office.issuing.finders import corrections, dates, findings, other_packages, payments, reviews, unstated
 
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     dates.find_odd_numbers,
@@ -37,6 +37,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     reviews.find_unapproved_texts,
     dates.find_former_officials,
     corrections.find_unprinted_changes,
+    payments.find_unissued_payments,
 ]
 
 
