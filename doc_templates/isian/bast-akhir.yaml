@@ -61,6 +61,17 @@ turunan:
         - {bila: {yang_ditahan: tidak ada}, maka: 0}
         - maka: "{sebelumnya.bast_pertama.nilai_retensi}"
   nilai_retensi: {pakai: {yang_ada: [nilai_dikembalikan, nilai_ditahan]}}
+  dikembalikan_penuh: # bila tidak, naskah ini tidak menyatakan bahwa pemeliharaannya terpenuhi
+    tabel:
+      baris:
+        - {bila: {nilai_dikembalikan: {ada: ya}, nilai_ditahan: {di_atas: nilai_dikembalikan}}, maka: 0}
+        - maka: 1
+  dibayar: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: bruto}}
+  pembayaran_dihitung: # dibaca definisi.yaml; pembayaran retensi pada hari yang sama boleh terbit kemudian
+    tabel:
+      baris:
+        - {bila: {sebelumnya.ba_pembayaran.tanggal: {ada: ya, sebelum: tanggal}}, maka: "{retensi_tersisa}"}
+        - maka: "{dibayar}"
   tanpa_retensi: {judul: tiadanya retensi, tabel: {baris: [{bila: {nilai_retensi: {ada: ya, sampai: 0}}, maka: 1}, {maka: 0}]}}
   pengembalian:
     menurut:

@@ -82,7 +82,7 @@ class PaymentLabels:
 class Payments:
     """The forms by paper. ``repeats``: for a paper, those that may print the same payment.
 
-    ``earlier``: for a paper, its value that adds up the payments before it.
+    ``earlier``: for a paper, its value that adds up the payments before it. ``added``: the entries that count there.
     """
 
     forms: Mapping[str, tuple[PaymentForm, ...]] = key(
@@ -91,6 +91,7 @@ class Payments:
     titles: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="sebutan")
     repeats: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="mengulang")
     earlier: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="terdahulu")
+    added: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dijumlahkan")
     labels: PaymentLabels = key(Made(PaymentLabels), default=PaymentLabels(), name="label")
 
     def check(self, at: Place) -> None:

@@ -99,6 +99,7 @@ def test_an_answer_after_the_payment_reopens_it_only_if_the_bond_is_disowned(sto
         (CONFIRMED, None, "Rp5.000.000", []),
         (DISOWNED, None, "Rp5.000.000", [DOUBT]),
         (CASHED, None, "Rp5.000.000", [DOUBT]),
+        (CASHED, 5_000_000, "Rp5.000.000", [DOUBT]),
         (CASHED, 0, "", []),
         (CASHED, 2_000_000, "Rp2.000.000", []),
         (CONFIRMED, 6_000_000, "Rp6.000.000", [DOUBT]),
@@ -111,6 +112,18 @@ def test_the_final_handover_asks_what_is_left_to_return(story, state, returned, 
     content, found = issue(story, story.add("bast-akhir", "2027-03-02", nilai_dikembalikan=returned))
     amount = whole_text(content).partition("jaminan pemeliharaan kepada Penyedia sebesar ")[2].partition(",")[0]
     assert (amount, found) == (printed, doubts)
+    assert ("telah melaksanakan kewajibannya" in whole_text(content)) is (returned not in (0, 2_000_000))
+
+
+@pytest.mark.parametrize(("is_paid", "released", "drafts"), [(True, "02", 0), (False, "02", 1), (True, "01", 1)])
+def test_the_final_handover_waits_for_the_payments_before_its_day(story, is_paid, released, drafts):
+    story.hand_over("2026-09-01", 1)
+    payment = story.add("ba-pembayaran", "2026-09-04")
+    if is_paid:
+        story.issue(payment)
+    story.add("ba-pembayaran", f"2027-03-{released}")
+    story.fill({"alasan.retensi-dibayar-tanpa-jaminan": "Masa pemeliharaan sudah berakhir"})
+    assert issue(story, story.add("bast-akhir", "2027-03-02"))[1] == [UNPAID] * drafts
 
 
 def test_a_final_handover_after_a_termination_is_doubted(story):
@@ -131,6 +144,12 @@ def test_a_final_handover_after_a_termination_is_doubted(story):
 )
 def test_a_termination_doubts_a_bond_that_has_ended(story, values, doubts):
     assert issue(story, terminate(story, **values))[1] == doubts
+
+
+@pytest.mark.parametrize(("day", "doubts"), [("2026-11-30", []), ("2026-12-01", [DOUBT])])
+def test_a_termination_doubts_an_advance_whose_bond_has_ended(story, day, doubts):
+    story.issue(story.add("ba-uang-muka", "2026-07-08", **ADVANCE))
+    assert issue(story, terminate(story, day, pencairan=0))[1] == doubts
 
 
 def test_a_disowned_bond_is_not_cashed_silently(story):
@@ -178,6 +197,16 @@ def test_without_a_register_a_typed_number_shows_that_a_payment_exists(number):
     prepared = office.prepare(with_values(file, {"isian.pembayaran-swakelola[1].nomor": number}))
     (draft,) = prepared.render(["pembayaran-swakelola.2"])
     assert (UNPAID in [warning.kode for warning in draft.peringatan]) is (number is None)
+
+
+def test_an_order_keeps_its_first_bond_when_another_is_added():
+    office = Office.open()
+    file = office.engine.read(SAMPLES["katalog-lengkap-berjaminan"]).to_dict()
+    first = bond("pelaksanaan", 90_000_000) | {"nomor": "J-pertama"}
+    changes = {f"isian.surat-pesanan.jaminan_{name}": None for name in ("nomor", "penerbit", "nilai")}
+    changes["isian.kontrak.jaminan"] = [first, bond("pelaksanaan", 3_000_000)]
+    (order,) = office.prepare(with_values(file, changes)).render(["surat-pesanan"])
+    assert "J-pertama" in whole_text(order.content)
 
 
 def test_a_copy_of_an_order_leaves_its_termination_behind(story):

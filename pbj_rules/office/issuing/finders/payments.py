@@ -32,10 +32,11 @@ def _find_counted(view: CaseView, key: PaperKey, total: str) -> set[PaperKey]:
     node = graph.get_paper(*key)
     if total not in node.names:  # an older template folder lacks it
         return set()
+    added = view.profile.templates.definitions.payments.added
     counted = set()
     for source in graph.compute(node.read, total).origins:
         owner = find_paper(source.place)
-        is_amount = source.entry is not None and source.entry.kind == "rupiah"
+        is_amount = source.entry is not None and source.entry.name in added
         if owner is not None and is_amount and source.known:
             counted.add(owner)
     return counted
