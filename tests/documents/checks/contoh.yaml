@@ -762,11 +762,11 @@
 - pemeriksaan: jaminan-perlu-dipastikan
   pokok: uang muka yang sudah diangsur
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}, karena: belum ada angsuran}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-07-01, 'isian.surat-jaminan[2].nilai_pencairan': 79200000}, karena: belum ada angsuran}
 - pemeriksaan: jaminan-perlu-dipastikan
   pokok: tidak ada yang dicairkan
-  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 0}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].nilai_pencairan': 1000000}, karena: sebagian boleh}
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-07-01, 'isian.surat-jaminan[2].nilai_pencairan': 0}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-07-01, 'isian.surat-jaminan[2].nilai_pencairan': 1000000}, karena: sebagian boleh}
 - pemeriksaan: jaminan-perlu-dipastikan
   pokok: jaminan yang sudah berakhir
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-08-03, 'isian.kontrak.jaminan[2].selesai': 2020-07-31}}
@@ -778,7 +778,7 @@
 - pemeriksaan: jaminan-perlu-dipastikan
   pokok: dicairkan dua kali
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].jaminan_ke': 1}}
-  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai}, karena: dua jaminan}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[1].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].sebab_pencairan': penyedia lalai, 'isian.surat-jaminan[2].tanggal': 2020-07-01}, karena: dua jaminan}
 - pemeriksaan: jaminan-perlu-dipastikan
   pokok: pemutusan dalam masa pemeliharaan
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.pemutusan-kontrak': [{tanggal: 2020-10-01, sebab: lalai, uraian: Cacat dibiarkan}, {tanggal: 2020-10-20, pencairan: 19800000}]}}

@@ -24,6 +24,12 @@ RENT = SERVICE | {
     "isian.belanja.penanda_tangan": "PPK dan bendahara",
 }
 EXCUSED = {"alasan.jaminan-pelaksanaan-tidak-diminta": "Keadaan darurat"}
+CLAIMS = {
+    "isian.surat-jaminan": [
+        {"tanggal": "2020-08-03", "jenis": "uang muka", "sebab_pencairan": "penyedia lalai"},
+        {"tanggal": "2020-08-04", "jenis": "pelaksanaan", "sebab_pencairan": "penyedia lalai"},
+    ]
+}
 
 
 def list_cases():
@@ -39,6 +45,7 @@ def list_cases():
         (load_sample("tender-yang-diketik"), ["penetapan-metode", "ba-evaluasi", "sppbj"]),
         (with_values(load_sample("tender-yang-diketik"), EXCUSED), ["sppbj"]),
         (load_sample("kontrak-sampai-pembayaran"), ["surat-jaminan"]),
+        (with_values(load_sample("kontrak-sampai-pembayaran"), CLAIMS), ["surat-jaminan", "ba-pembayaran.2"]),
     ]
     for name in GUESSING:
         question = QUESTIONS[name]
