@@ -101,7 +101,8 @@ def test_an_answer_after_the_payment_reopens_it_only_if_the_bond_is_disowned(sto
         (CASHED, None, "Rp5.000.000", [DOUBT]),
         (CASHED, 5_000_000, "Rp5.000.000", [DOUBT]),
         (CASHED, 0, "", []),
-        (CASHED, 2_000_000, "Rp2.000.000", []),
+        (CASHED, 2_000_000, "Rp2.000.000", [DOUBT]),
+        (CASHED | {"nilai_pencairan": 3_000_000}, 2_000_000, "Rp2.000.000", []),
         (CONFIRMED, 6_000_000, "Rp6.000.000", [DOUBT]),
     ],
 )
