@@ -66,6 +66,7 @@ turunan:
       baris:
         - {bila: {nilai_dikembalikan: {ada: ya}, nilai_ditahan: {di_atas: nilai_dikembalikan}}, maka: 0}
         - maka: 1
+  dikembalikan_sebagian: {hitung: {tambah: [1], kurang: [dikembalikan_penuh]}} # dibaca definisi.yaml
   dibayar: {jumlah: {dari: sebelumnya.ba_pembayaran, kolom: bruto}}
   pembayaran_dihitung: # dibaca definisi.yaml; pembayaran retensi pada hari yang sama boleh terbit kemudian
     tabel:

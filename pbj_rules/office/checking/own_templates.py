@@ -135,16 +135,24 @@ def _list_ignored_entries(graph: ValueGraph, paper: Production) -> Iterator[str]
 
 
 def _list_unprinted_entries(graph: ValueGraph, paper: Production) -> Iterator[str]:
-    """Yield a sentence where a template lacks an entry without which this paper would mislead."""
+    """Yield a sentence where a template lacks a value without which this paper would mislead."""
     node = graph.get_paper(paper.id, paper.number)
     for name, condition in graph.profile.templates.definitions.papers.must_print.get(paper.id, {}).items():
-        if name not in node.entries or not node.read(condition):
+        if condition not in node.names or not node.read(condition):
             continue
         reads = _match_template(graph.profile, paper)
-        if reads and not reads(f"isian.{paper.id}.{name}"):
+        if reads is None:
+            continue
+        if name in node.entries:
+            is_used = reads(f"isian.{paper.id}.{name}")
+            lack = f"tidak mencetak {node.entries[name].title}"
+        else:
+            is_used = name in make_loader(graph.profile)(paper).variables
+            lack = "tidak menguji sebuah syarat"
+        if not is_used:
             yield (
-                f"Templat kantor untuk {paper.title} tidak mencetak {node.entries[name].title}, sehingga isinya dapat "
-                f"keliru. Tambahkan `{name}` dalam templat itu."
+                f"Templat kantor untuk {paper.title} {lack}, sehingga isinya dapat keliru. "
+                f"Tambahkan `{name}` dalam templat itu."
             )
 
 

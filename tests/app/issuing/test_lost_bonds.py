@@ -2,9 +2,11 @@
 
 from datetime import UTC, date, datetime
 
+import docx
 import pytest
 
 from pbj_rules import Desk, Office, with_values
+from pbj_rules.cli.init import write_office
 from pbj_rules.office.issuing.doubts import UNPAID
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import WHO, Story, bond, contract, read_amounts
@@ -125,6 +127,20 @@ def test_the_final_handover_waits_for_the_payments_before_its_day(story, is_paid
     story.add("ba-pembayaran", f"2027-03-{released}")
     story.fill({"alasan.retensi-dibayar-tanpa-jaminan": "Masa pemeliharaan sudah berakhir"})
     assert issue(story, story.add("bast-akhir", "2027-03-02"))[1] == [UNPAID] * drafts
+
+
+@pytest.mark.parametrize(
+    ("condition", "returned", "warns"), [("tempat", 0, True), ("tempat", None, False), ("dikembalikan_penuh", 0, False)]
+)
+def test_an_own_final_handover_may_not_silently_certify_maintenance(tmp_path, condition, returned, warns):
+    write_office(tmp_path / "kantor")
+    template = docx.Document()
+    template.add_paragraph("{% if " + condition + " %}Pemeliharaan terpenuhi. {% endif %}{{ nilai_retensi | rupiah }}")
+    template.save(tmp_path / "kantor/naskah/bast-akhir.docx")
+    office = Office.open(tmp_path / "kantor")
+    file = office.engine.read(SAMPLES["pengadaan-lengkap-jalan"]).to_dict()
+    prepared = office.prepare(with_values(file, {"isian.bast-akhir.nilai_dikembalikan": returned}))
+    assert any("`dikembalikan_penuh`" in finding.pesan for finding in prepared.findings) is warns
 
 
 def test_a_final_handover_after_a_termination_is_doubted(story):
