@@ -6,6 +6,7 @@ import sys
 from collections.abc import Iterator, Mapping
 from copy import copy
 from functools import cache
+from importlib.util import find_spec
 from itertools import islice, tee
 from typing import Any, Final
 
@@ -20,9 +21,7 @@ Thousand = tuple[list[Case], list[Mapping[str, str]]]
 OTHERS: Final = ("hand-written ifs", "rule-engine", "clipspy", "zen-engine")
 _ROUNDS: Final = 41  # a turn is so short that a neighbour's load decides it
 HOST: Final = "durable-rules' Host"
-EVALUATORS: Final = (
-    ("plain",) if sys.version_info >= (3, 13) else ("plain", "durable")
-)  # its release cannot be imported there
+EVALUATORS: Final = ("plain", "durable") if find_spec("durable_rules_engine") else ("plain",)
 
 
 def evaluation() -> Iterator[Measurement]:

@@ -68,12 +68,10 @@ PROGRAMS = {
 def require(name):
     """Return the path of a program, or end the test or module saying how to install it."""
     find, remedy = PROGRAMS[name]
+    if name == "durable-rules" and (sys.platform == "win32" or "free-threading" in sys.version):
+        pytest.skip("durable-rules is not used on Windows, nor without the GIL", allow_module_level=True)
     if path := find():
         return Path(path)
-    if name == "durable-rules" and sys.platform == "win32":
-        pytest.skip("durable-rules is not used on Windows", allow_module_level=True)
-    if name == "durable-rules" and sys.version_info >= (3, 13):
-        pytest.skip("durable-rules does not run on Python 3.13 or later", allow_module_level=True)
     message = f"{name} is not installed (Debian, Ubuntu: {remedy})"
     if os.environ.get("CI"):
         pytest.fail(f"{message}; CI is set, so this test may not be skipped", pytrace=False)

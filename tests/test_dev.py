@@ -16,6 +16,8 @@ case "$*" in
     "-m venv "*)
         [ "$4" = --clear ] && rm -r "$3"
         mkdir -p "$3/bin" && ln -s "$0" "$3/bin/python" && ln -s "$0" "$3/bin/pytest" ;;
+    *durable_rules_engine*) [ -z "$BROKEN_BUILD" ] ;;
+    "-m pip "*) echo "CPPFLAGS=$CPPFLAGS $*" ;;
     "-n "*) echo "$0 $*"; exit 7 ;;
 esac
 """
@@ -108,3 +110,36 @@ def test_an_unusable_python_is_refused(script, reason, dev, tmp_path, capsys):
 def test_the_option_needs_a_python_and_a_job(arguments, dev, capsys):
     assert dev["main"](arguments) == 2
     assert "--python PYTHON JOB" in capsys.readouterr().out
+
+
+@pytest.mark.posix
+def test_a_build_of_durable_rules_that_does_not_import_is_replaced(dev, tmp_path, monkeypatch):
+    monkeypatch.setenv("BROKEN_BUILD", "1")
+    monkeypatch.setenv("CPPFLAGS", "-Iown")
+    dev["main"](["--python", write_program(tmp_path / "python", STAND_IN), "test"])
+    command = (tmp_path / ".venv-3.99/compiler.log").read_text(encoding="utf-8")
+    assert command.startswith(f"CPPFLAGS=-Iown {dev['DURABLE_FLAGS']} -m pip install")
+    assert command.rstrip().endswith("--no-cache-dir --force-reinstall durable-rules == 2.0.28")
+
+
+@pytest.mark.posix
+def test_a_working_build_is_kept(dev, tmp_path):
+    dev["main"](["--python", write_program(tmp_path / "python", STAND_IN), "test"])
+    assert not (tmp_path / ".venv-3.99/compiler.log").exists()
+
+
+def test_the_manual_gives_users_of_pip_the_same_flags(dev):
+    manual = (ROOT / "docs/installation.md").read_text(encoding="utf-8")
+    command = "pip install --no-cache-dir --force-reinstall durable-rules==2.0.28"
+    assert f'CPPFLAGS="{dev["DURABLE_FLAGS"]}" {command}' in manual
+
+
+@pytest.mark.posix
+def test_the_unpinned_job_installs_anew_without_the_pins(dev, tmp_path, capfd):
+    python = write_program(tmp_path / "python", STAND_IN)
+    for _ in range(2):
+        assert dev["main"](["--python", python, "unpinned"]) == 7
+        printed = capfd.readouterr().out
+        assert "python-calamine" in printed
+        assert "--constraint" not in printed
+    assert [folder.name for folder in tmp_path.glob(".venv*")] == [".venv-unpinned"]

@@ -18,14 +18,18 @@ def test_a_missing_program_is_reported_with_its_package(ci, outcome, monkeypatch
 
 
 @pytest.mark.parametrize(
-    ("version", "outcome", "reason"),
-    [((3, 12), pytest.fail, "apt install gcc"), ((3, 13), pytest.skip, "does not run on Python 3.13 or later")],
-    ids=["3.12", "3.13"],
+    ("platform", "version", "outcome", "reason"),
+    [
+        ("linux", "3.12.1 (main)", pytest.fail, "apt install gcc"),
+        ("linux", "3.15.1 (main)", pytest.fail, "apt install gcc"),
+        ("linux", "3.15.1 free-threading build (main)", pytest.skip, "without the GIL"),
+        ("win32", "3.12.1 (main)", pytest.skip, "not used on Windows"),
+    ],
 )
-def test_ci_demands_durable_rules_only_where_it_can_run(version, outcome, reason, monkeypatch):
+def test_ci_demands_durable_rules_only_where_it_can_run(platform, version, outcome, reason, monkeypatch):
     monkeypatch.setenv("CI", "true")
     monkeypatch.setitem(sys.modules, "durable_rules_engine", None)
-    monkeypatch.setattr("tests.programs.sys", SimpleNamespace(platform="linux", version_info=version))
+    monkeypatch.setattr("tests.programs.sys", SimpleNamespace(platform=platform, version=version))
     with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match=reason) as raised:
         require("durable-rules")
     assert raised.type is outcome.Exception

@@ -11,8 +11,8 @@ from types import SimpleNamespace
 import pytest
 
 from pbj_rules import InputError
+from pbj_rules.engine.evaluation.choice import _announce_fallback, evaluator_named
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from pbj_rules.engine.model import _announce_fallback, evaluator_named
 from tests.programs import require
 
 pytestmark = pytest.mark.needs("durable-rules")
