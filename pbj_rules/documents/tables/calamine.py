@@ -35,12 +35,12 @@ def describe_limits(kind: str) -> str:
     )
 
 
-def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet]:
+def read_sheets(open_file: Callable[[], BinaryIO], kind: str, limits: Limits) -> list[Sheet]:
     """All worksheets in order, held in memory."""
     for library in ("python_calamine", "openpyxl"):
         if not find_spec(library):
             raise explain_missing_extra("berkas .xls atau .ods", library.replace("_", "-"), "xlsx")
-    command = [sys.executable, "-P", str(Path(__file__).with_name("calamine_worker.py"))]
+    command = [sys.executable, "-P", str(Path(__file__).with_name("calamine_worker.py")), kind]
     with open_file() as file:
         done = subprocess.run(
             command, input=file.read(), capture_output=True, timeout=_SECONDS, check=False, creationflags=NO_WINDOW

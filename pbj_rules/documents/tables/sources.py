@@ -85,7 +85,7 @@ def _read_sheets(
     open_file: Callable[[], BinaryIO], kind: Kind, head: bytes, limits: Limits, separator: str
 ) -> tuple[list[Sheet], str]:
     if kind in ("xls", "ods"):
-        return calamine.read_sheets(open_file, limits), calamine.describe_limits(kind)
+        return calamine.read_sheets(open_file, kind, limits), calamine.describe_limits(kind)
     if kind == "xlsx":
         from pbj_rules.documents.tables import workbook
 
