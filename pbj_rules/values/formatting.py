@@ -287,4 +287,4 @@ FILTERS: Final[dict[str, Callable[..., Any]]] = {function.__name__: function for
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
     hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
     angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku,
-)}  # fmt: skip
+)} | {"tanggal": tanggal_panjang}  # fmt: skip

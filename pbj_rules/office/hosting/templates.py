@@ -23,14 +23,16 @@ def open_paper_template(view: CaseView, name: str) -> CaseTemplate:
         text = "Peringatan: `template` tidak menerapkan `isian.%s.%s`; naskah dengan kata-kata itu dibuat oleh `render`"
         logging.getLogger("pbj_rules").warning(text, paper.id, REWORDINGS)
     context["kode_verifikasi"] = "tidak ada"  # its footer must not suggest that a code was lost
-    return PaperTemplate(make_loader(view.profile)(paper), context, paper.title)
+    return PaperTemplate(make_loader(view.profile)(paper), context, paper.title, view.profile.zona_waktu)
 
 
-def open_own_template(source: str | PathLike[str] | bytes | IO[bytes], context: dict[str, Any]) -> CaseTemplate:
+def open_own_template(
+    source: str | PathLike[str] | bytes | IO[bytes], context: dict[str, Any], zone: str | None
+) -> CaseTemplate:
     """Return a host's Word file as a template with these variables. Raises InputError if it is no safe Word file."""
     if hasattr(source, "read"):
         source.seek(0)  # type: ignore[union-attr]
         source = source.read()
     if not isinstance(source, str | PathLike | bytes):
         raise refuse_argument("source", source, "id satu naskah, atau berkas .docx Anda")
-    return CaseTemplate(read_word_file(source), context)
+    return CaseTemplate(read_word_file(source), context, zone)

@@ -13,7 +13,6 @@ from contextvars import ContextVar
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache, partial, wraps
-from html import unescape
 from typing import Any, Final
 
 from attrs import define, field, frozen
@@ -32,14 +31,15 @@ from pbj_rules.documents.templates.jinja.operations import (
     ATTRIBUTES,
     FILTERS,
     OPERATORS,
+    TAKE_BLANKS,
     calculate,
     check_filter,
     find_unknown,
     normalize,
+    read_captured,
 )
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.templates.jinja.sandbox import PICTURES, TESTS, refuse_unreadable
-from pbj_rules.values.formatting import FILTERS as OWN_FILTERS
 
 __all__ = ["FUNCTIONS", "INSERT", "METHODS", "Run", "full_environment", "start_run"]
 
@@ -48,21 +48,6 @@ INSERT: Final = re.compile(r"<\?pbj-sisip ([0-9]+)\?>")
 _WHOLE_BLANK: Final = re.compile(f"({OPEN}[^{OPEN}{CLOSE}]*{CLOSE})|[{OPEN}{CLOSE}]")
 # docxtpl unescapes `{_{` after rendering, which must not touch a value.
 _PROTECTED: Final = str.maketrans({"_": "&#95;"})
-_TAKE_BLANKS: Final = frozenset(
-    {
-        "atau",
-        "capitalize",
-        "d",
-        "default",
-        "diawali",
-        "lower",
-        "nomor_bila_terbit",
-        "title",
-        "trim",
-        "upper",
-        *OWN_FILTERS,
-    }
-)
 _ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
     **ATTRIBUTES,
     StyledText: ("add",),
@@ -137,7 +122,7 @@ class Run:
 
     def capture(self, xml: str) -> str:
         self.budget.spend(len(xml))
-        text = unescape(re.sub("<[^<>]*>", "", xml.replace("<w:br/>", "\n")))
+        text = read_captured(xml)
         if "<" not in xml:
             return str(self.budget.charge(text))
         fragment = _Fragment(self.budget.charge(text))
@@ -237,7 +222,7 @@ def _guard_filter(name: str, function: Callable[..., Any]) -> Callable[..., Any]
     @wraps(function)
     def guarded(*arguments: Any, **named: Any) -> Any:
         value, *others = *arguments[first:], *named.values()
-        if name not in _TAKE_BLANKS and (unknown := find_unknown([value, *others])) is not None:
+        if name not in TAKE_BLANKS and (unknown := find_unknown([value, *others])) is not None:
             return unknown
         check_filter(name, value, others)
         if name == "rangkai" and isinstance(value, list) and find_unknown(value) is not None:

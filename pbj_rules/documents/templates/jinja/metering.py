@@ -34,11 +34,20 @@ def validate_tree(
     if nested > MAX_NESTED or depth > MAX_DEPTH:
         raise TemplateSyntaxError(TOO_DEEP, node.lineno or 1)
     if what := _name_refused(node, filters, tests):
-        hint = nearest(node.name, filters) if isinstance(node, nodes.Filter) else ""
+        hint = _suggest_filters(node.name, filters) if isinstance(node, nodes.Filter) else ""
         message = "; ".join(filter(None, [f"{what} tidak diizinkan dalam templat", hint]))
         raise TemplateSyntaxError(message, node.lineno or 1)
     for child in node.iter_child_nodes():
         validate_tree(child, filters, tests, nested, depth + 1)
+
+
+def _suggest_filters(name: str, filters: Collection[str]) -> str:
+    """Filters that share their first word print different things, so the spelling cannot choose among them."""
+    word = name.partition("_")[0]
+    family = sorted(known for known in filters if known.partition("_")[0] == word)
+    if len(family) > 1:
+        return "pilih salah satu dari " + ", ".join(f"`{known}`" for known in family)
+    return nearest(name, filters)
 
 
 def _name_refused(node: nodes.Node, filters: Collection[str], tests: Collection[str]) -> str:

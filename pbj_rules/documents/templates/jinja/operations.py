@@ -3,19 +3,24 @@
 from __future__ import annotations
 
 import operator
+import re
 from collections.abc import Callable, Iterable, Iterator, MappingView
 from datetime import date, timedelta
 from decimal import ROUND_CEILING, ROUND_FLOOR, ROUND_HALF_UP, Decimal
+from html import unescape
 from itertools import islice
 from typing import Any, Final
 
 from jinja2.filters import FILTERS as JINJA_FILTERS
 
-from pbj_rules.documents.fields.blanks import Blank, PartlyBlank, Withheld
+from pbj_rules.documents.fields.blanks import ABSENT, Blank, PartlyBlank, Withheld
 from pbj_rules.documents.templates.jinja.budget import MAX_DIGITS, MAX_ITEMS, check_format, check_growth, require_size
-from pbj_rules.documents.templates.jinja.sandbox import template_filters
+from pbj_rules.documents.templates.jinja.sandbox import keep_blanks, template_filters
 
-__all__ = ["ATTRIBUTES", "FILTERS", "OPERATORS", "calculate", "check_filter", "find_unknown", "normalize"]
+__all__ = [
+    "ATTRIBUTES", "FILTERS", "OPERATORS", "TAKE_BLANKS", "calculate", "check_filter", "find_unknown", "normalize",
+    "read_captured",
+]  # fmt: skip
 
 OPERATORS: Final[dict[str, Callable[[Any, Any], Any]]] = {
     "+": operator.add, "-": operator.sub, "*": operator.mul, "/": operator.truediv, "//": operator.floordiv,
@@ -35,6 +40,8 @@ ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
     list: ("count", "index"),
     tuple: ("count", "index", "grouper", "list"),
 }  # fmt: skip
+# Any other filter gives back a blank that it is given.
+TAKE_BLANKS: Final = frozenset({"capitalize", "lower", "title", "trim", "upper", *template_filters()})
 _ROUNDING: Final = {"common": ROUND_HALF_UP, "ceil": ROUND_CEILING, "floor": ROUND_FLOOR}
 _LONGEST_REWRAPPED: Final = 20_000
 
@@ -57,12 +64,19 @@ def normalize(value: Any) -> Any:
     return str(value) if isinstance(value, str) and hasattr(value, "__html__") else value
 
 
+def read_captured(xml: str) -> str:
+    """Return the text of what a macro, or a `set` or `filter` block, has printed."""
+    return unescape(re.sub("<[^<>]*>", "", xml.replace("<w:br/>", "\n")))
+
+
 def calculate(sign: str, left: Any, right: Any) -> Any:
     """Apply an operator. Division is decimal, since amounts are."""
     if sign == "+" and all(isinstance(one, str | Blank | PartlyBlank) for one in (left, right)):
         return left + right if isinstance(left, Blank) or isinstance(right, Blank) else f"{left}{right}"
     if (unknown := find_unknown([left, *(right if isinstance(right, tuple) else [right])])) is not None:
         return unknown
+    if (left is None or right is None) and not isinstance(left, str):  # an optional value that was left out
+        return ABSENT
     if sign == "*":
         for items, times in ((left, right), (right, left)):
             if isinstance(items, str | list | tuple):
@@ -119,5 +133,6 @@ FILTERS: Final[dict[str, Callable[..., Any]]] = {
     **{name: function for name, function in JINJA_FILTERS.items() if name not in _OMITTED},
     **dict.fromkeys(("e", "escape", "forceescape", "safe"), _keep),  # every value is escaped once, when printed
     **template_filters(),
-    "round": _round,
+    "round": keep_blanks(_round),
+    **{name: keep_blanks(JINJA_FILTERS[name]) for name in ("abs", "count", "float", "int", "length")},
 }

@@ -59,15 +59,28 @@ def patched(data: bytes) -> str:
     Parsed and written again first: some editors write the quotes of a tag as entities. Raises
     TemplateFaultError for a tag without an end: docxtpl's own searches would not come back from it.
     """
-    xml = joined_braces(_flat(etree.tostring(parse(data), encoding="unicode")))
+    xml = _join_tags(data)
     try:
         for _ in tags_of(xml, is_xml=True):
             pass
     except BrokenTagError as error:
         raise TemplateFaultError(f"tanda templat salah: {error}", "") from error
-    xml = _TAG.sub(_mask_statement, _INLINE_TRIM.sub(r"\1\2", xml))
     # Rich text keeps the run that it stands in, so that `{{r` also prints a plain value.
-    return _TAG.sub(_restore_typed, _patcher().patch_xml(_RICH.sub("{{ ", xml)))
+    return _translate_tags(_RICH.sub("{{ ", xml))
+
+
+def patch_letter(xml: str) -> str:
+    """Return a part of a host's letter as `patched` would, but without its limits and with docxtpl's own ``{{r``."""
+    return _translate_tags(_join_tags(xml.encode()))
+
+
+def _join_tags(data: bytes) -> str:
+    return joined_braces(_flat(etree.tostring(parse(data), encoding="unicode")))
+
+
+def _translate_tags(xml: str) -> str:
+    masked = _TAG.sub(_mask_statement, _INLINE_TRIM.sub(r"\1\2", xml))
+    return _TAG.sub(_restore_typed, _patcher().patch_xml(masked))
 
 
 def _mask_statement(tag: re.Match[str]) -> str:

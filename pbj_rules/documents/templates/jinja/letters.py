@@ -1,0 +1,205 @@
+"""The Jinja environments of a host's own letters. They take any Python value, and read tags as papers do."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from datetime import datetime
+from decimal import Decimal
+from functools import wraps
+from typing import Any, Final, NoReturn
+
+from jinja2 import Environment, StrictUndefined, Undefined, nodes, pass_context
+from jinja2.exceptions import UndefinedError
+from jinja2.runtime import Context
+from jinja2.sandbox import SandboxedEnvironment
+from jinja2.visitor import NodeTransformer
+from markupsafe import Markup, escape
+
+from pbj_rules.documents.fields.blanks import ABSENT, Missing, NotReached
+from pbj_rules.documents.templates.jinja.operations import (
+    FILTERS,
+    OPERATORS,
+    TAKE_BLANKS,
+    calculate,
+    find_unknown,
+    normalize,
+    read_captured,
+)
+from pbj_rules.documents.templates.jinja.printing import printable
+from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, template_filters
+from pbj_rules.errors import InputError
+from pbj_rules.values.convention import ParseError
+from pbj_rules.values.formatting import FILTERS as FORMATS
+from pbj_rules.values.formatting import angka
+from pbj_rules.values.zones import ZONES, find_local_day
+
+__all__ = ["build_letter_environment", "move_to_zone", "template_environment"]
+
+_DECIMAL: Final = "_desimal"
+# docxtpl turns these into a new paragraph and a new page. XML holds no other control character.
+_NO_DOCXTPL_BREAK: Final = re.compile("[^\a\f]+")
+_Filter = Callable[..., Any]
+
+
+def template_environment(*, sandboxed: bool = False) -> Environment:
+    """Return a Jinja environment for a `DocxTemplate` that you made yourself. `PreparedCase.template` needs none.
+
+    It has the papers' filters, and prints a missing value as a blank. An unknown name raises `jinja2.UndefinedError`.
+    So does a condition on a decision or fact that the case has not come to.
+
+    Args:
+        sandboxed: Run the template in Jinja's sandbox, and treat arithmetic, decimals and blanks as papers do.
+    """
+    if sandboxed:
+        return build_letter_environment(None)
+    jinja = _HostEnvironment(autoescape=True, undefined=StrictUndefined, finalize=_print_for_host)
+    jinja.tests[IS_BLANK] = _is_missing
+    jinja.filters |= template_filters() | {"d": _default_of_known, "default": _default_of_known}
+    return jinja
+
+
+def build_letter_environment(zone: str | None) -> Environment:
+    """Return the sandbox of `PreparedCase.template`, which reads timestamps in an office's time zone."""
+    jinja = _LetterSandbox(autoescape=True, undefined=StrictUndefined, finalize=_print_as_papers_do)
+    jinja.zone = zone
+    jinja.tests |= {IS_BLANK: _is_missing, "string": _is_stated_text}
+    filters = jinja.filters | FILTERS | {"d": _default_of_known, "default": _default_of_known}
+    jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
+    jinja.filters[_DECIMAL] = normalize
+    return jinja
+
+
+def move_to_zone(value: Any, zone: str | None) -> Any:
+    """Return a timestamp as the clocks of a zone show it, and any other value as it is."""
+    if zone in ZONES and _is_timestamp(value):
+        return value.astimezone(ZONES[zone])
+    return value
+
+
+def _is_timestamp(value: Any) -> bool:
+    return isinstance(value, datetime) and value.utcoffset() is not None
+
+
+def _is_missing(value: Any) -> bool:
+    return isinstance(value, Missing)
+
+
+def _is_stated_text(value: Any) -> bool:
+    """A host's blank is a text, which that of a draft is not."""
+    return isinstance(value, str) and not _is_missing(value)
+
+
+class _HostEnvironment(Environment):
+    zone: str | None = None
+
+    def getattr(self, obj: Any, attribute: str) -> Any:
+        return self._adapt(super().getattr(obj, attribute))
+
+    def getitem(self, obj: Any, argument: Any) -> Any:
+        return self._adapt(super().getitem(obj, argument))
+
+    def _adapt(self, value: Any) -> Any:
+        return _Untestable(value) if isinstance(value, NotReached) else move_to_zone(value, self.zone)
+
+
+class _LetterSandbox(_HostEnvironment, SandboxedEnvironment):
+    """A template reaches no private attribute in it, and computes with decimals."""
+
+    intercepted_binops = frozenset(OPERATORS)
+
+    def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
+        tree = super()._parse(source, name, filename)
+        _DecimalWriter().visit(tree)
+        return tree.set_environment(self)  # type: ignore[return-value]
+
+    def call_binop(self, context: Context, operator: str, left: Any, right: Any) -> Any:
+        if isinstance(left, Markup) or isinstance(right, Markup):  # Markup escapes what is joined to it
+            return super().call_binop(context, operator, left, right)
+        return calculate(operator, _read_number(left), _read_number(right))
+
+
+class _DecimalWriter(NodeTransformer):
+    """Makes a literal such as 0.11 a decimal."""
+
+    def visit_Const(self, node: nodes.Const) -> nodes.Node:  # noqa: N802 - Jinja's name
+        if isinstance(node.value, float):
+            return nodes.Filter(node, _DECIMAL, [], [], None, None, lineno=node.lineno)
+        return node
+
+
+class _Untestable(Missing):
+    """Our renderers refuse a final paper that tests it. A host's would print the `else` branch without a blank."""
+
+    __slots__ = ()
+
+    def _refuse(self, *_: object) -> NoReturn:
+        raise UndefinedError(f"kasus belum sampai pada {self}; jawab dahulu pertanyaannya, atau pakai `| default(…)`")
+
+    __bool__ = __eq__ = __ne__ = __contains__ = _refuse
+    __hash__ = str.__hash__
+
+
+def _read_number(value: Any) -> Any:
+    return normalize(value) if isinstance(value, float) else value
+
+
+def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
+    """Return a filter that keeps blanks, and takes a host's floats and timestamps, and the text of blocks."""
+    position = int(hasattr(function, "jinja_pass_arg"))
+
+    @wraps(function)
+    def adapted(*arguments: Any, **named: Any) -> Any:
+        passed, (value, *others) = arguments[:position], arguments[position:]
+        if name not in TAKE_BLANKS and (unknown := find_unknown([value, *others, *named.values()])) is not None:
+            return unknown
+        if isinstance(value, Markup):
+            text = read_captured(str(value))
+            result = function(*passed, text, *others, **named)
+            if not isinstance(result, str):
+                return result
+            return value if result == text else _escape(result)  # Jinja prints the result of a block unescaped
+        if name in FORMATS and _is_timestamp(value):
+            value = _find_day(value, zone)
+        if name in FORMATS or name == "round":
+            value = _read_number(value)
+        return function(*passed, value, *others, **named)
+
+    return adapted
+
+
+def _find_day(moment: datetime, zone: str | None) -> Any:
+    try:
+        return find_local_day(moment, zone or "")
+    except ParseError as error:
+        message = f"waktu `{moment.isoformat()}` {error.reason}"
+        raise InputError.of(message, remedy=error.remedy, kode="bukan-tanggal") from error
+
+
+def _escape(value: Any) -> Markup:
+    """Hide a value's braces too: docxtpl renders footnotes once for each section, and would run them as tags."""
+    xml = _NO_DOCXTPL_BREAK.sub(lambda text: printable(text[0]), str(escape(value)))
+    return Markup(xml.replace("{", "&#123;").replace("}", "&#125;"))
+
+
+@pass_context
+def _print_for_host(context: Context, value: Any) -> Any:
+    if value is None:
+        value = ABSENT
+    return _escape(value) if context.eval_ctx.autoescape else value
+
+
+@pass_context
+def _print_as_papers_do(context: Context, value: Any) -> Any:
+    """Print a decimal with a comma, and refuse a whole record: ``{{p kop }}`` would else vanish without a word."""
+    if isinstance(value, Mapping):
+        parts = ", ".join(f"`{name}`" for name in value)
+        raise UndefinedError(f"cetak salah satu bagian nilai ini ({parts}); surat sendiri tidak memiliki blok")
+    if isinstance(value, Decimal):
+        value = angka(value)
+    return _print_for_host(context, value)
+
+
+def _default_of_known(value: Any, *arguments: Any, **named: Any) -> Any:
+    """No `pbj check` sees a host's template, so `default` must not hide a misspelt name."""
+    return value if isinstance(value, Undefined) else FILTERS["default"](value, *arguments, **named)
