@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from typing import Any, Final, Self
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 __all__ = [
     "KEYS",
@@ -24,6 +24,7 @@ __all__ = [
     "StoreUnavailableError",
     "blame_office",
     "collect_problems",
+    "describe_problems",
     "explain_missing_extra",
     "reason_of",
     "refusal_of",
@@ -43,6 +44,7 @@ KEYS: Final = {
     "perbaikan": "remedy",
 }
 UNSORTED: Final = "isi-tidak-sesuai"  # what people alone can act on: most defects of rule files and templates
+_MISSING_VALUE: Final = "naskah-belum-lengkap"
 _UNREADABLE: Final = ("berkas-tidak-terbaca", "kantor-tidak-ditemukan")
 
 
@@ -79,6 +81,20 @@ class Problem:
         return sentence + "."
 
 
+def describe_problems(problems: Iterable[Problem]) -> list[str]:
+    """Return a line for each problem. A missing value is named once, however many papers need it."""
+    groups: dict[object, list[Problem]] = {}
+    for number, problem in enumerate(problems):
+        is_missing = problem.kode == _MISSING_VALUE and problem.path
+        groups.setdefault((problem.file, problem.path) if is_missing else number, []).append(problem)
+    lines = []
+    for first, *others in groups.values():
+        if first.kode == _MISSING_VALUE:
+            first = evolve(first, remedy=first.remedy.replace(f"isi `{first.path}`", "isi nilai ini"))
+        lines.append(f"{first} Diperlukan juga oleh {len(others)} naskah lain." if others else str(first))
+    return lines
+
+
 class PbjError(Exception):
     """The base of every error that this library raises on purpose."""
 
@@ -90,7 +106,7 @@ class InputError(PbjError, ValueError):
 
     def __init__(self, problems: Iterable[Problem]) -> None:
         self.problems = tuple(problems)
-        super().__init__("\n".join(map(str, self.problems)))
+        super().__init__("\n".join(describe_problems(self.problems)))
 
     @classmethod
     def of(

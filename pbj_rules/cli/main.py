@@ -19,7 +19,7 @@ from typing import Final, NoReturn, TextIO
 
 from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
-from pbj_rules.errors import InputError, Problem, reason_of, refusal_of
+from pbj_rules.errors import InputError, Problem, describe_problems, reason_of, refusal_of
 from pbj_rules.office.layout import UNFINISHED, is_office, require_readable
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.credentials import redact
@@ -146,16 +146,11 @@ def _interrupt(_signal: int, _frame: object) -> NoReturn:
 
 
 def _problems(error: InputError, ending: str) -> str:
-    groups: dict[object, list[Problem]] = {}
-    for number, problem in enumerate(error.problems):
-        is_missing = problem.kode == "naskah-belum-lengkap"
-        groups.setdefault((problem.file, problem.path) if is_missing else number, []).append(problem)
-    lines = []
-    for first, *others in list(groups.values())[:_SHOWN]:
-        lines.append(f"{first} Diperlukan juga oleh {len(others)} naskah lain." if others else str(first))
-    if len(groups) > _SHOWN:
-        lines.append(f"… dan {len(groups) - _SHOWN} kesalahan lagi.")
-    return "\n".join([*lines, f"{len(groups)} kesalahan{ending}."])
+    described = describe_problems(error.problems)
+    lines = described[:_SHOWN]
+    if len(described) > _SHOWN:
+        lines.append(f"… dan {len(described) - _SHOWN} kesalahan lagi.")
+    return "\n".join([*lines, f"{len(described)} kesalahan{ending}."])
 
 
 def _refused(status: int, problems: Sequence[Problem], said: str = "", *, as_json: bool) -> int:

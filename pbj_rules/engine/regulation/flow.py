@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from itertools import takewhile
 from typing import TypeVar
 
 from pbj_rules.engine.language.tree import Condition, Source, symbols_of
@@ -40,8 +41,10 @@ def list_rows_ahead(regulation: Regulation, path: Sequence[str]) -> set[str]:
 
     def list_following(row_id: str) -> list[str]:
         row = regulation.row(row_id)
-        entries = (regulation.get_entry(call).id for call in row.panggil)
-        return [*successors(row), *(entry for entry in entries if entry not in path)]
+        entries = [regulation.get_entry(call).id for call in row.panggil]
+        # A row's calls run in order, so none before the latest that began can still come.
+        unentered = takewhile(lambda entry: entry not in path, reversed(entries))
+        return [*successors(row), *unentered]
 
     callers = [row_id for row_id in path if regulation.row(row_id).panggil]
     return find_reachable([*path[-1:], *callers[-1:]], list_following)

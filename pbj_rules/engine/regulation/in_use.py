@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from typing import NamedTuple
 from weakref import WeakValueDictionary
 
+from pbj_rules.engine.regulation.flow import list_rows_ahead
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import DECISION_IDS
+from pbj_rules.engine.result import DECISION_INDEXES
 
 IN_USE: WeakValueDictionary[int, Regulation] = WeakValueDictionary()  # evaluation never reads it
 
@@ -15,7 +18,24 @@ def find_regulation(digest: str) -> Regulation | None:
     return next((one for ref in IN_USE.valuerefs() if (one := ref()) is not None and one.versi == digest), None)
 
 
+class _DecisionIndex(NamedTuple):
+    """It holds the digest, so that it keeps no regulation alive."""
+
+    digest: str
+    ids: frozenset[str]
+
+    def is_ahead(self, decision: str, path: Sequence[str]) -> bool:
+        regulation = find_regulation(self.digest)
+        if regulation is None:
+            return True
+        for row in list_rows_ahead(regulation, path):
+            if any(ahead.id == decision for ahead in regulation.row(row).keputusan):
+                return True
+        return False
+
+
 def record_use(regulation: Regulation) -> None:
-    """Let the results of a regulation find it, and tell a misspelt decision from an undecided one."""
+    """Let the results of a regulation find it, and tell why they lack a decision."""
     IN_USE[id(regulation)] = regulation
-    DECISION_IDS[regulation.versi] = frozenset(one.id for row in regulation.rows() for one in row.keputusan)
+    ids = frozenset(decision.id for row in regulation.rows() for decision in row.keputusan)
+    DECISION_INDEXES[regulation.versi] = _DecisionIndex(regulation.versi, ids)
