@@ -46,10 +46,9 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("app")
-@pytest.mark.parametrize("page", ["docs/integration/guide.md", "docs/integration/applications.md"])
-def test_guide_keeps_an_issued_paper(page, capsys):
+def test_guide_keeps_an_issued_paper(capsys):
     shutil.copy(SAMPLES.parent / "mulai/audit-30-hari.yaml", "audit.yaml")
-    code = read_example(page)
+    code = read_example("docs/integration/applications.md")
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
 

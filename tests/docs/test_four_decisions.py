@@ -1,0 +1,117 @@
+"""The guide's example file gives a final paper for each of the four decisions, and the guide quotes it."""
+
+import re
+import runpy
+from pathlib import Path
+
+import pytest
+
+from pbj_rules import with_values
+from tests.docs.harness import ROOT, PageRunner, find_blocks
+from tests.documents.reading_word import every_text, highlighted
+
+pytestmark = pytest.mark.slow
+
+FILE = ROOT / "docs/contoh/four_decisions.py"
+EXAMPLE = runpy.run_path(str(FILE))
+QUORUM, AWARD, BLACKLIST, AUDIT = EXAMPLE["CASES"]
+GUIDE_BLOCKS = find_blocks("docs/integration/guide.md")
+PROFILE, FIRST_PAPER, CORRECTION = (
+    block.code for block in GUIDE_BLOCKS if block.tested_by.endswith(Path(__file__).name)
+)
+
+# The paper of each decision, and the words in which it states the typed day.
+PAPERS = {
+    QUORUM: ("ba-tender-gagal", "(16/03/2026)"),
+    AWARD: ("ba-penetapan-pemenang", "(09/04/2026)"),
+    BLACKLIST: ("hasil-daftar-hitam", "Senin, 9 Maret 2026"),
+    AUDIT: ("surat-info-akun", "akun dibuat pada 9 Maret 2026"),
+}
+
+NATIONAL = {"regulasi": "berlaku"}
+NO_BIDS = {"fakta.jumlah_penawaran": 0, "fakta.jumlah_penawaran_perpanjangan": 0}
+NO_FAILURE = {"fakta.sebab_gagal": "tidak-ada"}
+AT_THRESHOLD = {"paket.pagu": 100_000_000_000}
+OTHER_FIRM = {"penyedia[1].nama": "PT Lain Sekali", "penyedia[1].npwp": "00.987.654.3-731.000"}
+STATED_END = {"fakta.masa_audit_selesai": "2026-05-15"}
+BY_PA = "pemenang ditetapkan oleh Pengguna Anggaran"
+BY_POKJA = "pemenang ditetapkan oleh Kelompok Kerja Pemilihan"
+LISTED = "perusahaan Saudara masuk dalam daftar hitam"
+CLEAN = "tidak masuk dalam daftar hitam"
+
+# The cases as they stand, and with each change that the guide describes.
+VARIANTS = {
+    "quorum": (QUORUM, {}, "gagal", "menyatakan gagal"),
+    "quorum-national": (QUORUM, NATIONAL | NO_BIDS, "gagal", "menyatakan gagal"),
+    "pa": (AWARD, {}, "pa-kpa", BY_PA),
+    "pa-national": (AWARD, NATIONAL | NO_FAILURE, "pa", BY_PA),
+    "pokja": (AWARD, AT_THRESHOLD, "pokja", BY_POKJA),
+    "pokja-national": (AWARD, NATIONAL | NO_FAILURE | AT_THRESHOLD, "pokja", BY_POKJA),
+    "listed": (BLACKLIST, {}, "masuk", LISTED),
+    "listed-national": (BLACKLIST, NATIONAL, "masuk", LISTED),
+    "clean": (BLACKLIST, OTHER_FIRM, "tidak-masuk", CLEAN),
+    "clean-national": (BLACKLIST, NATIONAL | OTHER_FIRM, "tidak-masuk", CLEAN),
+    "30-days": (AUDIT, {}, "default-30-hari", "sampai dengan 8 April 2026"),
+    "30-days-national": (AUDIT, NATIONAL, "default-30-hari", "sampai dengan 8 April 2026"),
+    "stated-end": (AUDIT, STATED_END, "sesuai-surat-tugas", "sampai dengan 15 Mei 2026"),
+    "stated-end-national": (AUDIT, NATIONAL | STATED_END, "sesuai-surat-tugas", "sampai dengan 15 Mei 2026"),
+}
+
+
+@pytest.fixture(autouse=True)
+def _empty_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.delenv("PBJ_KANTOR", raising=False)
+
+
+@pytest.mark.parametrize(("decision_id", "changes", "outcome", "words"), VARIANTS.values(), ids=VARIANTS)
+def test_case_gives_a_final_paper(decision_id, changes, outcome, words):
+    office = EXAMPLE["create_office"](Path("kantor"))
+    case = EXAMPLE["CASES"][decision_id]
+    prepared = office.prepare(with_values(case, changes))
+    decision = prepared.result.get_decision(decision_id)
+    papers = prepared.render(decision, final=True)
+
+    assert "regulasi" in case
+    assert decision.nilai == outcome
+    for paper in papers:
+        assert re.fullmatch(r"027/1/[A-Z-]+/2026", paper.nomor)
+        assert paper.nomor in every_text(paper.content)
+        assert [warning for warning in paper.peringatan if warning.tingkat != "info"] == []
+
+    paper_id, day = PAPERS[decision_id]
+    last_paper = papers[-1]
+    assert last_paper.name.endswith(f"{paper_id}.docx")
+    assert last_paper.tanggal == case["isian"][paper_id]["tanggal"]
+    assert words in every_text(last_paper.content)
+    assert day in every_text(last_paper.content)
+
+
+def test_example_writes_its_papers():
+    runpy.run_path(str(FILE), run_name="__main__")
+    assert len(list(Path("terbit").rglob("*.docx"))) == 5
+
+
+def test_guide_quotes_the_example():
+    _imports, official, case, _calls = FIRST_PAPER.split("\n\n")
+    source = FILE.read_text(encoding="utf-8")
+    assert EXAMPLE["PROFILE"] == PROFILE
+    assert official in source
+    assert case in source
+
+
+def test_guide_issues_and_corrects_the_letter(capsys):
+    Path("kantor-kecil").mkdir()
+    Path("kantor-kecil/profil.yaml").write_text(PROFILE, encoding="utf-8")
+    code = FIRST_PAPER + CORRECTION
+    exec(code, {})
+    assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
+
+
+def test_readme_shows_a_draft_with_blanks_and_a_paper_without():
+    PageRunner("README.md").run()
+    (draft,) = Path().glob("*ba-tender-gagal.docx")
+    (finished,) = Path("keluaran").glob("*.docx")
+    assert highlighted(draft.read_bytes())
+    assert highlighted(finished.read_bytes()) == []
+    assert "....]" not in every_text(finished.read_bytes())
