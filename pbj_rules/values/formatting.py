@@ -187,6 +187,8 @@ def tanggal_angka(day: date) -> str:
 
 def tanggal_pola(day: date, pola: str) -> str:
     """A date in a picture of Word's fields: ``dd-MM-yy`` is ``18-03-20``. Text in single quotes is printed as it is."""
+    if re.search("[Hh]+[:.][Mm]", re.sub("'[^']*'", "", pola)):  # its minutes would print the month
+        raise ValueError(f"`tanggal_pola` hanya mencetak tanggal; hapus jam dari pola “{pola}”")
     parts = {
         "d": (str(day.day), f"{day.day:02}", hari(day)[:3], hari(day)),
         "m": (str(day.month), f"{day.month:02}", bulan(day)[:3], bulan(day)),

@@ -170,6 +170,9 @@ class Missing(Withheld):
 
     __lt__ = __le__ = __gt__ = __ge__ = __sub__ = __rsub__ = __mul__ = __rmul__ = __truediv__ = _propagate
 
+    def __getitem__(self, _part: object) -> str:
+        return self  # a piece of a blank would not look like one
+
     def __add__(self, other: object) -> str:
         return f"{self}{other}" if isinstance(other, str) else self
 

@@ -138,3 +138,19 @@ def test_a_misspelt_date_filter_gets_all_date_filters_as_its_hint(tmp_path):
     (tmp_path / "naskah/surat-info-akun.docx").write_bytes(write_letter("{{ tanggal | tanggal_lengkap }}"))
     with pytest.raises(InputError, match="`tanggal`, `tanggal_angka`, `tanggal_panjang`"):
         prepare_hosted(AUDIT, office=create_office(tmp_path)).render(["surat-info-akun"])
+
+
+def test_a_blank_of_a_letter_is_neither_compared_nor_cut():
+    tags = ("{{ [paket.hps, 5] | min | rupiah }}", "{{ paket.hps[:4] }}", "{{ paket.hps | upper | truncate(5) }}")
+    letter = render_letter(write_letter(*tags), prepared=prepare_hosted(CASE))
+    assert whole_text(letter).splitlines() == [NO_HPS, NO_HPS, NO_HPS.upper()]
+
+
+def test_a_date_of_a_result_prints_as_a_date():
+    computed = prepare_hosted(AUDIT).result.get_decision("masa-audit").hasil
+    assert whole_text(render_letter(write_letter("{{ masa_audit_selesai | tanggal }}"), computed)) == "8 April 2026"
+
+
+def test_a_date_pattern_refuses_a_time_of_day():
+    with pytest.raises(ValueError, match="hanya mencetak tanggal"):
+        render_letter(write_letter('{{ at | tanggal_pola("dd-MM-yyyy HH:mm") }}'), {"at": NEW_YEAR})

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 from functools import wraps
 from typing import Any, Final, NoReturn
@@ -39,6 +39,10 @@ __all__ = ["build_letter_environment", "move_to_zone", "template_environment"]
 _DECIMAL: Final = "_desimal"
 # docxtpl turns these into a new paragraph and a new page. XML holds no other control character.
 _NO_DOCXTPL_BREAK: Final = re.compile("[^\a\f]+")
+_ISO_DAY: Final = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
+_DATE_FORMATS: Final = frozenset(name for name, function in FORMATS.items() if "day" in function.__annotations__)
+_AGGREGATES: Final = ("max", "min", "sum")
+_RESPELLING: Final = ("capitalize", "lower", "trim", "upper")
 _Filter = Callable[..., Any]
 
 
@@ -159,16 +163,24 @@ def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
             if not isinstance(result, str):
                 return result
             return value if result == text else _escape(result)  # Jinja prints the result of a block unescaped
-        if name in FORMATS and _is_timestamp(value):
-            value = _find_day(value, zone)
-        if name in FORMATS or name == "round":
+        if name in _AGGREGATES and isinstance(value, list | tuple) and (unknown := find_unknown(value)) is not None:
+            return unknown
+        if name in _DATE_FORMATS:
+            value = _read_day(value, zone)
+        elif name in FORMATS or name == "round":
             value = _read_number(value)
-        return function(*passed, value, *others, **named)
+        result = function(*passed, value, *others, **named)
+        return Missing(result) if _is_missing(value) and name in _RESPELLING else result
 
     return adapted
 
 
-def _find_day(moment: datetime, zone: str | None) -> Any:
+def _read_day(moment: Any, zone: str | None) -> Any:
+    """Return the day of a timestamp, or of the ISO text that a result has for a date; any other value as it is."""
+    if isinstance(moment, str) and _ISO_DAY.fullmatch(moment):
+        return date.fromisoformat(moment)
+    if not _is_timestamp(moment):
+        return moment
     try:
         return find_local_day(moment, zone or "")
     except ParseError as error:
