@@ -16,14 +16,18 @@ kantor_cabang: [kantor cabang, cabang, cab, perwakilan, kantor pusat]
 ejaan: {" dan ": " ", oe: u, dj: j, tj: c}
 
 # Status sanksi. Yang tidak ada di sini ditanyakan kepada petugas.
+# Kata `dibatalkan` atau `ditunda` yang tertulis di luar kolom status hanya membuat sanksi itu ditanyakan.
 status:
   berlaku: [berlaku, masih berlaku, published, active, aktif, tayang, ditayangkan, sedang tayang]
   berakhir: [berakhir, sudah berakhir, expired, selesai, selesai tayang, kedaluwarsa, kadaluarsa, tidak aktif, nonaktif, turun tayang]
-  dibatalkan: [dibatalkan, batal, pembatalan, canceled, cancelled, dicabut]
+  dibatalkan: [dibatalkan, batal, pembatalan, canceled, cancelled, dicabut, pencabutan, revoked]
   ditunda: [ditunda, penundaan, canceled temporary, cancelled temporary, dibatalkan sementara, ditangguhkan, suspended]
 
-# Sanksi yang masih berjalan hanya dapat dijawab `tidak` bila entrinya berketerangan atau dicoret, dengan `alasan` untuk pemeriksaan ini.
+# Sanksi yang masih berjalan hanya dapat dijawab `tidak` dengan `alasan` untuk pemeriksaan ini.
 alasan_bantahan: daftar-hitam-dibantah
+# Alasan itu harus menyebut keputusan yang mencabutnya: salah satu kata ini, dan nomornya. Pada entri yang berketerangan
+# atau dicoret, pemohon boleh memakai alasan apa pun.
+sebutan_keputusan: [keputusan, putusan, penetapan, SK]
 
 # Peserta diperiksa pada tanggal naskah ini: yang terakhir diketik. Dari tanggal usulan hanya dipakai yang pertama dalam urutan ini.
 diperiksa_pada: [ba-evaluasi, ba-pembuktian, ba-evaluasi-kualifikasi, nota-pesanan, surat-pesanan, ba-penetapan-pemenang, sppbj, kontrak, spk,

@@ -15,6 +15,7 @@ from attrs import evolve
 
 from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.listed_marks import MARKS, RowMarks
+from pbj_rules.bulk.listed_periods import PERIOD, Periods
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Row, Sheet, cell_text
@@ -33,7 +34,6 @@ from pbj_rules.inputs import Node, node_from_python, read_file
 from pbj_rules.inputs.shapes import Day, TupleOf, parse_shape, read_shape
 from pbj_rules.runtime.file_names import is_litter
 from pbj_rules.runtime.resources import sort_paths
-from pbj_rules.values.dates import find_date
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.npwp import parse_mask
 
@@ -41,7 +41,6 @@ __all__ = ["read_blacklist"]
 
 _LINES: Final = (".jsonl", ".ndjson")
 _DOCUMENTS: Final = (".json", ".yaml", ".yml")
-_UNTIL: Final = re.compile(r"\s(?:s\.?/?d\.?|sampai(?: dengan)?|hingga|[-\u2013])\s", re.IGNORECASE)
 _DATE: Final = re.compile(r"\b(?:[0-9]{4}-[0-9]{2}-[0-9]{2}|[0-9]{1,2}[ ./-]\w{1,9}[ ./-][0-9]{4})\b")
 _EXAMPLES: Final = 5
 _KINDS: Final = {"npwp": RAW, "nama": "paragraf"}  # a name keeps its lines
@@ -51,7 +50,7 @@ _FIELDS: Final = (
         for key, field in ENTRY.fields.items()
         if key not in MARKS
     ),
-    Field("masa"),  # both days in one cell
+    Field(PERIOD),
 )
 
 
@@ -102,14 +101,15 @@ def _read_node(node: Node, path: Path, account: Account) -> Iterator[Entry]:
 
 def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[Entry]:
     tables = find_tables(source, layout, account)
-    if not any(place in table.header.places for table in tables for place in ("mulai", "selesai", "masa")):
+    if not any(place in table.header.places for table in tables for place in ("mulai", "selesai", PERIOD)):
         # Any table of firms has names and NPWPs; taking the wrong file would replace the real list.
         message, remedy = "tabel ini tidak menyebut masa sanksi", "beri judul `mulai` dan `selesai` pada kolomnya"
         raise InputError.of(message, source.name, remedy=remedy, kode="kunci-wajib-tidak-ada")
     damaged = 0
     read = {table.sheet.name: {row.line for row in table.header.rows} for table in tables}
     for table in tables:
-        for note in table.converter.notes:
+        periods = Periods.of(table)
+        for note in (*table.converter.notes, *(f"Kolom masa sanksi: {note}." for note in periods.convention.notes)):
             account.note(note)
         columns = {field.place: at for at, field in enumerate(table.fields) if field}
         marks = RowMarks.of(table, account, layout.aliases)
@@ -119,7 +119,7 @@ def _read_table(source: Source, layout: Layout, account: Account) -> Iterator[En
                 continue
             read[table.sheet.name].add(row.line)
             record = table.converter.convert(row)
-            entry = _salvage_row(row) if row.problem else _convert_record(record)
+            entry = _salvage_row(row) if row.problem else periods.apply(_convert_record(record))
             if not any(map(str.isalnum, entry.get("nama", "") + entry.get("npwp", ""))):
                 over = parse_status(entry.get("status")) in ("berakhir", "dibatalkan")  # then nothing is missed
                 (account.skip if over else account.refuse)(row.line, "tanpa nama dan tanpa NPWP", record.sheet)
@@ -156,9 +156,6 @@ def _convert_record(record: Record) -> dict[str, Any]:
         entry["nama"] = re.sub(r"\s*\n\s*", "; ", entry["nama"])
     if "npwp" in entry:
         entry["npwp"] = str(entry["npwp"])
-    if len(period := _UNTIL.split(entry.pop("masa", ""))) == 2:
-        days = {key: find_date(text).day for key, text in zip(("mulai", "selesai"), period, strict=True)}
-        entry = {key: day for key, day in days.items() if day is not None} | entry
     if "status" in record.cells and "status" not in entry:
         entry["status"] = "tidak terbaca"
     return entry

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
 from attrs import frozen
 
+from pbj_rules.bulk.listed_periods import PERIOD
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Cell, Row, cell_text
 from pbj_rules.documents.tables.layout import find_alias
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.vocabulary import UNUSED, is_blank, mentions
+from pbj_rules.engine.sanctions.revocations import mentions_revocation
+from pbj_rules.inputs.shapes import Flag
 from pbj_rules.values.dates import find_date
 
 __all__ = ["MARKS", "RowMarks"]
@@ -24,34 +27,56 @@ _ISO: Final = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")  # how a converted date 
 
 @frozen
 class RowMarks:
-    """``remarks``: the columns with remarks; those without a heading count too."""
+    """``remarks``: the columns with remarks; those without a heading count too.
+
+    ``unread``: the other columns whose text no entry keeps.
+    """
 
     table: Table
     remarks: Collection[int]
+    unread: Collection[int]
     has_mixed_dates: bool
 
     @classmethod
     def of(cls, table: Table, account: Account, aliases: Mapping[str, str]) -> RowMarks:
         """Examine a table, and record in the account what it found."""
-        remarks = []
+        remarks, unread = [], []
         for at, (heading, field) in enumerate(zip(table.headings, table.fields, strict=True)):
-            if field is None and mentions("kolom_keterangan", heading) and find_alias(aliases, heading) != UNUSED:
+            if field is not None:
+                if field.place == PERIOD:
+                    unread.append(at)
+            elif mentions("kolom_keterangan", heading) and find_alias(aliases, heading) != UNUSED:
                 remarks.append(at)
-                account.unused = [one for one in account.unused if one != heading]
+                account.unused = [unused for unused in account.unused if unused != heading]
+            else:
+                unread.append(at)
         if mixed := _list_mixed_columns(table):
             names = " dan ".join(mixed)
             account.note(
                 f"Kolom {names} bercampur teks dan tanggal, jadi hari dan bulannya mungkin tertukar: "
                 "sanksi yang tampak sudah lewat akan ditanyakan. Tulis semuanya dalam satu bentuk, lalu impor lagi."
             )
-        return cls(table, remarks, bool(mixed))
+        return cls(table, remarks, unread, bool(mixed))
 
     def read(self, row: Row) -> dict[str, Any]:
         """Return the keys that a row's entry gets."""
         cells = (cell for at, cell in enumerate(row.cells) if at in self.remarks or at >= len(self.table.headings))
-        remark = "" if row.problem else "; ".join(cell_text(cell) for cell in cells if not is_blank(cell))
+        texts = [cell_text(cell) for cell in cells if not is_blank(cell)]
+        remark = "" if row.problem else "; ".join([*texts, *self._list_revocations(row)])
         marks = dict(zip(MARKS, (remark, self.table.is_struck(row), self.has_mixed_dates), strict=True))
         return {key: value for key, value in marks.items() if value}
+
+    def _list_revocations(self, row: Row) -> Iterator[str]:
+        """Yield what speaks of a revocation outside an entry's columns: a cell, its heading, or the sheet's name."""
+        for at in self.unread:
+            cell = row.cells[at] if at < len(row.cells) else None
+            if is_blank(cell) or Flag.meant(cell) is False:
+                continue
+            text = f"{self.table.headings[at]}: {cell_text(cell)}"
+            if mentions_revocation(text):
+                yield text
+        if mentions_revocation(self.table.sheet.name):
+            yield f"lembar {self.table.sheet.name}"
 
 
 def _list_mixed_columns(table: Table) -> list[str]:

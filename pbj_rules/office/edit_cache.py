@@ -147,7 +147,7 @@ class EditCache:
         self.size = size
         if size > MAX_NODES:  # the limit is on the whole file
             return engine.read(file)
-        spelled, last = (rest, list(keys.values())), self._file
+        spelled, last = (rest, list(keys.values()), engine.blacklist), self._file
         if last is not None and last[0] == spelled:  # opening a paper takes three requests
             return last[1]
         known = {name: parsed[key] for name, key in keys.items() if key in parsed}

@@ -1,6 +1,6 @@
 """What an office holds: its rules, templates, profile and store. The steps from a case to a paper read only this.
 
-Each part is read when it is first asked for, and stays as it was then.
+Each part is read when it is first asked for, and stays as it was then. Only the blacklist follows an import.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, cast
 from attrs import evolve, field, frozen
 
 from pbj_rules.errors import Problem, blame_office
+from pbj_rules.office.imported_blacklist import ImportedBlacklist
 from pbj_rules.office.layout import (
     BLACKLIST,
     RULES,
@@ -29,7 +30,6 @@ from pbj_rules.runtime.credentials import redact
 from pbj_rules.runtime.resources import (
     default_profile,
     holds_whole_regulation,
-    is_absent,
     list_files,
     regulation_directories,
     rules_directory,
@@ -172,10 +172,18 @@ class OfficeParts(ABC):
         own = self._read_profile_part("kalender")
         return evolve(national_calendar(), own=own) if own is not None else national_calendar()
 
-    @cached_property
+    @property
     def engine(self) -> Engine:
-        """The engine with the office's rules, fields and blacklist. Raises RuleError for invalid rules."""
-        return self.with_papers(self._given_engine or self._bare_engine)
+        """The engine with the office's rules, fields and current blacklist. Raises RuleError for invalid rules."""
+        latest = self._latest_engine
+        if latest[0].blacklist is not self.current_blacklist:
+            latest[0] = self.with_papers(latest[0])
+        return latest[0]
+
+    @cached_property
+    def _latest_engine(self) -> list[Engine]:
+        """A list of one, because the office itself is frozen."""
+        return [self.with_papers(self._given_engine or self._bare_engine)]
 
     @cached_property
     def _bare_engine(self) -> Engine:
@@ -195,15 +203,17 @@ class OfficeParts(ABC):
             *self._zone_and_law,
         )
 
-    @cached_property
+    @property
     def current_blacklist(self) -> Blacklist | None:
         """The list that its cases are screened with, if any. Raises OfficeError for a damaged file."""
-        if self.blacklist is not None or (home := self._home) is None or is_absent(home / BLACKLIST):
-            return self.blacklist
-        from pbj_rules.engine.sanctions.storage import load_blacklist
+        imported = self._imported_blacklist
+        return self.blacklist if imported is None else imported.read()
 
-        with blame_office():
-            return load_blacklist(home / BLACKLIST)
+    @cached_property
+    def _imported_blacklist(self) -> ImportedBlacklist | None:
+        if self.blacklist is not None or (home := self._home) is None:
+            return None
+        return ImportedBlacklist(home / BLACKLIST)
 
     def checks(self, regulation: Regulation) -> Checks:
         """Return the checks of a regulation, compiled for this office's fields. Cached."""

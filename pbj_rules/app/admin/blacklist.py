@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date
 from hashlib import sha256
@@ -12,12 +13,14 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.bulk.listed import read_blacklist
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.sources import Source
+from pbj_rules.engine.case.blacklist_entries import Entry
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.sanctions.blacklist import Blacklist
+from pbj_rules.engine.sanctions.losses import describe_losses, list_lost_sanctions
 from pbj_rules.engine.sanctions.notices import describe_source
 from pbj_rules.engine.sanctions.storage import serialize_blacklist
 from pbj_rules.engine.sanctions.vocabulary import parse_status
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.office.model import Office
 from pbj_rules.office.publishing import publish_with_commit
@@ -26,13 +29,32 @@ from pbj_rules.office.store.events import Actor
 from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.npwp import parse_npwp
 
-__all__ = ["import_blacklist", "summarize_blacklist"]
+__all__ = ["LostSanctionsError", "import_blacklist", "summarize_blacklist"]
+
+
+class LostSanctionsError(InputError):
+    """A new list lacks ``count`` running sanctions, and nobody has agreed to that."""
+
+    def __init__(self, lost: Sequence[Entry]) -> None:
+        remedy = "impor menggantikan seluruh daftar, jadi pakai berkas yang lengkap"
+        super().__init__([Problem(describe_losses(lost), remedy=remedy, kode="belum-dipastikan")])
+        self.count = len(lost)
 
 
 def import_blacklist(
-    office: Office, source: Path | Source, day: date | None, today: date, by: Actor | None = None
+    office: Office,
+    source: Path | Source,
+    day: date | None,
+    today: date,
+    by: Actor | None = None,
+    *,
+    accepted_losses: int | None = None,
 ) -> tuple[Blacklist, Account]:
-    """Makes a file the office's list, in place of the last one. Raises InputError; then nothing changes."""
+    """Make a file the office's list, in place of the last one. Raises InputError; then nothing changes.
+
+    The account says which running sanctions are lost. A person is asked first: ``accepted_losses`` is how many they
+    agreed to lose, and more are refused.
+    """
     if office.folder is None:
         message, remedy = "daftar hitam disimpan dalam folder kantor", "buat dengan `pbj init`, lalu pakai --kantor"
         raise InputError.of(message, remedy=remedy, kode="kantor-tidak-ditemukan")
@@ -40,6 +62,11 @@ def import_blacklist(
         message = f"tanggal daftar, {tanggal_panjang(day)}, belum tiba"
         raise InputError.of(message, remedy="tulis hari daftar itu diunduh", kode="bukan-tanggal")
     blacklist, account = read_blacklist(source, day, office.folder)
+    lost = _list_losses(office, blacklist, today)
+    if accepted_losses is not None and len(lost) > accepted_losses:
+        raise LostSanctionsError(lost)
+    if lost:
+        account.note(f"Peringatan: {describe_losses(lost)}. Impor menggantikan seluruh daftar.")
     content = serialize_blacklist(blacklist)
     details = {
         "entri": len(blacklist.entries),
@@ -51,6 +78,14 @@ def import_blacklist(
         (by or Actor(when=office.now())).log(kept.connection, "daftar-hitam-diimpor", details)
         publish_with_commit(office, kept, {office.folder / BLACKLIST: content})
     return blacklist, account
+
+
+def _list_losses(office: Office, new: Blacklist, today: date) -> list[Entry]:
+    try:
+        old = office.current_blacklist
+    except InputError:  # a damaged list must be replaceable
+        return []
+    return [] if old is None else list_lost_sanctions(old, new, today)
 
 
 def _store_excerpts(office: Office, kept: Kept) -> None:
@@ -69,7 +104,7 @@ def _store_excerpts(office: Office, kept: Kept) -> None:
 
 def summarize_blacklist(blacklist: Blacklist) -> list[str]:
     """Its size, date and statuses, in sentences."""
-    statuses = Counter(parse_status(entry.get("status")) or "tidak dikenal" for entry in blacklist.entries)
+    statuses = Counter(map(_name_status, blacklist.entries))
     lines = [
         f"{angka(len(blacklist.entries))} entri, {describe_source(blacklist.source, date.min) or 'tanpa tanggal'}.",
         f"Menurut statusnya: {', '.join(f'{angka(count)} {status}' for status, count in statuses.most_common())}.",
@@ -77,3 +112,10 @@ def summarize_blacklist(blacklist: Blacklist) -> list[str]:
     if partial := sum(not parse_npwp(entry.get("npwp", "")) for entry in blacklist.entries):
         lines.append(f"{angka(partial)} entri tanpa NPWP utuh: penyedia yang cocok ditanyakan, tidak langsung ditolak.")
     return lines
+
+
+def _name_status(entry: Entry) -> str:
+    """An entry without a status may have ended by its dates."""
+    if "status" not in entry:
+        return "tanpa status"
+    return parse_status(entry["status"]) or "tidak dikenal"

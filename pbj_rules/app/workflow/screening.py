@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import date
 from typing import Any
 
 from attrs import frozen
@@ -10,7 +11,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.evaluation.decision_days import list_applicant_checks, view_screening
-from pbj_rules.engine.sanctions.notices import applicant_warnings, describe_source, list_warnings
+from pbj_rules.engine.sanctions.notices import applicant_warnings, describe_source, list_mismatch_notices, list_warnings
 from pbj_rules.engine.sanctions.screening import Match, can_be_contested, screen_applicant, screen_bidders
 from pbj_rules.engine.sanctions.vocabulary import get_denial_key
 
@@ -22,7 +23,7 @@ class Screening:
     """``source``: the date of the list in words. ``applicant``: entries behind the question or decision of its SOP.
 
     ``bidders``: doubtful entries, each a question of its own. ``outdated``: whether a newer list says something else.
-    ``can_be_contested``: the applicant's sanction has a remark, and nobody has denied it yet.
+    ``can_be_contested``: the applicant has a certain sanction, and nobody has denied it yet.
     """
 
     source: str | None
@@ -42,6 +43,8 @@ def screen_package(package: Package) -> Screening:
     applicant = screen_applicant(case) if facts else ()
     if facts and not applicant:
         warnings += applicant_warnings(case, case.fakta.get(facts[0], ()))
+    days = (case.tanggal, case.tanggal) if facts else (start, date.max)
+    warnings += [notice.pesan for notice in list_mismatch_notices(case, *days)]
     bidders = () if facts else tuple(one for one in screen_bidders(case) if one.doubt and one.last >= start)
     is_open = bool(facts) and can_be_contested(case) and False not in case.fakta.get(facts[0], ())
     dated = describe_source(source, case.tanggal)

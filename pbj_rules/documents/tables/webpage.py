@@ -17,6 +17,7 @@ LIMITATIONS: Final = "Berkas ini halaman web: semua tabelnya dibaca sebagai satu
 _MAX_BYTES: Final = 30_000_000
 _MAX_CELLS: Final = 5_000_000  # a few bytes of `colspan` can claim many
 _MAX_SPAN: Final = 65_534  # HTML's own limit
+_BREAK: Final = "\u2028"  # a line break that the page shows; those of its source are only spaces
 
 
 def read_sheet(open_file: Callable[[], BinaryIO], encoding: str, limits: Limits) -> Sheet:
@@ -36,7 +37,9 @@ def read_sheet(open_file: Callable[[], BinaryIO], encoding: str, limits: Limits)
         raise InputError.of(message, remedy="buka di Excel, lalu simpan sebagai .xlsx", kode="bukan-tabel")
     etree.strip_elements(root, "title", "script", "style", "xml", with_tail=False)
     for element in root.iter("br", "p", "div", "li"):
-        element.tail = f" {element.tail or ''}"
+        if element.tag != "br":
+            element.text = f"{_BREAK}{element.text or ''}"
+        element.tail = f"{_BREAK}{element.tail or ''}"
     rows, merges = _lay_out(root, limits)
     return Sheet("", rows.__iter__, merged=lambda: merges)
 
@@ -53,7 +56,7 @@ def _lay_out(root: Any, limits: Limits) -> tuple[list[Row], tuple[Merge, ...]]:
                 cells.append(None)
             left = len(cells)
             limits.check_size(0, left + width)
-            cells += [clean_text(" ".join(text.split()), line, left, limits.cell), *[None] * (width - 1)]
+            cells += [clean_text(_join_lines(text), line, left, limits.cell), *[None] * (width - 1)]
             if height > 1:
                 merges.append(Merge(line, left, line + height - 1, left + width - 1))
                 covered |= dict.fromkeys(range(left, left + width), line + height - 1)
@@ -64,6 +67,11 @@ def _lay_out(root: Any, limits: Limits) -> tuple[list[Row], tuple[Merge, ...]]:
             )
         rows.append(Row(line, trim_cells(cells)))
     return rows, tuple(merges)
+
+
+def _join_lines(text: str) -> str:
+    lines = (" ".join(line.split()) for line in text.split(_BREAK))
+    return "\n".join(filter(None, lines))
 
 
 def _find_rows(element: Any) -> Iterator[list[tuple[str, int, int]]]:

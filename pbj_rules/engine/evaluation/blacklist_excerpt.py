@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
+from datetime import date
 from hashlib import sha256
 from typing import TYPE_CHECKING, Any
 
@@ -16,11 +17,11 @@ from attrs import evolve
 
 from pbj_rules.engine.case.blacklist_entries import LIST_DATES
 from pbj_rules.engine.case.model import Case, written_value
-from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions, list_applicant_checks
+from pbj_rules.engine.evaluation.decision_days import asks_conflicts, collect_dated_decisions, list_applicant_checks
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.program import program_for
-from pbj_rules.engine.sanctions.screening import entries_for_rules, screen_applicant
+from pbj_rules.engine.sanctions.screening import entries_for_rules, screen_applicant, screen_bidders
 from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.values.npwp import canonical_npwp
 
@@ -69,7 +70,8 @@ def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> 
     # An answer that the new list refutes must not make the package unreadable.
     if decided == len(checks) or _is_answered(case, regulation, decided + 1):
         changes = tuple(_changes(checks[-1], evolve(current, tanggal=checks[-1].tanggal)))
-        return evolve(case, sumber_daftar_hitam={**source, "perubahan": changes} if changes else source)
+        kept = evolve(case, sumber_daftar_hitam={**source, "perubahan": changes} if changes else source)
+        return _add_later_sanctions(kept, current, max(check.tanggal for check in checks))
     earlier = list(source.get("terdahulu", ())[:decided])
     if not current.sumber_daftar_hitam.items() <= source.items():
         dates = {name: source[name] for name in LIST_DATES if name in source}
@@ -77,6 +79,21 @@ def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> 
     if earlier:
         current = evolve(current, sumber_daftar_hitam={**current.sumber_daftar_hitam, "terdahulu": tuple(earlier)})
     return _note_days(current, regulation)
+
+
+def _add_later_sanctions(decided: Case, current: Case, last_check: date) -> Case:
+    """Add the sanctions that began after the last check. They change no decision, but later papers are held to them."""
+    if decided.daftar_hitam is None:
+        return decided
+    first_days: dict[int, date] = {}
+    for match in screen_bidders(evolve(current, tanggal=date.min)):
+        first_days[match.number] = min(match.first, first_days.get(match.number, date.max))
+    entries = list(decided.daftar_hitam)
+    for number, entry in enumerate(current.daftar_hitam or (), 1):
+        if first_days.get(number, date.min) > last_check and entry not in entries:
+            entries.append(entry)
+    source = {**decided.sumber_daftar_hitam, "sidik_entri": _digest(entries)}
+    return evolve(decided, daftar_hitam=tuple(entries), sumber_daftar_hitam=source)
 
 
 def _note_days(case: Case, regulation: Regulation) -> Case:
@@ -126,7 +143,9 @@ def _is_answered(case: Case, regulation: Regulation, visit: int) -> bool:
 def _is_decided(case: Case, regulation: Regulation, visit: int) -> bool:
     if _is_answered(case, regulation, visit):
         return True
-    return bool(case.penyedia) and "npwp" in case.penyedia[0] and entries_for_rules(case) is not None
+    if not case.penyedia or "npwp" not in case.penyedia[0]:
+        return False
+    return entries_for_rules(case, asks_conflicts=asks_conflicts(regulation)) is not None
 
 
 def _changes(decided: Case, current: Case) -> Iterator[str]:

@@ -23,6 +23,7 @@ from pbj_rules.engine.case.parts import (
 )
 from pbj_rules.engine.case.terms import member_shape, post_shape
 from pbj_rules.engine.evaluation.blacklist_excerpt import attach_excerpt
+from pbj_rules.engine.evaluation.decision_days import asks_conflicts
 from pbj_rules.engine.evaluation.memory import derive_answer, view_fact
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.in_force import IN_FORCE
@@ -31,7 +32,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.engine.sanctions.blacklist import Blacklist
-from pbj_rules.engine.sanctions.screening import can_be_contested
+from pbj_rules.engine.sanctions.screening import is_contested
 from pbj_rules.engine.sanctions.vocabulary import get_denial_key
 from pbj_rules.errors import RuleError
 from pbj_rules.inputs import Node
@@ -149,15 +150,16 @@ class CaseFile(Record):
                 continue
             for visit, answer in enumerate(node.value[:MAX_ANSWERS] if isinstance(node.value, list) else [node], 1):
                 if Flag.meant(answer.value) is False and derive_answer(case, self.regulation, known[name], visit):
-                    _refuse_denial(view_fact(case, self.regulation, known[name], visit), place.key(name, answer.line))
+                    checked = view_fact(case, self.regulation, known[name], visit)
+                    if not is_contested(checked, asks_conflicts=asks_conflicts(self.regulation)):
+                        _refuse_denial(place.key(name, answer.line))
 
 
-def _refuse_denial(case: Case, place: Place) -> None:
-    remedy = "hapus jawaban ini, atau perbaiki daftarnya"
-    if can_be_contested(case):
-        if get_denial_key() in case.alasan:
-            return
-        remedy = f"bila sanksinya memang tidak berlaku lagi, tulis sebabnya: `alasan: {{{get_denial_key()}: …}}`"
+def _refuse_denial(place: Place) -> None:
+    remedy = (
+        "hapus jawaban ini, atau perbaiki daftarnya. Bila sanksinya sudah dicabut, sebutkan keputusan yang "
+        f"mencabutnya, dengan nomor dan tanggalnya: `alasan: {{{get_denial_key()}: …}}`"
+    )
     message = "jawaban bertentangan dengan `daftar_hitam` kasus ini"
     place.note(message, "ya menurut daftar itu", remedy, kode="jawaban-bertentangan")
 

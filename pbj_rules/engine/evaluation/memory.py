@@ -8,14 +8,20 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions, list_applicant_checks, list_visits
+from pbj_rules.engine.evaluation.decision_days import (
+    asks_conflicts,
+    collect_dated_decisions,
+    find_implied_answers,
+    list_applicant_checks,
+    list_visits,
+)
 from pbj_rules.engine.evaluation.fallbacks import fill_fallbacks
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
-from pbj_rules.engine.sanctions.screening import can_be_contested, entries_for_rules
+from pbj_rules.engine.sanctions.screening import entries_for_rules, is_contested
 from pbj_rules.runtime.records import frozen
 from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.values.npwp import canonical_npwp
@@ -30,12 +36,14 @@ class Memory:
     ``answers``: the answers to each fact, one a visit. ``constants``: what serves every visit, by name;
     a name without a value is absent. ``collections``: the lists that the case gives; absent is not empty.
     ``visits``: for a decision that is taken on another day than the case's, the memory of each visit.
+    ``implied``: the answers that a paper's date gave, which a person may still give.
     """
 
     answers: Mapping[str, tuple[Any, ...]]
     constants: Mapping[str, Any]
     collections: Mapping[str, tuple[Mapping[str, Any], ...]]
     visits: Mapping[str, tuple[Memory, ...]] | None = None
+    implied: tuple[str, ...] = ()
 
     def get_visit(self, decision: str, visit: int) -> Memory:
         """Return the facts as one visit to a decision reads them."""
@@ -84,6 +92,8 @@ def memory_of(case: Case, regulation: Regulation) -> Memory:
     memory = _read_case(case, regulation)
     if not case.isian and not case.sumber_daftar_hitam:
         return memory
+    if implied := find_implied_answers(case, regulation):
+        memory = evolve(memory, answers={**memory.answers, **implied}, implied=tuple(implied))
     visits = {}
     for decision, rule in collect_dated_decisions(regulation).items():
         views = list_visits(case, rule)
@@ -114,13 +124,14 @@ def _read_case(case: Case, regulation: Regulation) -> Memory:
     fill_fallbacks(constants, case, regulation)
     if "pemohon.npwp" in constants:
         constants["pemohon.npwp"] = canonical_npwp(constants["pemohon.npwp"])
-    if (entries := entries_for_rules(case)) is None:
+    if (entries := entries_for_rules(case, asks_conflicts=asks_conflicts(regulation))) is None:
         return Memory(case.fakta, constants, {})
     memory = Memory(case.fakta, constants, {"daftar_hitam": entries})
     # An answer that the case's own lists decide is left out (a contradiction was refused).
     decided = [name for name in case.fakta if name in regulation.fakta and memory.decides(regulation.fakta[name])]
     if any(True in case.fakta[name] and not memory.derived(regulation)[name] for name in decided):
         return evolve(memory, collections={})  # the officer may know of a sanction that the list lacks
-    if any(False in case.fakta[name] for name in decided) and can_be_contested(case):
-        return evolve(memory, collections={})  # reading the case made sure of the officer's reason
+    is_denied = any(False in case.fakta[name] and memory.derived(regulation)[name] for name in decided)
+    if is_denied and is_contested(case, asks_conflicts=asks_conflicts(regulation)):
+        return evolve(memory, collections={})
     return evolve(memory, answers={**case.fakta, **dict.fromkeys(decided, ())}) if decided else memory

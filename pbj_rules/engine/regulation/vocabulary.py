@@ -38,7 +38,7 @@ from pbj_rules.inputs.shapes import (
     nearest,
     read_shape,
 )
-from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.records import accept_old_pickles, frozen
 from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.number_words import find_numbers
 
@@ -141,6 +141,7 @@ class CaseField:
             at.at("id").note(f"`{self.id}` tidak dapat ditambahkan", wanted, "pakai nama lain")
 
 
+@accept_old_pickles
 @frozen(kw_only=True)
 class Fact:
     """A name of the vocabulary: what it is, how staff are asked for it, and the rows whose rules read it.
@@ -164,6 +165,15 @@ class Fact:
     bawaan: Any = key(Anything(), "nilai isian kasus yang tidak diisi", None)
     ejaan: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(WORDS, 1), ID.pattern), "sebutan setiap nilai", {})
     disebut_dalam: str = key(FIELD_NAME, "isian teks bebas yang dapat memuat `ejaan` itu", "")
+    dating_papers: tuple[str, ...] = key(
+        TupleOf(ID, 1), "naskah yang tanggal ketikannya menjawab fakta tanggal ini", (), name="tanggal_naskah"
+    )
+    asks_conflicts: bool = key(
+        Flag(),
+        "tanyakan juga bila nama, NPWP atau status dalam daftar hitam bertentangan; tanpa ini hanya diperingatkan",
+        False,
+        name="tanya_bila_bertentangan",
+    )
     baris: tuple[str, ...] = field(default=())
     written_at: Position = locate("nilai")
     asal: Source = field(init=False)
@@ -248,6 +258,8 @@ class Fact:
             at.note("kunci wajib `pertanyaan` tidak ada", "teks", remedy, kode="kunci-wajib-tidak-ada")
         if (self.dari or self.bawaan is not None) and self.asal is Source.ANSWER:
             at.note("jawaban tidak memakai `dari` atau `bawaan`", "nama bertitik, mis. `paket.nilai`")
+        if self.dating_papers and (self.asal is not Source.ANSWER or self.tipe is not Kind.DAY):
+            at.at("tanggal_naskah").note("hanya untuk jawaban berjenis `tanggal`", "", "hapus `tanggal_naskah:`")
         if not self.pertanyaan:
             return evolve(self, pertanyaan=f"{self.judul}?")
         if self.bawaan is None:

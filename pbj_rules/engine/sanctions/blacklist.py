@@ -10,7 +10,7 @@ from typing import Any
 from attrs import field, frozen
 
 from pbj_rules.engine.case.blacklist_entries import Entry
-from pbj_rules.engine.sanctions.identity import Index
+from pbj_rules.engine.sanctions.index import Index
 
 __all__ = ["Blacklist"]
 
@@ -29,8 +29,8 @@ class Blacklist:
         return cls(tuple(entries), day, unread)
 
     def about(self, bidders: Iterable[Mapping[str, Any]]) -> tuple[Entry, ...]:
-        """The entries that are, or may be, about these bidders."""
-        positions = dict.fromkeys(position for bidder in bidders for position in self._index.find(bidder))
+        """The entries that are, or may be, about these bidders, and those of their namesakes."""
+        positions = dict.fromkeys(position for bidder in bidders for position in self._index.find_related(bidder))
         return tuple(self.entries[position] for position in positions)
 
     @cached_property

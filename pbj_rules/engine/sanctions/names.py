@@ -5,18 +5,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from functools import cache, lru_cache
-from typing import Final
+from typing import Final, NamedTuple
 from unicodedata import category, normalize
 
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 
 __all__ = [
+    "Name",
     "are_similar",
     "count_shared",
     "fold_spelling",
     "has_legal_form",
     "name_ends",
     "normalize_name",
+    "parse_name",
     "trim_shared",
 ]
 
@@ -33,14 +35,20 @@ _SILENT: Final = re.compile(r"(?<=[^aeiou])h|h(?![aeiou])|(?<=[bcdgkpst])e(?=[rl
 _DOUBLED: Final = re.compile(r"([a-z])\1+")
 
 
-def normalize_name(written: str) -> tuple[str, ...]:
-    """The keys of a name: the whole name first, then each firm of a joint venture or former name in it.
+class Name(NamedTuple):
+    """A name as it is compared.
 
-    >>> normalize_name("P.T. Tjontoh Satu (Persero), Tbk. Cabang Paringin")
-    ('contohsatu',)
-    >>> normalize_name("KSO PT Contoh Satu - CV Contoh Dua")
-    ('contohsatucontohdua', 'contohsatu', 'contohdua')
+    Attributes:
+        keys: The whole name first, then each firm of a joint venture or former name in it.
+        words: Its words, without legal forms, titles and the branch office.
     """
+
+    keys: tuple[str, ...]
+    words: tuple[str, ...]
+
+
+def parse_name(written: str) -> Name:
+    """Return the keys and words of a name."""
     text = _MARKUP.sub(" ", written.casefold())
     if not text.isascii():
         text = "".join(letter for letter in normalize("NFKD", text) if category(letter) not in ("Mn", "Cf"))
@@ -49,11 +57,23 @@ def normalize_name(written: str) -> tuple[str, ...]:
     for old, new in load_vocabulary()["ejaan"].items():
         bare = bare.replace(old, new)
     parts = [_WORD.findall(part) for part in _PARTS.split(bare)]
-    whole = "".join(word for words in parts for word in words) or "".join(_WORD.findall(text))
-    keys = [whole, *("".join(words) for words in parts if len(words) > 1)]
+    words = tuple([word for part in parts for word in part])
+    whole = "".join(words) or "".join(_WORD.findall(text))
+    keys = [whole, *("".join(part) for part in parts if len(part) > 1)]
     if ";" in text:  # the cells of a damaged row, or the lines of a cell: each may be a whole name
         keys += [key for piece in text.split(";") for key in normalize_name(piece) if key]
-    return tuple(dict.fromkeys(keys))
+    return Name(tuple(dict.fromkeys(keys)), words)
+
+
+def normalize_name(written: str) -> tuple[str, ...]:
+    """Return the keys of a name.
+
+    >>> normalize_name("P.T. Tjontoh Satu (Persero), Tbk. Cabang Paringin")
+    ('contohsatu',)
+    >>> normalize_name("KSO PT Contoh Satu - CV Contoh Dua")
+    ('contohsatucontohdua', 'contohsatu', 'contohdua')
+    """
+    return parse_name(written).keys
 
 
 def has_legal_form(written: str) -> bool:

@@ -9,11 +9,14 @@ from typing import Any
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.notices import BLACKLIST, Notice
 from pbj_rules.engine.sanctions.identity import identify
-from pbj_rules.engine.sanctions.screening import screen_applicant
+from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
-__all__ = ["applicant_warnings", "describe_source", "list_applicant_notices", "list_gaps", "list_warnings"]
+__all__ = [
+    "applicant_warnings", "describe_source", "list_applicant_notices", "list_gaps", "list_mismatch_notices",
+    "list_warnings",
+]  # fmt: skip
 
 
 def describe_source(source: Mapping[str, Any], day: date) -> str | None:
@@ -47,13 +50,27 @@ def list_warnings(source: Mapping[str, Any], day: date) -> list[str]:
     return [notice.pesan for notice in list_gaps(source, day)]
 
 
-def list_applicant_notices(case: Case, answers: tuple[bool, ...]) -> Iterator[Notice]:
-    """Yield what the list leaves open about the applicant. ``answers``: the officer's, to whether it is listed."""
+def list_mismatch_notices(case: Case, first_day: date, last_day: date) -> Iterator[Notice]:
+    """Yield where a firm's number has decided against its name, for the sanctions between two days."""
+    for match, mismatch in list_mismatches(case, first_day, last_day):
+        firm = f"{match.firm.get('nama')} (NPWP {match.firm.get('npwp')})"
+        text = f"{firm} {mismatch}: {match.description}. Pastikan nama dan NPWP-nya"
+        yield Notice("daftar-hitam-berbeda", text, BLACKLIST)
+
+
+def list_applicant_notices(case: Case, answers: tuple[bool, ...], *, is_asked: bool = True) -> Iterator[Notice]:
+    """Yield what the list leaves open about the applicant.
+
+    Args:
+        case: The case on the day of its check.
+        answers: The officer's, to whether the applicant is listed.
+        is_asked: False if the case's rules have decided in spite of a doubt.
+    """
     if case.daftar_hitam is None or not case.penyedia:
         return
     if not case.daftar_hitam and "jumlah" not in case.sumber_daftar_hitam:
         yield from list_gaps({"jumlah": 0}, case.tanggal)
-    for text in _describe_matches(case, answers):
+    for text in _describe_matches(case, answers, is_asked):
         yield Notice("daftar-hitam-ragu", text, BLACKLIST)
 
 
@@ -62,7 +79,7 @@ def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> list[str]:
     return [notice.pesan for notice in list_applicant_notices(case, answers)]
 
 
-def _describe_matches(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
+def _describe_matches(case: Case, answers: tuple[bool, ...], is_asked: bool) -> Iterator[str]:
     firm, matches = case.penyedia[0], screen_applicant(case)
     if "npwp" in firm and not identify(firm).whole:
         yield f"`penyedia[1].npwp` ({firm['npwp']}) bukan NPWP utuh 15 atau 16 angka: periksa dulu penulisannya"
@@ -74,7 +91,9 @@ def _describe_matches(case: Case, answers: tuple[bool, ...]) -> Iterator[str]:
             step = "Petugas menjawab tidak" if False in answers else "Bila tak berlaku lagi, jawab tidak dengan alasan"
             yield f"Sanksi {name} masih berjalan, tetapi ada catatan. Entrinya: {match.description}. {step}"
     if all(match.doubt for match in matches):
-        step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}" if answers else "Pastikan di portal, lalu jawab"
+        step = "Pastikan di portal, lalu jawab" if is_asked else "Keputusan tidak diubah: periksa ulang"
+        if answers:
+            step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}"
         for match in matches:
             entry = f"Entri `daftar_hitam[{match.number}]`: {match.description}"
             yield f"{name} mungkin masuk daftar hitam ({match.doubt}). {entry}. {step}"

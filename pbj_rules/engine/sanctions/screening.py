@@ -11,8 +11,10 @@ from attrs import evolve
 
 from pbj_rules.engine.case.blacklist_entries import Entry
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.sanctions.identity import Index, compare_identities, identify
-from pbj_rules.engine.sanctions.vocabulary import parse_status
+from pbj_rules.engine.sanctions.identity import CONFLICTS, compare_identities, describe_mismatch, identify
+from pbj_rules.engine.sanctions.index import Index
+from pbj_rules.engine.sanctions.revocations import cites_decree, is_same_sanction, states_revocation
+from pbj_rules.engine.sanctions.vocabulary import get_denial_key, parse_status
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.npwp import canonical_npwp
@@ -22,6 +24,8 @@ __all__ = [
     "applicant_sanctions",
     "can_be_contested",
     "entries_for_rules",
+    "is_contested",
+    "list_mismatches",
     "screen_applicant",
     "screen_bidders",
 ]
@@ -91,9 +95,33 @@ def applicant_sanctions(case: Case) -> list[Entry]:
 
 
 def can_be_contested(case: Case) -> bool:
-    """Return whether the applicant's certain sanctions all have a remark, so that an officer may deny them."""
-    certain = [match for match in screen_applicant(case) if not match.doubt]
-    return bool(certain) and all(match.remark for match in certain)
+    """Return whether the applicant has a certain sanction, which an officer may deny with a reason."""
+    return any(not match.doubt for match in screen_applicant(case))
+
+
+def is_contested(case: Case, *, asks_conflicts: bool = True) -> bool:
+    """Return whether the case gives a reason that can set the applicant's certain sanctions aside.
+
+    It must cite a decree, unless each entry has a remark of its own. ``asks_conflicts``: see `entries_for_rules`.
+    """
+    reason = case.alasan.get(get_denial_key())
+    if reason is None:
+        return False
+    matches = _select_in_force(case, _applicant_matches(case, asks_conflicts))
+    return cites_decree(reason) or all(match.remark for match in matches if not match.doubt)
+
+
+def list_mismatches(case: Case, first_day: date, last_day: date) -> Iterator[tuple[Match, str]]:
+    """Yield each sanction between two days in which name and number disagree about a firm, and how they do."""
+    if not case.daftar_hitam:
+        return
+    index = Index(case.daftar_hitam)
+    for bidder, firm in enumerate(case.penyedia, 1):
+        for position in index.find_related(firm):
+            mismatch = describe_mismatch(identify(firm), identify(case.daftar_hitam[position]))
+            match = _match(case, bidder, position + 1, "") if mismatch else None
+            if match is not None and match.first <= last_day and match.last >= first_day:
+                yield match, mismatch
 
 
 def screen_bidders(case: Case) -> Iterator[Match]:
@@ -107,14 +135,15 @@ def screen_bidders(case: Case) -> Iterator[Match]:
                 yield evolve(match, answer=case.jawaban_daftar_hitam.get(match.code)) if match.doubt else match
 
 
-def entries_for_rules(case: Case) -> tuple[Entry, ...] | None:
+def entries_for_rules(case: Case, *, asks_conflicts: bool = True) -> tuple[Entry, ...] | None:
     """The list as the rules read it; None where it cannot answer for the applicant, so that the case asks.
 
-    Every entry has every column, and only a certain match has the applicant's NPWP.
+    Every entry has every column, and only a certain match has the applicant's NPWP. Rules without ``asks_conflicts``
+    decide in spite of conflicting evidence, so that what was decided under them stays decided.
     """
     if case.daftar_hitam is None or case.sumber_daftar_hitam.get("jumlah") == 0:
         return None
-    matches = list(_applicant_matches(case))
+    matches = list(_applicant_matches(case, asks_conflicts))
     today = _select_in_force(case, matches)
     npwp = case.penyedia[0].get("npwp") if case.penyedia else None
     has_entries = case.daftar_hitam or case.sumber_daftar_hitam.get("jumlah")
@@ -134,21 +163,25 @@ def _select_in_force(case: Case, matches: Iterable[Match]) -> tuple[Match, ...]:
     return tuple(match for match in matches if match.first <= case.tanggal <= match.last)
 
 
-def _applicant_matches(case: Case) -> Iterator[Match]:
+def _applicant_matches(case: Case, asks_conflicts: bool = True) -> Iterator[Match]:
     if not case.penyedia or not case.daftar_hitam:
         return
     firm = identify(case.penyedia[0])
     for number, entry in enumerate(case.daftar_hitam, 1):
         doubt = compare_identities(firm, identify(entry))
-        if doubt is not None:
-            yield from _list_matches(case, 1, number, doubt)
+        if doubt is not None and (asks_conflicts or doubt not in CONFLICTS):
+            yield from _list_matches(case, 1, number, doubt, asks_conflicts)
 
 
-def _list_matches(case: Case, bidder: int, number: int, identity_doubt: str) -> list[Match]:
+def _list_matches(
+    case: Case, bidder: int, number: int, identity_doubt: str, asks_conflicts: bool = True
+) -> list[Match]:
     """Return the match for an entry's own days, and doubtful ones for other days on which it may be in force."""
     match = _match(case, bidder, number, identity_doubt)
     if match is None:
         return []
+    if asks_conflicts and not match.doubt:
+        match = evolve(match, doubt=_describe_revocation(case, match))
     first, last = match.first, match.last
     if match.entry.get("tanggal_campur"):
         first, last = date.min, date.max
@@ -156,6 +189,9 @@ def _list_matches(case: Case, bidder: int, number: int, identity_doubt: str) -> 
     elif "keterangan" in match.entry and parse_status(match.entry.get("status")) != "berakhir":
         last = date.max
         doubt = "entrinya berketerangan, jadi sanksinya mungkin berlanjut sesudah tanggal selesainya"
+    elif asks_conflicts and _outlasts_its_days(match.entry, case.sumber_daftar_hitam.get("tanggal", case.tanggal)):
+        last = date.max
+        doubt = "menurut statusnya sanksi masih berlaku, menurut tanggalnya sudah berakhir"
     else:
         return [match]
     if match.doubt:
@@ -166,6 +202,27 @@ def _list_matches(case: Case, bidder: int, number: int, identity_doubt: str) -> 
     if last > match.last:
         matches.append(evolve(match, first=match.last + _DAY, last=last, doubt=doubt))
     return matches
+
+
+def _describe_revocation(case: Case, match: Match) -> str:
+    """Return where the list says, outside an entry's status, that its sanction was lifted; else an empty text."""
+    if states_revocation(match.entry):
+        return "barisnya menyebut pencabutan atau penundaan"
+    firm = identify(match.firm)
+    for other in case.daftar_hitam or ():
+        is_lifting = is_same_sanction(match.entry, other) and states_revocation(other)
+        if is_lifting and compare_identities(firm, identify(other)) is not None:
+            return "baris lain menyebut sanksi yang sama dicabut atau ditunda"
+    return ""
+
+
+def _outlasts_its_days(entry: Entry, listed_on: date) -> bool:
+    """Return whether an entry is said to be running, in a list from after its last day."""
+    if "status" not in entry or parse_status(entry["status"]) != "berlaku":
+        return False
+    if "mulai" not in entry or "selesai" not in entry:  # such an entry gets its status from us
+        return False
+    return bool(listed_on > entry["selesai"])
 
 
 def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match | None:

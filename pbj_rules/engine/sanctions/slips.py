@@ -1,4 +1,4 @@
-"""Names that are one slip apart: a wrong, missing, extra or swapped letter, a lost word, or a lost space."""
+"""Names and numbers that are one slip apart: a wrong, missing, extra or swapped sign, or a lost word or space."""
 
 from __future__ import annotations
 
@@ -8,8 +8,9 @@ from typing import Final, NamedTuple
 
 from pbj_rules.engine.sanctions.names import count_shared, normalize_name, trim_shared
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
+from pbj_rules.values.npwp import HIDDEN
 
-__all__ = ["is_slip", "list_slip_keys", "may_be_slip"]
+__all__ = ["differ_by_a_sign", "fit_digits", "is_number_slip", "is_slip", "list_slip_keys", "may_be_slip"]
 
 _WORD: Final = re.compile(r"[^\W_]+")
 _SHORTEST: Final = 7  # letters; shorter names are mostly initials, where each letter counts
@@ -71,10 +72,52 @@ def may_be_slip(one: str, other: str) -> bool:
     return shared + _LEEWAY >= min(len(one), len(other))
 
 
-def _differ_by_a_letter(one: str, other: str) -> bool:
-    if max(len(one), len(other)) < _SHORTEST:
+def _differ_by_a_letter(left: str, right: str) -> bool:
+    if max(len(left), len(right)) < _SHORTEST:
         return False
-    one, other = trim_shared(one, other)
-    if (one + other).isdecimal():  # "Karya 1" and "Karya 2" are two firms
+    if "".join(trim_shared(left, right)).isdecimal():  # "Karya 1" and "Karya 2" are two firms
         return False
-    return max(len(one), len(other)) <= 1 or (len(one) == 2 and one == other[::-1])
+    return differ_by_a_sign(left, right)
+
+
+def differ_by_a_sign(left: str, right: str) -> bool:
+    """Return whether two keys differ by at most one wrong, missing or extra sign, or by two swapped neighbours."""
+    left, right = trim_shared(left, right)
+    return max(len(left), len(right)) <= 1 or (len(left) == 2 and left == right[::-1])
+
+
+def fit_digits(left: str, right: str) -> bool:
+    """Return whether two numbers of one length agree wherever both show a digit."""
+    return not _list_misfits(left, right)
+
+
+def is_number_slip(left: str, right: str) -> bool:
+    """Return whether two NPWPs, each as 16 positions, differ by a wrong, missing or extra digit, or two swapped ones.
+
+    >>> is_number_slip("0034567891735000", "0034567981735000"), is_number_slip("0345678917350000", "0*****789**35***")
+    (True, True)
+    >>> is_number_slip("0034567891735000", "0022223334735000")
+    False
+    """
+    for first in _list_lengths(left):
+        for second in _list_lengths(right):
+            if _is_one_slip(first, second):
+                return True
+    return False
+
+
+def _list_lengths(positions: str) -> tuple[str, ...]:
+    """A leading 0 may have been typed, or added to a number of 15 digits."""
+    return (positions, positions[1:]) if positions.startswith("0") else (positions,)
+
+
+def _is_one_slip(left: str, right: str) -> bool:
+    if len(left) != len(right):
+        shorter, longer = sorted((left, right), key=len)
+        return any(fit_digits(shorter, longer[:at] + longer[at + 1 :]) for at in range(len(longer)))
+    misfits = _list_misfits(left, right)
+    return len(misfits) <= 1 or misfits == [misfits[0], misfits[0][::-1]]
+
+
+def _list_misfits(left: str, right: str) -> list[tuple[str, str]]:
+    return [pair for pair in zip(left, right, strict=True) if pair[0] != pair[1] and HIDDEN not in pair]

@@ -18,7 +18,7 @@ __all__ = ["VOCABULARY_FILE", "get_denial_key", "load_vocabulary", "parse_status
 _WORDS: Final = Field(TupleOf(Text(), 1))
 VOCABULARY_FILE: Final = Record(
     {
-        **dict.fromkeys(("bentuk_usaha", "gelar", "kantor_cabang", "diperiksa_pada"), _WORDS),
+        **dict.fromkeys(("bentuk_usaha", "gelar", "kantor_cabang", "diperiksa_pada", "sebutan_keputusan"), _WORDS),
         "alasan_bantahan": Field(Text()),
         "ejaan": Field(MapOf(Text(blank=True))),
         "status": Field(Record(dict.fromkeys(("berlaku", "berakhir", "dibatalkan", "ditunda"), _WORDS))),
@@ -42,7 +42,7 @@ def load_vocabulary() -> Mapping[str, Any]:
 
 
 def get_denial_key() -> str:
-    """Return the key in `alasan` that says why a running sanction with a remark does not count."""
+    """Return the key in `alasan` that says why a running sanction does not count."""
     key: str = load_vocabulary()["alasan_bantahan"]
     return key
 

@@ -26,8 +26,8 @@ def test_a_sanction_with_a_remark_is_asked_about_from_the_day_after_its_end():
     assert screen(REMARKED, "2027-02-09", "2027-02-10", "2027-02-11") == ["masuk", "tanya", "tanya"]
 
 
-@pytest.mark.parametrize(("entries", "expected"), [([], False), ([REMARKED], True), ([REMARKED, ENTRY], False)])
-def test_a_listing_can_be_contested_only_if_every_sanction_has_a_remark(entries, expected):
+@pytest.mark.parametrize(("entries", "expected"), [([], False), ([REMARKED], True), ([REMARKED, ENTRY], True)])
+def test_any_certain_listing_can_be_contested(entries, expected):
     assert can_be_contested(OFFICE.engine.read(registration(daftar_hitam=entries))) is expected
 
 

@@ -1,6 +1,7 @@
 """The blacklist gives a firm answer only from firm data: not from a slip, a remark or half-converted dates."""
 
 import json
+from contextlib import nullcontext
 from random import Random
 from string import ascii_lowercase
 
@@ -12,10 +13,11 @@ from pbj_rules import InputError
 from pbj_rules.bulk.listed import read_blacklist
 from pbj_rules.cli.main import main
 from pbj_rules.engine.case.model import written_value
-from pbj_rules.engine.sanctions.identity import Index
+from pbj_rules.engine.sanctions.index import Index
 from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, OFFICE, registration, verdict
 
 CLEAR, ASKED, LISTED = "tidak-masuk", "tanya", "masuk"
+REMARKED = {**ENTRY, "keterangan": "sedang digugat"}
 REASON = {"daftar-hitam-dibantah": "Dicabut dengan Keputusan Nomor 9/2026"}
 WORDS = [
     "abadi", "agung", "anugerah", "bangun", "baru", "berkah", "bersama", "bina", "bintang", "borneo", "buana", "bumi",
@@ -42,7 +44,7 @@ def evaluate(case):
         ("1b-hitam-tanggal-campur.xlsx", [CLEAR] * 3 + [LISTED, ASKED, ASKED], {5: "tertukar", 6: "12 Januari 2026"}),
         (
             "1c-hitam-keterangan.csv",
-            [CLEAR] * 3 + [LISTED, LISTED, ASKED],
+            [CLEAR] * 3 + [ASKED] * 3,
             {4: "dicabut", 5: "PTUN", 6: "diperpanjang"},
         ),
     ],
@@ -96,7 +98,7 @@ def test_a_struck_row_is_quoted(tmp_path):
     assert "barisnya dicoret" in " ".join(result["peringatan"])
 
 
-@pytest.mark.parametrize("mark", [{"keterangan": "dicabut"}, {"dicoret": True}])
+@pytest.mark.parametrize("mark", [{"keterangan": "sedang digugat"}, {"dicoret": True}])
 def test_a_running_sanction_with_a_remark_is_denied_only_with_a_reason(mark):
     denied = registration(daftar_hitam=[ENTRY | mark], fakta={"masuk_daftar_hitam": False})
     with pytest.raises(InputError, match="daftar-hitam-dibantah"):
@@ -106,9 +108,12 @@ def test_a_running_sanction_with_a_remark_is_denied_only_with_a_reason(mark):
     assert {one.id: one.alasan for one in OFFICE.check(case)} == REASON
 
 
-def test_a_running_sanction_without_a_remark_cannot_be_denied():
-    with pytest.raises(InputError, match="bertentangan"):
-        evaluate(registration(daftar_hitam=[ENTRY], fakta={"masuk_daftar_hitam": False}, alasan=REASON))
+@pytest.mark.parametrize(("entries", "is_enough"), [([REMARKED], True), ([ENTRY], False), ([REMARKED, ENTRY], False)])
+def test_a_reason_without_a_decree_is_enough_only_if_every_sanction_has_a_remark(entries, is_enough):
+    reason = {"daftar-hitam-dibantah": "Sudah tidak tayang di portal"}
+    denied = registration(daftar_hitam=entries, fakta={"masuk_daftar_hitam": False}, alasan=reason)
+    with nullcontext() if is_enough else pytest.raises(InputError, match="bertentangan"):
+        assert verdict(evaluate(denied)) == CLEAR
 
 
 def test_a_slip_is_a_doubt_for_a_bidder_without_an_npwp_but_not_where_two_differ():

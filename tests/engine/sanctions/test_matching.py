@@ -8,7 +8,8 @@ from attrs import evolve
 
 from pbj_rules import Engine, InputError
 from pbj_rules.engine.sanctions.blacklist import Blacklist
-from pbj_rules.engine.sanctions.identity import Index, compare_identities, identify
+from pbj_rules.engine.sanctions.identity import compare_identities, identify
+from pbj_rules.engine.sanctions.index import Index
 from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, registration, verdict
 
 SPELLINGS = (
@@ -24,9 +25,12 @@ CHANGES = [
     ({"status": "\uff21ktif"}, "masuk"),
     ({"status": "CANCELED"}, "tidak-masuk"),
     ({"status": "EXPIRED", "selesai": "N/A", "tanggal_status": "2026-05-01"}, "tidak-masuk"),
-    ({"npwp": "03.222.333.4-735.000"}, "tidak-masuk"),
-    ({"npwp": "**.***.334.*-*35.***"}, "tidak-masuk"),
-    ({"npwp": MASK, "nama": "PT Contoh Tiga"}, "tidak-masuk"),
+    ({"npwp": "03.555.333.4-735.000"}, "tidak-masuk"),
+    ({"npwp": "**.***.781.*-*35.***"}, "tidak-masuk"),
+    ({"npwp": MASK, "nama": "PT Rekaan Tiga"}, "tidak-masuk"),
+    ({"npwp": "03.222.333.4-735.000"}, "tanya"),
+    ({"npwp": "**.***.334.*-*35.***"}, "tanya"),
+    ({"npwp": MASK, "nama": "PT Contoh Tiga"}, "tanya"),
     ({"npwp": MASK, "selesai": "2026-06-14"}, "tidak-masuk"),
     ({"mulai": "2026-06-16", "selesai": "N/A"}, "tidak-masuk"),
     ({"npwp": "02.222.333.4-731.001", "nama": "PT Nama Lama"}, "tanya"),

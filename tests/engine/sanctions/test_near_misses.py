@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from pbj_rules.engine.sanctions.identity import Index
+from pbj_rules.engine.sanctions.index import Index
 from pbj_rules.engine.sanctions.names import are_similar
 from pbj_rules.engine.sanctions.notices import list_warnings
 

@@ -20,6 +20,8 @@ from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, regi
 
 pytestmark = pytest.mark.slow
 
+CHECKED = {"hasil-daftar-hitam": {"jam": "09.30", "tangkapan_layar": "bukti.png"}}
+
 
 @pytest.fixture
 def folder(tmp_path):
@@ -35,10 +37,13 @@ def client(folder):
     return TestClient(app, "http://127.0.0.1:8731", headers={"Authorization": "Bearer k"})
 
 
-def upload(client, day, *firms):
+def upload(client, day, *firms, lost="1"):
+    """``lost``: how many running sanctions the administrator agrees to lose."""
     rows = "".join(f"{firm['nama']},{firm['npwp']},2026-02-10,2027-02-09,7/SK/2026\n" for firm in firms)
     table = f"penyedia,npwp_penyedia,tanggal_berlaku,tanggal_selesai,nomor_sk\n{rows}"
-    return client.post("/daftar-hitam", data={"tanggal": day}, files={"berkas": ("hitam.csv", table.encode())})
+    return client.post(
+        "/daftar-hitam", data={"tanggal": day, "hilang": lost}, files={"berkas": ("hitam.csv", table.encode())}
+    )
 
 
 def result_of(client):
@@ -171,3 +176,47 @@ def test_two_columns_for_one_field_clear_nobody(folder, client, capsys):
 def test_first_format_of_the_stored_list_opens(folder):
     (folder / BLACKLIST).write_bytes((INPUTS / "daftar-hitam-1.json").read_bytes())
     assert Office.open(folder).evaluate(registration()).status == "ditolak"
+
+
+def test_the_page_asks_before_a_list_loses_a_running_sanction(client):
+    upload(client, "1/6/2026", FIRM)
+    asked = upload(client, "18/6/2026", OTHER, lost="")
+    assert "1 sanksi yang masih berjalan" in asked.text
+    assert 'name="hilang" value="1"' in asked.text
+    assert "data per 1 Juni 2026" in asked.text
+    assert "data per 18 Juni 2026" in upload(client, "18/6/2026", OTHER).text
+
+
+def test_the_page_states_what_the_rules_decided_and_what_was_typed(client):
+    upload(client, "1/6/2026", OTHER)
+    client.post("/api/kasus", json=registration())
+    client.post("/api/kasus", json=tender(FIRM, fakta={"perubahan_dokumen": [], "jumlah_penawaran": 4}))
+    assert "Pemeriksaan daftar hitam: <b>Tidak masuk daftar hitam</b>" in client.get("/paket/1").text
+    assert "Jumlah penawaran: <b>4</b>" in client.get("/paket/2").text
+
+
+def test_a_ready_paper_has_its_coded_warnings_on_every_route(client):
+    upload(client, "1/6/2026", {**FIRM, "npwp": OTHER["npwp"]})
+    case = registration({**FIRM, "alamat": "Jalan Contoh 1", "wakil": {"jabatan": "Direktur"}}, isian=CHECKED)
+    for route in ("/api/evaluasi", "/api/kasus"):
+        paper = client.post(route, json=case).json()["naskah"][0]
+        assert (paper["id"], paper["keadaan"]) == ("hasil-daftar-hitam", "siap")
+        assert {"tanggal", "daftar-hitam-berbeda"} <= {warning["kode"] for warning in paper["peringatan"]}
+    for page in ("/paket/1", "/paket/1/tahap", "/paket/1/naskah/hasil-daftar-hitam"):
+        assert "ada entri dengan nama yang sama" in client.get(page).text, page
+
+
+def test_a_returning_applicant_is_checked_on_the_day_of_return(client):
+    upload(client, "1/6/2026", OTHER)
+    first_visit = {"hasil-daftar-hitam": {"tanggal": "2026-06-15"}, "checklist-penyedia": {"tanggal": "2026-06-15"}}
+    client.post("/api/kasus", json=registration(fakta={"berkas_sesuai": False}, isian=first_visit))
+    ticked = re.findall(r'<input[^>]*name="naskah" value="([^"]+)"[^>]* checked', client.get("/paket/1/tahap").text)
+    assert ticked == ["hasil-daftar-hitam.1", "checklist-penyedia"]
+    table = f"penyedia,npwp,mulai,selesai\n{FIRM['nama']},{FIRM['npwp']},2026-06-17,2027-06-16\n"
+    client.post("/daftar-hitam", data={"tanggal": "18/6/2026", "hilang": "1"}, files={"berkas": ("h.csv", table)})
+    approval = {"fakta.berkas_sesuai": [False, True], "isian.checklist-penyedia[2].tanggal": "2026-06-19"}
+    result = client.patch("/api/kasus/1", json=approval).json()["hasil"]
+    assert "sanksi-sesudah-pengecekan" in [finding["id"] for finding in result["pemeriksaan"]]
+    result = client.patch("/api/kasus/1", json={"isian.hasil-daftar-hitam[2].tanggal": "2026-06-19"}).json()["hasil"]
+    checks = [decision["nilai"] for decision in result["keputusan"] if decision["id"] == "daftar-hitam"]
+    assert checks == ["tidak-masuk", "masuk"]

@@ -9,7 +9,7 @@ from attrs import evolve
 from fastapi import APIRouter, Form, Request, Response, UploadFile
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.app.admin.blacklist import import_blacklist, summarize_blacklist
+from pbj_rules.app.admin.blacklist import LostSanctionsError, import_blacklist, summarize_blacklist
 from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.workflow.screening import contest_screening, reset_screening
@@ -35,18 +35,28 @@ def show_list(request: Request, _: Asking) -> Response:
 
 
 @ROUTES.post("/daftar-hitam")
-def upload_list(request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "", kolom: Text = "") -> Response:
-    """Imports a list and shows the account; a refused one leaves the old list in use."""
+def upload_list(
+    request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "", kolom: Text = "", hilang: Text = ""
+) -> Response:
+    """Import a list and show the account. ``hilang``: how many running sanctions the old list may lose."""
     desk = desk_of(request)
     office, today = desk.office(), desk.now().date()
+    lost = 0
     with Refusal() as refusal:
+        accepted = parse_value("jumlah", hilang) or 0
         day = parse_value("tanggal", tanggal, today=today)
         source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
         columns = tuple(filter(None, map(str.strip, kolom.split(","))))
         source = evolve(source, choice=Choice(columns, "tulis huruf kolom yang dipakai, lalu pilih lagi berkasnya"))
-        blacklist, account = import_blacklist(office, source, day, today, actor_of(request))
+        try:
+            by = actor_of(request)
+            blacklist, account = import_blacklist(office, source, day, today, by, accepted_losses=accepted)
+        except LostSanctionsError as error:
+            lost = error.count
+            raise
     if refusal.problems:
-        return _render(request, office.current_blacklist, 422, salah=refusal.problems, tanggal=tanggal, kolom=kolom)
+        typed = {"tanggal": tanggal, "kolom": kolom}
+        return _render(request, office.current_blacklist, 422, salah=refusal.problems, hilang=lost, **typed)
     return _render(request, blacklist, laporan=account.lines())
 
 
@@ -59,7 +69,7 @@ def settle_doubt(request: Request, who: Asking, number: int, kode: Text, nilai: 
 
 @ROUTES.post("/paket/{number}/daftar-hitam/bantah")
 def contest_sanction(request: Request, who: Asking, number: int, alasan: Text = "") -> Response:
-    """Stores why the applicant's sanction, which has a remark, does not count."""
+    """Stores why the applicant's sanction does not count."""
     desk_of(request).fill_by(number, who.name, partial(contest_screening, reason=alasan))
     return RedirectResponse(f"/paket/{number}", 303)
 
@@ -82,5 +92,5 @@ def _render(request: Request, blacklist: Blacklist | None, status: int = 200, **
         request,
         "daftar_hitam.html",
         status,
-        **{"salah": (), "laporan": (), "tanggal": "", "kolom": "", **shown, **values},
+        **{"salah": (), "laporan": (), "tanggal": "", "kolom": "", "hilang": 0, **shown, **values},
     )

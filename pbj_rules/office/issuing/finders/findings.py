@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterator, Sequence
-from typing import Final
+from collections.abc import Iterator
 
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.papers.production import Production
@@ -16,6 +14,7 @@ from pbj_rules.engine.result import (
     UNCERTAIN_TEMPLATE,
     Pemeriksaan,
 )
+from pbj_rules.engine.sanctions.revocations import cites_decree
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.issuing.doubts import (
     BLOCKED_STEP,
@@ -27,10 +26,6 @@ from pbj_rules.office.issuing.doubts import (
     Level,
     Subject,
 )
-from pbj_rules.values.spellings import find_mention
-
-_NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
-_DECREE_NUMBER: Final = re.compile(r"(?i)\b(no|nomor)\b\W*\S*\d|\w/\S*\d{4}|\d tahun \d{4}")
 
 
 def find_open_findings(subject: Subject) -> Iterator[Doubt]:
@@ -110,15 +105,7 @@ def find_lifted_blocks(subject: Subject) -> Iterator[Doubt]:
 def _doubt_lifted_sanction(subject: Subject, paper: Candidate, finding: Pemeriksaan, reason: str) -> Doubt:
     """Return the doubt about a sanction that a reason set aside. A person's reason must cite the decree."""
     text = f"{subject.quote(finding)}. Alasan yang ditulis: “{reason}”"
-    if _cites_decree(reason, subject.templates.definitions.findings.decree_words):
+    if cites_decree(reason, subject.templates.definitions.findings.decree_words):
         return Doubt(SANCTION, Level.NOTE, text, (paper.name,))
     advice = "Sebutkan dalam alasan itu keputusan yang mencabut sanksinya, dengan nomor dan tanggalnya"
     return Doubt(SANCTION, Level.FIX, f"{text}. {advice}", (paper.name,))
-
-
-def _cites_decree(reason: str, words: Sequence[str]) -> bool:
-    """Return whether a reason has a document number, and one of the ``words`` for a decree."""
-    without_dates = _NUMERIC_DATE.sub("", reason)
-    if _DECREE_NUMBER.search(without_dates) is None:
-        return False
-    return find_mention(reason, [(word, word) for word in words]) is not None
