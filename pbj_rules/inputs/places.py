@@ -40,6 +40,8 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
     {'a': ['b', 'C', 'D']}
     """
     made: dict[str, Any] = copy_values(dict(file))
+    if "regulasi" in values:  # the law is now chosen, even if it is the default
+        made.pop("regulasi_bawaan", None)
     problems: list[Problem] = []
     shortened: list[list[Any]] = []
     plan, parents = _plan_order(tuple(values))

@@ -3,6 +3,7 @@
 # Coba: ubah tanggal `surat-info-akun` menjadi 2020-09-21. Akun berlaku sampai 21 Oktober 2020.
 kasus: audit-30-hari
 sop: registrasi-auditor
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-09-14 # hari kasus mulai
 
 fakta:

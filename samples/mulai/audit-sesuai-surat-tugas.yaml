@@ -2,6 +2,7 @@
 # Coba: hapus baris `masa_audit_selesai`. Akun berlaku 30 hari sejak tanggal `surat-info-akun`.
 kasus: audit-sesuai-surat-tugas
 sop: registrasi-auditor
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-09-14 # hari kasus mulai
 
 fakta:

@@ -2,6 +2,7 @@
 # Coba: ganti `npwp` pemohon dengan yang ada dalam `daftar_hitam`. Pendaftarannya ditolak.
 kasus: daftar-hitam-bersih
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-09-21 # hari kasus mulai
 
 penyedia:

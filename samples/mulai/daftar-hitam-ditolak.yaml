@@ -2,6 +2,7 @@
 # Coba: ubah `selesai` menjadi 2020-09-20. Sanksinya berakhir sebelum hari pengecekan, dan pendaftaran dilanjutkan.
 kasus: daftar-hitam-ditolak
 sop: registrasi-penyedia
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-09-21 # hari kasus mulai
 
 penyedia:

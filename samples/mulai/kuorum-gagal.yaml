@@ -5,6 +5,7 @@
 # hapus tanda # pada penyedia ketiga, lalu hapus `ba-tender-gagal` di akhir berkas ini.
 kasus: kuorum-gagal
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-06-02
 
 fakta:

@@ -3,6 +3,7 @@
 # Coba: ubah `jumlah_penawaran` menjadi 2 dan hapus satu penyedia. Kuorumnya kurang, dan hasil perpanjangan ditanyakan.
 kasus: kuorum-terpenuhi
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-06-02
 
 fakta:

@@ -2,6 +2,7 @@
 # Coba: ubah `pagu` menjadi Rp100.000.000.000. Tepat pada ambang, pemenang ditetapkan oleh Pokja Pemilihan.
 kasus: pemenang-oleh-pa
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-06-02
 
 fakta:

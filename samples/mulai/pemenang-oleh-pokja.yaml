@@ -2,6 +2,7 @@
 # Coba: ubah `pagu` menjadi Rp100.000.000.001. Di atas ambang, pemenang ditetapkan oleh PA.
 kasus: pemenang-oleh-pokja
 sop: tender-seleksi
+regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional
 tanggal: 2020-06-02
 
 fakta:

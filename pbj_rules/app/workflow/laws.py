@@ -40,7 +40,7 @@ class Laws:
             impact = _preview(package, law)
             if impact.obstacles:
                 raise InputError(impact.obstacles)
-            if law == (package.stored.file.get("regulasi") or package.office.engine.regulation.id):
+            if law == package.typed.regulasi and not package.typed.regulasi_bawaan:
                 return access.view(package)
             details = impact.summarize() | {"ringkasan": f"Kini mengikuti: {name_law(package.office, law)}"}
             return self._session.record_act(

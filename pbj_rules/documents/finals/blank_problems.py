@@ -65,13 +65,28 @@ def list_blank_problems(bound: BoundTemplate) -> Iterator[Problem]:
             if place in told:
                 continue
             told.add(place)
+            asked, alternatives = _prefer_first_appointer(bound, place)
             yield Problem(
                 f"naskah `{paper.id}` belum lengkap: {blank.reason or title}{where}",
-                path=place,
+                path=asked,
                 expected=_describe_type(bound, place),
-                remedy=remedy or f"isi `{place}`{source}",
+                remedy=remedy or f"isi `{asked}`{source}{alternatives}",
                 kode="naskah-belum-lengkap",
             )
+
+
+def _prefer_first_appointer(bound: BoundTemplate, place: str) -> tuple[str, str]:
+    """Return the place to ask for, and its alternatives. While nobody is named, the first role serves every law."""
+    profile = bound.values.profile
+    roles = profile.templates.definitions.roles
+    first, *others = roles.appointers
+    name = place.removeprefix(f"pejabat.{roles.default_appointer}.")
+    if name == place or not others:
+        return place, ""
+    if any(profile.defaults.resolve_official(bound.values.case, role) for role in roles.appointers):
+        return place, ""
+    alternatives = " atau ".join(f"`pejabat.{role}`" for role in others)
+    return f"pejabat.{first}.{name}", f"; bila ia bukan {roles.appointers[first]}, pakai {alternatives}"
 
 
 def _repeat_rows(bound: BoundTemplate, cells: dict[str, str]) -> dict[str, str]:

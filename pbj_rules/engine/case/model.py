@@ -61,7 +61,7 @@ class Case:
     sop: str = key(TOLD, "SOP tempat kasus mulai")
     berlanjut: bool = key(Flag(), "sesudah SOP itu, teruskan proses yang memanggilnya", False)
     regulasi: str = key(TOLD, "peraturan yang dipakai", "")
-    regulasi_bawaan: bool = key(Flag(), "`regulasi` itu hanya bawaan, sedangkan profil kantor memilih yang lain", False)
+    regulasi_bawaan: bool = key(Flag(), "`regulasi` itu hanya bawaan: kasus tidak memilihnya", False)
     tanggal: date = key(Day(), "hari kasus mulai")
     parameter: Mapping[str, Money] = key(TOLD, "setelan lokal", {})
     paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})

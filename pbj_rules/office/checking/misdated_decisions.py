@@ -11,6 +11,7 @@ from attrs import evolve
 
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.schedule.usual_way import evaluate_under
+from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.result import MISDATED_DECISION, Bunyi, Pemeriksaan
 from pbj_rules.values.formatting import tanggal_panjang
@@ -25,7 +26,10 @@ def find_misdated_decisions(engine: Engine, graph: ValueGraph) -> Iterator[Pemer
         printed = graph.typed.get_date(paper.id, paper.number) or decided
         if printed == decided:
             continue
-        result = evaluate_under(engine, engine.choose_program(graph.case), evolve(graph.case, tanggal=printed))
+        program = engine.choose_program(graph.case)
+        if any(rule.naskah == paper.id for rule in collect_dated_decisions(program.regulation).values()):
+            continue  # only an issued paper can then have another day, and that waits for its correction
+        result = evaluate_under(engine, program, evolve(graph.case, tanggal=printed))
         outcomes = {one.id: (one.nilai, one.hasil) for one in result.keputusan}
         for name in graph.fields.papers[paper.id].decisions:
             kept = paper.conclusions.standing[name]

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
+from typing import Final
 
+from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.office.issuing.backdating import list_overtaken
@@ -13,6 +15,7 @@ from pbj_rules.office.issuing.doubts import (
     DATE,
     NUMBER,
     OFFICIAL,
+    Candidate,
     Doubt,
     Level,
     Subject,
@@ -21,6 +24,8 @@ from pbj_rules.office.issuing.former_officials import describe_former_officials
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
+
+_UNSTATED_DAY: Final = "sebelum hari ini, padahal tanggal itu tidak diketik dan keputusannya diambil menurut hari itu"
 
 
 def find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
@@ -31,7 +36,7 @@ def find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
 
 
 def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each paper that is dated in the future, or outside its budget year."""
+    """Yield a doubt for each paper that is dated in the future, outside its budget year, or backdated by default."""
     view = subject.binding.prepared
     payments = subject.templates.definitions.payments.papers
     purchase_order = load_definition()["butir"]["naskah"]
@@ -42,10 +47,25 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
             continue
         needs_budget = is_purchase or paper.key.id in payments
         oddities = _list_oddities(paper.day, subject.today, view.typed, needs_budget=needs_budget)
+        places: tuple[str, ...] = ()
+        if _is_backdated_by_default(subject, paper):
+            oddities.append(_UNSTATED_DAY)
+            places = (f"{paper.key.place}.tanggal",)
         if oddities:
             text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
             level = Level.CONFIRM if paper.name in new_names else Level.NOTE
-            yield Doubt(DATE, level, text, (paper.name,), paper.day.isoformat())
+            yield Doubt(DATE, level, text, (paper.name,), paper.day.isoformat(), places)
+
+
+def _is_backdated_by_default(subject: Subject, paper: Candidate) -> bool:
+    """Return whether a new paper's decision was taken as of a past day that nobody gave it."""
+    if paper.key.id not in subject.templates.definitions.papers.dated_by_case or paper not in subject.new:
+        return False
+    corrected = subject.binding.in_force.get(paper.key)
+    if corrected is not None and corrected.letter.day == paper.day:
+        return False
+    is_typed = read_place(subject.binding.prepared.typed, f"{paper.key.place}.tanggal") is not None
+    return not is_typed and paper.day is not None and paper.day < subject.today
 
 
 def _list_oddities(day: date, today: date, case: Case, *, needs_budget: bool) -> list[str]:

@@ -1,0 +1,50 @@
+"""Warns a signer of a law that nobody chose, and of a legal basis that names none."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Final
+
+from pbj_rules.documents.papers.paper import Peringatan
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered
+from pbj_rules.engine.case.notices import LAW
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.engine.result import Perbedaan
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.case_view import CaseView
+
+_BASIS: Final = "dasar_hukum"
+
+
+def warn_unchosen_law(view: CaseView, paper: Production) -> Iterator[Peringatan]:
+    """Yield a warning for each decision of a paper that national law takes otherwise, if nobody chose the law."""
+    case, engine = view.typed, view.office.engine
+    is_unchosen = case.regulasi_bawaan and case.regulasi == engine.regulation.id and engine.office_law is None
+    if not is_unchosen or not view.compared.perbedaan:
+        return
+    differences = {(other.keputusan, other.kunjungan): other for other in view.compared.perbedaan}
+    visits: Counter[str] = Counter()
+    for decision in view.link_papers(view.compared).keputusan:
+        visits[decision.id] += 1
+        difference = differences.get((decision.id, visits[decision.id]))
+        is_own = paper.key in map(PaperKey.from_name, decision.naskah or ())
+        if is_own and difference is not None and difference.nilai_berlaku != "":
+            yield Peringatan("hukum-tak-dipilih", _describe_difference(difference, case.regulasi), tempat=(LAW,))
+
+
+def _describe_difference(difference: Perbedaan, law: str) -> str:
+    national = f"memutus `{difference.nilai_berlaku}`" if difference.nilai_berlaku else "tidak mengenal langkah itu"
+    return (
+        f"Kasus dan profil tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
+        f"`{law}`; hukum nasional yang berlaku {national} ({difference.pasal}). "
+        f"Pilihlah: `{LAW}: {IN_FORCE}` atau `{LAW}: {law}`"
+    )
+
+
+def warn_empty_basis(paper: Rendered | BoundTemplate) -> Iterator[Peringatan]:
+    """Yield a warning if a paper lists the office's legal bases, and none applies to it."""
+    if _BASIS in paper.compiled.variables and not paper.context[_BASIS]:
+        text = f"Naskah ini memuat dasar hukum kantor, tetapi tidak ada yang berlaku; isi `{_BASIS}` dalam profil"
+        yield Peringatan("dasar-hukum-kosong", text, tempat=(f"profil.{_BASIS}",))
