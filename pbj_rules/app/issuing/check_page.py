@@ -60,11 +60,10 @@ class CheckPage:
         return found
 
     def list_answers(self, stages: Collection[str]) -> list[Decided]:
-        """Return the decisions that somebody's answers made in some stages, the earliest first."""
+        """Return the decisions of some stages, answered or automatic, the earliest first."""
         package = self.preview.package
         stage_of = map_stages(package)
-        answered = [decided for decided in reversed(decisions(package)) if decided.answered]
-        return [decided for decided in answered if stage_of.get(decided.decision.baris) in stages]
+        return [decided for decided in reversed(decisions(package)) if stage_of.get(decided.decision.baris) in stages]
 
     @property
     def stated(self) -> list[CheckedValue]:

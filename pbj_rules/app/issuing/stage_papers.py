@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from attrs import frozen
 
+from pbj_rules.app.packages.awaiting import list_awaiting
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.permissions.session import Session
@@ -25,6 +26,7 @@ class StagePaper:
     stage: str
     owners: Mapping[str, str]
     is_open: bool  # else it is secret, or the reader may issue nothing
+    is_due: bool = True  # else the open question comes first
 
     @property
     def key(self) -> PaperKey:
@@ -37,6 +39,7 @@ def list_stage_papers(session: Session, package: Package) -> tuple[StagePaper, .
     stages = map_stages(package)
     route_rows = list_route_papers(package.office, package.typed)
     states = [state for group in papers_by_sop(package).values() for state in group]
+    awaiting = list_awaiting(package)
     papers = []
     with session.open_access() as access:
         for state in states:
@@ -46,15 +49,16 @@ def list_stage_papers(session: Session, package: Package) -> tuple[StagePaper, .
             owner = access.find_owner(package, state.id) if is_open else None
             owners = {} if owner is None else {owner.actor: owner.name}
             row = state.baris or route_rows.get(PaperKey.from_name(state.id).id, "")
-            papers.append(StagePaper(state, stages.get(row, "Naskah lain"), owners, is_open))
+            is_due = PaperKey.from_name(state.id) not in awaiting
+            papers.append(StagePaper(state, stages.get(row, "Naskah lain"), owners, is_open, is_due))
     return tuple(papers)
 
 
 def choose_papers(papers: Iterable[StagePaper], ticked: Collection[str] | None) -> tuple[StagePaper, ...]:
-    """Return the open papers whose names are ``ticked``; for None, all that are the reader's own."""
+    """Return the open papers whose names are ``ticked``; for None, all that are due and the reader's own."""
     offered = [paper for paper in papers if paper.is_open]
     if ticked is None:
-        return tuple(paper for paper in offered if not paper.owners)
+        return tuple(paper for paper in offered if paper.is_due and not paper.owners)
     keys = {PaperKey.from_name(name) for name in ticked}
     return tuple(paper for paper in offered if paper.key in keys)
 

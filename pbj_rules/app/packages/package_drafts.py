@@ -13,11 +13,13 @@ from attrs import frozen
 from pbj_rules.app.packages.repeats import Repeat, predict_repeats
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.draft_states import DraftState
+from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.issuing.drafts import list_draft_warnings
 
 _Draft = TypeVar("_Draft", Rendered, DraftState)
 
@@ -69,6 +71,15 @@ class PackageDrafts:
         """Return the blocking checks on a paper that cannot run."""
         draft = self.states[name]
         return self.choose_view(draft.production.key).find_skipped(draft)
+
+    def list_warnings(self, name: str, *, follows_issued: bool = True) -> tuple[Peringatan, ...]:
+        """Return what the signer of a draft should know. ``follows_issued``: False reads nothing but its own view."""
+        key = self.productions[name].key
+        view = self.choose_view(key)
+        (draft,) = view.render_drafts([key.name])
+        if follows_issued:
+            return list_draft_warnings(self.binding.prepared, self.binding, draft)
+        return list_draft_warnings(view, None, draft)
 
     def predict_repeats(self, names: Iterable[str]) -> dict[str, Repeat]:
         """Return which of these complete drafts would get a number that another paper prints already."""

@@ -38,6 +38,8 @@ _PAPER: Final = add_optional(
     | {"description": "pemeriksaan yang menahan naskah bila gagal, tetapi tidak dapat dijalankan"},
     nomor_ganda=describe_object("nomor", "unit", sederet=FLAG),
     nilai_contoh=TEXTS,
+    peringatan=describe_list("kode", "pesan", "tingkat", "pemeriksaan", tempat=TEXTS)
+    | {"description": "pada naskah yang siap: yang perlu diketahui penanda tangannya"},
 )
 _PACKAGE: Final = add_optional(
     describe_object(

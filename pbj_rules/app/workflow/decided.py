@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from itertools import takewhile
 from typing import Any
 
 from attrs import evolve, frozen
@@ -17,7 +18,7 @@ from pbj_rules.engine.regulation.vocabulary import Anomaly
 from pbj_rules.engine.result import Keputusan, Perbedaan
 from pbj_rules.runtime.differences import differing
 
-__all__ = ["Consequences", "Decided", "compare_packages", "consequences", "decisions"]
+__all__ = ["Consequences", "Decided", "compare_packages", "consequences", "decisions", "list_latest_automatic"]
 
 
 @frozen
@@ -25,7 +26,7 @@ class Decided:
     """A decision as people say it. ``why``: what it read, each with its value; ``explained``: what the rules add.
 
     ``answers``: the questions whose answers it read, each with the visit that asked. ``otherwise``: where national
-    law in force decides it differently.
+    law in force decides it differently. ``count``: the number that it rests on, where that is all it read.
     """
 
     decision: Keputusan
@@ -37,6 +38,12 @@ class Decided:
     readings: tuple[Anomaly, ...]
     answers: tuple[tuple[str, int], ...]
     otherwise: tuple[Perbedaan, ...]
+    count: str = ""
+
+    @property
+    def shown(self) -> str:
+        """What a page prints beside the title: the number as it was typed, else the outcome."""
+        return self.count or self.outcome
 
     @property
     def answered(self) -> bool:
@@ -49,6 +56,11 @@ def decisions(package: Package) -> tuple[Decided, ...]:
     return tuple(reversed([*_told(package)]))
 
 
+def list_latest_automatic(latest_first: Iterable[Decided]) -> list[Decided]:
+    """Return what the rules decided by themselves since the last answer, the earliest first."""
+    return [*takewhile(lambda decided: not decided.answered, latest_first)][::-1]
+
+
 def _told(package: Package) -> Iterator[Decided]:
     regulation, names = package.regulation, package.names
     teller, visits, counter = CaseTeller(regulation), Counter[str](), AnswerCounter()
@@ -57,7 +69,9 @@ def _told(package: Package) -> Iterator[Decided]:
         visits[one.id] += 1
         visit, facts = visits[one.id], [regulation.fakta[name] for name in one.fakta if name in regulation.fakta]
         title, outcome = teller.named(one).judul, names.value(one.nilai)
+        count = ""
         if [fact.tipe for fact in facts] == [Kind.COUNT]:  # a number says more than the name of its range
+            count = names.value(one.fakta[facts[0].id], Kind.COUNT)
             branch = next(branch for branch in teller.named(one).cabang if branch.aturan == one.aturan)
             title, outcome = facts[0].judul, names.answer(branch.jika, facts[0].id, one.parameter)
         read = [(teller.title(name), names.value(value, teller.kind(name))) for name, value in one.fakta.items()]
@@ -82,6 +96,7 @@ def _told(package: Package) -> Iterator[Decided]:
                 for law in package.result.perbedaan or ()
                 if (law.keputusan, law.baris, law.kunjungan) == (one.id, one.baris, visit)
             ),
+            count,
         )
 
 

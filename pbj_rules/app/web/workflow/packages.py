@@ -291,6 +291,7 @@ def _package(
         "catatan_terbuka": count_open(history),
         "hitam": screen_package(package),
         "lalu": next((one for one in decisions if one.answered), None),
+        "otomatis": decided.list_latest_automatic(decisions),
         "tahap": progress.stages(package, shown["kerja"]),
         "kelompok": progress.papers_by_sop(package),
         "terlewat": progress.list_missing(package),
