@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
 from pbj_rules.engine.sanctions.names import are_similar, fold_spelling, parse_name
-from pbj_rules.engine.sanctions.slips import differ_by_a_sign, fit_digits, is_number_slip, is_slip
+from pbj_rules.engine.sanctions.slips import differ_by_a_sign, fit_digits, is_number_slip, is_slip, may_be_slip
 from pbj_rules.values.npwp import HIDDEN, canonical_npwp, parse_mask
 
 __all__ = [
@@ -124,12 +124,13 @@ def compare_names(firm: Identity, entry: Identity) -> Likeness:
         return Likeness.NONE
     if not set(map(fold_spelling, firm.names)).isdisjoint(map(fold_spelling, entry.names)):
         return Likeness.SPELLING
-    if is_slip(firm.written, entry.written):
+    if _may_be_slip(firm, entry) and is_slip(firm.written, entry.written):
         return Likeness.SLIP
     if _are_words_swapped(firm.words, entry.words):
         return Likeness.REORDERED
-    shares_word = not set(map(fold_spelling, firm.words)).isdisjoint(map(fold_spelling, entry.words))
-    if shares_word or are_similar(firm.names[0], entry.names[0]) or _is_short_slip(firm, entry):
+    if not set(map(fold_spelling, firm.words)).isdisjoint(map(fold_spelling, entry.words)):
+        return Likeness.PARTLY
+    if are_similar(firm.names[0], entry.names[0]) or _is_short_slip(firm, entry):
         return Likeness.PARTLY
     return Likeness.NONE
 
@@ -142,7 +143,8 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
         return "sembilan angka pertama NPWP-nya sama: mungkin kantor pusat atau cabangnya"
     if _is_truncated(firm, entry):
         return "15 angka pertama NIK-nya sama: angka terakhirnya mungkin diubah Excel menjadi 0"
-    if any(compare_identities(*pair) is not None for pair in _pair_strays(firm, entry)):
+    has_strays = firm.stray or entry.stray
+    if has_strays and any(compare_identities(*pair) is not None for pair in _pair_strays(firm, entry)):
         return "NPWP-nya cocok dengan nomor yang tertulis di antara teks lain"
     if _has_same_name(firm, entry):
         return _compare_namesakes(firm, entry)
@@ -167,6 +169,8 @@ def compare_identities(firm: Identity, entry: Identity) -> str | None:
 
 def describe_mismatch(firm: Identity, entry: Identity) -> str:
     """Return how name and number disagree where the number alone has decided; else an empty text."""
+    if not _has_same_name(firm, entry) and not (firm.number and firm.number == entry.number):
+        return ""
     doubt = compare_identities(firm, entry)
     if doubt is None and _has_same_name(firm, entry):
         return "tidak dianggap masuk daftar hitam karena NPWP-nya berbeda, tetapi ada entri dengan nama yang sama"
@@ -193,6 +197,11 @@ def _has_same_name(firm: Identity, entry: Identity) -> bool:
     return any(name and name in entry.names for name in firm.names)
 
 
+def _may_be_slip(firm: Identity, entry: Identity) -> bool:
+    """A quick test, which spares most pairs the search for a slip."""
+    return any(may_be_slip(name, other) for name in firm.names for other in entry.names)
+
+
 def _are_words_swapped(words: tuple[str, ...], others: tuple[str, ...]) -> bool:
     swaps = ((*words[:at], words[at + 1], words[at], *words[at + 2 :]) for at in range(len(words) - 1))
     return others in swaps
@@ -200,8 +209,9 @@ def _are_words_swapped(words: tuple[str, ...], others: tuple[str, ...]) -> bool:
 
 def _is_short_slip(firm: Identity, entry: Identity) -> bool:
     """As typed too: a slip can turn a word into a legal form, or join it to one."""
-    typed = ["".join(filter(str.isalnum, identity.written.casefold())) for identity in (firm, entry)]
-    return differ_by_a_sign(firm.names[0], entry.names[0]) or (all(typed) and differ_by_a_sign(*typed))
+    if abs(len(firm.names[0]) - len(entry.names[0])) <= 1 and differ_by_a_sign(firm.names[0], entry.names[0]):
+        return True
+    return abs(len(firm.written) - len(entry.written)) <= 1 and differ_by_a_sign(firm.written, entry.written)
 
 
 def _is_truncated(firm: Identity, entry: Identity) -> bool:

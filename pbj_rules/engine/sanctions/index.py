@@ -56,8 +56,7 @@ class Index:
         related = []
         for position in self._list_candidates(firm):
             entry = self._identities[position]
-            is_namesake = not set(firm.names).isdisjoint(entry.names) and describe_mismatch(firm, entry)
-            if is_namesake or compare_identities(firm, entry) is not None:
+            if compare_identities(firm, entry) is not None or describe_mismatch(firm, entry):
                 related.append(position)
         return related
 

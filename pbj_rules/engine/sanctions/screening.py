@@ -113,13 +113,11 @@ def is_contested(case: Case, *, asks_conflicts: bool = True) -> bool:
 
 def list_mismatches(case: Case, first_day: date, last_day: date) -> Iterator[tuple[Match, str]]:
     """Yield each sanction between two days in which name and number disagree about a firm, and how they do."""
-    if not case.daftar_hitam:
-        return
-    index = Index(case.daftar_hitam)
-    for bidder, firm in enumerate(case.penyedia, 1):
-        for position in index.find_related(firm):
-            mismatch = describe_mismatch(identify(firm), identify(case.daftar_hitam[position]))
-            match = _match(case, bidder, position + 1, "") if mismatch else None
+    for number, entry in enumerate(case.daftar_hitam or (), 1):
+        listed = identify(entry)
+        for bidder, firm in enumerate(case.penyedia, 1):
+            mismatch = describe_mismatch(identify(firm), listed)
+            match = _match(case, bidder, number, "") if mismatch else None
             if match is not None and match.first <= last_day and match.last >= first_day:
                 yield match, mismatch
 

@@ -88,7 +88,7 @@ def differ_by_a_sign(left: str, right: str) -> bool:
 
 def fit_digits(left: str, right: str) -> bool:
     """Return whether two numbers of one length agree wherever both show a digit."""
-    return not _list_misfits(left, right)
+    return all(digit == other or HIDDEN in (digit, other) for digit, other in zip(left, right, strict=True))
 
 
 def is_number_slip(left: str, right: str) -> bool:
@@ -114,9 +114,11 @@ def _list_lengths(positions: str) -> tuple[str, ...]:
 def _is_one_slip(left: str, right: str) -> bool:
     if len(left) != len(right):
         shorter, longer = sorted((left, right), key=len)
-        return any(fit_digits(shorter, longer[:at] + longer[at + 1 :]) for at in range(len(longer)))
-    misfits = _list_misfits(left, right)
-    return len(misfits) <= 1 or misfits == [misfits[0], misfits[0][::-1]]
+        misfits = (at for at, digit in enumerate(shorter) if digit != longer[at] and HIDDEN not in (digit, longer[at]))
+        extra = next(misfits, len(shorter))
+        return fit_digits(shorter[extra:], longer[extra + 1 :])
+    pairs = _list_misfits(left, right)
+    return len(pairs) <= 1 or pairs == [pairs[0], pairs[0][::-1]]
 
 
 def _list_misfits(left: str, right: str) -> list[tuple[str, str]]:
