@@ -13,7 +13,7 @@ from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, pap
 from pbj_rules.documents.schedule.stages import Tahap, Tenggat
 from pbj_rules.documents.schedule.steps import Step, list_triggered
 from pbj_rules.documents.timeline.fitting import Key
-from pbj_rules.documents.timeline.statements import EDGES, END, SCHEDULE, START, Statements, list_copies
+from pbj_rules.documents.timeline.statements import EDGES, END, SCHEDULE, START, Statements
 from pbj_rules.engine.case.exits import EXIT, get_exit_day
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions, find_decision_day
@@ -21,6 +21,7 @@ from pbj_rules.engine.regulation.calendar import Calendar
 from pbj_rules.engine.regulation.deadlines import Edge, Moment
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
+from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.periods import find_last_day
 

@@ -18,12 +18,13 @@ from pbj_rules.documents.schedule.scheduling import Scheduling
 from pbj_rules.documents.schedule.stage_tables import StageTables, propose_day
 from pbj_rules.documents.timeline.closings import read_timeline
 from pbj_rules.documents.timeline.fitting import Key
-from pbj_rules.documents.timeline.statements import END, SCHEDULE, Origin, Statements, list_copies, list_tables
+from pbj_rules.documents.timeline.statements import END, SCHEDULE, Origin, Statements, list_tables
 from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.timeline import Closing, Conflict, Timeline
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
 from pbj_rules.engine.result import Result
+from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.inputs.places import copy_values, strip_indexes, value_at
 from pbj_rules.runtime.tracking import Recall
 from pbj_rules.values.formatting import tanggal_panjang

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from enum import IntEnum, auto
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.proposed_rows import name_stage
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.deadlines import Edge
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.values.periods import find_hours, find_last_day
 
 if TYPE_CHECKING:
@@ -211,16 +212,6 @@ def list_tables(regulation: Regulation, master: str) -> list[str]:
     """Return the schedule tables of papers, as `paper.entry`, with the master schedule's last."""
     tables = [name for name, moment in regulation.hari_naskah.items() if moment.edge is Edge.STAGES]
     return sorted(tables, key=lambda name: name.startswith(f"{master}."))
-
-
-def list_copies(isian: Mapping[str, Any], paper: str) -> Iterator[tuple[int, str, Any]]:
-    """Yield the number, the place and the entries of each copy of a paper."""
-    given = isian.get(paper)
-    if isinstance(given, list | tuple):
-        for number, entries in enumerate(given, 1):
-            yield number, f"isian.{paper}[{number}]", {} if entries is None else entries
-    elif given is not None:
-        yield 1, f"isian.{paper}", given
 
 
 def count_cited(made: Sequence[str], paper: str, cited: str) -> int | None:
