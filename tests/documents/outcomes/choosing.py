@@ -96,10 +96,10 @@ def _index_walks(law: str) -> dict[str, dict[Outcome, list[Walk]]]:
         for walk in search_walks(law, story):
             for decision in walk.result.keputusan:
                 outcomes = index.setdefault(decision.id, {})
-                outcomes.setdefault(_name_outcome(decision), []).append(walk)
+                outcomes.setdefault(name_outcome(decision), []).append(walk)
     return index
 
 
-def _name_outcome(decision: Keputusan) -> Outcome:
+def name_outcome(decision: Keputusan) -> Outcome:
     cause = decision.fakta.get(CAUSES.get(decision.id, ""), "")
     return Outcome(decision.id, decision.nilai, "" if cause in (decision.nilai, "tidak-ada") else cause)

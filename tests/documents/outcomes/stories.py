@@ -8,6 +8,7 @@ from typing import Any
 
 from attrs import frozen
 
+from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.vocabulary import Fact
 from tests.yaml_files import load_yaml
 
@@ -16,6 +17,7 @@ LAWS: dict[str, dict[str, Any]] = _FILE["laws"]
 CHAPTERS: list[str] = _FILE["chapters"]
 NEEDS: dict[str, dict[str, Any]] = _FILE["needs"]
 CAUSES: dict[str, str] = _FILE["causes"]
+_EXTENDED = "_perpanjangan"
 
 
 @frozen
@@ -63,6 +65,22 @@ class Story:
             return [True, False]
         assert fact.nilai, f"list some answers to `{fact.id}` in stories.yaml"
         return list(fact.nilai)
+
+    def list_possible_answers(self, fact: Fact, law: str, case: Case) -> list[Any]:
+        """Return the answers to try that can be true after those of a case, the ordinary one first."""
+        possible = []
+        for answer in self.list_answers(fact, law):
+            value = tuple(answer) if isinstance(answer, list) else answer
+            if self.agrees(case, fact.id, value):
+                possible.append(value)
+        return possible
+
+    def agrees(self, case: Case, fact: str, answer: Any) -> bool:
+        """Return whether an answer can be true after the earlier ones."""
+        if fact.endswith(_EXTENDED):  # nobody withdraws during an extension
+            return answer >= case.fakta[fact.removesuffix(_EXTENDED)][0]
+        needed = NEEDS.get(answer, {})
+        return all(case.fakta.get(earlier) == (value,) for earlier, value in needed.items())
 
 
 STORIES = tuple(Story(**one) for one in _FILE["stories"])

@@ -12,24 +12,28 @@ from pbj_rules import Office
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.question import Question
+from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import Result
-from tests.documents.outcomes.stories import NEEDS, Story
+from tests.documents.outcomes.stories import Story
 
 OFFICE = Office.open()
 _ENGINE = evolve(OFFICE.engine, evaluator=PlainEvaluator())  # the faster one
 _MOST_ANSWERS = 60
-_EXTENDED = "_perpanjangan"
 
 
 @frozen(eq=False)
 class Walk:
-    """A case that has ended, with nothing typed but its answers. ``detours``: how many of them are unusual."""
+    """A case that has ended, with nothing typed but its answers. ``unusual``: the unusual ones, each with its fact."""
 
     law: str
     story: Story
-    detours: int
+    unusual: tuple[tuple[str, Any], ...]
     case: Case = field(repr=False)
     result: Result = field(repr=False)
+
+    @property
+    def detours(self) -> int:
+        return len(self.unusual)
 
     def get_answer(self, *facts: str, default: Any = None) -> Any:
         """Return the first answer to the first of these facts that was asked."""
@@ -44,7 +48,7 @@ class _Start:
     """A case that is answered as far as its last unusual answer. ``declined``: the optional facts left out."""
 
     case: Case
-    detours: int = 0
+    unusual: tuple[tuple[str, Any], ...] = ()
     declined: tuple[str, ...] = ()
 
 
@@ -64,7 +68,7 @@ def search_walks(law: str, story: Story) -> tuple[Walk, ...]:
         if decided <= seen:
             continue
         seen |= decided
-        walks.append(Walk(law, story, start.detours, case, result))
+        walks.append(Walk(law, story, start.unusual, case, result))
         waiting.extend(forks)
     return tuple(walks)
 
@@ -77,26 +81,19 @@ def _finish(law: str, story: Story, start: _Start) -> tuple[Case, list[_Start]]:
         if question is None:
             return start.case, forks
         fact = _ENGINE.regulations[law].fakta[question.fakta]
-        starts = []
-        for answer in story.list_answers(fact, law):
-            if answer is None:
-                starts.append(evolve(start, declined=(*start.declined, fact.id)))
-                continue
-            value = tuple(answer) if isinstance(answer, list) else answer
-            if _agrees(start.case, fact.id, value):
-                starts.append(evolve(start, case=start.case.with_answer(fact.symbol, question.kunjungan, value)))
-        start = starts[0]
+        usual, *others = story.list_possible_answers(fact, law, start.case)
         if question.kunjungan == 1:  # a second round is always ordinary, so that every loop ends
-            forks += [evolve(one, detours=one.detours + 1) for one in starts[1:]]
+            for answer in others:
+                fork = _give_answer(start, fact, question.kunjungan, answer)
+                forks.append(evolve(fork, unusual=(*start.unusual, (fact.id, answer))))
+        start = _give_answer(start, fact, question.kunjungan, usual)
     raise AssertionError(f"the ordinary answers never end {story} under {law}")
 
 
-def _agrees(case: Case, fact: str, answer: Any) -> bool:
-    """Return whether an answer can be true after the earlier ones."""
-    if fact.endswith(_EXTENDED):  # nobody withdraws during an extension
-        return answer >= case.fakta[fact.removesuffix(_EXTENDED)][0]
-    needed = NEEDS.get(answer, {})
-    return all(case.fakta.get(earlier) == (value,) for earlier, value in needed.items())
+def _give_answer(start: _Start, fact: Fact, visit: int, answer: Any) -> _Start:
+    if answer is None:
+        return evolve(start, declined=(*start.declined, fact.id))
+    return evolve(start, case=start.case.with_answer(fact.symbol, visit, answer))
 
 
 def _find_question(start: _Start) -> Question | None:
