@@ -1,0 +1,67 @@
+"""A clerk who starts with empty forms and follows the page reaches every outcome of the rules."""
+
+import os
+from functools import cache
+
+import pytest
+
+from tests import trials
+from tests.app.web.clock import fix_clock
+from tests.app.web.outcomes.conditions import check_end, check_papers, read_papers
+from tests.app.web.outcomes.offices import set_up_office
+from tests.app.web.outcomes.plans import choose_plans, drop_cause, find_plan, list_declared, list_plans
+from tests.app.web.outcomes.reports import describe_failure, write_walk
+from tests.app.web.outcomes.stories import NOW, PROCEDURES
+
+pytestmark = pytest.mark.slow
+
+IN_CI = ("national-swakelola-konstruksi-150jt-usual.",)
+UNREACHABLE = {
+    "pemilik-manfaat=belum-dievaluasi",  # only in tenders that were announced in 2026
+    "swakelola-bahan=menurut-kesiapan",  # only until April 2026
+}
+
+
+def list_walks():
+    """Return the names of the walks. Finding all takes seconds, so only the trials do it while collecting."""
+    if not os.environ.get(trials.RUNNING):
+        return IN_CI
+    return trials.subset([plan.name for plan in list_plans()], IN_CI)
+
+
+@pytest.fixture(scope="module")
+def open_office(tmp_path_factory):
+    """A function that returns the office under a law."""
+
+    @cache
+    def open_under(law):
+        return set_up_office(tmp_path_factory.mktemp("walks") / "kantor", law)
+
+    with fix_clock(NOW):
+        yield open_under
+
+
+@pytest.mark.parametrize("name", list_walks())
+def test_the_walk_finishes_as_offered(open_office, name):
+    plan = find_plan(name)
+    office = open_office(plan.procedure.law)
+    notebook = office.take_walk(plan)
+    papers = read_papers(office.desk)
+    faults = notebook.faults or check_end(plan, office.desk)
+    faults += check_papers(plan, papers)
+    write_walk(plan, notebook, faults, papers)
+    if faults:
+        pytest.fail(describe_failure(plan, notebook, faults), pytrace=False)
+
+
+@pytest.mark.parametrize("law", sorted({procedure.law for procedure in PROCEDURES}))
+def test_every_outcome_has_a_walk(law):
+    declared = set()
+    reached = set()
+    for procedure in PROCEDURES:
+        if procedure.law != law:
+            continue
+        declared |= list_declared(procedure)
+        for plan in choose_plans(procedure):
+            reached.update(map(drop_cause, plan.outcomes))
+    assert declared - reached - UNREACHABLE == set(), "add a package or an answer to stories.py"
