@@ -15,7 +15,16 @@ from tests.app.web.outcomes.stories import NOW, PROCEDURES
 
 pytestmark = pytest.mark.slow
 
-IN_CI = ("national-swakelola-konstruksi-150jt-usual.",)
+# One walk of each procedure, mostly adverse and short. The direct procurement goes on to payment.
+IN_CI = (
+    "perbup-analisa-pelaku-usaha-usual.",
+    "national-tender-barang-2000jt-sebab_gagal:tidak-ada-yang-lulus.",
+    "national-pengadaan-langsung-barang-150jt-hasil_penawaran:tidak-sepakat.",
+    "national-e-purchasing-barang-150jt-anggaran_tersedia:tidak.",
+    "national-penunjukan-langsung-barang-2000jt-kriteria_penunjukan:tidak-ada.",
+    "national-tender-cepat-barang-2000jt-sebab_gagal_tender_cepat:tidak-ada-yang-lulus.",
+    "national-swakelola-konstruksi-150jt-usual.",
+)
 UNREACHABLE = {
     "pemilik-manfaat=belum-dievaluasi",  # only in tenders that were announced in 2026
     "swakelola-bahan=menurut-kesiapan",  # only until April 2026

@@ -132,7 +132,7 @@ def _describe_firm(plan: Plan, firm: int) -> dict[str, Any]:
         r"penawaran\.gugur": reason,
         r"kualifikasi\.nilai": score,
         r"nilai_teknis": score if plan.story.kind == "konsultansi" else None,
-        r"peringkat": _rank_firm(plan, firm),
+        r"peringkat": "" if stage else _rank_firm(plan, firm),
         r"pembuktian\.sesuai": firm <= plan.get_answer("jumlah_lulus", default=firm),
         r"kualifikasi\.lulus": plan.get_answer("jumlah_lulus") != 0,
     }
@@ -165,6 +165,8 @@ def _describe_prices(plan: Plan) -> dict[str, Any]:
 
 def _describe_findings(plan: Plan, visit: int) -> dict[str, Any]:
     """Return what the checklists and replies must say to agree with the answers."""
+    # With one supplier, only the review that passes has minutes.
+    is_complete = plan.story.method in _ONE_SUPPLIER or plan.get_answer("dokumen_lengkap", visit=visit)
     return {
         r"surat-pesanan\.pelaksana": plan.story.buyer or None,
         r"laporan-swakelola.*\.kemajuan": 100 if plan.get_answer("swakelola_selesai", visit=visit) else 60,
@@ -172,7 +174,7 @@ def _describe_findings(plan: Plan, visit: int) -> dict[str, Any]:
         r"sanggah-banding.*benar": plan.get_answer("sanggah_banding") == "diterima",
         r"sanggah-kualifikasi.*benar": plan.get_answer("sanggah_kualifikasi") == "diterima",
         r"ba-pemeriksaan-hasil.*\.sesuai": plan.get_answer("hasil_sesuai", visit=visit),
-        r"ba-reviu-dpp.*reviu\[1\]\.sesuai": plan.get_answer("dokumen_lengkap", visit=visit),
+        r"ba-reviu-dpp.*reviu\[1\]\.sesuai": is_complete,
         r"keputusan-reviu-hasil.*reviu\[1\]\.sesuai": plan.get_answer("hasil_disetujui"),
         r"administratif.*\[1\]\.(ada|sesuai)": plan.get_answer("administrasi_sesuai", visit=visit),
         r"\.pelaku_usaha": bool(plan.get_answer("jumlah_pelaku_usaha_memenuhi")),
