@@ -90,7 +90,7 @@ def test_the_office_opens_on_the_gallery_until_it_has_its_own_package(client, to
     tasks = find_work(example(today, "Staf Contoh")).tasks
     assert tasks
     assert [one.judul for one in tasks if one.is_overdue(TODAY)] == []
-    assert "Aplikasi ini mengambil setiap keputusan" in client.get("/").text
+    assert "Aplikasi PBJ mengambil setiap keputusan" in client.get("/").text
     for address in ("/?perihal=paket", "/paket/1"):
         page = client.get(address).text
         assert "Mobil Ambulans" in page
