@@ -23,3 +23,28 @@ def test_the_first_page_of_a_new_office_says_what_the_product_is(tmp_path):
     app = create_app(Desk.open(tmp_path / "kantor"))
     first = TestClient(app, ADDRESS, headers={"Authorization": f"Bearer {KEY}"}).get("/").text
     assert words_of(first, "tentang").startswith("Aplikasi PBJ ")
+
+
+@pytest.mark.slow
+def test_using_today_keeps_what_was_just_typed(program):
+    (form,) = fromstring(program.get("/contoh/kuorum").text).xpath("//main//form[@method='get']")
+    form.fields["fakta.jumlah_penawaran"] = "5"
+    (today,) = form.xpath(".//input[@name='tanggal']/following::button[.='Pakai hari ini']")
+    sent = [*form.form_values(), (today.get("name"), today.get("value"))]
+    (answered,) = fromstring(program.get("/contoh/kuorum", params=sent).text).xpath("//main//form[@method='get']")
+    assert (answered.fields["fakta.jumlah_penawaran"], answered.fields["tanggal"]) == ("5", "1 April 2020")
+    assert form.xpath(".//button")[0].get("name") is None  # the one that Enter presses
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("sample", "answers"),
+    [
+        ("kuorum", ["3 penawaran", "2 penawaran"]),
+        ("seleksi", ["3 peserta", "2 peserta"]),
+        ("daftar-hitam", ["ya", "tidak"]),
+    ],
+)
+def test_the_practice_buttons_say_what_they_open(program, sample, answers):
+    buttons = fromstring(program.get(f"/contoh/{sample}").text).xpath("//button[@name='jawaban']/text()")
+    assert buttons == [f"Buka paket dengan jawaban “{answer}”" for answer in answers]

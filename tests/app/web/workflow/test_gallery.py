@@ -58,7 +58,7 @@ def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert 'href="/contoh/kuorum"' in client.get("/contoh").text
     assert "14 Oktober 2020" in words(client.get("/contoh/masa-audit").text)
     assert client.get("/api/kasus").json()["kasus"] == []
-    assert "Coba sebagai paket: 3" in words(client.get("/contoh/kuorum").text)
+    assert "Buka paket dengan jawaban “3 penawaran”" in words(client.get("/contoh/kuorum").text)
     assert "Terlambat" not in words(client.post("/contoh/kuorum", data={"jawaban": 0}).text)
     made = [paper["id"] for paper in client.get("/api/kasus/1").json()["hasil"]["dokumen"]]
     assert "ba-evaluasi" in made
