@@ -1,0 +1,52 @@
+"""The forms look alike: where hints stand, how proposals and schedules show, and which words are used."""
+
+import pytest
+from lxml.html import fromstring
+
+from tests.app.packages_in_work import WHO
+from tests.app.web.pages import words_of
+from tests.staff import UNIT
+
+pytestmark = pytest.mark.slow
+
+CONTROL = "*[self::input[not(@type='hidden')] or self::select or self::textarea]"
+AGREED = {
+    "katalog_elektronik": "tidak-tersedia",
+    "dokumen_lengkap": True,
+    "informasi_harga_tersedia": False,
+    "hasil_penawaran": "disepakati",
+}
+
+
+def open_page(client, address):
+    answer = client.get(address)
+    assert answer.status_code == 200
+    return fromstring(answer.text)
+
+
+def begin_procurement(desk, method, facts):
+    """Store a purchase of laptops under national law, with proposed dates."""
+    about = {"nama": "Laptop", "jenis": "barang", "pagu": 120_000_000, "hps": 116_550_000}
+    about |= {"perangkat_daerah": UNIT, "metode": method}
+    case = {"kasus": "uji", "sop": "proses-utama", "regulasi": "berlaku", "tanggal": "2026-10-05"}
+    return desk.begin(case | {"paket": about, "fakta": facts, "isian": {"jadwal": {}}}, WHO)
+
+
+@pytest.mark.parametrize(
+    "address", ["/baru", "/belanja", "/contoh/masa-audit", "/kantor/unit", "/paket/1/pagu", "/paket/1/tahap"]
+)
+def test_a_hint_stands_between_its_label_and_its_input(desk, program, address):
+    begin_procurement(desk, "pengadaan-langsung", AGREED)
+    page = open_page(program, address)
+    hints = page.xpath(f"//*[label[@for]][{CONTROL}]/descendant::p[@class='petunjuk']")
+    assert hints
+    for hint in hints:
+        (field,) = hint.xpath("ancestor::*[label[@for]][1]")
+        parts = field.xpath(f"label | descendant::p[@class='petunjuk'] | {CONTROL}")
+        assert [part.tag for part in parts[:2]] == ["label", "p"], hint.text_content()
+
+
+def test_a_small_purchase_lists_omissions_only_once_something_is_sent(program):
+    assert "Belum diisi" not in words_of(program.get("/belanja").text, "hasil")
+    typed = program.post("/belanja", data={"penyedia[1].nama": "Toko Uji"})
+    assert "Belum diisi" in words_of(typed.text, "hasil")
