@@ -50,3 +50,16 @@ def test_a_small_purchase_lists_omissions_only_once_something_is_sent(program):
     assert "Belum diisi" not in words_of(program.get("/belanja").text, "hasil")
     typed = program.post("/belanja", data={"penyedia[1].nama": "Toko Uji"})
     assert "Belum diisi" in words_of(typed.text, "hasil")
+
+
+@pytest.fixture
+def returned_report(desk, program):
+    """The form of a report whose draft was returned once, so that there are several copies."""
+    facts = {"laporan_disetujui": [False, True]}
+    desk.begin({"kasus": "uji", "sop": "laporan-pemilihan", "tanggal": "2020-04-01", "fakta": facts}, WHO)
+    return program.get("/paket/1/tahap").text
+
+
+def test_a_later_copy_of_a_paper_says_its_number_once(returned_report):
+    headings = fromstring(returned_report).xpath("//legend/text() | //label/text()")
+    assert max(heading.count(" ke-") for heading in headings) == 1
