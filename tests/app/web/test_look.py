@@ -63,3 +63,19 @@ def returned_report(desk, program):
 def test_a_later_copy_of_a_paper_says_its_number_once(returned_report):
     headings = fromstring(returned_report).xpath("//legend/text() | //label/text()")
     assert max(heading.count(" ke-") for heading in headings) == 1
+
+
+@pytest.mark.parametrize(
+    ("place", "proposal", "typed"),
+    [
+        ("isian.undangan-langsung.pukul", "10.00 waktu setempat", "10.00 waktu setempat"),
+        ("isian.undangan-langsung.batas_penawaran", "14 Oktober 2026", ""),  # typing the proposed day fixes it
+    ],
+)
+def test_a_proposal_appears_once_and_in_its_input(desk, program, place, proposal, typed):
+    begin_procurement(desk, "pengadaan-langsung", AGREED)
+    (item,) = open_page(program, "/paket/1/tahap").xpath("//*[@data-usulan=$place]", place=place)
+    (field,) = item.xpath(CONTROL)
+    assert (field.name, field.get("id"), field.value) == (place, place, typed)
+    assert (field.value or field.get("placeholder")) == proposal
+    assert proposal not in item.text_content()

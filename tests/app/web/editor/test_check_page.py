@@ -137,7 +137,8 @@ def test_a_finding_takes_the_tender_code_and_the_suppliers_scale(desk, program):
 def test_a_copy_of_the_directors_name_and_the_end_of_a_term_are_no_guesses(desk, program):
     supplier = {"nama": "CV Uji", "wakil": {"nama": "Direktur Uji"}, "penawaran": {"harga": 111_000_000}}
     begin_direct(desk, penyedia=[supplier], isian={"jadwal": {}, "kontrak": {"mulai": "2026-10-20", "masa_hari": 30}})
-    guesses = " ".join(open_form(program).page.xpath("//*[@data-usulan]//text()"))
+    shown = "//*[@data-usulan]//text() | //*[@data-usulan]//@value | //*[@data-usulan]//@placeholder"
+    guesses = " ".join(open_form(program).page.xpath(shown))
     assert "Oktober 2026" in guesses
     assert "Direktur Uji" not in guesses
     assert "18 November 2026" not in guesses
