@@ -188,7 +188,9 @@ def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program)
     screen = open_stage(program)
     (key,) = screen.page.xpath("//select[@name='pihak:penyedia[1]']/option[2]/@value")
     copied = screen.post("terbitkan", {"pihak:penyedia[1]": key})
-    assert copied.page.xpath("//details[@id='terisi'][@open]//input[@name='penyedia[1].nama']/@value")
+    assert copied.page.xpath("//*[@id='pihak-disalin'][not(ancestor::details)]//input[@name='penyedia[1].nama']/@value")
+    assert len(copied.page.xpath("//*[@name='penyedia[1].nama']")) == 1
+    assert not copied.page.xpath("//details[@id='terisi'][@open]")
     assert copied.send("simpan").read("penyedia[1].nama") == file["penyedia"][0]["nama"]
     assert not desk.package(1).left
 

@@ -4,32 +4,18 @@ import pytest
 from lxml.html import fromstring
 
 from tests.app.packages_in_work import WHO
+from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
-from tests.staff import UNIT
 
 pytestmark = pytest.mark.slow
 
 CONTROL = "*[self::input[not(@type='hidden')] or self::select or self::textarea]"
-AGREED = {
-    "katalog_elektronik": "tidak-tersedia",
-    "dokumen_lengkap": True,
-    "informasi_harga_tersedia": False,
-    "hasil_penawaran": "disepakati",
-}
 
 
 def open_page(client, address):
     answer = client.get(address)
     assert answer.status_code == 200
     return fromstring(answer.text)
-
-
-def begin_procurement(desk, method, facts):
-    """Store a purchase of laptops under national law, with proposed dates."""
-    about = {"nama": "Laptop", "jenis": "barang", "pagu": 120_000_000, "hps": 116_550_000}
-    about |= {"perangkat_daerah": UNIT, "metode": method}
-    case = {"kasus": "uji", "sop": "proses-utama", "regulasi": "berlaku", "tanggal": "2026-10-05"}
-    return desk.begin(case | {"paket": about, "fakta": facts, "isian": {"jadwal": {}}}, WHO)
 
 
 @pytest.mark.parametrize(
