@@ -11,7 +11,7 @@
 #   awal       teks masukan sebelum orang mengetik
 #   keputusan  yang terakhir diambil dari daftar ini menentukan hasilnya
 #   hasil      satu untuk setiap `nilai` keputusan itu
-#     artinya           hasilnya dalam kata sehari-hari
+#     artinya           hasilnya dalam kata sehari-hari; `{nama}` menjadi nilai parameter yang dibaca keputusan itu
 #     naskah            satu nama atau daftar; `nama.2` adalah salinan kedua
 #     kasus, isi        kasus lain yang memuat isian naskah itu, dan nilai yang hanya diperlukan hasil ini
 #     judul             tautan dari daftar kartu ke `kasus` itu, yang harus ada dalam samples/mulai/
@@ -114,7 +114,7 @@ kelompok:
           tanggal: true
       hasil:
         - {judul: Surat akun untuk 30 hari, kasus: audit-30-hari, nilai: default-30-hari, naskah: surat-info-akun,
-           artinya: Akun berlaku selama masa bawaan}
+           artinya: "Akun berlaku {masa_audit_hari} hari"}
         - {judul: Surat akun menurut surat tugas, kasus: audit-sesuai-surat-tugas, nilai: sesuai-surat-tugas, naskah: surat-info-akun,
            artinya: Akun berlaku menurut surat tugas}
 

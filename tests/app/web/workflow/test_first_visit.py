@@ -9,6 +9,13 @@ from pbj_rules.office.setup import create_blank_office
 from tests.app.web.conftest import ADDRESS, KEY, create_app
 from tests.app.web.pages import words_of
 
+LONGER_AUDIT = """
+sejak: 2027-01-01
+dasar_hukum: Pasal I Peraturan Bupati Nomor 9 Tahun 2027
+parameter:
+  - {id: masa_audit_hari, nilai: 45, kutipan: diberikan selama 45 hari}
+"""
+
 
 def test_the_first_page_names_the_product_and_leads_to_a_sample(program):
     first = program.get("/").text
@@ -48,3 +55,13 @@ def test_using_today_keeps_what_was_just_typed(program):
 def test_the_practice_buttons_say_what_they_open(program, sample, answers):
     buttons = fromstring(program.get(f"/contoh/{sample}").text).xpath("//button[@name='jawaban']/text()")
     assert buttons == [f"Buka paket dengan jawaban “{answer}”" for answer in answers]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("start", "days"), [("14 September 2020", 30), ("13 September 2027", 45)])
+def test_the_headline_of_an_audit_says_the_days_in_force(own_folder, start, days):
+    (own_folder / "aturan").mkdir(exist_ok=True)
+    (own_folder / "aturan/perbup-9-2027.yaml").write_text(LONGER_AUDIT, "utf-8")
+    client = TestClient(create_app(Desk.open(own_folder)), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    page = client.get("/contoh/masa-audit", params={"tanggal": start}).text
+    assert words_of(page, "tanggapan") == f"Akun berlaku {days} hari"

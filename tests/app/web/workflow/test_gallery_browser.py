@@ -15,7 +15,7 @@ FLIPS = {
     "kuorum": ("Jumlah penawaran yang masuk", "2", "Kuorum terpenuhi", "tender gagal", "tetap kurang dari 3"),
     "penetapan": ("Pagu anggaran", "150 miliar", "Pokja", "PA/KPA", "ditetapkan oleh Pengguna Anggaran"),
     "daftar-hitam": ("Sanksi berakhir", "20/9/2020", "ditolak", "dilanjutkan", "tidak masuk dalam daftar hitam"),
-    "masa-audit": ("Akhir audit", "2 November 2020", "masa bawaan", "surat tugas", "sampai dengan 2 November 2020"),
+    "masa-audit": ("Akhir audit", "2 November 2020", "30 hari", "surat tugas", "sampai dengan 2 November 2020"),
 }
 
 

@@ -102,7 +102,10 @@ def test_one_input_reaches_every_outcome_with_filled_papers(real, name, is_real,
         trial = try_sample(office, card, card.contoh, list_texts(card, card.contoh, day) | {place: text}, TODAY)
         assert not trial.problems
         assert trial.decisions[-1].kutipan
-        expected = [PaperKey.from_name(paper).id for paper in unreached.pop(trial.verdict)]
+        decision = trial.decisions[-1]
+        (words,) = [outcome["artinya"] for outcome in card.hasil if outcome["nilai"] == decision.nilai]
+        assert trial.verdict == words.format_map(decision.parameter)
+        expected = [PaperKey.from_name(paper).id for paper in unreached.pop(words)]
         assert [paper.id for paper in trial.papers] == expected
         for paper in trial.papers:
             words = whole_text(paper.content)
