@@ -3,6 +3,7 @@
 import pytest
 from lxml.html import fromstring
 
+from pbj_rules.app.workflow.sittings import get_sittings
 from tests.app.packages_in_work import WHO
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
@@ -65,3 +66,18 @@ def test_a_proposal_appears_once_and_in_its_input(desk, program, place, proposal
     assert (field.name, field.get("id"), field.value) == (place, place, typed)
     assert (field.value or field.get("placeholder")) == proposal
     assert proposal not in item.text_content()
+
+
+def test_no_heading_lists_the_versions_of_a_paper(returned_report):
+    assert "(draf, final, arsip)" not in words_of(returned_report, "main")
+
+
+@pytest.mark.parametrize(
+    ("method", "facts"), [("e-purchasing", {"katalog_elektronik": "tersedia"}), ("pengadaan-langsung", AGREED)]
+)
+def test_progress_shows_the_sittings(desk, program, method, facts):
+    package = begin_procurement(desk, method, facts)
+    steps = open_page(program, "/paket/1").xpath("//ol[@class='tahap']/li")
+    assert [step.text_content() for step in steps] == [sitting.title for sitting in get_sittings(package)]
+    # No paper is issued yet, so the work stands in the first sitting, whatever has been answered.
+    assert [step.get("class") for step in steps] == ["kini"] + ["nanti"] * (len(steps) - 1)
