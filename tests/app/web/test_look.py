@@ -3,10 +3,13 @@
 import pytest
 from lxml.html import fromstring
 
+from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.app.workflow.sittings import get_sittings
+from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import WHO
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
+from tests.staff import UNIT
 
 pytestmark = pytest.mark.slow
 
@@ -81,3 +84,45 @@ def test_progress_shows_the_sittings(desk, program, method, facts):
     assert [step.text_content() for step in steps] == [sitting.title for sitting in get_sittings(package)]
     # No paper is issued yet, so the work stands in the first sitting, whatever has been answered.
     assert [step.get("class") for step in steps] == ["kini"] + ["nanti"] * (len(steps) - 1)
+
+
+@pytest.fixture
+def tender(desk):
+    """A tender whose schedule and announcement wait to be issued."""
+    about = {"kode_rup": "1", "kode_tender": "2", "sumber_dana": "APBD", "tahun_anggaran": "2020", "kode_rekening": "5"}
+    new_package(desk, WHO, nama="Laptop", perangkat_daerah=UNIT, jenis="barang", pagu="850 juta", **about)
+    facts = {"perlu_asistensi": False, "spek_rab_disetujui": True, "perlu_pendampingan": False, "dokumen_lengkap": True}
+    group = next(iter(desk.office().profile.kelompok_kerja))
+    values = {"fakta": facts | {"metode_kualifikasi": "pascakualifikasi"}, "paket.kelompok_kerja": group}
+    return desk.fill(1, WHO, values | {"paket.hps": 800_000_000})
+
+
+def test_a_schedule_is_one_table_with_named_stages(program, tender):
+    page = open_page(program, "/paket/1/tahap")
+    (table,) = page.xpath("//*[@id='ditawarkan']//table[@class='ceklis']")
+    stages = tender.case.isian["jadwal-pemilihan"]["tahapan"]
+    assert table.xpath("thead//th/text()") == ["Tahap", "Tanggal mulai", "Tanggal selesai"]
+    assert table.xpath("tbody//th/text()") == [f"{number}. {row['tahap']}" for number, row in enumerate(stages, 1)]
+    closing = table.get_element_by_id("isian.jadwal-pemilihan.tahapan[3].selesai")
+    assert (closing.value, closing.get("placeholder")) == ("", tanggal_panjang(stages[2]["selesai"]))
+    assert closing.get("aria-label") == "3. Pemasukan penawaran: tanggal selesai"
+    assert "Butir ke-" not in page.get_element_by_id("ditawarkan").text_content()
+    assert page.xpath("//details[not(@open)]//input[@name='isian.pengumuman-tender.jadwal[3].selesai']")
+
+
+@pytest.mark.usefixtures("tender")
+def test_an_announcement_that_is_issued_alone_shows_its_schedule(program):
+    page = open_page(program, "/paket/1/tahap?hanya=pengumuman-tender")
+    assert page.xpath("//*[@id='ditawarkan']//table//input[@name='isian.pengumuman-tender.jadwal[3].selesai']")
+
+
+@pytest.mark.usefixtures("tender")
+def test_the_check_page_shows_the_schedule_once(desk, program):
+    cited = ("sk-pokja", "dok-persiapan-pengadaan", "penetapan-metode", "dok-pemilihan")
+    values = {f"isian.{paper}.nomor": paper for paper in cited}
+    desk.fill(1, WHO, values | {"isian.pengumuman-tender.uraian_singkat": "Laptop"})
+    page = open_page(program, "/paket/1/tahap?hanya=jadwal-pemilihan,pengumuman-tender&periksa=1")
+    assert page.xpath("//*[@id='periksa']")
+    (table,) = page.xpath("//*[@id='periksa']//table")
+    assert table.xpath("tbody/tr[3]/th/text()") == ["3. Pemasukan penawaran"]
+    assert page.get_element_by_id("periksa").text_content().count("Pemberian penjelasan") == 1

@@ -36,6 +36,13 @@ class Stage:
         return [index_place(place) for place in " ".join(listed).split()]
 
     @property
+    def repeated_inputs(self):
+        """The places of the folded cells whose stage, column and proposal stand in an open table too."""
+        shown = {_describe_cell(field) for field in self.page.xpath(f"//table//input[not({_FOLDED})]")}
+        folded = self.page.xpath("//*[@id='ulangan']//table//input")
+        return [index_place(field.name) for field in folded if _describe_cell(field) in shown]
+
+    @property
     def required(self):
         return [index_place(name) for name in self.page.xpath("//*[@aria-required='true']/@name")]
 
@@ -65,3 +72,8 @@ class Stage:
         if self.page.xpath("//*[@id='periksa']"):
             self.press("terbitkan")
         return bool(self.page.xpath("//*[@id='terbit']"))
+
+
+def _describe_cell(field):
+    """Return a cell's row and column without the row's number, and its proposal."""
+    return field.get("aria-label", "").partition(". ")[2], field.get("placeholder")

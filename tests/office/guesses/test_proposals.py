@@ -53,7 +53,7 @@ def is_settled(source, place, form):
 def list_open_places(client, package):
     """Return the places with an open input on the stage form, and the whole tables among its open guesses."""
     stage = Stage(client, package.id, package.produced)
-    places = set(stage.open_inputs)
+    places = {*stage.open_inputs, *stage.repeated_inputs}
     for place in stage.open_guesses:
         entry = entry_of(package, place)
         if entry is not None and entry.kind == "daftar":
