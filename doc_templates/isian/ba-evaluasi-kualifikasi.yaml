@@ -4,6 +4,8 @@ keputusan: [kuorum-peserta]
 mungkin: [kuorum-peserta-perpanjangan]
 fakta: [jumlah_peserta, jumlah_peserta_perpanjangan]
 parameter: [kuorum_peserta]
+lanjutan: [tindak-lanjut-prakualifikasi]
+dilewati: {tindak-lanjut-prakualifikasi: [penyampaian-ulang]} # data kualifikasinya tidak dapat diunduh
 premis:
   kuorum-peserta: [terpenuhi, kurang]
   kuorum-peserta-perpanjangan: [terpenuhi]
@@ -16,3 +18,4 @@ isian:
       uraian: {judul: persyaratan, tipe: paragraf}
 turunan:
   tenggat: {sertakan: tenggat-kualifikasi}
+  peserta_dibuktikan: {sertakan: pembuktian}

@@ -42,11 +42,12 @@ turunan:
     judul: tidak ada penawaran yang gugur dalam naskah ini
     tabel: {baris: [{bila: {banyak_gugur: {ada: ya, sampai: 0}}, maka: true}]}
   sebab_dibantah:
-    judul: naskah ini memuat penawaran yang tidak gugur
+    judul: naskah ini memuat penawaran yang tidak gugur, atau yang tidak pernah dibuka
     tabel:
       baris:
         - {bila: {kode_sebab: tidak-ada-yang-lulus, banyak_tersisa: {ada: ya, di_atas: 0}}, maka: true}
         - {bila: {kode_sebab: penawaran-di-atas-hps, pemenang.harga: {ada: ya, sampai: hps}}, maka: true}
+        - {bila: {kode_sebab: penawaran-tidak-dapat-diunduh}, maka: true}
   sebutan_pemilihan: {sertakan: tender-atau-seleksi}
   persaingan: {sertakan: bersaing}
   penawar_dinilai:

@@ -7,7 +7,9 @@ lanjutan: [pernyataan-gagal, harga-penawaran, negosiasi-biaya]
 fakta: [sebab_gagal]
 dilewati: {pernyataan-gagal: [pokja, pa-kpa]}
 premis:
+  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
   pernyataan-gagal: [tidak-gagal, {nilai: pokja, kecuali: tanpa_calon}, pa-kpa]
+  harga-penawaran: [menurut-penawaran, {nilai: negosiasi, kecuali: tanpa_negosiasi}, e-reverse-auction]
   negosiasi-biaya: [tercapai, {nilai: tidak-tercapai, bercabang: ya}]
 isian:
   tempat: {judul: tempat klarifikasi, tipe: teks}
@@ -48,6 +50,7 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
         menjadi: {pakai: {yang_ada: [butir.menjadi]}}
   tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
   cadangan_lulus: {banyak: {dari: cadangan}}
+  alasan_diketik: {judul: alasan tidak ada negosiasi, pakai: {yang_ada: [alasan_tanpa_negosiasi]}}
   alasan_tanpa_negosiasi:
     tabel: {baris: [{bila: {keputusan.harga_penawaran: menurut-penawaran, cadangan_lulus: {ada: ya, di_atas: 0}}, maka: penawaran yang lulus lebih dari satu}]}
   dinegosiasikan:
@@ -55,6 +58,8 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
       baris:
         - {bila: {keputusan.negosiasi_biaya: {ada: ya}}, maka: true}
         - {bila: {keputusan.harga_penawaran: negosiasi}, maka: true}
+        # Menurut hukum nasional, seleksi yang masih berjalan akan dinegosiasikan sesudah masa sanggah.
+        - {bila: {keputusan.pernyataan_gagal: tidak-gagal, jenis_paket: konsultansi, kasus_menunggu: ya, alasan_diketik: {ada: tidak}}, maka: true}
         - {maka: false}
   tanpa_calon:
     judul: tidak ada calon pemenang yang dapat diklarifikasi
@@ -70,3 +75,7 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
   metode_langsung:
     judul: pengadaan langsung atau penunjukan langsung
     tabel: {baris: [{bila: {metode: [pengadaan-langsung, penunjukan-langsung]}, maka: true}, {maka: false}]}
+  sisa_penawaran: {sertakan: tanpa-pemenang}
+  tanpa_negosiasi:
+    judul: naskah ini menyatakan bahwa harganya tidak dinegosiasikan
+    tabel: {baris: [{bila: {dinegosiasikan: tidak, pemenang.penawaran.harga_negosiasi: {ada: tidak}}, maka: true}]}

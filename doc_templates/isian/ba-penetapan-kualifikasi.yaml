@@ -3,7 +3,8 @@
 keputusan: [kuorum-lulus]
 fakta: [jumlah_lulus]
 parameter: [kuorum_lulus]
-lanjutan: [prakualifikasi-ulang]
+lanjutan: [prakualifikasi-ulang, tindak-lanjut-prakualifikasi]
+dilewati: {tindak-lanjut-prakualifikasi: [penyampaian-ulang]} # data kualifikasinya tidak dapat diunduh
 premis:
   kuorum-lulus: [terpenuhi, gagal]
   prakualifikasi-ulang: [gagal, {nilai: dilanjutkan, bercabang: ya}, {nilai: penunjukan-langsung, bercabang: ya}]
@@ -22,3 +23,4 @@ turunan:
         - {bila: {keputusan.kuorum_lulus: terpenuhi}, maka: true}
         - {bila: {keputusan.prakualifikasi_ulang: dilanjutkan}, maka: true}
         - {maka: false}
+  peserta_dibuktikan: {sertakan: pembuktian}

@@ -7,6 +7,7 @@ kop_menurut: {jawaban-pa: {dianggap-setuju: kantor}, penetap-pemenang: {pa-kpa: 
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
 lanjutan: [jawaban-pa, negosiasi-biaya]
 premis:
+  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
   penetap-pemenang: [pokja, pa-kpa, pa]
   cepat-penetap: [pokja, pa]
   jawaban-pa: [ditetapkan, {nilai: dianggap-setuju, bercabang: ya}, {nilai: ditolak, bercabang: ya}]
@@ -63,3 +64,4 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
         - {bila: {penetap.sebutan: {ada: ya, sama: [Kuasa Pengguna Anggaran]}}, maka: false}
         - {bila: {ditetapkan_atas_usulan: ya, pagu_di_atas_ambang_pasal_9: ya}, maka: true}
         - {maka: false}
+  sisa_penawaran: {sertakan: tanpa-pemenang}

@@ -8,6 +8,7 @@ fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
 lanjutan: [jawaban-pa, negosiasi-biaya]
 premis:
+  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
   penetap-pemenang: [pokja, pa-kpa, pa]
   cepat-penetap: [pokja, pa]
 isian:
@@ -93,3 +94,4 @@ turunan:
   harga_atau_biaya:
     judul: sebutan harga penawaran
     tabel: {baris: [{bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: biaya}, {maka: harga}]}
+  sisa_penawaran: {sertakan: tanpa-pemenang}

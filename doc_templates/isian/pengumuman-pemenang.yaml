@@ -1,7 +1,9 @@
 # Isian naskah pengumuman-pemenang: lihat ../isian.yaml untuk arti kuncinya.
 
 mungkin: [cepat-penawaran, masa-sanggah]
-premis: {masa-sanggah: [ditiadakan]}
+premis:
+  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
+  masa-sanggah: [ditiadakan]
 lanjutan: [negosiasi-biaya]
 isian:
   sanggah_mulai: {judul: awal masa sanggah, tipe: tanggal}
@@ -15,3 +17,4 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
   penetapan: {sertakan: harga-penetapan}
   tanpa_masa_sanggah: # masa sanggah yang tetap diketik tetap diumumkan
     tabel: {baris: [{bila: {keputusan.masa_sanggah: ditiadakan, sanggah_mulai: {ada: tidak}, sanggah_akhir: {ada: tidak}}, maka: 1}, {maka: 0}]}
+  sisa_penawaran: {sertakan: tanpa-pemenang}
