@@ -33,3 +33,4 @@ turunan:
   ada_kekurangan:
     judul: reviunya mencatat dokumen yang tidak sesuai
     tabel: {baris: [{bila: {banyak_kurang: {ada: ya, di_atas: 0}}, maka: true}]}
+  sebutan_metode: {sertakan: metode-rencana}

@@ -38,3 +38,4 @@ turunan:
         nomor: {pakai: {yang_ada: [lalu.nomor, baku.nomor]}}
         tanggal: {pakai: {yang_ada: [lalu.tanggal, baku.tanggal, lembar_metode.hari]}}
         keterangan: {menurut: {nilai: baku.bagian, isi: {"2.1": Bagian I, "2.2": Bagian II, "2.3": Bagian III}}} # hanya dalam bundelnya
+  sebutan_metode: {sertakan: metode-rencana}

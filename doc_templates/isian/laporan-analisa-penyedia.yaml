@@ -53,3 +53,4 @@ turunan:
     tabel:
       baris:
         - {bila: {dinyatakan_memenuhi.memenuhi: {ada: ya}}, maka: true}
+  sebutan_metode: {sertakan: metode-rencana}

@@ -23,3 +23,4 @@ turunan:
       dengan: {lalu: sebelumnya.laporan_reviu_spek_rab.butir_reviu}
       turunan:
         uraian: {pakai: {yang_ada: [lalu.uraian]}}
+  sebutan_metode: {sertakan: metode-rencana}

@@ -13,3 +13,5 @@ isian:
     wajib: false
     kolom:
       dokumen: {judul: dokumen, tipe: teks}
+turunan:
+  sebutan_metode: {sertakan: metode-rencana}
