@@ -26,3 +26,6 @@ turunan:
   sebab_gagal: {pakai: {yang_ada: [peserta_ini.penawaran.gugur]}}
   batas_diundang: {ambil: {dari: sebelumnya.undangan_langsung, kolom: batas_penawaran, ke: naskah_ke}}
   batas_undangan: {judul: batas penawaran dalam undangan, tabel: {baris: [{bila: {batas_diundang: {ada: ya}}, maka: "{batas_diundang}"}]}}
+  gagal_dengan:
+    judul: pelaku usaha yang pemilihannya gagal
+    tabel: {baris: [{bila: {fakta.hasil_penawaran: {ada: ya, selain: [disepakati]}, diundang: {ada: ya}}, maka: "{diundang}"}]}
