@@ -82,3 +82,11 @@ def test_the_sittings_reach_the_handover_under_every_law(reader, day, name, kind
     walk["baru"] |= {"tanggal": day, "jenis": kind}
     Walker(reader, walk).begin()
     assert "hasil_sesuai" in reader.page.xpath("//fieldset/@data-fakta")
+
+
+def test_a_product_in_the_catalogue_has_a_hint_of_its_own(new_desk, reader):
+    about = {"nama": "Laptop", "jenis": "barang", "metode": "e-purchasing", "pagu": 150_000_000, "hps": 140_000_000}
+    case = {"kasus": "laptop", "sop": "proses-utama", "regulasi": "berlaku", "tanggal": "2026-08-03", "paket": about}
+    page = reader.open(f"/paket/{new_desk.begin(case, 'Staf').id}").page
+    (label,) = page.xpath("//label[input[@name='nilai'][@value='tersedia']]")
+    assert "Lanjutkan dengan e-purchasing." in label.text_content()

@@ -1,0 +1,55 @@
+"""A tender reaches its letter of award in at most six rounds, and a consultancy's selection in eight."""
+
+import pytest
+
+from tests.app.packages_in_work import WHO
+from tests.app.web.sittings.walker import UNIT
+
+pytestmark = pytest.mark.slow
+
+DAY = "2026-12-01"
+ANSWERS = {
+    "perlu_asistensi": "tidak",
+    "perlu_pendampingan": "tidak",
+    "katalog_elektronik": "tidak-tersedia",
+    "penyedia_terdekat": "kabupaten-kota",
+    "jumlah_peserta": "3",
+    "jumlah_lulus": "3",
+    "sanggah_kualifikasi": "tidak-ada",
+    "perubahan_dokumen": [],
+    "jumlah_penawaran": "3",
+    "tanggal_pengumuman": "1/12/2026",
+    "pemilik_manfaat_sama": "tidak",
+    "sebab_gagal": "tidak-ada",
+    "penawaran_lulus": "lainnya",
+    "ada_sanggah": "tidak",
+}
+
+
+def answer_screen(reader, number, answers):
+    """Answer the questions that the package's page shows outside its fold. An unlisted one is answered yes."""
+    page = reader.open(f"/paket/{number}").page
+    (fact,), (visit,) = page.xpath("//input[@name='fakta']/@value"), page.xpath("//input[@name='kunjungan']/@value")
+    sent = {"fakta": fact, "kunjungan": visit, "nilai": answers.get(fact, "ya")}
+    for name in page.xpath("//input[starts-with(@name, 'lalu:')][not(ancestor::details[@id='sekaligus'])]/@name"):
+        sent[name] = answers.get(name.removeprefix("lalu:"), "ya")
+    assert reader.client.post(f"/paket/{number}/jawaban", data=sent).status_code == 200
+
+
+@pytest.mark.parametrize("law", ["perbup-balangan-21-2020", "berlaku"])
+@pytest.mark.parametrize(
+    ("kind", "method", "qualification", "most"),
+    [("konstruksi", "tender", "pascakualifikasi", 6), ("konsultansi", "seleksi", "prakualifikasi", 8)],
+)
+def test_each_screen_of_questions_brings_one_round_of_papers(new_desk, reader, law, kind, method, qualification, most):
+    about = {"nama": "Ruang kelas", "jenis": kind, "metode": method, "perangkat_daerah": UNIT}
+    about |= {"pagu": 600_000_000, "hps": 555_000_000}
+    case = {"kasus": "ruang-kelas", "sop": "proses-utama", "regulasi": law, "tanggal": DAY, "paket": about}
+    number = new_desk.begin(case, WHO).id
+    rounds = [set()]
+    while "sppbj" not in rounds[-1]:
+        answer_screen(reader, number, ANSWERS | {"metode_kualifikasi": qualification})
+        papers = {paper.id for paper in new_desk.package(number).papers}
+        if papers != rounds[-1]:
+            rounds.append(papers)
+    assert len(rounds[1:]) <= most
