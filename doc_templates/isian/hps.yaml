@@ -41,7 +41,18 @@ turunan:
   hari_tarif: {pakai: {yang_ada: [tanggal, hari_akun]}} # selama HPS belum bertanggal: hari kasus
   tarif: {sertakan: tarif-ppn}
   sebelum_ppn: {judul: jumlah sebelum PPN, hitung: {tambah: [jumlah_rincian, keuntungan_overhead], kurang: [diskon], paling_sedikit: 0}}
-  ppn: {hitung: {tambah: [sebelum_ppn], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
+  ppn_umum: {judul: PPN menurut tarif umum, hitung: {tambah: [sebelum_ppn], kali: [aturan_ppn.persen], bagi: [100], sen: [rincian, hps]}}
+  beserta_ppn_umum: {judul: jumlah beserta PPN menurut tarif umum, hitung: {tambah: [sebelum_ppn, ppn_umum]}}
+  kena_ppn:
+    tabel:
+      baris:
+        - {bila: {belanja.jenis_dipilih: {ada: tidak}}, maka: 1}
+        - {bila: {belanja.aturan_ppn.bebas: 0}, maka: 1}
+        # Nilai HPS yang diketik beserta PPN tetap dirinci demikian; pemeriksaan menanyakannya.
+        - {bila: {hps: {ada: tidak}}, maka: 0}
+        - {bila: {hps: {bukan: beserta_ppn_umum, toleransi: 1000}}, maka: 0}
+        - maka: 1
+  ppn: {hitung: {tambah: [ppn_umum], kali: [kena_ppn]}}
   jumlah_seluruhnya: {judul: jumlah seluruhnya, hitung: {tambah: [sebelum_ppn, ppn]}}
   masa_dibatasi: # Perpres 46/2025 menghapus Pasal 26 ayat (8)
     tabel: {baris: [{bila: {tanggal: {ada: ya, sebelum: 2025-04-30}}, maka: 1}, {maka: 0}]}

@@ -79,6 +79,7 @@ turunan:
         - {bila: {jenis_paket: {ada: ya, sama: [konstruksi, konsultansi]}}, maka: "-"}
         - {bila: {menurut_nama: {ada: ya, selain: ["-"]}}, maka: "{menurut_nama}"}
         - maka: "{menurut_rekening}"
+  jenis_dipilih: {judul: apa yang dibeli, pakai: {yang_ada: [jenis]}} # tanpa dugaan di bawah ini, yang tidak pernah bebas PPN
   jenis: # tanpa baris yang cocok jenisnya ditanyakan
     tabel:
       baris:
