@@ -43,6 +43,7 @@ turunan:
         - bapp
         - adendum
         - ba-evaluasi
+        - ba-pembuktian
         - ba-klarifikasi-negosiasi
   ringkasan:
     setiap:

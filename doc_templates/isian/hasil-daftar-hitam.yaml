@@ -7,7 +7,7 @@ isian:
   sifat: {judul: sifat surat, tipe: teks, wajib: false}
   jam: {judul: pukul pengecekan, tipe: teks}
   sumber: {judul: sumber daftar hitam, tipe: teks}
-  tangkapan_layar: {judul: bukti tangkapan layar, tipe: teks}
+  tangkapan_layar: {judul: nama berkas atau nomor lampiran tangkapan layar, tipe: teks}
   sanksi:
     judul: sanksi yang berlaku
     tipe: daftar

@@ -57,6 +57,7 @@ turunan:
         - bapp
         - adendum
         - ba-evaluasi
+        - ba-pembuktian
         - ba-klarifikasi-negosiasi
         - bahp
         - ba-penetapan-pemenang

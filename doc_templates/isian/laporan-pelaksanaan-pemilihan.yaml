@@ -1,7 +1,12 @@
 # Isian naskah laporan-pelaksanaan-pemilihan: lihat ../isian.yaml untuk arti kuncinya.
-# Dibuat sebagai draf (setiap kali baris 3 dilalui), laporan yang disahkan (baris 4), dan arsipnya (baris 5).
+# Dibuat sebagai draf (setiap kali baris 3 dilalui) dan laporan yang disahkan (baris 4). Baris 5 mengarsipkan lembar yang sama,
+# kecuali isiannya memuat satu salinan lagi.
 # Yang tidak diketik pada sebuah salinan mengikuti salinan sebelumnya.
 
+di_luar_baris:
+  judul: Arsip laporan pelaksanaan pemilihan penyedia
+  kapan: bila arsipnya perlu lembar dan nomor sendiri
+  sesudah: {pengesahan-laporan: [disetujui]}
 mungkin: [pengesahan-laporan]
 premis: {pengesahan-laporan: [disetujui, dikembalikan]}
 isian:

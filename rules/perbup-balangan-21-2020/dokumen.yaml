@@ -488,6 +488,7 @@ dokumen:
 
   - id: laporan-pelaksanaan-pemilihan
     judul: Laporan pelaksanaan pemilihan penyedia (draf, final, arsip)
+    singkat: Laporan pelaksanaan pemilihan
     jenis: laporan
     templat: true
 

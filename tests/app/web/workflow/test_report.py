@@ -71,6 +71,11 @@ def test_a_small_purchase_is_reported_as_in_the_recap_and_needs_no_hps(desk, pro
         assert "Efisiensi : Rp0,00" in words
 
 
+def test_the_approved_report_is_archived_as_the_same_sheet(desk):
+    number = create_approved(desk)
+    assert [paper.id for paper in desk.package(number).papers if paper.id.startswith(REPORT)] == COPIES[:2]
+
+
 @pytest.mark.usefixtures("purchase")
 def test_the_efficiency_adds_up_beside_a_purchase_without_hps(desk):
     desk.begin(load_unnumbered(SPK), WHO)
@@ -122,7 +127,7 @@ def test_later_copies_follow_a_draft_that_changes_after_approval(desk, problems,
     desk.begin(load_unnumbered(SPK), WHO)
     number = create_approved(desk)
     desk.fill(number, WHO, {f"{DRAFT}.masalah": problems, f"{DRAFT}.daftar_paket[1].nama": "Kursi Rapat"})
-    for copy in COPIES:
+    for copy in COPIES[:2]:
         words = read_report(desk, number, copy)
         assert printed in words
         assert "Kursi Rapat" in words
