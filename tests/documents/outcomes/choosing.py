@@ -36,8 +36,11 @@ class Outcome:
         return paper in dict(FIELDS.triggered_by.get((self.decision, self.value), ()))
 
     def is_premise_of(self, paper: str) -> bool:
-        """Return whether a paper lists it in its own ``premis``."""
+        """Return whether a paper lists it in its own ``premis``. One exception for all outcomes records none."""
         premises = FIELDS.papers[paper].premises.get(self.decision, ())
+        exceptions = {premise.unless for premise in premises}
+        if len(premises) > 1 and len(exceptions) == 1 and exceptions != {""}:
+            return False
         return any(one.value == self.value for one in premises)
 
     def is_recorded_by(self, paper: Production) -> bool:

@@ -9,12 +9,13 @@ from typing import Any
 from attrs import field, frozen
 
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.engine.result import FALSE_PREMISE, Pemeriksaan
+from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.prepared import PreparedCase
 from tests.documents.outcomes.choosing import Outcome, choose_walks, list_values
 from tests.documents.outcomes.composing import compose_case
 from tests.documents.outcomes.reading import Reading, read_draft
-from tests.documents.outcomes.stories import LAWS
+from tests.documents.outcomes.stories import LAWS, RULED_OUT
 from tests.documents.outcomes.walks import Walk
 
 
@@ -74,7 +75,15 @@ def show_decision(law: str, sop: str, decision: str) -> list[Shown]:
 def render_case(case: dict[str, Any], prepared: PreparedCase) -> RenderedCase:
     blanks = []
     papers = []
+    ruled_out = RULED_OUT.get(prepared.typed.fakta.get("sebab_gagal", ("",))[0], ())
+    errors = []
+    for finding in prepared.findings:
+        is_expected = finding.id == FALSE_PREMISE and find_paper(finding.tempat[0])[0] in ruled_out
+        if finding.tingkat == "salah" and finding.alasan is None and not is_expected:
+            errors.append(finding)
     for draft in prepared.drafts:
+        if draft.production.id in ruled_out:
+            continue
         blanks += draft.kosong
         papers.append((draft.production, read_draft(draft)))
     return RenderedCase(
@@ -82,7 +91,7 @@ def render_case(case: dict[str, Any], prepared: PreparedCase) -> RenderedCase:
         status=prepared.evaluated.status,
         decided=frozenset((one.id, one.nilai) for one in prepared.evaluated.keputusan),
         blanks=tuple(blanks),
-        errors=tuple(one for one in prepared.findings if one.tingkat == "salah" and one.alasan is None),
+        errors=tuple(errors),
         papers=tuple(papers),
     )
 

@@ -16,6 +16,7 @@ _FILE = load_yaml(Path(__file__).with_name("stories.yaml").read_text(encoding="u
 LAWS: dict[str, dict[str, Any]] = _FILE["laws"]
 CHAPTERS: list[str] = _FILE["chapters"]
 NEEDS: dict[str, dict[str, Any]] = _FILE["needs"]
+RULED_OUT: dict[str, list[str]] = _FILE["ruled_out"]
 CAUSES: dict[str, str] = _FILE["causes"]
 _EXTENDED = "_perpanjangan"
 

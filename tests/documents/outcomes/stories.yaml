@@ -106,3 +106,7 @@ causes:
   cepat-verifikasi: sebab_gagal_tender_cepat
   tindak-lanjut-prakualifikasi: sebab_prakualifikasi_gagal
   sanggah-banding: sanggah_banding
+
+# After this cause of failure a row still makes these papers, but they are false: nobody can issue them, and the book leaves them out.
+ruled_out:
+  penawaran-tidak-dapat-diunduh: [ba-evaluasi]

@@ -1,0 +1,203 @@
+"""No paper records a proof, a clarification or a negotiation that had no candidate, or that is not yet decided."""
+
+import pytest
+
+from pbj_rules import InputError, Office
+from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
+from pbj_rules.inputs.paper_keys import find_paper
+from tests.documents.reading_word import every_text
+
+OFFICE = Office.open()
+PERBUP, NATIONAL = "perbup-balangan-21-2020", "berlaku"
+PROOF, NEGOTIATION = "ba-pembuktian", "ba-klarifikasi-negosiasi"
+PROVEN = "telah melaksanakan pembuktian"
+FAILED = {"gugur": "tidak sesuai persyaratan", "tahap_gugur": "teknis"}
+TOO_DEAR = {"harga": 590_000_000, "gugur": "harga di atas HPS", "tahap_gugur": "harga"}
+PASSED = {"memenuhi": True}
+
+
+def make_firm(number, **records):
+    return {"nama": f"CV Rekaan {'ABC'[number - 1]}", "npwp": f"00.70{number}.456.7-735.000", **records}
+
+
+def make_bidders(*results):
+    bidders = []
+    for number, result in enumerate(results, 1):
+        bidders.append(make_firm(number, penawaran={"harga": 520_000_000 + number * 5_000_000, **result}))
+    return bidders
+
+
+def make_tender(law, firms, kind="barang", **answers):
+    """Return a case with postqualification whose bids are counted, and that asks for the proof's minutes."""
+    facts = {"perlu_asistensi": False, "spek_rab_disetujui": True, "perlu_pendampingan": False, "dokumen_lengkap": True}
+    facts |= {"metode_kualifikasi": "pascakualifikasi", "perubahan_dokumen": [], "jumlah_penawaran": len(firms) or 3}
+    if law == NATIONAL:
+        facts |= {"katalog_elektronik": "tidak-tersedia", "tanggal_pengumuman": "2027-01-11"}
+        facts["pemilik_manfaat_sama"] = False
+    return {
+        "kasus": "alat-peraga",
+        "sop": "proses-utama",
+        "regulasi": law,
+        "tanggal": "2027-01-11",
+        "paket": {"nama": "Alat peraga", "jenis": kind, "pagu": 600_000_000, "hps": 555_000_000},
+        "penyedia": firms,
+        "fakta": facts | answers,
+        "isian": {PROOF: {}},
+    }
+
+
+def make_prequalification(law, firms, **answers):
+    facts = {"jumlah_peserta": 3, "jumlah_lulus": 0}
+    if law == NATIONAL:
+        facts |= {"tanggal_pengumuman": "2027-01-11", "prakualifikasi_ulang": False}
+        facts["sebab_prakualifikasi_gagal"] = "yang-lulus-kurang"
+    return make_tender(law, firms) | {"sop": "prakualifikasi", "fakta": facts | answers, "isian": {}}
+
+
+def list_found(case, check=FALSE_PREMISE):
+    return {find_paper(finding.tempat[0])[0] for finding in OFFICE.prepare(case).findings if finding.id == check}
+
+
+def list_papers(case):
+    return [production.id for production in OFFICE.prepare(case).productions]
+
+
+def draft(case, paper):
+    return OFFICE.prepare(case).render([paper])[0]
+
+
+def read(case, paper):
+    return every_text(draft(case, paper).content)
+
+
+@pytest.mark.parametrize(("cause", "result"), [("tidak-ada-yang-lulus", FAILED), ("penawaran-di-atas-hps", TOO_DEAR)])
+def test_a_tender_without_a_passing_bid_has_no_proof(cause, result):
+    case = make_tender(NATIONAL, make_bidders(result, result), sebab_gagal=cause)
+    assert list_found(case) == {PROOF}
+    assert NEGOTIATION not in list_papers(case)
+    assert PROVEN not in read(case, PROOF)
+
+
+def test_a_reason_that_was_typed_earlier_saves_no_clarification():
+    case = make_tender(NATIONAL, make_bidders(TOO_DEAR, TOO_DEAR), sebab_gagal="penawaran-di-atas-hps")
+    case["isian"][NEGOTIATION] = {"alasan_tanpa_negosiasi": "tidak diperlukan"}
+    assert list_found(case) == {PROOF, NEGOTIATION}
+
+
+def test_under_the_perbup_failed_bids_leave_only_their_evaluation():
+    case = make_tender(PERBUP, make_bidders(FAILED, FAILED, FAILED))
+    assert list_found(case) == {PROOF, NEGOTIATION, "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang"}
+    assert PROVEN not in read(case, PROOF)
+    with pytest.raises(InputError, match="semua penawaran gugur sebelum pembuktian"):
+        OFFICE.prepare(case).render([PROOF], final=True)
+
+
+@pytest.mark.parametrize("firms", [[], make_bidders(PASSED, PASSED, PASSED)], ids=["untyped", "typed"])
+def test_bids_that_could_not_be_downloaded_are_neither_evaluated_nor_proven(firms):
+    case = make_tender(NATIONAL, firms, sebab_gagal="penawaran-tidak-dapat-diunduh")
+    assert list_found(case) == {"ba-evaluasi", PROOF}
+    assert PROVEN not in read(case, PROOF)
+
+
+@pytest.mark.parametrize("law", [PERBUP, NATIONAL])
+def test_a_proof_that_fails_the_last_candidate_is_true(law):
+    firms = make_bidders(PASSED, FAILED, FAILED)
+    firms[0]["pembuktian"] = {"sesuai": False, "alasan": "Izin usaha tidak sah"}
+    case = make_tender(law, firms, **({"sebab_gagal": "tidak-ada-yang-lulus"} if law == NATIONAL else {}))
+    assert PROOF not in list_found(case)
+    assert "Izin usaha tidak sah" in read(case, PROOF)
+
+
+def test_after_another_failure_only_a_recorded_proof_took_place():
+    case = make_tender(NATIONAL, make_bidders(PASSED, PASSED, PASSED), sebab_gagal="kkn-peserta")
+    assert list_found(case) == {PROOF}
+    case["penyedia"][0]["pembuktian"] = {"sesuai": True}
+    assert list_found(case) == set()
+
+
+def test_an_ordinary_tender_contradicts_nothing():
+    assert list_found(make_tender(PERBUP, make_bidders(PASSED, FAILED, FAILED))) == set()
+    assert list_found(make_tender(PERBUP, [])) == set()
+
+
+def test_applicants_that_are_not_typed_yet_may_have_been_proven():
+    case = make_prequalification(PERBUP, [], jumlah_lulus=2)
+    assert list_found(case) == set()
+    assert PROVEN in read(case, PROOF)
+
+
+def test_unranked_bids_leave_a_blank_row_instead_of_an_empty_table():
+    tied = PASSED | {"harga": 530_000_000}
+    case = make_tender(PERBUP, make_bidders(tied, tied, tied))
+    assert "penyedia[1].penawaran.peringkat" in draft(case, PROOF).kosong
+
+
+@pytest.mark.parametrize("law", [PERBUP, NATIONAL])
+def test_a_prequalification_that_nobody_passes_has_no_proof(law):
+    firms = [make_firm(number, kualifikasi={"lulus": False, "alasan": "Tanpa izin"}) for number in (1, 2, 3)]
+    case = make_prequalification(law, firms)
+    assert list_found(case) == {PROOF}
+    assert PROVEN not in read(case, PROOF)
+    assert "Pembuktian" not in read(case, "ba-penetapan-kualifikasi")
+    assert "Tidak ada peserta yang dilanjutkan ke pembuktian" in read(case, "ba-evaluasi-kualifikasi")
+
+
+def test_a_prequalification_that_all_fail_at_the_proof_has_one():
+    records = {"kualifikasi": {"lulus": True}, "pembuktian": {"sesuai": False, "alasan": "Tidak hadir"}}
+    case = make_prequalification(PERBUP, [make_firm(number, **records) for number in (1, 2, 3)])
+    assert list_found(case) == set()
+    assert PROVEN in read(case, PROOF)
+    assert "Berita Acara Hasil Pembuktian" in read(case, "ba-penetapan-kualifikasi")
+
+
+@pytest.mark.parametrize("law", [PERBUP, NATIONAL])
+def test_a_prequalification_that_nobody_enters_has_no_minutes(law):
+    case = make_prequalification(law, [], jumlah_peserta=0, jumlah_peserta_perpanjangan=0)
+    case["isian"] = {PROOF: {}}
+    assert list_papers(case) == ["pengumuman-prakualifikasi", "laporan-prakualifikasi-gagal"]
+
+
+def test_qualifications_that_could_not_be_downloaded_have_no_minutes():
+    case = make_prequalification(NATIONAL, [], sebab_prakualifikasi_gagal="data-tidak-dapat-diunduh")
+    assert list_papers(case) == ["pengumuman-prakualifikasi", "laporan-prakualifikasi-gagal"]
+
+
+@pytest.mark.parametrize(
+    ("firms", "answers"),
+    [
+        (make_bidders(FAILED, FAILED), {"sebab_gagal": "tidak-ada-yang-lulus"}),
+        ([], {"sebab_gagal": "penawaran-tidak-dapat-diunduh"}),
+    ],
+    ids=["none passed", "not downloaded"],
+)
+def test_issuing_everything_skips_the_untouched_minutes_without_a_candidate(firms, answers):
+    case = make_tender(NATIONAL, firms, **answers)
+    with pytest.raises(InputError) as refused:  # for its blanks
+        OFFICE.prepare(case).render(final=True)
+    assert "bertentangan dengan keputusan" not in str(refused.value)
+
+
+def test_the_clarification_of_a_single_bid_waits_for_the_rule_on_its_price():
+    case = make_tender(NATIONAL, make_bidders(PASSED), sebab_gagal="tidak-ada")
+    assert NEGOTIATION in list_found(case, AWAITED_ANSWER)
+
+
+def test_a_single_bid_is_negotiated():
+    case = make_tender(NATIONAL, make_bidders(PASSED), sebab_gagal="tidak-ada", penawaran_lulus="hanya-satu")
+    assert "Negosiasi harga tidak dilaksanakan" not in read(case, NEGOTIATION)
+    assert "penyedia[1].penawaran.harga_negosiasi" in draft(case, NEGOTIATION).kosong
+    assert list_found(case) == set()
+
+
+def test_a_running_selection_asks_for_no_reason_against_negotiating():
+    scored = [PASSED | {"nilai_teknis": score} for score in (90, 85, 80)]
+    case = make_tender(NATIONAL, make_bidders(*scored), "konsultansi", sebab_gagal="tidak-ada")
+    assert NEGOTIATION in list_found(case, AWAITED_ANSWER)
+    assert "Negosiasi harga tidak dilaksanakan" not in read(case, NEGOTIATION)
+
+
+def test_a_failed_negotiation_claims_none_with_the_reserves():
+    scored = [PASSED | {"nilai_teknis": score} for score in (90, 85, 80)]
+    answers = {"sebab_gagal": "tidak-ada", "ada_sanggah": False, "negosiasi_tercapai": False}
+    text = read(make_tender(NATIONAL, make_bidders(*scored), "konsultansi", **answers), NEGOTIATION)
+    assert "tidak mencapai kesepakatan, sehingga seleksi dinyatakan gagal" in text
