@@ -84,6 +84,10 @@ class Blank:
         """The same blank under another title."""
         return Blank(self._blanks, self.path, title, self.reason)
 
+    def respell(self, spell: Callable[[str], str]) -> Blank:
+        """Return the same blank with its text changed by a filter, such as to capitals."""
+        return _Respelled(self, spell(self.text))
+
     @property
     def text(self) -> str:
         """What a draft prints in its place."""
@@ -138,14 +142,32 @@ class _Operand(Blank):
         return self
 
 
+class _Respelled(Blank):
+    def __init__(self, blank: Blank, text: str) -> None:
+        super().__init__(blank._blanks, blank.path, blank.title, blank.reason)
+        self._text = text
+
+    @property
+    def text(self) -> str:
+        return self._text
+
+
 @frozen
 class PartlyBlank:
     """A text of which some pieces are blanks; they are noted when the text is printed."""
 
     pieces: tuple[Any, ...]
+    _spellings: tuple[Callable[[str], str], ...] = ()
+
+    def respell(self, spell: Callable[[str], str]) -> PartlyBlank:
+        """Return the same pieces, to be printed through a filter."""
+        return PartlyBlank(self.pieces, (*self._spellings, spell))
 
     def __str__(self) -> str:
-        return "".join(str(piece) for piece in self.pieces)
+        text = "".join(str(piece) for piece in self.pieces)
+        for spell in self._spellings:
+            text = spell(text)
+        return text
 
     def __html__(self) -> str:
         return str(escape(str(self)))

@@ -27,7 +27,7 @@ from pbj_rules.documents.templates.jinja.operations import (
     read_captured,
 )
 from pbj_rules.documents.templates.jinja.printing import printable
-from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, template_filters
+from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING, template_filters
 from pbj_rules.errors import InputError
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.formatting import FILTERS as FORMATS
@@ -42,7 +42,6 @@ _NO_DOCXTPL_BREAK: Final = re.compile("[^\a\f]+")
 _ISO_DAY: Final = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _DATE_FORMATS: Final = frozenset(name for name, function in FORMATS.items() if "day" in function.__annotations__)
 _AGGREGATES: Final = ("max", "min", "sum")
-_RESPELLING: Final = ("capitalize", "lower", "trim", "upper")
 _Filter = Callable[..., Any]
 
 
@@ -170,7 +169,7 @@ def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
         elif name in FORMATS or name == "round":
             value = _read_number(value)
         result = function(*passed, value, *others, **named)
-        return Missing(result) if _is_missing(value) and name in _RESPELLING else result
+        return Missing(result) if _is_missing(value) and name in RESPELLING else result
 
     return adapted
 

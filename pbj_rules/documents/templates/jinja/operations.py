@@ -15,7 +15,7 @@ from jinja2.filters import FILTERS as JINJA_FILTERS
 
 from pbj_rules.documents.fields.blanks import ABSENT, Blank, PartlyBlank, Withheld
 from pbj_rules.documents.templates.jinja.budget import MAX_DIGITS, MAX_ITEMS, check_format, check_growth, require_size
-from pbj_rules.documents.templates.jinja.sandbox import keep_blanks, template_filters
+from pbj_rules.documents.templates.jinja.sandbox import RESPELLING, keep_blanks, respell_blanks, template_filters
 
 __all__ = [
     "ATTRIBUTES", "FILTERS", "OPERATORS", "TAKE_BLANKS", "calculate", "check_filter", "find_unknown", "normalize",
@@ -41,7 +41,7 @@ ATTRIBUTES: Final[dict[type, tuple[str, ...]]] = {
     tuple: ("count", "index", "grouper", "list"),
 }  # fmt: skip
 # Any other filter gives back a blank that it is given.
-TAKE_BLANKS: Final = frozenset({"capitalize", "lower", "title", "trim", "upper", *template_filters()})
+TAKE_BLANKS: Final = frozenset({*RESPELLING, *template_filters()})
 _ROUNDING: Final = {"common": ROUND_HALF_UP, "ceil": ROUND_CEILING, "floor": ROUND_FLOOR}
 _LONGEST_REWRAPPED: Final = 20_000
 
@@ -132,6 +132,7 @@ _OMITTED: Final = ("attr", "pprint", "random", "urlize", "xmlattr")
 FILTERS: Final[dict[str, Callable[..., Any]]] = {
     **{name: function for name, function in JINJA_FILTERS.items() if name not in _OMITTED},
     **dict.fromkeys(("e", "escape", "forceescape", "safe"), _keep),  # every value is escaped once, when printed
+    **{name: respell_blanks(JINJA_FILTERS[name]) for name in RESPELLING},
     **template_filters(),
     "round": keep_blanks(_round),
     **{name: keep_blanks(JINJA_FILTERS[name]) for name in ("abs", "count", "float", "int", "length")},
