@@ -163,7 +163,7 @@ class Binder:
                 found.append(self._redirect(Bound(place, name, meaning, self._value(name, rows), shown)))
         if not found:
             return None
-        best = found[0] if len(found) == 1 else next((one for one in found if one.value is not None), found[0])
+        best = _choose_edited(found)
         if not isinstance(shown, (Blank, PartlyBlank)):
             return self._lock_undeclared(best)
         pieces = shown.pieces if isinstance(shown, PartlyBlank) else (shown,)
@@ -250,6 +250,13 @@ class Binder:
                 if name == one or name.startswith(f"{one}."):
                     return _at(row, name[len(one) + 1 :])
         return _at(self.context, name)
+
+
+def _choose_edited(found: list[Bound]) -> Bound:
+    """Return which value a cell edits. Of `a | atau(b)` that is `a`, as typing there must not overwrite `b`."""
+    if found[0].place:
+        return found[0]
+    return next((bound for bound in found if bound.value is not None), found[0])
 
 
 def _at(value: Any, name: str) -> Any:
