@@ -25,6 +25,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.model import Office
+from pbj_rules.office.store.package_list.summaries import get_kind
 from pbj_rules.runtime.resources import samples_directory
 
 __all__ = [
@@ -133,7 +134,7 @@ def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int |
     if answer is not None and answers[answer] is not None:
         case = office.engine.answer(case, question.fakta, answers[answer])
     file = add_route_papers(office, case).to_dict()
-    if case.sop == next(iter(office.engine.sops)):  # as any new procurement, so that its dates are proposed
+    if get_kind(case.sop) == "paket":  # as any new procurement, so that its dates are proposed
         file = with_values(file, list_presets(office, file))
     return begin_named(session, who, file, case.kasus)
 

@@ -142,6 +142,8 @@ def _summarize(package: Package) -> dict[str, Any]:
             "berjalan": bool(work.tasks),
             "kalender": _digest_settings(package.home) if is_dated else None,
         }
+        if method := _find_unstated_method(package):
+            columns["metode"] = method
         if not questions:
             return columns
         row, fact = package.regulation.row(questions[0].baris), questions[0].fakta
@@ -156,6 +158,14 @@ def _summarize(package: Package) -> dict[str, Any]:
     except Exception as error:  # one broken package must not break the list
         reraise_outage(error)
         return _summarize_fault(describe_fault(error)[0])
+
+
+def _find_unstated_method(package: Package) -> str | None:
+    """A package that began after the choice of method runs by that of its procedure."""
+    case = package.typed
+    if case.paket.get("metode") or case.sop == next(iter(package.office.engine.sops)):
+        return None
+    return package.office.templates.definitions.find_running_method(case)
 
 
 def _summarize_closed(package: Package) -> dict[str, Any]:

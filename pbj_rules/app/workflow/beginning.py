@@ -25,6 +25,7 @@ from pbj_rules.engine.regulation.snapshot import RuleSnapshot
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.importing.starts import parse_start
+from pbj_rules.office.store.package_list.summaries import get_kind
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.parse import parse_value
 
@@ -117,7 +118,7 @@ def new_package(
     told = {key: value for key, value in told.items() if value not in ("", None)}
     copied = [place for place in list_places(file) if place.removeprefix("paket.") not in told]
     file["paket"] = file.get("paket", {}) | told
-    if file["sop"] == next(iter(session.office().engine.sops)):
+    if get_kind(file["sop"]) == "paket":
         file = with_values(file, list_presets(session.office(), file))
         with session.open_access(who, "mengisi") as access:
             unit = file["paket"].get("perangkat_daerah") or find_only_unit(access)
