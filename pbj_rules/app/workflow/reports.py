@@ -5,7 +5,7 @@ from __future__ import annotations
 from calendar import monthrange
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, datetime
 from functools import cache
 from pathlib import Path
 from typing import Any, Final
@@ -29,6 +29,7 @@ from pbj_rules.office.binding.verdicts import collect_screened
 from pbj_rules.office.store import Change
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.office.store.package_list.summaries import format_method
+from pbj_rules.office.store.rounds import Round, RoundBook
 from pbj_rules.values.formatting import bulan, tanggal_panjang
 
 __all__ = ["Reports", "describe_omitted", "list_periods", "load_definition"]
@@ -96,6 +97,7 @@ class Reports:
         with self._session.open_access() as access:
             stored, office = access.kept.cases.case(case), access.office
             left = access.kept.numbers.issued_in(case)
+            ended = RoundBook(access.kept.connection, case).list()
         issued = {one.letter.paper: one.letter.day for one in left}
         assert stored is not None  # packages are never deleted
         # Others read the report too, so it holds nothing that is still secret from anyone.
@@ -118,7 +120,14 @@ class Reports:
             except InputError as error:  # one broken package must not stop the report
                 reraise_outage(error)
                 row["keterangan"] = "Hasilnya tidak terbaca"
-        return row
+        remarks = (*_describe_rounds(ended, end), row["keterangan"])
+        return row | {"keterangan": "; ".join(filter(None, remarks)) or None}
+
+
+def _describe_rounds(ended: Sequence[Round], end: date) -> list[str]:
+    """Return how each round ended that was repeated by the end of the period."""
+    repeated = [past for past in ended if datetime.fromisoformat(past.kapan).date() <= end]
+    return [f"Putaran ke-{past.nomor}: {past.akhir}, dilanjutkan dengan {past.judul.lower()}" for past in repeated]
 
 
 def describe_omitted(history: Sequence[Change]) -> str:

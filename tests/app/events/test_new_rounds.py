@@ -74,6 +74,13 @@ def test_a_repeated_tender_leaves_the_failed_schedule_behind(desk):
     assert failure in text
 
 
+def test_the_periodic_report_names_a_failed_round(desk):
+    package = StoredPackage.begin(desk, load_sample("mulai/kuorum-gagal"))
+    desk.rounds.start(package.id, WHO, "tender-ulang")
+    (row,) = desk.reports.list_rows(package.now.typed.tanggal, desk.now().date())
+    assert row["keterangan"].startswith("Putaran ke-1: Tender/seleksi gagal, dilanjutkan dengan tender/seleksi ulang")
+
+
 def test_the_minutes_of_a_second_failure_say_that_the_tender_was_a_repeat(desk):
     package = StoredPackage.begin(desk, load_sample("mulai/kuorum-gagal"))
     package.issue(*(paper.id for paper in package.now.papers))
