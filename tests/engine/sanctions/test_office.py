@@ -220,3 +220,25 @@ def test_a_returning_applicant_is_checked_on_the_day_of_return(client):
     result = client.patch("/api/kasus/1", json={"isian.hasil-daftar-hitam[2].tanggal": "2026-06-19"}).json()["hasil"]
     checks = [decision["nilai"] for decision in result["keputusan"] if decision["id"] == "daftar-hitam"]
     assert checks == ["tidak-masuk", "masuk"]
+
+
+def test_the_response_to_an_answer_has_the_next_check_by_the_new_list(client):
+    upload(client, "1/6/2026", OTHER)
+    client.post("/api/kasus", json=registration())
+    upload(client, "18/6/2026", FIRM)
+    answered = client.post("/api/kasus/1/jawaban", json={"fakta": "berkas_sesuai", "nilai": False}).json()
+    assert answered["hasil"]["status"] == "ditolak"
+    assert answered == client.get("/api/kasus/1").json()
+
+
+def test_a_recheck_that_reverses_an_issued_clearance_calls_for_its_correction(client):
+    upload(client, "1/6/2026", OTHER)
+    firm = {**FIRM, "alamat": "Jalan Contoh 1", "wakil": {"jabatan": "Direktur"}}
+    client.post("/api/kasus", json=registration(firm, isian=CHECKED))
+    assert client.post("/api/kasus/1/naskah/hasil-daftar-hitam/terbit").status_code < 300
+    upload(client, "18/6/2026", FIRM)
+    assert "koreksi_tertunda" not in client.get("/api/kasus/1").json()
+    client.post("/paket/1/daftar-hitam/ulang")
+    state = client.get("/api/kasus/1").json()
+    assert state["hasil"]["status"] == "ditolak"
+    assert [pending["naskah"] for pending in state["koreksi_tertunda"]] == ["hasil-daftar-hitam"]
