@@ -11,9 +11,9 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.stage_papers import map_stages
 from pbj_rules.app.packages.places import called, entry_of, quoted
 from pbj_rules.app.workflow.decided import Decided, decisions
+from pbj_rules.app.workflow.stage_rows import map_stages
 from pbj_rules.documents.fields.names import DEADLINES
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.printed_values import index_place

@@ -11,6 +11,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.editor.inputs import Input
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
+from pbj_rules.app.workflow.tables import list_rows
 from pbj_rules.inputs.places import value_at
 
 _OWNER: Final = re.compile(r"(?P<name>(?:isian\.|pejabat\.)?[\w-]+)(?:\[(?P<number>[0-9]+)\])?")
@@ -95,6 +96,10 @@ def _name_owner(package: Package, owner: re.Match[str]) -> str:
         return "yang menentukan keputusan"
     roles = package.office.templates.fields.roles
     title = roles.get(name, name) if part == "pejabat" else called(package, owner["name"])
+    if part == "pejabat" and owner["number"]:  # a member of a team
+        members = list_rows(package, owner["name"])
+        if number <= len(members) and (member := members[number - 1].get("nama")):
+            return f"{title}: {member}"
     return f"{title} ke-{number}" if number > 1 else title
 
 

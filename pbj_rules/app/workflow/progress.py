@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from attrs import evolve, frozen
 
@@ -11,6 +11,8 @@ from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.work import Work
 from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.app.workflow.route_papers import list_route_papers
+from pbj_rules.app.workflow.sittings import get_sittings
+from pbj_rules.app.workflow.stage_rows import map_stages
 
 __all__ = ["Stage", "find_next_sop", "from_elsewhere", "list_missing", "papers_by_sop", "stages"]
 
@@ -24,7 +26,7 @@ class Stage:
 
 
 def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
-    """The stages of a SOP that runs others; one that runs none is a single stage, of which nobody need be told.
+    """The stages of a SOP that runs others: its method's sittings, else its rows. One that runs none has no stages.
 
     With ``work``, a package whose questions are all answered stands at its next task.
     """
@@ -32,6 +34,8 @@ def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
     rows = [row for row in start.baris.values() if row.jenis == "kegiatan"]
     if not any(row.panggil for row in rows):
         return ()
+    if get_sittings(package):
+        return _list_sittings(package, work)
     passed = [row.id for row in rows if row.id in package.result.jalur]
     now = passed[-1] if passed and package.questions else ""
     if passed and not now and work and (task := next((one for one in work.tasks if not one.menunggu), None)):
@@ -42,6 +46,32 @@ def stages(package: Package, work: Work | None = None) -> tuple[Stage, ...]:
         Stage(package.names.row(row), "kini" if row.id == now else "sudah" if row.id in passed else "nanti")
         for row in rows
     )
+
+
+def _list_sittings(package: Package, work: Work | None) -> tuple[Stage, ...]:
+    """The present sitting is the earliest one that has work left."""
+    titles = [sitting.title for sitting in get_sittings(package)]
+    stage_of = map_stages(package)
+    reached = max(map(titles.index, stage_of.values()))
+    unfinished = _list_unfinished(package, work, stage_of)
+    now = min((titles.index(title) for title in unfinished if title), default=None)
+    passed = reached if now is None else now
+    return tuple(
+        Stage(title, "kini" if position == now else "sudah" if position <= passed else "nanti")
+        for position, title in enumerate(titles)
+    )
+
+
+def _list_unfinished(package: Package, work: Work | None, stage_of: Mapping[str, str]) -> Iterator[str]:
+    """Yield the sittings of the papers to be issued, and that of the open question."""
+    tasks = {task.naskah for task in work.tasks if not task.menunggu} if work else set()
+    route = list_route_papers(package.office, package.typed)
+    for paper in package.papers:
+        if paper.id in tasks:
+            yield stage_of.get(paper.baris or route.get(paper.id.partition(".")[0], ""), "")
+    for question in package.questions[:1]:
+        own = [sitting.title for sitting in get_sittings(package) if question.fakta in sitting.usual]
+        yield from own or [stage_of.get(question.baris, "")]
 
 
 def find_next_sop(package: Package) -> str:

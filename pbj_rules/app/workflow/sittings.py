@@ -21,7 +21,9 @@ __all__ = ["describe_dropped", "get_sittings", "list_sitting_questions", "save_a
 
 def get_sittings(package: Package) -> tuple[Sitting, ...]:
     """Return the sittings of a package's method; none if its questions come one at a time."""
-    sittings = package.office.templates.definitions.sittings.get(package.typed.paket.get("metode", ""), ())
+    definitions, case = package.office.templates.definitions, package.typed
+    method = case.paket.get("metode") or definitions.find_running_method(case)
+    sittings = definitions.sittings.get(method or "", ())
     return () if sittings and is_small_purchase(package) else sittings
 
 
