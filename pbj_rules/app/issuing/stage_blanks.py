@@ -144,9 +144,9 @@ class StageBlanks:
     @cached_property
     def bids(self) -> tuple[BidRow, ...]:
         """The rows for the bidders' results, if a chosen paper records them or lacks one."""
-        scoring = self.package.office.templates.fields.scoring
+        evaluations = self.package.office.templates.fields.list_evaluations(self.package.typed)
         kinds = {PaperKey.from_name(name).id for name in self.preview.papers}
-        is_recorded = scoring is not None and not kinds.isdisjoint(scoring.recorded_in)
+        is_recorded = not kinds.isdisjoint(evaluations)
         if self.unstated or (is_recorded and len(self.package.typed.penyedia) > 1):
             return list_bid_rows(self.package)
         return ()

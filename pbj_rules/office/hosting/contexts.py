@@ -117,11 +117,11 @@ def _has_winner(view: CaseView) -> bool:
 
 def _is_evaluation_ahead(view: CaseView) -> bool:
     """Return whether a waiting case has yet to reach the row whose paper records who passed."""
-    scoring = view.profile.templates.fields.scoring
-    if scoring is None or not view.evaluated.menunggu or view.evaluation_paper is not None:
+    evaluations = view.profile.templates.fields.list_evaluations(view.typed)
+    if not view.evaluated.menunggu or view.evaluation_paper is not None:
         return False
     for row in list_rows_ahead(view.regulation, view.evaluated.jalur):
-        if any(paper.id in scoring.recorded_in for paper in view.regulation.row(row).dokumen):
+        if any(paper.id in evaluations for paper in view.regulation.row(row).dokumen):
             return True
     return False
 

@@ -126,7 +126,7 @@ def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
 def _names_winner(binding: Binding, key: PaperKey) -> bool:
     view = binding.corrected
     is_made = any(one.key == key for one in view.productions)
-    if not is_made:
+    if not is_made or view.profile.templates.fields.precedes_bids(key.id, view.typed):
         return False
     draft = view.papers.bind(key.name)
     return "pemenang" in list_variables(draft.production, draft.compiled, view.profile.templates)

@@ -94,7 +94,8 @@ class VariableOrigins:
         memo, prints_terms = self.common.memo, name == "penilaian"
         terms = memo.get(("sumber", prints_terms), lambda: self._list_terms(is_printed=prints_terms))
         assumed: list[ValueSource] = []
-        if name in ("pemenang", "cadangan"):
+        is_early = production is not None and self.common.typed.fields.precedes_bids(production.id, self.common.case)
+        if name in ("pemenang", "cadangan") and not is_early:
             assumed = memo.get(("peringkat", name), self._list_ranking_assumptions, name)
         amended = []
         if name == "pemenang" and production is not None:
