@@ -6,7 +6,7 @@ whatever reads values, such as a template, and returns what it rested on and whi
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property, partial
 from typing import Any, Final, Generic, TypeVar
 
@@ -24,6 +24,7 @@ from pbj_rules.documents.fields.typed_papers import Before, TypedPapers
 from pbj_rules.documents.papers.case_variables import CaseVariables
 from pbj_rules.documents.papers.nodes import Node, ProblemTable
 from pbj_rules.documents.papers.paper_numbers import Numbers, PaperNumbers
+from pbj_rules.documents.papers.printed_values import join_number
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import ValueSource
@@ -292,7 +293,7 @@ class PaperNode(Node):
         if name == "sebelumnya":
             return Before(graph.typed, self.paper, self.number, graph.get_record)
         if name == "berkas_terdahulu":
-            return [self._enclose(one) for one in {one.id: one for one in reader.before}.values()]
+            return [self._enclose(one) for one in self._list_earlier(reader)]
         if name in graph.fields.shared:
             return graph.read_amended(name, reader)
         if name == GROUPS:
@@ -321,6 +322,26 @@ class PaperNode(Node):
         if all(one.name != name for one in self.graph.fields.common):
             raise KeyError(name)
         return self.graph.get_paper(paper, number).read_given(name)
+
+    def _list_earlier(self, reader: Production) -> list[Production]:
+        """Return the latest paper of each kind before one, in the order of the procedure."""
+        earlier = {paper.id: paper for paper in reader.before}
+        placed = []
+        for paper in earlier.values():
+            placed.append(paper)
+            placed += (extra for extra in self._list_on_route(paper.id) if extra.id not in (*earlier, reader.id))
+        return placed
+
+    def _list_on_route(self, step: str) -> Iterator[Production]:
+        """Yield the papers that follow a step without a row of their own. One without a number may never be issued."""
+        graph = self.graph
+        for kind, after in graph.profile.templates.definitions.papers.on_route.items():
+            paper = graph.produced.get(PaperKey(kind)) if after == step else None
+            if paper is None or graph.fields.papers[kind].off_row is None:
+                continue
+            number = drop_origins(graph.get_paper(kind, 1, paper).read, "nomor")
+            if join_number(number):
+                yield paper
 
     def _enclose(self, earlier: Production) -> dict[str, Any]:
         node = self.graph.get_paper(earlier.id, earlier.number, earlier)
