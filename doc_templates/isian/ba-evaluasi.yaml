@@ -13,7 +13,7 @@ premis:
   pemilik-manfaat: [belum-dievaluasi, tidak-ada, {nilai: digugurkan, kecuali: tanpa_gugur}]
   pernyataan-gagal:
     - {nilai: tidak-gagal, kecuali: semua_gugur}
-    - {nilai: pokja, kecuali: sebab_dibantah, bercabang: ya}
+    - {nilai: pokja, tiada_bila: tidak_dibuka, kecuali: sebab_dibantah, bercabang: ya}
     - {nilai: pa-kpa, bercabang: ya}
   harga-penawaran: [menurut-penawaran, negosiasi, e-reverse-auction]
 isian:
@@ -42,12 +42,14 @@ turunan:
     judul: tidak ada penawaran yang gugur dalam naskah ini
     tabel: {baris: [{bila: {banyak_gugur: {ada: ya, sampai: 0}}, maka: true}]}
   sebab_dibantah:
-    judul: naskah ini memuat penawaran yang tidak gugur, atau yang tidak pernah dibuka
+    judul: naskah ini memuat penawaran yang tidak gugur
     tabel:
       baris:
         - {bila: {kode_sebab: tidak-ada-yang-lulus, banyak_tersisa: {ada: ya, di_atas: 0}}, maka: true}
         - {bila: {kode_sebab: penawaran-di-atas-hps, pemenang.harga: {ada: ya, sampai: hps}}, maka: true}
-        - {bila: {kode_sebab: penawaran-tidak-dapat-diunduh}, maka: true}
+  tidak_dibuka:
+    judul: penawarannya tidak pernah dapat dibuka
+    tabel: {baris: [{bila: {kode_sebab: penawaran-tidak-dapat-diunduh}, maka: true}]}
   sebutan_pemilihan: {sertakan: tender-atau-seleksi}
   persaingan: {sertakan: bersaing}
   penawar_dinilai:

@@ -7,8 +7,8 @@ lanjutan: [pernyataan-gagal, harga-penawaran, negosiasi-biaya]
 fakta: [sebab_gagal]
 dilewati: {pernyataan-gagal: [pokja, pa-kpa]}
 premis:
-  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
-  pernyataan-gagal: [tidak-gagal, {nilai: pokja, kecuali: tanpa_calon}, pa-kpa]
+  kuorum-penawaran: [{nilai: terpenuhi, tiada_bila: tanpa_pemenang}, {nilai: kurang, tiada_bila: tanpa_pemenang}]
+  pernyataan-gagal: [tidak-gagal, {nilai: pokja, tiada_bila: tanpa_calon}, pa-kpa]
   harga-penawaran: [menurut-penawaran, {nilai: negosiasi, kecuali: tanpa_negosiasi}, e-reverse-auction]
   negosiasi-biaya: [tercapai, {nilai: tidak-tercapai, bercabang: ya}]
 isian:

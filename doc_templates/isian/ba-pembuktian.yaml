@@ -13,11 +13,11 @@ kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
 lanjutan: [prakualifikasi-ulang, tindak-lanjut-prakualifikasi]
 dilewati: {tindak-lanjut-prakualifikasi: [penyampaian-ulang]} # data kualifikasinya tidak dapat diunduh
 premis:
-  kuorum-lulus: [terpenuhi, {nilai: gagal, kecuali: tanpa_calon}]
+  kuorum-lulus: [terpenuhi, {nilai: gagal, tiada_bila: tanpa_calon}]
   prakualifikasi-ulang: [gagal, {nilai: dilanjutkan, bercabang: ya}, {nilai: penunjukan-langsung, bercabang: ya}]
-  kuorum-penawaran: [{nilai: terpenuhi, kecuali: semua_gugur_dahulu}, {nilai: kurang, kecuali: semua_gugur_dahulu}]
+  kuorum-penawaran: [{nilai: terpenuhi, tiada_bila: semua_gugur_dahulu}, {nilai: kurang, tiada_bila: semua_gugur_dahulu}]
   kuorum-penawaran-perpanjangan: [terpenuhi]
-  pernyataan-gagal: [tidak-gagal, {nilai: pokja, kecuali: tanpa_calon}, {nilai: pa-kpa, kecuali: tanpa_calon}]
+  pernyataan-gagal: [tidak-gagal, {nilai: pokja, tiada_bila: tanpa_calon}, {nilai: pa-kpa, tiada_bila: tanpa_calon}]
   spk-pembuktian: [perlu]
   cepat-verifikasi: [lulus]
 isian:

@@ -7,7 +7,7 @@ kop_menurut: {jawaban-pa: {dianggap-setuju: kantor}, penetap-pemenang: {pa-kpa: 
 parameter: [ambang_pa_umum, ambang_pa_konsultansi]
 lanjutan: [jawaban-pa, negosiasi-biaya]
 premis:
-  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
+  kuorum-penawaran: [{nilai: terpenuhi, tiada_bila: tanpa_pemenang}, {nilai: kurang, tiada_bila: tanpa_pemenang}]
   penetap-pemenang: [pokja, pa-kpa, pa]
   cepat-penetap: [pokja, pa]
   jawaban-pa: [ditetapkan, {nilai: dianggap-setuju, bercabang: ya}, {nilai: ditolak, bercabang: ya}]

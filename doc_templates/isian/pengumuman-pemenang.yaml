@@ -2,7 +2,7 @@
 
 mungkin: [cepat-penawaran, masa-sanggah]
 premis:
-  kuorum-penawaran: [{nilai: terpenuhi, kecuali: tanpa_pemenang}, {nilai: kurang, kecuali: tanpa_pemenang}]
+  kuorum-penawaran: [{nilai: terpenuhi, tiada_bila: tanpa_pemenang}, {nilai: kurang, tiada_bila: tanpa_pemenang}]
   masa-sanggah: [ditiadakan]
 lanjutan: [negosiasi-biaya]
 isian:

@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping
 
 from attrs import frozen
 
-from pbj_rules.app.packages.awaiting import list_awaiting
+from pbj_rules.app.packages.awaiting import list_awaiting, list_void
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.app.workflow.route_papers import list_route_papers
-from pbj_rules.app.workflow.sittings import get_sittings
-from pbj_rules.documents.fields.definitions import Sitting
-from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.app.workflow.stage_rows import map_stages
 from pbj_rules.inputs.paper_keys import PaperKey
 
 
@@ -26,7 +24,13 @@ class StagePaper:
     stage: str
     owners: Mapping[str, str]
     is_open: bool  # else it is secret, or the reader may issue nothing
-    is_due: bool = True  # else the open question comes first
+    is_awaiting: bool = False  # the open question comes first
+    is_void: bool = False  # a decision has ruled its act out
+
+    @property
+    def is_due(self) -> bool:
+        """Whether a form ticks it by default."""
+        return not (self.is_awaiting or self.is_void)
 
     @property
     def key(self) -> PaperKey:
@@ -40,6 +44,7 @@ def list_stage_papers(session: Session, package: Package) -> tuple[StagePaper, .
     route_rows = list_route_papers(package.office, package.typed)
     states = [state for group in papers_by_sop(package).values() for state in group]
     awaiting = list_awaiting(package)
+    void = list_void(package)
     papers = []
     with session.open_access() as access:
         for state in states:
@@ -48,9 +53,9 @@ def list_stage_papers(session: Session, package: Package) -> tuple[StagePaper, .
             is_open = not package.stored.closed and access.may_issue(package, state.id)
             owner = access.find_owner(package, state.id) if is_open else None
             owners = {} if owner is None else {owner.actor: owner.name}
-            row = state.baris or route_rows.get(PaperKey.from_name(state.id).id, "")
-            is_due = PaperKey.from_name(state.id) not in awaiting
-            papers.append(StagePaper(state, stages.get(row, "Naskah lain"), owners, is_open, is_due))
+            key = PaperKey.from_name(state.id)
+            stage = stages.get(state.baris or route_rows.get(key.id, ""), "Naskah lain")
+            papers.append(StagePaper(state, stage, owners, is_open, key in awaiting, key in void))
     return tuple(papers)
 
 
@@ -61,35 +66,3 @@ def choose_papers(papers: Iterable[StagePaper], ticked: Collection[str] | None) 
         return tuple(paper for paper in offered if paper.is_due and not paper.owners)
     keys = {PaperKey.from_name(name) for name in ticked}
     return tuple(paper for paper in offered if paper.key in keys)
-
-
-def map_stages(package: Package) -> dict[str, str]:
-    """Return the title of the stage in which each visited row was first reached; see `progress.stages`.
-
-    Where the method has sittings, they are the stages. Each begins at its first question.
-    """
-    rows = [package.regulation.row(row_id) for row_id in package.result.jalur]
-    if sittings := get_sittings(package):
-        return _map_sittings(package, rows, sittings)
-    first_sop = rows[0].sop
-    has_stages = any(row.panggil for row in package.regulation.sop[first_sop].baris.values())
-    stage = package.names.sop(first_sop)
-    stages: dict[str, str] = {}
-    for row in rows:
-        if has_stages and row.sop == first_sop and row.jenis == "kegiatan":
-            stage = package.names.row(row)
-        stages.setdefault(row.id, stage)
-    return stages
-
-
-def _map_sittings(package: Package, rows: Iterable[Row], sittings: Sequence[Sitting]) -> dict[str, str]:
-    titles = {fact: sitting.title for sitting in sittings for fact in sitting.usual}
-    stage = sittings[0].title
-    stages: dict[str, str] = {}
-    for row in rows:
-        facts = [fact.name for decision in row.keputusan for fact in decision.fakta]
-        answered = [fact for fact in facts if fact in titles and fact in package.case.fakta]
-        if answered:
-            stage = titles[answered[0]]
-        stages.setdefault(row.id, stage)
-    return stages

@@ -1,4 +1,4 @@
-"""The drafts of a package that are not yet due, because its open question comes first."""
+"""The drafts of a package that are not due: the open question comes first, or a decision has ruled them out."""
 
 from __future__ import annotations
 
@@ -12,8 +12,20 @@ def list_awaiting(package: Package) -> frozenset[PaperKey]:
     """Return the unissued papers that follow the open question. A form leaves them unticked."""
     if not package.questions:
         return frozenset()
-    unissued = (paper for paper in package.produced.values() if paper.key not in package.issued)
-    return frozenset(paper.key for paper in unissued if _records_return(package, paper))
+    view = package.binding.bound
+    drafts = _list_drafts(package)
+    return frozenset(paper.key for paper in drafts if view.waits_for_answer(paper) or _records_return(package, paper))
+
+
+def list_void(package: Package) -> frozenset[PaperKey]:
+    """Return the drafts of acts that did not take place. They are nobody's task, and keep what was typed in them."""
+    view = package.binding.bound  # also for a reader with secrets: everybody must see the same work
+    return frozenset(paper.key for paper in _list_drafts(package) if view.is_void(paper))
+
+
+def _list_drafts(package: Package) -> list[Production]:
+    issued = package.issued
+    return [paper for paper in package.produced.values() if paper.key not in issued]
 
 
 def _records_return(package: Package, paper: Production) -> bool:

@@ -53,9 +53,9 @@ def _validate_premises(fields: Fields, paper: PaperFields) -> Iterator[Problem]:
         yield Problem(f"tahap `{paper.stage}` tidak dikenal", paper.file, path="tahap", remedy=remedy)
     names = [one.name for one in paper.entries] + [one.name for one in paper.derived]
     for decision, premises in paper.premises.items():
-        for one in premises:
-            if one.unless and one.unless not in names:
-                message, remedy = f"`{one.unless}` bukan isian atau turunan naskah ini", nearest(one.unless, names)
+        for name in (name for premise in premises for name in premise.exceptions):
+            if name not in names:
+                message, remedy = f"`{name}` bukan isian atau turunan naskah ini", nearest(name, names)
                 yield Problem(message, paper.file, path=f"premis.{decision}", remedy=remedy)
 
 

@@ -19,14 +19,21 @@ class Premise:
 
     Attributes:
         unless: A value of the paper. If it is set, the paper is false after all, and its title says why.
+        void_if: As ``unless``, but the value says that the paper's act did not take place, so nobody need issue it.
         until: Later decisions that settle the matter. The paper is true only once one of them is taken.
         needs_branch: The paper is true only if its template reads the decision.
     """
 
     value: str = key(Text(), name="nilai")
     unless: str = key(Text(), default="", name="kecuali")
+    void_if: str = key(Text(), default="", name="tiada_bila")
     until: tuple[str, ...] = key(TupleOf(Text()), default=(), name="lalu")
     needs_branch: bool = key(Flag(), default=False, name="bercabang")
+
+    @property
+    def exceptions(self) -> tuple[str, ...]:
+        """The values of the paper that make it false after all."""
+        return tuple(filter(None, (self.void_if, self.unless)))
 
 
 @frozen

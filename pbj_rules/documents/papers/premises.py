@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from pbj_rules.documents.fields.declared import Fields
-from pbj_rules.documents.fields.outcomes import Premise, has_outcome
+from pbj_rules.documents.fields.outcomes import Premise, Premises, has_outcome
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.checked_values import CheckedGraph
 from pbj_rules.documents.papers.graph import ValueGraph
@@ -21,18 +21,21 @@ from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, Bunyi, Keputu
 if TYPE_CHECKING:
     from pbj_rules.documents.schedule.stages import Dianggap
 
-__all__ = ["find_awaited_answers", "find_false_premises", "list_undecided"]
+__all__ = [
+    "find_awaited_answers",
+    "find_false_premises",
+    "is_unperformed",
+    "is_void",
+    "list_undecided",
+    "waits_for_answer",
+]
 
 
 def find_false_premises(values: CheckedGraph, regulation: Regulation) -> Iterator[Pemeriksaan]:
     """Yield a finding for each paper that is false under the decisions that stood when it was made."""
     for paper in values.graph.papers:
-        premises = _list_premises(values.graph.fields, paper)
-        for name, decision in paper.conclusions.standing.items():
-            # An equivalent decision stands under two names.
-            if name != decision.id or name not in premises:
-                continue
-            fault = _find_fault(values, paper, decision, premises[name])
+        for decision, premise in _match_premises(values.graph.fields, paper):
+            fault = _find_fault(values, paper, decision, premise)
             if fault is not None:
                 yield _describe(values, regulation, paper, decision, fault)
                 break
@@ -49,8 +52,7 @@ def find_awaited_answers(
     for paper in graph.papers:
         undecided = () if paper.is_unasked else _list_awaited(graph, paper)
         for coming in list_coming() if undecided else ():
-            decisions = (one for one in regulation.row(coming.baris).keputusan if one.id == coming.keputusan)
-            decision = next(decisions, None) if coming.keputusan in undecided else None
+            decision = _get_decision(regulation, coming) if coming.keputusan in undecided else None
             if decision is None or not _could_refute(values, paper, decision):
                 continue
             awaited = regulation.fakta[result.menunggu[0].fakta]
@@ -61,6 +63,59 @@ def find_awaited_answers(
             places = (graph.typed.locate(paper.id, paper.number), awaited.place)
             yield Pemeriksaan(AWAITED_ANSWER, "periksa", message, places, (Bunyi(coming.baris, decision.judul),), None)
             break
+
+
+def waits_for_answer(
+    graph: ValueGraph, regulation: Regulation, paper: Production, list_coming: Callable[[], Sequence[Dianggap]]
+) -> bool:
+    """Return whether a decision still to come is one that a paper states, or can make it needless or false."""
+    undecided = list_undecided(graph, paper)
+    if not undecided:
+        return False
+    premises = graph.fields.collect_premises(paper.id)
+    declared = graph.fields.papers[paper.id]
+    for coming in list_coming():
+        decision = _get_decision(regulation, coming) if coming.keputusan in undecided else None
+        if decision is None:
+            continue
+        if decision.id in declared.skipped_after:
+            return True
+        is_stated = decision.id in declared.following
+        if decision.id in premises and (is_stated or not _is_always_true(decision, premises)):
+            return True
+    return False
+
+
+def _is_always_true(decision: Decision, premises: Premises) -> bool:
+    return all(Premise(value=branch.nilai) in premises[decision.id] for branch in decision.cabang)
+
+
+def _get_decision(regulation: Regulation, coming: Dianggap) -> Decision | None:
+    decisions = regulation.row(coming.baris).keputusan
+    return next((decision for decision in decisions if decision.id == coming.keputusan), None)
+
+
+def is_void(values: CheckedGraph, paper: Production) -> bool:
+    """Return whether a decision rules a paper out, so that mending its draft cannot help."""
+    standing = _match_premises(values.graph.fields, paper)
+    is_refuted = any(premise is None and not _is_new_outcome(decision) for decision, premise in standing)
+    return is_refuted or is_unperformed(values, paper)
+
+
+def is_unperformed(values: CheckedGraph, paper: Production) -> bool:
+    """Return whether a premise says that the act which a paper records did not take place."""
+    standing = _match_premises(values.graph.fields, paper)
+    names = [premise.void_if for _, premise in standing if premise is not None and premise.void_if]
+    return any(values.read(paper.id, paper.number, name) for name in names)
+
+
+def _match_premises(fields: Fields, paper: Production) -> Iterator[tuple[Keputusan, Premise | None]]:
+    """Yield each decision that a paper presumes, with the premise for its outcome; None if there is none."""
+    premises = _list_premises(fields, paper)
+    for name, decision in paper.conclusions.standing.items():
+        # An equivalent decision stands under two names.
+        if name == decision.id and name in premises:
+            yield decision, next((premise for premise in premises[name] if premise.value == decision.nilai), None)
 
 
 def list_undecided(graph: ValueGraph, paper: Production) -> tuple[str, ...]:
@@ -86,9 +141,14 @@ def _could_refute(values: CheckedGraph, paper: Production, decision: Decision) -
         premise = premises.get(branch.nilai)
         if premise is None or premise.until or premise.needs_branch:
             return True
-        if premise.unless and values.read(paper.id, paper.number, premise.unless):
+        if _find_exception(values, paper, premise):
             return True
     return False
+
+
+def _find_exception(values: CheckedGraph, paper: Production, premise: Premise) -> str:
+    """Return the name of the value that makes a paper false under a premise; else an empty text."""
+    return next((name for name in premise.exceptions if values.read(paper.id, paper.number, name)), "")
 
 
 def _list_premises(fields: Fields, paper: Production) -> dict[str, tuple[Premise, ...]]:
@@ -101,11 +161,8 @@ def _list_premises(fields: Fields, paper: Production) -> dict[str, tuple[Premise
     return {name: one for name, one in premises.items() if decisions.get(name) in extra.triggers.get(name, ())}
 
 
-def _find_fault(
-    values: CheckedGraph, paper: Production, decision: Keputusan, premises: tuple[Premise, ...]
-) -> str | None:
+def _find_fault(values: CheckedGraph, paper: Production, decision: Keputusan, premise: Premise | None) -> str | None:
     """Return None if the paper is true; else the end of a sentence that says why not, which may be empty."""
-    premise = next((one for one in premises if one.value == decision.nilai), None)
     if premise is None:
         return ""
     if premise.until and paper.conclusions.decisions.keys().isdisjoint(premise.until):
@@ -113,10 +170,10 @@ def _find_fault(
     is_served = decision.nilai in values.graph.fields.papers[paper.id].serves.get(decision.id, ())
     if premise.needs_branch and not is_served and not _reads_decision(values, paper, decision):
         return ", sedangkan templatnya belum mempunyai kalimat untuk itu"
-    if premise.unless and values.read(paper.id, paper.number, premise.unless):
+    if exception := _find_exception(values, paper, premise):
         declared = values.graph.fields.papers[paper.id]
         titles = {one.name: one.title for one in declared.derived} | {one.name: one.title for one in declared.entries}
-        return f", padahal {titles[premise.unless]}"
+        return f", padahal {titles[exception]}"
     return None
 
 

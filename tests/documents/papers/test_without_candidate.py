@@ -5,6 +5,7 @@ import pytest
 from pbj_rules import InputError, Office
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
 from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.office.case_view import CaseView
 from tests.documents.reading_word import every_text
 
 OFFICE = Office.open()
@@ -178,8 +179,8 @@ def test_issuing_everything_skips_the_untouched_minutes_without_a_candidate(firm
 
 
 def test_the_clarification_of_a_single_bid_waits_for_the_rule_on_its_price():
-    case = make_tender(NATIONAL, make_bidders(PASSED), sebab_gagal="tidak-ada")
-    assert NEGOTIATION in list_found(case, AWAITED_ANSWER)
+    view = CaseView.of(OFFICE, make_tender(NATIONAL, make_bidders(PASSED), sebab_gagal="tidak-ada"))
+    assert NEGOTIATION in {paper.id for paper in view.productions if view.waits_for_answer(paper)}
 
 
 def test_a_single_bid_is_negotiated():
