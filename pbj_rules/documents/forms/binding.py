@@ -163,7 +163,7 @@ class Binder:
                 found.append(self._redirect(Bound(place, name, meaning, self._value(name, rows), shown)))
         if not found:
             return None
-        best = _choose_edited(found)
+        best = _choose_edited(found, shown)
         if not isinstance(shown, (Blank, PartlyBlank)):
             return self._lock_undeclared(best)
         pieces = shown.pieces if isinstance(shown, PartlyBlank) else (shown,)
@@ -252,9 +252,9 @@ class Binder:
         return _at(self.context, name)
 
 
-def _choose_edited(found: list[Bound]) -> Bound:
+def _choose_edited(found: list[Bound], shown: Any) -> Bound:
     """Return which value a cell edits. Of `a | atau(b)` that is `a`, as typing there must not overwrite `b`."""
-    if found[0].place:
+    if found[0].place and not isinstance(shown, Blank | PartlyBlank):  # a blank asks for the value that is missing
         return found[0]
     return next((bound for bound in found if bound.value is not None), found[0])
 

@@ -58,7 +58,7 @@ def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
             continue
         blocked = productions[key]
         records_decision = blocked.index is not None and fields.papers[blocked.id].premises
-        if not records_decision:
+        if not records_decision or blocked in view.papers.list_unperformed():
             continue
         produced = [paper for paper in subject.new if paper.key in productions]
         later = [paper.name for paper in produced if _follows(productions[paper.key], blocked, fields)]

@@ -86,8 +86,9 @@ def test_the_second_approval_of_a_specification_can_be_saved_without_the_first(n
 def test_a_tender_proposes_its_year_and_dates_wherever_it_starts(new_desk, reader, sop):
     about = {"nama": "Ruang kelas", "jenis": "konstruksi", "pagu": "600.000.000", "perangkat_daerah": UNIT}
     package = new_package(new_desk, WHO, sop=sop, metode="tender", **about)
+    answers = ANSWERS | {"metode_kualifikasi": "pascakualifikasi", "paket.hps": "555.000.000"}
     while not package.drafts:
-        answer_screen(reader, package.id, ANSWERS | {"metode_kualifikasi": "pascakualifikasi"})
+        answer_screen(reader, package.id, answers)
         package = new_desk.package(package.id)
     assert package.stored.file["isian"]["jadwal"] == {}
     for name, draft in package.drafts.items():
