@@ -69,6 +69,10 @@ tanpa_cadangan:
     langkah: [pemilihan-ulang, batalkan]
   - {bila: [menunggu, selesai], judul: Pemenang keluar dan tidak ada pemenang cadangan, langkah: [batalkan]}
 
+# Bila evaluasi yang terbit menggugurkan semua penawaran, sedangkan aturannya berjalan terus: Perbup tidak mempunyai keputusan untuk itu.
+semua_gugur:
+  - {bila: [tender-seleksi/11], judul: Tidak ada penawaran yang lulus, langkah: [tender-ulang, batalkan]}
+
 # Naskah yang, begitu terbit, mengakhiri paket sebelum langkah terakhirnya. Pertanyaan dan konsep `gugur` bukan pekerjaan lagi.
 penghentian:
   - naskah: pemutusan-kontrak

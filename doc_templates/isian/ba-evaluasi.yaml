@@ -2,7 +2,7 @@
 
 keputusan: [kuorum-penawaran]
 mungkin: [kuorum-penawaran-perpanjangan, pemilik-manfaat]
-fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal]
+fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, penawaran_lulus]
 parameter: [kuorum_penawaran]
 tanpa_keputusan_bila: [pelaksana-pemilihan]
 kop_menurut: {pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}}
@@ -15,7 +15,7 @@ premis:
     - {nilai: tidak-gagal, kecuali: semua_gugur}
     - {nilai: pokja, tiada_bila: tidak_dibuka, kecuali: sebab_dibantah, bercabang: ya}
     - {nilai: pa-kpa, bercabang: ya}
-  harga-penawaran: [menurut-penawaran, negosiasi, e-reverse-auction]
+  harga-penawaran: [menurut-penawaran, {nilai: negosiasi, kecuali: lulus_lebih_dari_satu}, e-reverse-auction]
 isian:
   tempat: {judul: tempat evaluasi, tipe: teks}
   tanggal_pembukaan: {judul: tanggal pembukaan penawaran, tipe: tanggal}
@@ -38,6 +38,11 @@ turunan:
   semua_gugur:
     judul: semua penawaran dalam naskah ini gugur
     tabel: {baris: [{bila: {pemilih: {ada: tidak}, banyak_tersisa: {ada: ya, sampai: 0}}, maka: true}, {maka: false}]}
+  dinyatakan_lulus: {judul: penawaran yang dinyatakan lulus, saring: {dari: penawar, kolom: hasil, sama: [Lulus]}}
+  banyak_lulus: {banyak: {dari: dinyatakan_lulus}}
+  lulus_lebih_dari_satu:
+    judul: naskah ini meluluskan lebih dari satu penawaran, sedangkan jawabannya hanya satu
+    tabel: {baris: [{bila: {fakta.penawaran_lulus: {ada: ya, sama: [hanya-satu]}, banyak_lulus: {ada: ya, di_atas: 1}}, maka: true}]}
   tanpa_gugur:
     judul: tidak ada penawaran yang gugur dalam naskah ini
     tabel: {baris: [{bila: {banyak_gugur: {ada: ya, sampai: 0}}, maka: true}]}

@@ -11,6 +11,7 @@ premis:
   kuorum-penawaran: [{nilai: terpenuhi, tiada_bila: tanpa_pemenang}, {nilai: kurang, tiada_bila: tanpa_pemenang}]
   penetap-pemenang: [pokja, pa-kpa, pa]
   cepat-penetap: [pokja, pa]
+  negosiasi-biaya: [tercapai, tidak-tercapai] # pada seleksi ia memuat negosiasinya
 isian:
   tempat: {judul: tempat, tipe: teks}
   ringkasan: # bila tidak diketik: naskah pemilihan yang sudah dibuat

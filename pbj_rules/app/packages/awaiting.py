@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, Pemeriksaan
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
 
 def list_awaiting(package: Package) -> frozenset[PaperKey]:
     """Return the unissued papers that follow the open question. A form leaves them unticked."""
-    if not package.questions:
+    if not package.questions or find_package_ending(package):
         return frozenset()
     view = package.binding.bound
     drafts = _list_drafts(package)
@@ -21,6 +23,18 @@ def list_void(package: Package) -> frozenset[PaperKey]:
     """Return the drafts of acts that did not take place. They are nobody's task, and keep what was typed in them."""
     view = package.binding.bound  # also for a reader with secrets: everybody must see the same work
     return frozenset(paper.key for paper in _list_drafts(package) if view.is_void(paper))
+
+
+def list_due_findings(package: Package) -> list[Pemeriksaan]:
+    """Return a package's findings, without those that only say why a draft is not due."""
+    due = []
+    for finding in package.result.pemeriksaan or ():
+        if finding.id == AWAITED_ANSWER and find_paper(finding.tempat[0]) in list_awaiting(package):
+            continue
+        if finding.id == FALSE_PREMISE and find_paper(finding.tempat[0]) in list_void(package):
+            continue
+        due.append(finding)
+    return due
 
 
 def _list_drafts(package: Package) -> list[Production]:

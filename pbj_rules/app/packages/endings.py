@@ -112,6 +112,7 @@ class Endings:
 
     akhir: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
     tanpa_cadangan: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
+    semua_gugur: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
     penghentian: tuple[Termination, ...] = key(TupleOf(Made(Termination)))
     susulan: tuple[FollowUp, ...] = key(TupleOf(Made(FollowUp)))
     tetap: tuple[str, ...] = key(_NAMES)
@@ -142,6 +143,12 @@ def find_ending_without_reserve(result: Result) -> Ending:
     """Return the ending of a case whose winner and reserves have all left."""
     marks = _collect_marks(result)
     return next(ending for ending in load_endings().tanpa_cadangan if not marks.isdisjoint(ending.bila))
+
+
+def find_ending_without_winner(result: Result) -> Ending | None:
+    """Return the ending of a case whose bids have all failed; None if its rules have yet to ask about that."""
+    marks = _collect_marks(result)
+    return next((ending for ending in load_endings().semua_gugur if not marks.isdisjoint(ending.bila)), None)
 
 
 def _collect_marks(result: Result) -> set[str]:

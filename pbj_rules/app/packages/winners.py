@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from pbj_rules.app.packages.endings import Ending, find_ending, find_ending_without_reserve
+from pbj_rules.app.packages.endings import Ending, find_ending, find_ending_without_reserve, find_ending_without_winner
 from pbj_rules.app.packages.package import Package
 from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -32,13 +32,21 @@ def name_supplier(package: Package) -> str:
 
 
 def find_package_ending(package: Package) -> Ending | None:
-    """Return how a package's walk ended; None while it goes on. Once the last reserve has left, no answer can help."""
+    """Return how a package's walk ended; None while it goes on. Without a bidder left, no answer can help."""
     result = package.evaluated
     if has_exits(package.typed.penyedia) and result.status in ("menunggu", "selesai"):
         outcomes = {bidder.hasil for bidder in package.binding.bound.verdicts}
         if "keluar" in outcomes and "pemenang" not in outcomes:
             return find_ending_without_reserve(result)
+    if result.status == "menunggu" and _have_all_failed(package):
+        return find_ending_without_winner(result)
     return find_ending(result)
+
+
+def _have_all_failed(package: Package) -> bool:
+    """Return whether the latest issued paper that gives the bidders' results fails every bid."""
+    given = (paper.values.verdicts for paper in reversed(package.left) if paper.values and paper.values.verdicts)
+    return {bidder.hasil for bidder in next(given, ())} - {"tidak-menawar"} == {"gugur"}
 
 
 def ask_decree(package: Package, check: str) -> str:

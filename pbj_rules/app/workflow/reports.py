@@ -13,14 +13,17 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY, Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
 from pbj_rules.app.workflow.overview import name_method, name_status
 from pbj_rules.documents.fields.declared import MAX_ROWS
 from pbj_rules.documents.fields.formulas.operands import is_known
+from pbj_rules.documents.papers.printed_values import write_places
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.exits import find_succession
+from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
@@ -162,7 +165,9 @@ def _find_outcome(package: Package, issued: Mapping[str, date], end: date) -> di
     """Return the winner and price if the selection had a result by ``end``."""
     if package.evaluated.status not in _GOING_WELL:
         return {"keterangan": name_status(package.evaluated.status)}
-    case, definitions = package.case, package.office.templates.definitions
+    if package.evaluated.menunggu and find_package_ending(package):  # no bidder is left
+        return {"keterangan": name_status("gagal")}
+    case, definitions = _restore_issued_bids(package), package.office.templates.definitions
     reached = {one.id for one in package.prepared.productions}.intersection(load_definition()["hasil"])
     days = [day for paper in reached if (day := issued.get(paper) or value_at(case.isian, f"{paper}[1].tanggal"))]
     if not reached or min(days, default=end) > end:
@@ -173,6 +178,14 @@ def _find_outcome(package: Package, issued: Mapping[str, date], end: date) -> di
     bid = bidders[index].get("penawaran", {})
     price = bid.get(choose_price(bid, definitions.prices.final))
     return {"penyedia": bidders[index].get("nama"), "hasil": price or _sum_purchase(package, end), "keterangan": None}
+
+
+def _restore_issued_bids(package: Package) -> Case:
+    """Return the case with the bids as they were last issued. A draft or a begun correction settles no price."""
+    given = (paper.values for paper in reversed(package.left) if paper.values and paper.values.verdicts)
+    bidders = next((values.stated.get("penyedia") for values in given), None) or ()
+    bids = {f"penyedia[{number}].penawaran": bidder.get("penawaran") for number, bidder in enumerate(bidders, 1)}
+    return write_places(package.binding.bound.case, bids)
 
 
 def _sum_purchase(package: Package, end: date) -> Any:

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from pbj_rules.documents.fields.declared import Fields
-from pbj_rules.documents.fields.outcomes import Premise, Premises, has_outcome
+from pbj_rules.documents.fields.outcomes import Premise, has_outcome
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.checked_values import CheckedGraph
 from pbj_rules.documents.papers.graph import ValueGraph
@@ -66,28 +66,23 @@ def find_awaited_answers(
 
 
 def waits_for_answer(
-    graph: ValueGraph, regulation: Regulation, paper: Production, list_coming: Callable[[], Sequence[Dianggap]]
+    values: CheckedGraph, regulation: Regulation, paper: Production, list_coming: Callable[[], Sequence[Dianggap]]
 ) -> bool:
     """Return whether a decision still to come is one that a paper states, or can make it needless or false."""
-    undecided = list_undecided(graph, paper)
-    if not undecided:
-        return False
-    premises = graph.fields.collect_premises(paper.id)
-    declared = graph.fields.papers[paper.id]
-    for coming in list_coming():
+    undecided = list_undecided(values.graph, paper)
+    for coming in list_coming() if undecided else ():
         decision = _get_decision(regulation, coming) if coming.keputusan in undecided else None
-        if decision is None:
-            continue
-        if decision.id in declared.skipped_after:
-            return True
-        is_stated = decision.id in declared.following
-        if decision.id in premises and (is_stated or not _is_always_true(decision, premises)):
+        if decision is not None and _depends_on(values, paper, decision):
             return True
     return False
 
 
-def _is_always_true(decision: Decision, premises: Premises) -> bool:
-    return all(Premise(value=branch.nilai) in premises[decision.id] for branch in decision.cabang)
+def _depends_on(values: CheckedGraph, paper: Production, decision: Decision) -> bool:
+    declared = values.graph.fields.papers[paper.id]
+    premises = values.graph.fields.collect_premises(paper.id).get(decision.id, ())
+    if decision.id in declared.skipped_after or any(premise.void_if for premise in premises):
+        return True
+    return bool(premises) and (decision.id in declared.following or _could_refute(values, paper, decision))
 
 
 def _get_decision(regulation: Regulation, coming: Dianggap) -> Decision | None:

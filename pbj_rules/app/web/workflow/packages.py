@@ -18,6 +18,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.proposals import list_models
 from pbj_rules.app.issuing.paper_sets import can_make_pdf
 from pbj_rules.app.packages import places
+from pbj_rules.app.packages.awaiting import list_due_findings
 from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_reviews import list_returned
@@ -290,6 +291,7 @@ def _package(
         "tinjauan": next(iter(signatures(package)), None),
         "catatan_terbuka": count_open(history),
         "hitam": screen_package(package),
+        "perlu_diperiksa": list_due_findings(package),
         "lalu": next((one for one in decisions if one.answered), None),
         "otomatis": decided.list_latest_automatic(decisions),
         "tahap": progress.stages(package, shown["kerja"]),

@@ -5,9 +5,10 @@ from datetime import date
 import pytest
 
 from pbj_rules import with_values
+from pbj_rules.app.packages.awaiting import list_awaiting
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import new_package
-from tests.app.packages_in_work import WHO
+from tests.app.packages_in_work import TENDER, WHO, load_unnumbered
 from tests.app.web.sittings.test_tender import ANSWERS, answer_screen
 from tests.app.web.sittings.walker import UNIT
 from tests.documents.papers.test_without_candidate import (
@@ -17,6 +18,7 @@ from tests.documents.papers.test_without_candidate import (
     PASSED,
     PERBUP,
     PROOF,
+    list_found,
     make_bidders,
     make_tender,
 )
@@ -100,3 +102,15 @@ def test_a_tender_that_starts_later_is_listed_with_its_method(new_desk, reader):
     new_package(new_desk, WHO, nama="Ruang kelas", jenis="konstruksi", sop="persiapan-pemilihan")
     assert "Belum dipilih" not in reader.open("/ringkasan").text
     assert "Tender" in reader.text
+
+
+def test_a_payment_on_the_way_does_not_wait_for_the_handover(desk):
+    case = with_values(load_unnumbered(TENDER), {"fakta.hasil_sesuai": None, "fakta.administrasi_sesuai": None})
+    package = desk.begin(with_values(case, {"isian.ba-pembayaran": {"jenis": "termin", "kemajuan": 40}}), WHO)
+    assert "ba-pembayaran" not in {paper.id for paper in list_awaiting(package)}
+
+
+def test_minutes_that_pass_three_bids_contradict_the_answer_that_one_passed():
+    answers = {"sebab_gagal": "tidak-ada", "penawaran_lulus": "hanya-satu"}
+    assert EVALUATION in list_found(make_tender(NATIONAL, make_bidders(PASSED, PASSED, PASSED), **answers))
+    assert EVALUATION not in list_found(make_tender(NATIONAL, make_bidders(PASSED, FAILED, FAILED), **answers))
