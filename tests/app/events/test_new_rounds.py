@@ -1,8 +1,11 @@
 """The papers of a new round say why it is held and which award it replaces."""
 
+from datetime import date
+
 import pytest
 
-from tests.app.events.cases import AWARD, RESERVE, load_sample, tender
+from pbj_rules.app.packages.work import find_work
+from tests.app.events.cases import AWARD, RESERVE, WINNER, load_sample, tender
 from tests.app.events.routes import PlainCase, StoredPackage
 from tests.app.workflow.money import WHO
 
@@ -79,6 +82,32 @@ def test_the_periodic_report_names_a_failed_round(desk):
     desk.rounds.start(package.id, WHO, "tender-ulang")
     (row,) = desk.reports.list_rows(package.now.typed.tanggal, desk.now().date())
     assert row["keterangan"].startswith("Putaran ke-1: Tender/seleksi gagal, dilanjutkan dengan tender/seleksi ulang")
+
+
+def test_the_periodic_report_keeps_the_issued_winner_while_a_correction_is_open(desk):
+    package = StoredPackage.begin(desk, tender())
+    package.issue(*AWARD)
+    period = package.now.typed.tanggal, date(2026, 12, 31)
+    issued = desk.reports.list_rows(*period)
+    assert issued[0]["penyedia"] == WINNER
+    package.fill(
+        {"penyedia[1].penawaran.harga_terkoreksi": 900_000_000, "penyedia[1].penawaran.harga_negosiasi": 1_000}
+    )
+    assert desk.reports.list_rows(*period) == issued
+
+
+def test_a_tender_whose_bids_all_fail_can_be_repeated_under_the_perbup_alone(desk):
+    values = {**UNDECIDED, "regulasi": "perbup-balangan-21-2020"}
+    for number in (1, 2, 3):
+        price = tender()["penyedia"][number - 1]["penawaran"]["harga"]
+        values[f"penyedia[{number}].penawaran"] = {"harga": price, "gugur": "tidak sesuai", "tahap_gugur": "teknis"}
+    package = StoredPackage.begin(desk, tender(values))
+    assert desk.rounds.find_ending(package.id) is None
+    package.issue("ba-evaluasi")
+    assert desk.rounds.find_ending(package.id).judul == "Tidak ada penawaran yang lulus"
+    assert {task.naskah for task in find_work(package.now).tasks}.isdisjoint({None, *AWARD})
+    assert desk.reports.list_rows(package.now.typed.tanggal, date(2026, 12, 31))[0]["keterangan"] == "Gagal"
+    assert desk.rounds.start(package.id, WHO, "tender-ulang").questions
 
 
 def test_the_minutes_of_a_second_failure_say_that_the_tender_was_a_repeat(desk):
