@@ -99,8 +99,9 @@ def test_the_periodic_report_keeps_the_issued_winner_while_a_correction_is_open(
 def test_a_tender_whose_bids_all_fail_can_be_repeated_under_the_perbup_alone(desk):
     values = {**UNDECIDED, "regulasi": "perbup-balangan-21-2020"}
     for number in (1, 2, 3):
-        price = tender()["penyedia"][number - 1]["penawaran"]["harga"]
-        values[f"penyedia[{number}].penawaran"] = {"harga": price, "gugur": "tidak sesuai", "tahap_gugur": "teknis"}
+        bid = tender()["penyedia"][number - 1]["penawaran"]
+        received = {name: bid[name] for name in ("nomor", "tanggal", "harga")}
+        values[f"penyedia[{number}].penawaran"] = received | {"gugur": "tidak sesuai", "tahap_gugur": "teknis"}
     package = StoredPackage.begin(desk, tender(values))
     assert desk.rounds.find_ending(package.id) is None
     package.issue("ba-evaluasi")

@@ -33,6 +33,7 @@ def test_every_page_of_a_journey_is_plain(reader, name, titles):
         elif reader.page.xpath("//*[@id='periksa']"):
             headings = reader.page.xpath("//*[@id='periksa']//h2/text()")
             assert headings[:2] == ["Jawaban yang diberikan", "Uang, tenggat, dan pihak"]
+            headings = [heading for heading in headings if heading != "Diputuskan menurut aturan"]
             assert headings[2:] in (["Diusulkan program", "Naskah"], ["Naskah"])
             assert not reader.page.xpath("//*[@id='periksa']//*[contains(@class, 'keadaan')]")
             assert not reader.page.xpath("//*[@id='uang-dan-pihak']//@data-usulan")

@@ -105,7 +105,8 @@ def test_a_tender_that_starts_later_is_listed_with_its_method(new_desk, reader):
 
 
 def test_a_payment_on_the_way_does_not_wait_for_the_handover(desk):
-    case = with_values(load_unnumbered(TENDER), {"fakta.hasil_sesuai": None, "fakta.administrasi_sesuai": None})
+    undelivered = ("fakta.hasil_sesuai", "fakta.administrasi_sesuai", "isian.bast", "isian.ba-pemeriksaan-hasil")
+    case = with_values(load_unnumbered(TENDER), dict.fromkeys(undelivered))
     package = desk.begin(with_values(case, {"isian.ba-pembayaran": {"kemajuan": 40}}), WHO)
     assert "ba-pembayaran" not in {paper.id for paper in list_awaiting(package)}
 
