@@ -169,6 +169,7 @@ def _describe_findings(plan: Plan, visit: int) -> dict[str, Any]:
     is_complete = plan.story.method in _ONE_SUPPLIER or plan.get_answer("dokumen_lengkap", visit=visit)
     return {
         r"surat-pesanan\.pelaksana": plan.story.buyer or None,
+        r"surat-pesanan\.cara_pembelian": "mini kompetisi" if plan.story.buyer else None,
         r"laporan-swakelola.*\.kemajuan": 100 if plan.get_answer("swakelola_selesai", visit=visit) else 60,
         r"jawaban-sanggah\..*benar": plan.get_answer("sanggah_diterima"),
         r"sanggah-banding.*benar": plan.get_answer("sanggah_banding") == "diterima",
