@@ -15,7 +15,7 @@ premis:
     - {nilai: tidak-gagal, kecuali: semua_gugur}
     - {nilai: pokja, tiada_bila: tidak_dibuka, kecuali: sebab_dibantah, bercabang: ya}
     - {nilai: pa-kpa, bercabang: ya}
-  harga-penawaran: [menurut-penawaran, {nilai: negosiasi, kecuali: lulus_lebih_dari_satu}, e-reverse-auction]
+  harga-penawaran: [menurut-penawaran, {nilai: negosiasi, kecuali: lulus_lebih_dari_satu}, {nilai: e-reverse-auction, kecuali: bukan_dua_penawaran}]
 isian:
   tempat: {judul: tempat evaluasi, tipe: teks}
   tanggal_pembukaan: {judul: tanggal pembukaan penawaran, tipe: tanggal}
@@ -43,6 +43,15 @@ turunan:
   lulus_lebih_dari_satu:
     judul: naskah ini meluluskan lebih dari satu penawaran, sedangkan jawabannya hanya satu
     tabel: {baris: [{bila: {fakta.penawaran_lulus: {ada: ya, sama: [hanya-satu]}, banyak_lulus: {ada: ya, di_atas: 1}}, maka: true}]}
+  penawaran_masuk: {judul: jumlah penawaran terakhir, pakai: {yang_ada: [fakta.jumlah_penawaran_perpanjangan, fakta.jumlah_penawaran]}}
+  bukan_dua_penawaran:
+    judul: penawaran yang masuk menurut naskah ini bukan dua
+    tabel:
+      baris:
+        - {bila: {semua_gugur: ya}, maka: false} # naskahnya tidak menyebut e-reverse auction
+        - {bila: {penawaran_masuk: {ada: ya, di_atas: 2}}, maka: true}
+        - {bila: {penawaran_masuk: {ada: ya, sampai: 1}}, maka: true}
+        - {bila: {banyak_penawar: {ada: ya, di_atas: 2}}, maka: true}
   tanpa_gugur:
     judul: tidak ada penawaran yang gugur dalam naskah ini
     tabel: {baris: [{bila: {banyak_gugur: {ada: ya, sampai: 0}}, maka: true}]}

@@ -190,6 +190,23 @@ def test_a_single_bid_is_negotiated():
     assert list_found(case) == set()
 
 
+@pytest.mark.parametrize(
+    ("typed", "counts", "is_false"),
+    [
+        (2, {}, False),
+        (2, {"jumlah_penawaran": 0, "jumlah_penawaran_perpanjangan": 2}, False),
+        (1, {"jumlah_penawaran": 2}, False),
+        (1, {}, True),
+        (2, {"jumlah_penawaran": 3}, True),
+        (3, {"jumlah_penawaran": 2}, True),
+    ],
+)
+def test_a_reverse_auction_needs_exactly_two_bids(typed, counts, is_false):
+    answers = {"sebab_gagal": "tidak-ada", "penawaran_lulus": "dua-harga-terendah", **counts}
+    case = make_tender(NATIONAL, make_bidders(*[PASSED] * typed), **answers)
+    assert ("ba-evaluasi" in list_found(case)) == is_false
+
+
 def test_a_running_selection_asks_for_no_reason_against_negotiating():
     scored = [PASSED | {"nilai_teknis": score} for score in (90, 85, 80)]
     case = make_tender(NATIONAL, make_bidders(*scored), "konsultansi", sebab_gagal="tidak-ada")

@@ -88,7 +88,7 @@ def _list_passing_bids(case: Case) -> tuple[str, ...]:
         return ("hanya-satu",)
     if bids == 2:
         return ("hanya-satu", "dua-harga-terendah")
-    return ("hanya-satu", "dua-harga-terendah", "lainnya")
+    return ("hanya-satu", "lainnya")
 
 
 def _get_first_answer(case: Case, *facts: str, default: Any = None) -> Any:
