@@ -164,6 +164,22 @@ def test_qualifications_that_could_not_be_downloaded_have_no_minutes():
 
 
 @pytest.mark.parametrize(
+    ("cause", "results", "levels"),
+    [
+        ("data-tidak-dapat-diunduh", {"kualifikasi": {"lulus": False}}, ["periksa"]),
+        ("data-tidak-dapat-diunduh", {}, []),
+        ("yang-lulus-kurang", {"kualifikasi": {"lulus": False}}, []),
+    ],
+)
+def test_results_of_qualifications_that_could_not_be_downloaded_warn(cause, results, levels):
+    firms = [make_firm(number, **results) for number in (1, 2, 3)]
+    case = make_prequalification(NATIONAL, firms, sebab_prakualifikasi_gagal=cause)
+    case["isian"] = {"ba-evaluasi-kualifikasi": {"tanggal": "2027-01-25"}}
+    findings = OFFICE.prepare(case).findings
+    assert [one.tingkat for one in findings if one.id == "kualifikasi-dievaluasi-tanpa-data"] == levels
+
+
+@pytest.mark.parametrize(
     ("firms", "answers"),
     [
         (make_bidders(FAILED, FAILED), {"sebab_gagal": "tidak-ada-yang-lulus"}),
