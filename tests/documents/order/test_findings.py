@@ -102,6 +102,24 @@ def test_a_late_rejection_of_the_result_warns(is_pa, day, is_late):
     assert ("penolakan-hasil-terlambat" in find_levels(build_goods(changes))) == is_late
 
 
+@pytest.mark.parametrize(
+    ("is_pa", "roles", "level"),
+    [
+        (True, ["ppk"], "periksa"),
+        (True, ["pejabat_penandatangan_kontrak"], "periksa"),
+        (True, ["ppk", "pa"], None),
+        (True, ["ppk", "kpa"], None),
+        (False, ["ppk"], None),
+    ],
+)
+def test_a_ppk_who_rejects_as_pa_must_be_the_pa_or_kpa(is_pa, roles, level):
+    changes = {"fakta.hasil_disetujui": False, "fakta.pa_merangkap_ppk": is_pa}
+    changes["pejabat.pa"] = {"nama": "Pejabat Contoh A", "nip": "197001011995031001"}
+    for role in roles:
+        changes[f"pejabat.{role}"] = {"nama": "Pejabat Contoh B", "nip": "198001012005011002"}
+    assert find_levels(build_goods(changes)).get("ppk-bukan-pa-kpa") == level
+
+
 @pytest.mark.parametrize("bids", [1, 2])
 def test_a_failed_negotiation_warns_while_a_reserve_remains(bids):
     changes = {"sop": "tender-seleksi", "paket.jenis": "konsultansi", "paket.metode": "seleksi"}
