@@ -62,6 +62,14 @@ def test_a_draft_that_the_answer_rules_out_is_no_task_and_keeps_its_data(new_des
     assert package.stored.file["isian"][NEGOTIATION] == {"alasan_tanpa_negosiasi": "tidak diperlukan"}
 
 
+def test_the_minutes_of_a_failure_follow_the_question_about_its_follow_up(new_desk, reader):
+    case = make_tender(NATIONAL, make_bidders(PASSED, PASSED, PASSED), sebab_gagal="kkn-pokja-ppk")
+    number = new_desk.begin(case, WHO).id
+    assert "ba-tender-gagal" not in list_ticked(reader, number)
+    new_desk.answer(number, WHO, "penawaran_ulang", True)
+    assert "ba-tender-gagal" in list_ticked(reader, number)
+
+
 def test_a_corrected_price_leaves_the_bid_alone(new_desk, reader):
     case = make_tender(PERBUP, make_bidders(PASSED, PASSED, PASSED))
     number = new_desk.begin(case, WHO).id
