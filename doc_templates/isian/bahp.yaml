@@ -77,9 +77,12 @@ turunan:
     tabel:
       baris:
         - {bila: {tanggal: {ada: tidak}}, maka: false}
+        # Selama PA belum menjawab belum ada penetapan, sehingga usulan tanggalnya tidak ikut dipastikan.
+        - {bila: {keputusan.penetap_pemenang: pa, keputusan.jawaban_pa: {ada: tidak}, kasus_menunggu: ya}, maka: false}
         - {bila: {sebelumnya.ba_penetapan_pemenang.tanggal: {ada: ya, sebelum: tanggal}}, maka: true}
         - maka: false
-  hari_penetapan: {judul: tanggal penetapan pemenang, ambil: {dari: sebelumnya.ba_penetapan_pemenang, kolom: tanggal}}
+  tanggal_penetapan: {judul: tanggal penetapan pemenang, ambil: {dari: sebelumnya.ba_penetapan_pemenang, kolom: tanggal}}
+  hari_penetapan: {judul: tanggal penetapan pemenang, tabel: {baris: [{bila: {sesudah_penetapan: ya}, maka: "{tanggal_penetapan}"}]}}
   masih_calon:
     judul: belum ditetapkannya pemenang
     tabel: {baris: [{bila: {sesudah_penetapan: tidak}, maka: true}, {bila: {keputusan.jawaban_pa: ditolak}, maka: true}, {maka: false}]}

@@ -98,7 +98,7 @@ def asked_again(package: Package, fact: str, visit: int) -> Asked:
         before = package.typed.before_answer(of.symbol, visit)
         for question in package.office.engine.questions(before, optional=True):
             if question.fakta == fact and 0 < visit <= len(given):
-                now = package.names.value(given[visit - 1], of.tipe)
+                now = package.names.choice(fact, given[visit - 1], of.tipe)
                 return evolve(describe_question(package, before, question), now=now)
     raise InputError.of("pertanyaan itu belum dijawab di sini", kode="fakta-tidak-ditanyakan")
 
@@ -156,7 +156,7 @@ def _with_what_follows(package: Package, before: Case, question: Question, value
     made = []
     for value, *ways in zip(values, quoted, onward, strict=True):
         own = (words for words, all_ in zip(ways, (quoted, onward), strict=True) if Counter(all_)[words] == 1)
-        made.append(Option(value, package.names.value(value), next(own, "")))
+        made.append(Option(value, package.names.choice(question.fakta, value), next(own, "")))
     return made
 
 

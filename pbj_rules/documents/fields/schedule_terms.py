@@ -48,6 +48,7 @@ class Spacing:
     untyped: tuple[str, ...] = key(_PHRASES, default=(), name="kecuali_diketik")
     closing: str = key(ID, default="", name="kecuali_tutup_jam_kerja")
     asks: bool = key(Flag(), default=False, name="bertanya")
+    outranks_stages: bool = key(Flag(), default=False, name="mengalahkan_tahapan")
 
     def count(self, find_parameter: Callable[[str], Any]) -> Spacing:
         """Return it with a number for each parameter."""

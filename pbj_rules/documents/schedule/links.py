@@ -35,6 +35,8 @@ def link_checks(
     if level is Severity.WRONG:
         yield from _link_halts(dates)
     for check, spacing in spacings:
+        if check in checks and spacing.outranks_stages and level is Severity.WRONG:
+            yield from link_spacing(dates, timeline, spacing)  # without its check, so that it blocks nothing
         if check in checks and level is (Severity.ASKED if spacing.asks else checks[check].tingkat):
             # An hour can still settle it, so it is no conflict between dates.
             yield from link_spacing(dates, timeline, spacing, "" if spacing.closing else check)

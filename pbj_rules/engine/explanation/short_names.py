@@ -79,6 +79,10 @@ class ShortNames:
         parts = [value] if value in roles else say_choice(value).split()
         return " ".join(self.role(part) if part in roles else part for part in parts)
 
+    def choice(self, fact: str, value: Any, kind: Kind | None = None) -> str:
+        """A fact's value. Where two facts share a code, ``words`` names it for one of them, as `fact.code`."""
+        return self.words.get(f"{fact}.{value}") or self.value(value, kind)
+
     def plain(self, text: str) -> str:
         """A text of the rules in which numbers, questions, choices, papers and rows stand as people call them."""
 

@@ -9,6 +9,7 @@ from pbj_rules.app.packages.awaiting import list_awaiting
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered
+from tests.app.web.sittings.readers import Reader
 from tests.app.web.sittings.test_tender import ANSWERS, answer_screen
 from tests.app.web.sittings.walker import UNIT
 from tests.documents.papers.test_without_candidate import (
@@ -46,6 +47,7 @@ def test_the_minutes_of_an_evaluation_follow_the_question_about_its_result(new_d
 
     new_desk.answer(package.id, WHO, "sebab_gagal", "tidak-ada")
     assert list_ticked(reader, package.id) & MINUTES == {PROOF}
+    assert "Ketentuan lain dalam dokumen" not in reader.open(f"/paket/{package.id}").text
     new_desk.answer(package.id, WHO, "penawaran_lulus", "hanya-satu")
     assert list_ticked(reader, package.id) >= MINUTES
 
@@ -123,3 +125,16 @@ def test_minutes_that_pass_three_bids_contradict_the_answer_that_one_passed():
     answers = {"sebab_gagal": "tidak-ada", "penawaran_lulus": "hanya-satu"}
     assert EVALUATION in list_found(make_tender(NATIONAL, make_bidders(PASSED, PASSED, PASSED), **answers))
     assert EVALUATION not in list_found(make_tender(NATIONAL, make_bidders(PASSED, FAILED, FAILED), **answers))
+
+
+def test_a_winners_proof_is_asked_before_it_is_an_error(desk, program):
+    values = {"isian.ba-pembuktian": {"tempat": "Ruang Pokja"}, "penyedia[1].penawaran.memenuhi": None}
+    number = desk.begin(with_values(load_unnumbered(TENDER), values), WHO).id
+    reader = Reader(program).open(f"/paket/{number}/tahap?hanya={EVALUATION},{PROOF}")
+    for _ in range(3):
+        asked = [name for name, text in reader.fields.items() if name.endswith((".memenuhi", ".sesuai")) and not text]
+        reader.press("Periksa", dict.fromkeys(asked, "ya"))
+        assert "pembuktian kualifikasi" not in "".join(reader.page.xpath("//*[@role='alert']//text()"))
+        if reader.page.xpath("//*[@id='periksa']"):
+            break
+    assert any(firm.get("pembuktian", {}).get("sesuai") for firm in desk.package(number).typed.penyedia)
