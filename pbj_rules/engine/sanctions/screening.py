@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from hashlib import sha256
 from typing import Any, Final
@@ -128,9 +128,8 @@ def screen_bidders(case: Case) -> Iterator[Match]:
         return
     index = Index(case.daftar_hitam)
     for bidder, firm in enumerate(case.penyedia, 1):
-        for position, doubt in index.find(firm).items():
-            for match in _list_matches(case, bidder, position + 1, doubt):
-                yield evolve(match, answer=case.jawaban_daftar_hitam.get(match.code)) if match.doubt else match
+        for match in _match_entries(case, bidder, index.find(firm)):
+            yield evolve(match, answer=case.jawaban_daftar_hitam.get(match.code)) if match.doubt else match
 
 
 def entries_for_rules(case: Case, *, asks_conflicts: bool = True) -> tuple[Entry, ...] | None:
@@ -165,21 +164,31 @@ def _applicant_matches(case: Case, asks_conflicts: bool = True) -> Iterator[Matc
     if not case.penyedia or not case.daftar_hitam:
         return
     firm = identify(case.penyedia[0])
-    for number, entry in enumerate(case.daftar_hitam, 1):
+    doubts = {}
+    for position, entry in enumerate(case.daftar_hitam):
         doubt = compare_identities(firm, identify(entry))
         if doubt is not None and (asks_conflicts or doubt not in CONFLICTS):
-            yield from _list_matches(case, 1, number, doubt, asks_conflicts)
+            doubts[position] = doubt
+    yield from _match_entries(case, 1, doubts, asks_conflicts)
+
+
+def _match_entries(case: Case, bidder: int, doubts: Mapping[int, str], asks_conflicts: bool = True) -> Iterator[Match]:
+    """Yield the matches of a firm's entries. ``doubts``: by the position of each, why it may be another firm's."""
+    entries = case.daftar_hitam or ()
+    lifting = [entries[position] for position in doubts if asks_conflicts and states_revocation(entries[position])]
+    for position, doubt in doubts.items():
+        yield from _list_matches(case, bidder, position + 1, doubt, lifting, asks_conflicts)
 
 
 def _list_matches(
-    case: Case, bidder: int, number: int, identity_doubt: str, asks_conflicts: bool = True
+    case: Case, bidder: int, number: int, identity_doubt: str, lifting: Sequence[Entry], asks_conflicts: bool
 ) -> list[Match]:
     """Return the match for an entry's own days, and doubtful ones for other days on which it may be in force."""
     match = _match(case, bidder, number, identity_doubt)
     if match is None:
         return []
     if asks_conflicts and not match.doubt:
-        match = evolve(match, doubt=_describe_revocation(case, match))
+        match = evolve(match, doubt=_describe_revocation(match.entry, lifting))
     first, last = match.first, match.last
     if match.entry.get("tanggal_campur"):
         first, last = date.min, date.max
@@ -202,15 +211,17 @@ def _list_matches(
     return matches
 
 
-def _describe_revocation(case: Case, match: Match) -> str:
-    """Return where the list says, outside an entry's status, that its sanction was lifted; else an empty text."""
-    if states_revocation(match.entry):
+def _describe_revocation(entry: Entry, lifting: Sequence[Entry]) -> str:
+    """Return where the list says, outside an entry's status, that its sanction was lifted; else an empty text.
+
+    ``lifting``: the firm's entries that state a revocation.
+    """
+    if not lifting:
+        return ""
+    if states_revocation(entry):
         return "barisnya menyebut pencabutan atau penundaan"
-    firm = identify(match.firm)
-    for other in case.daftar_hitam or ():
-        is_lifting = is_same_sanction(match.entry, other) and states_revocation(other)
-        if is_lifting and compare_identities(firm, identify(other)) is not None:
-            return "baris lain menyebut sanksi yang sama dicabut atau ditunda"
+    if any(is_same_sanction(entry, other) for other in lifting):
+        return "baris lain menyebut sanksi yang sama dicabut atau ditunda"
     return ""
 
 
