@@ -180,11 +180,15 @@ def test_first_format_of_the_stored_list_opens(folder):
 
 def test_the_page_asks_before_a_list_loses_a_running_sanction(client):
     upload(client, "1/6/2026", FIRM)
-    asked = upload(client, "18/6/2026", OTHER, lost="")
+    asked = upload(client, "18/6/2026", OTHER, lost="0")
     assert "1 sanksi yang masih berjalan" in asked.text
     assert 'name="hilang" value="1"' in asked.text
     assert "data per 1 Juni 2026" in asked.text
+    assert 'type="hidden" name="hilang" value="0"' in client.get("/daftar-hitam").text
     assert "data per 18 Juni 2026" in upload(client, "18/6/2026", OTHER).text
+    warned = upload(client, "19/6/2026", FIRM, lost="")
+    assert "data per 19 Juni 2026" in warned.text
+    assert "1 sanksi yang masih berjalan" in warned.text
 
 
 def test_the_page_states_what_the_rules_decided_and_what_was_typed(client):
