@@ -19,7 +19,9 @@ __all__ = ["Made", "Position", "beside", "declare_list", "inline", "key", "locat
 T = TypeVar("T", bound=attrs.AttrsInstance)
 
 
-def key(shape: Shape, title: str = "", default: Any = attrs.NOTHING, *, name: str = "", **told: str) -> Any:
+def key(
+    shape: Shape, title: str = "", default: Any = attrs.NOTHING, *, name: str = "", eq: bool = True, **told: str
+) -> Any:
     """An attribute that a key fills, of the same name unless another is given; one with a default may be left out.
 
     ``told``: what its class wants to know of it.
@@ -27,7 +29,7 @@ def key(shape: Shape, title: str = "", default: Any = attrs.NOTHING, *, name: st
     needed = default is attrs.NOTHING
     field = Field(shape, needed, title, None if needed else default)
     own: Any = attrs.Factory(dict) if default == {} else default  # instances must not share one mapping
-    return attrs.field(default=own, metadata={"key": field, "name": name, **told})
+    return attrs.field(default=own, eq=eq, metadata={"key": field, "name": name, **told})
 
 
 def inline(of: type, **defaults: Any) -> Any:

@@ -61,7 +61,8 @@ class Case:
     sop: str = key(TOLD, "SOP tempat kasus mulai")
     berlanjut: bool = key(Flag(), "sesudah SOP itu, teruskan proses yang memanggilnya", False)
     regulasi: str = key(TOLD, "peraturan yang dipakai", "")
-    regulasi_bawaan: bool = key(Flag(), "`regulasi` itu hanya bawaan: kasus tidak memilihnya", False)
+    # It changes no decision, so a case equals the one that a program builds from the same values.
+    regulasi_bawaan: bool = key(Flag(), "`regulasi` itu hanya bawaan: kasus tidak memilihnya", False, eq=False)
     tanggal: date = key(Day(), "hari kasus mulai")
     parameter: Mapping[str, Money] = key(TOLD, "setelan lokal", {})
     paket: Mapping[str, Any] = key(TOLD, "paket pengadaan", {})
