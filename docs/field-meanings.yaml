@@ -56,6 +56,7 @@ outcomes.Premise:
   keys:
     nilai: The outcome
     kecuali: An entry or derived value. If it is set, the paper is false after all, and the finding gives its title as the reason
+    tiada_bila: As `kecuali`, where the value means that the paper's act did not take place. Nobody is then asked to issue it
     lalu: The paper is true only once one of these decisions is taken
     bercabang: The paper is true only if its template reads the decision, or `melayani` lists the outcome
 

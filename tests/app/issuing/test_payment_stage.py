@@ -65,7 +65,7 @@ def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):  # noqa
     added = screen.send("tambah_naskah", value=paper)
     assert not added.has(f"alasan:{UNFINED}")
     assert paper in added.page.xpath("//input[@name='naskah'][@checked]/@value")
-    assert "1.924.324" in added.text
+    assert "1.924.324" in " ".join(added.page.xpath("//main//@placeholder | //main//@value"))
 
 
 @pytest.mark.slow

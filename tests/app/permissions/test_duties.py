@@ -136,7 +136,10 @@ def test_secrets_stay_out_of_state_findings_history_and_errors(desk):
 def test_a_hidden_value_is_no_finding_and_no_blank(desk):
     whole, seen = desk.package(TENDER), desk.as_account("ukpbj").package(TENDER)
     assert [one.id for one in seen.result.pemeriksaan] == [one.id for one in whole.result.pemeriksaan]
-    assert seen.to_dict()["naskah"] == whole.to_dict()["naskah"]
+    for redacted, paper in zip(seen.to_dict()["naskah"], whole.to_dict()["naskah"], strict=True):
+        warned = [{warning["kode"] for warning in described.pop("peringatan", ())} for described in (redacted, paper)]
+        assert redacted == paper
+        assert warned[0] <= warned[1]
 
 
 @pytest.mark.slow

@@ -183,6 +183,20 @@ def answer(screen: Page, said: str) -> None:
     press(screen, screen.locator(".tanya").get_by_role("button", name=re.compile(f"^{said}")))
 
 
+def answer_together(screen: Page, *answers: str) -> None:
+    """Answers the questions of a sitting in their order, and saves them."""
+    groups = screen.locator(".tanya fieldset:visible")
+    for position, said in enumerate(answers):
+        choices = groups.nth(position).get_by_role("radio")
+        go_to(screen, choices.first)
+        screen.keyboard.press("Space")
+        wanted = groups.nth(position).get_by_role("radio", name=re.compile(f"^{said}"))
+        while not wanted.is_checked():
+            screen.keyboard.press("ArrowDown")
+    answer(screen, "Simpan")
+    press(screen, screen.locator("a.kembali"))  # from the sitting's form to the package
+
+
 def fill_in(screen: Page) -> None:
     """Fills in the paper on the screen, blank by blank. Enter opens the first."""
     expect(screen.get_by_role("button", name="Isi berikutnya")).to_be_focused()
@@ -225,8 +239,7 @@ def issue_papers(screen: Page, number: int) -> None:
 
 def test_a_clerk_issues_a_first_paper_with_the_keyboard_alone(screen: Page) -> None:
     begin_package(screen)
-    for said in ("Tidak", "Ya", "Tidak", "Ya"):
-        answer(screen, said)
+    answer_together(screen, "Tidak", "Ya", "Tidak")
     issue_papers(screen, 1)
     screen.goto("/")
     expect(screen.get_by_role("row", name="Laptop").first).to_contain_text("1 dari")
@@ -235,14 +248,10 @@ def test_a_clerk_issues_a_first_paper_with_the_keyboard_alone(screen: Page) -> N
 @pytest.mark.lama
 def test_a_clerk_takes_a_new_package_to_ten_issued_papers_with_the_keyboard_alone(screen: Page) -> None:
     begin_package(screen)
-    for said in ("Tidak", "Ya", "Tidak", "Ya"):
-        answer(screen, said)
-    issue_papers(screen, 6)
-    go_to(screen, screen.get_by_role("radio", name="Prakualifikasi"))
-    screen.keyboard.press("ArrowDown")
-    with screen.expect_navigation():
-        screen.keyboard.press("Enter")
-    issue_papers(screen, 3)
+    answer_together(screen, "Tidak", "Ya", "Tidak")
+    issue_papers(screen, 5)
+    answer_together(screen, "Ya", "Pascakualifikasi")
+    issue_papers(screen, 4)
     answer(screen, "Simpan")
     issue_papers(screen, 1)
     screen.goto("/")

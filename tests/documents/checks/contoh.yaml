@@ -580,8 +580,8 @@
 - pemeriksaan: daftar-hitam-dibantah
   salah:
     kasus: daftar-hitam-ditolak
-    ubah: {'daftar_hitam[1].keterangan': dicabut, fakta.masuk_daftar_hitam: false, alasan.daftar-hitam-dibantah: dicabut}
-  boleh: {kasus: daftar-hitam-ditolak, ubah: {'daftar_hitam[1].keterangan': dicabut}, karena: tidak dibantah}
+    ubah: {fakta.masuk_daftar_hitam: false, alasan.daftar-hitam-dibantah: Dicabut dengan Keputusan Nomor 7/SK/2020}
+  boleh: {kasus: daftar-hitam-ditolak, karena: tidak dibantah}
 - pemeriksaan: diterima-sesudah-gagal
   pokok: termin-penuh-sesudah-ditolak
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {fakta.hasil_sesuai: false, 'isian.ba-pemeriksaan-termin[1].kemajuan': 100, 'isian.ba-pemeriksaan-termin[1].tanggal': 2020-12-01}}

@@ -38,7 +38,7 @@ class Outcome:
     def is_premise_of(self, paper: str) -> bool:
         """Return whether a paper lists it in its own ``premis``. One exception for all outcomes records none."""
         premises = FIELDS.papers[paper].premises.get(self.decision, ())
-        exceptions = {premise.unless for premise in premises}
+        exceptions = {premise.void_if or premise.unless for premise in premises}
         if len(premises) > 1 and len(exceptions) == 1 and exceptions != {""}:
             return False
         return any(one.value == self.value for one in premises)

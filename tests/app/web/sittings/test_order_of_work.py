@@ -130,7 +130,9 @@ def test_minutes_that_pass_three_bids_contradict_the_answer_that_one_passed():
 def test_a_winners_proof_is_asked_before_it_is_an_error(desk, program):
     values = {"isian.ba-pembuktian": {"tempat": "Ruang Pokja"}, "penyedia[1].penawaran.memenuhi": None}
     number = desk.begin(with_values(load_unnumbered(TENDER), values), WHO).id
-    reader = Reader(program).open(f"/paket/{number}/tahap?hanya={EVALUATION},{PROOF}")
+    names = list(desk.package(number).produced)
+    papers = [*names[: names.index(EVALUATION) + 1], PROOF]
+    reader = Reader(program).open(f"/paket/{number}/tahap?hanya={','.join(papers)}")
     for _ in range(3):
         asked = [name for name, text in reader.fields.items() if name.endswith((".memenuhi", ".sesuai")) and not text]
         reader.press("Periksa", dict.fromkeys(asked, "ya"))

@@ -104,7 +104,7 @@ def test_the_report_fills_itself(program, desk):
     assert "hasil" not in desk.reports.list_rows(sample.tanggal, sample.tanggal)[0]
     assert program.post("/laporan", data={"periode": "Tahun", "tahun": 2020}).url.path == "/paket/4"
     papers = [one.id for one in desk.answer(4, "Staf", "laporan_disetujui", True).papers[1:]]
-    assert len(papers) == 3
+    assert len(papers) == 2  # the draft, and the approved sheet, which is also archived
     assert "tidak ada dalam formulir laporan: E-purchasing (1)" in program.get("/paket/4").text
     for paper in papers:
         text = program.get(f"/paket/4/naskah/{paper}").text
