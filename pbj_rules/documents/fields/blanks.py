@@ -25,6 +25,7 @@ __all__ = [
     "MissingList",
     "NotReached",
     "PartlyBlank",
+    "RespelledBlank",
     "Undecided",
     "Withheld",
 ]
@@ -84,10 +85,6 @@ class Blank:
         """The same blank under another title."""
         return Blank(self._blanks, self.path, title, self.reason)
 
-    def respell(self, spell: Callable[[str], str]) -> Blank:
-        """Return the same blank with its text changed by a filter, such as to capitals."""
-        return _Respelled(self, spell(self.text))
-
     @property
     def text(self) -> str:
         """What a draft prints in its place."""
@@ -142,14 +139,19 @@ class _Operand(Blank):
         return self
 
 
-class _Respelled(Blank):
-    def __init__(self, blank: Blank, text: str) -> None:
-        super().__init__(blank._blanks, blank.path, blank.title, blank.reason)
-        self._text = text
+class RespelledBlank(Blank, str):  # type: ignore[misc]  # it compares as a blank
+    """What a text filter has made of a blank: a text for further work on it, and still that blank for a form."""
 
-    @property
-    def text(self) -> str:
-        return self._text
+    __slots__ = ()
+
+    def __new__(cls, _blank: Blank, marked: str) -> RespelledBlank:
+        return str.__new__(cls, marked)
+
+    def __init__(self, blank: Blank, _marked: str) -> None:
+        super().__init__(blank._blanks, blank.path, blank.title, blank.reason)
+
+    def __str__(self) -> str:
+        return str.__str__(self)
 
 
 @frozen
@@ -157,17 +159,9 @@ class PartlyBlank:
     """A text of which some pieces are blanks; they are noted when the text is printed."""
 
     pieces: tuple[Any, ...]
-    _spellings: tuple[Callable[[str], str], ...] = ()
-
-    def respell(self, spell: Callable[[str], str]) -> PartlyBlank:
-        """Return the same pieces, to be printed through a filter."""
-        return PartlyBlank(self.pieces, (*self._spellings, spell))
 
     def __str__(self) -> str:
-        text = "".join(str(piece) for piece in self.pieces)
-        for spell in self._spellings:
-            text = spell(text)
-        return text
+        return "".join(str(piece) for piece in self.pieces)
 
     def __html__(self) -> str:
         return str(escape(str(self)))

@@ -12,10 +12,10 @@ from pbj_rules.documents.templates.jinja.sandbox import RESPELLING, environment
 def test_a_text_filter_keeps_a_blank_and_its_place(filters, name):
     blanks = Blanks()
     blank = blanks.blank("isian.bahp.tempat", "tempat rapat")
-    filtered = filters[name](blank)
-    assert isinstance(filtered, Blank)
-    assert filtered.text == filters[name](blank.text)
-    assert isinstance(filters[name](PartlyBlank(("di ", blank))), PartlyBlank)
-    assert blanks.paths() == ()
-    str(filtered)
+    for value in (blank, PartlyBlank(("di ", blank))):
+        filtered = filters[name](value)
+        assert isinstance(filtered, Blank)
+        assert filtered.path == blank.path
+        assert str(filtered) == filters[name](str(value))
+        assert filtered not in "another text"
     assert blanks.paths() == ("isian.bahp.tempat",)
