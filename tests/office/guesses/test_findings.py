@@ -86,13 +86,12 @@ def test_a_program_hears_that_the_hps_of_rice_has_ppn(desk):
     assert HPS_PPN in warning.tempat
 
 
-def test_the_page_offers_the_ppn_of_the_hps(desk, client):
+def test_the_page_adds_no_ppn_to_the_hps_of_rice(desk, client):
     package = desk.begin(purchase(RICE | {"paket.hps": None}), WHO)
     stage = Stage(client, package.id, list_papers_up_to(package, "hps"))
-    assert index_place(HPS_PPN) in stage.open_inputs
-    assert "Bila dikosongkan: Rp2.310.000" in stage.text
+    assert "Rp2.310.000" not in stage.text
 
-    assert stage.issue({HPS_PPN: "0"}), stage.text
+    assert stage.issue({"paket.hps": "21.000.000"}), stage.text
     content = desk.download(package.id, "hps")
     assert read_money(content, PPN_ROW) == 0
     assert "Rp21.000.000" in read_words(content)

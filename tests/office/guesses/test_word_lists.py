@@ -43,6 +43,7 @@ def list_cases():
         (order(), ["ba-pembayaran"]),
         (PLAIN["regular months of two services"][0], ["ba-pembayaran.2"]),
         (load_sample("tender-yang-diketik"), ["penetapan-metode", "ba-evaluasi", "sppbj"]),
+        (load_sample("tender-yang-diketik"), ["permohonan-pemilihan"]),
         (with_values(load_sample("tender-yang-diketik"), EXCUSED), ["sppbj"]),
         (load_sample("kontrak-sampai-pembayaran"), ["surat-jaminan"]),
         (with_values(load_sample("kontrak-sampai-pembayaran"), CLAIMS), ["surat-jaminan", "ba-pembayaran.2"]),
