@@ -284,9 +284,11 @@ def rangkai(items: Sequence[str]) -> str:
     return f"{', '.join(items[:-1])}, dan {items[-1]}"
 
 
+tanggal: Final = tanggal_panjang  # what authors try first
+
 FILTERS: Final[dict[str, Callable[..., Any]]] = {function.__name__: function for function in (
     angka, bulan, bulan_romawi, hari, hari_tanggal_terbilang, jumlah_terbilang, nip, npwp, pilih, rangkai, rupiah,
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
     hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
     angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku,
-)} | {"tanggal": tanggal_panjang}  # fmt: skip
+)} | {"tanggal": tanggal}  # fmt: skip

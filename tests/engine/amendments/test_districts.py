@@ -80,6 +80,6 @@ def test_a_stored_package_keeps_the_districts_rules(tmp_path):
 def test_a_whole_copy_is_not_discarded_in_silence(tmp_path):
     folder = shutil.copytree(rules_directory() / PERBUP, tmp_path / "aturan")
     engine = Engine.default(write_rules(folder, regulasi=HEAD))
-    assert engine.evaluate(load_sample(AUDIT)).regulasi == ID
+    assert engine.evaluate(load_sample(AUDIT) | {"regulasi": None}).regulasi == ID
     result = engine.evaluate(load_sample(AUDIT) | {"regulasi": "berlaku"})
     assert f"aturan kantor `{ID}` tidak dipakai" in " ".join(result.peringatan)
