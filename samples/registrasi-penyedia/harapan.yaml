@@ -65,6 +65,7 @@ sanksi-milik-npwp-lain:
     daftar-hitam: tidak-masuk
     verifikasi-berkas: sesuai
     pendaftaran-lpse-lain: belum
+  peringatan: nama yang sama
 
 daftar-hitam-kosong:
   peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
