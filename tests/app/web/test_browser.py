@@ -261,7 +261,7 @@ def test_a_clerk_takes_a_new_package_to_ten_issued_papers_with_the_keyboard_alon
 @pytest.mark.lama
 def test_mistakes_are_told_where_they_are_made_and_mended_there(screen: Page) -> None:
     begin_package(screen)
-    answer(screen, "Ya")
+    answer_together(screen, "Ya")
     press(screen, screen.get_by_role("link", name="Ubah", exact=True))
     answer(screen, "Tidak")
     press(screen, screen.get_by_role("button", name="Ubah"))
