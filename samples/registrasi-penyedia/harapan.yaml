@@ -65,7 +65,9 @@ sanksi-milik-npwp-lain:
     daftar-hitam: tidak-masuk
     verifikasi-berkas: sesuai
     pendaftaran-lpse-lain: belum
-  peringatan: nama yang sama
+  peringatan: >-
+    PT Contoh Empat (NPWP 00.444.555.6-735.000) tidak dianggap masuk daftar hitam karena NPWP-nya berbeda, tetapi ada entri dengan
+    nama yang sama: PT Contoh Empat, NPWP 00.444.999.9-731.000, 1 Januari 2020 sampai 31 Desember 2021. Pastikan nama dan NPWP-nya
 
 daftar-hitam-kosong:
   peringatan: "daftar hitam kosong: tidak ada entri yang dibandingkan"
