@@ -293,7 +293,7 @@ class PaperNode(Node):
         if name == "sebelumnya":
             return Before(graph.typed, self.paper, self.number, graph.get_record)
         if name == "berkas_terdahulu":
-            return [self._enclose(one) for one in self._list_earlier(reader)]
+            return [self._enclose(earlier) for earlier in self._list_earlier(reader)]
         if name in graph.fields.shared:
             return graph.read_amended(name, reader)
         if name == GROUPS:

@@ -176,7 +176,7 @@ def test_results_of_qualifications_that_could_not_be_downloaded_warn(cause, resu
     case = make_prequalification(NATIONAL, firms, sebab_prakualifikasi_gagal=cause)
     case["isian"] = {"ba-evaluasi-kualifikasi": {"tanggal": "2027-01-25"}}
     findings = OFFICE.prepare(case).findings
-    assert [one.tingkat for one in findings if one.id == "kualifikasi-dievaluasi-tanpa-data"] == levels
+    assert [found.tingkat for found in findings if found.id == "kualifikasi-dievaluasi-tanpa-data"] == levels
 
 
 @pytest.mark.parametrize(
