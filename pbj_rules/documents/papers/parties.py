@@ -59,8 +59,9 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
             if remembered := profile.defaults.find_remembered(case, source):
                 marks = {name: [Assumption(f"pejabat.{source}.{name}", None, one)] for name, one in remembered.items()}
                 found[role] = MarkingRecord(found[role], marks)
-        if source in defined.appointers and _lacks_capacity(found[role].get("jabatan"), defined.appointers):
-            found[role]["selaku"] = defined.appointers[source]
+        capacities = defined.list_capacity_names(source)
+        if capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
+            found[role]["selaku"] = capacities[0]
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found
 
@@ -131,9 +132,9 @@ def _appointer(case: Case, given: Mapping[str, Any], decided: Collection[str], d
     return next((role for role in roles if role in decided), next(iter(named), defined.default_appointer))
 
 
-def _lacks_capacity(post: Any, capacities: Mapping[str, str]) -> bool:
-    """Return whether a post names none of these capacities, in full or in short."""
-    names = "|".join(map(re.escape, (*capacities, *capacities.values())))
+def _lacks_capacity(post: Any, capacities: Sequence[str]) -> bool:
+    """Return whether a post uses none of a capacity's names."""
+    names = "|".join(map(re.escape, capacities))
     return isinstance(post, str) and not re.search(rf"\b({names})\b", post, re.IGNORECASE)
 
 
