@@ -20,6 +20,7 @@ declared.PaperFields:
     melayani: By decision, the outcomes for which an [office's own template](../reference/premises.md#when-an-own-template-is-true) is true
     dilewati: By decision, the outcomes after which its row skips the paper, unless something was typed for it. Other papers keep their file names
     diulang: Its row makes one paper for each item of the list `isian.<id>`
+    atas_permintaan: Its rows make it only [on request](../reference/premises.md#papers-on-request)
     pelengkap: Makes it a [supplementary paper](../reference/premises.md#supplementary-papers)
     di_luar_baris: Lets a case request a row's paper where no row makes it
     kop: The letterhead, by default `kantor`. The PPK's papers use `perangkat-daerah`
@@ -92,9 +93,17 @@ declared.Fields:
     peran: The officials that papers name, with their titles
     sebutan: How papers print coded values, such as "Jasa Lainnya" for `jasa-lainnya`
     metode: The methods with a national procedure, each with the words that mark a `lazim` wording as written for another method
-    disebut: Papers without a template, whose number and date other papers cite
+    disebut: Papers from outside, whose number and date other papers cite
     tahap: The stages in order, each with the premises that it adds, by decision
     tanpa_naskah: By decision and outcome, the reason why no paper needs to record it
+    asal: By document, where a row's output comes from that has no template
+
+declared.Origin:
+  title: Origin
+  keys:
+    dari: "Who makes it: the supplier, another system, the office as an attachment, or this program within other papers"
+    keterangan: A short phrase that the page adds
+    naskah: The papers that hold its substance
 
 declared.Shared:
   title: Shared record

@@ -34,7 +34,7 @@ from pbj_rules.documents.conversion.suggestions import (
     suggest,
     validate_followers,
 )
-from pbj_rules.documents.fields.declared import key_of
+from pbj_rules.documents.fields.declared import ON_REQUEST, key_of
 from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.declarations import Made, key
@@ -187,6 +187,8 @@ class Conversion:
             if target.kelompok == NEW
         }
         declared: dict[str, Any] = {"sebagian": True, "melayani": None}
+        if paper in self.office.templates.fields.on_request:
+            declared[ON_REQUEST] = True
         if not plan.ganti:
             declared = {"pelengkap": {"judul": plan.judul, "kapan": "bila diperlukan"}, "kop": plan.register}
             actors = {name: role.pelaku for name, role in load_policy(self.office).peran.items() if role.pelaku}

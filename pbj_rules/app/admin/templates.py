@@ -11,6 +11,7 @@ from typing import Any, Final
 from attrs import field, frozen
 
 from pbj_rules.app.packages.titles import list_titles
+from pbj_rules.documents.fields.declared import ON_REQUEST
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.documents.ooxml.packing import pack, read_archive
@@ -114,9 +115,14 @@ def take_in(office: Office, template: Template, content: bytes, by: Actor | None
             raise InputError(problems)
     parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
     files = {template.own: pack(parts) if convert_dotx(parts) else content}
+    patch: dict[str, Any] = {}
     is_asked = not template.shared and (not template.is_new or template.list_outcomes())
     if is_asked and office.templates.fields.papers[template.name].serves:
-        files = _plan_fields(template, {"melayani": None}) | files  # that was said of other words
+        patch["melayani"] = None  # that was said of other words
+    if not template.shared and template.name in office.templates.fields.on_request:
+        patch[ON_REQUEST] = True  # else it would count as another paper with the same id
+    if patch:
+        files = _plan_fields(template, patch) | files
     write_template(office, template.name, files, by or Actor(when=office.now()))
 
 

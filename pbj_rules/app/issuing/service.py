@@ -18,6 +18,7 @@ from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.corrections import OF_ALL, plan_joining
 from pbj_rules.documents.papers.issuing import describe_missing_original
 from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.requests import plan_requests
 from pbj_rules.errors import InputError, Problem, Refusal
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
@@ -35,6 +36,8 @@ def issue_papers(
     Raises ReasonRequiredError for a missing reason, and InputError for whatever else the gate refuses.
     """
     with session.edit(number, who, seen) as (access, package):
+        if requests := plan_requests(package.typed.isian, package.office.templates.fields, papers):
+            package = save_values(access, package, session.now(), requests, {})  # a refusal takes it back
         joining = plan_joining(access, package, papers) if consent.caller is Caller.PROGRAM else {}
         if not joining:
             return issue_opened(session, access, package, papers, consent)

@@ -8,10 +8,14 @@ from pbj_rules.documents.papers.production import chosen
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
 
-def one_paper(package: Package, name: str) -> str:
-    """The whole name of a paper that the package has now; ``ba`` is its first. Raises InputError where it has none."""
+def one_paper(package: Package, name: str, *, may_request: bool = False) -> str:
+    """Return the whole name of a paper that the package has now; ``ba`` is its first. Raises InputError for none.
+
+    ``may_request``: a paper on request counts, although nobody has asked for it yet.
+    """
     whole = PaperKey.from_name(name).name
-    chosen(package.prepared.productions, [whole], package.case.kasus, result=package.result)
+    view = package.prepared.request([whole]) if may_request else package.prepared
+    chosen(view.productions, [whole], package.case.kasus, result=package.result, fields=package.office.templates.fields)
     return whole
 
 
@@ -23,9 +27,13 @@ def copy_of(package: Package, name: str) -> bytes:
 
 def draft_of(package: Package, name: str) -> bytes:
     """The paper as it would be printed now, which is how a correction is seen before it leaves. Raises InputError."""
+    key = PaperKey.from_name(name)
+    requested = package.bound.request([name])
+    if requested is not package.bound:  # reading it stores no request
+        return requested.render_drafts([key.name])[0].paper.content
     one_paper(package, name)
     made = {one.production.key: one.paper.content for one in package.drafts.values()}
-    return made[PaperKey.from_name(name)]
+    return made[key]
 
 
 def paper_with(package: Package, place: str) -> str | None:

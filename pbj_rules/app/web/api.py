@@ -149,7 +149,8 @@ def paper(request: Request, _: Asking, kasus: int, paper: str, konsep: Draft = F
 def issue(request: Request, who: Asking, kasus: int, paper: str, seen: Seen = None) -> JSONResponse:
     """Issue a paper. `peringatan` lists warnings, such as a number that another unit has printed too."""
     desk = desk_of(request)
-    issued = desk.issue(kasus, who.name, one_paper(desk.package(kasus), paper), parse_revision(desk, kasus, seen))
+    name = one_paper(desk.package(kasus), paper, may_request=True)
+    issued = desk.issue(kasus, who.name, name, parse_revision(desk, kasus, seen))
     return respond_with(desk.package(kasus), warning=issued.catatan)
 
 

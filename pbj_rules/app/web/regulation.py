@@ -56,7 +56,9 @@ def table(request: Request, read: Read, name: str, bagan: str | None = None) -> 
         raise HTTPException(404)
     chart = _chart(regulation, sop) if bagan is not None else ""
     rows = [one for one in printed_table(regulation, sop, (), {}).rows if one.row is not None]
-    return page(request, "sop.html", **read, sop=sop, semua=rows, aturan=RuleTeller(regulation), bagan=chart)
+    origins = desk_of(request).office().templates.fields.origins
+    teller = RuleTeller(regulation)
+    return page(request, "sop.html", **read, sop=sop, semua=rows, aturan=teller, bagan=chart, asal=origins)
 
 
 @cache_with_rules(64)  # one takes up to a second

@@ -9,7 +9,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.work import Work
-from pbj_rules.app.workflow.drafts import Addable, find_addable
+from pbj_rules.app.workflow.drafts import Addable, find_addable, list_requestable
 from pbj_rules.app.workflow.route_papers import list_route_papers
 from pbj_rules.app.workflow.sittings import get_sittings
 from pbj_rules.app.workflow.stage_rows import map_stages
@@ -103,7 +103,26 @@ def papers_by_sop(package: Package) -> Mapping[str, list[PaperState]]:
     return found
 
 
-def from_elsewhere(package: Package) -> tuple[str, ...]:
-    """The papers that the rows name and others make."""
-    entries = [one for one in package.result.dokumen if not one.templat and one.salinan_dari is None]
-    return tuple(dict.fromkeys(package.names.paper(one.id) for one in entries))
+def offer_requests(package: Package) -> Mapping[str, list[Addable]]:
+    """Return the papers that one click would add, under the names of the SOPs whose rows make them."""
+    offers: dict[str, list[Addable]] = {}
+    for paper in list_requestable(package):
+        row = package.evaluated.dokumen[paper.index or 0].baris
+        offer = Addable(paper.id, package.names.paper(paper.id, paper.title), "")
+        offers.setdefault(package.names.sop(row.partition("/")[0]), []).append(offer)
+    return offers
+
+
+def from_elsewhere(package: Package) -> Mapping[str, str]:
+    """Return the titles of the documents that the rows name and others make, each with where it comes from."""
+    origins = package.office.templates.fields.origins
+    made = {paper.id for paper in package.produced.values()}
+    documents = {}
+    for entry in package.result.dokumen:
+        if entry.templat or entry.salinan_dari is not None or entry.id in made:
+            continue
+        origin = origins[entry.id].describe(package.names.paper) if entry.id in origins else ""
+        if entry.id in package.office.templates.fields.on_request:
+            origin = "bila dibuat di luar aplikasi"
+        documents[package.names.paper(entry.id)] = origin
+    return documents

@@ -265,8 +265,9 @@ class PaperNode(Node):
 
     def _number(self, made: Production | None) -> Any:
         graph, stated = self.graph, super()._fill("nomor")
-        if self.paper not in graph.fields.papers:  # a paper from elsewhere does not follow the office's pattern
-            return stated
+        is_unrequested = self.made is None and self.paper in graph.fields.on_request
+        if is_unrequested or self.paper not in graph.fields.papers:
+            return stated  # a paper from elsewhere does not follow the office's pattern
         day = self.read_given("tanggal") if isinstance(stated, Blank) else drop_origins(self.read_given, "tanggal")
         filler = Filler(graph.blanks)
         number = graph.register.assign(self.paper, made, stated, day, graph.get_numbers(), filler)

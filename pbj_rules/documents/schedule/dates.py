@@ -8,6 +8,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
+from pbj_rules.documents.papers.requests import is_requested
 from pbj_rules.documents.schedule.execution import list_interim_payments, read_execution
 from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing
 from pbj_rules.documents.schedule.stages import Tahap, Tenggat
@@ -328,6 +329,8 @@ class Dates:
         if paper not in isian or self.fields.standing_for(paper, isian) != paper:
             return False
         if number > 1 and is_single_sheet(isian[paper]):
+            return False
+        if paper in self.fields.on_request and paper not in self.fields.cited and not is_requested(isian[paper]):
             return False
         declared = self.fields.papers.get(paper)
         # Of a paper that only a case asks for there are as many as it types, however often rows name it.

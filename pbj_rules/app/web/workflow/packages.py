@@ -297,6 +297,7 @@ def _package(
         "tahap": progress.stages(package, shown["kerja"]),
         "kelompok": progress.papers_by_sop(package),
         "terlewat": progress.list_missing(package),
+        "tawaran": progress.offer_requests(package),
         "luar": progress.from_elsewhere(package),
         "pelengkap": list_addable(package),
         "perbaikan": partial(remedy, package),
