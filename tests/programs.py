@@ -83,3 +83,10 @@ def create_durable_evaluator():
     from pbj_rules.engine.evaluation.durable import DurableEvaluator
 
     return DurableEvaluator()
+
+
+def write_program(file, script):
+    file.parent.mkdir(parents=True, exist_ok=True)
+    file.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
+    file.chmod(0o755)
+    return str(file)

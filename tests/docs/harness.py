@@ -147,7 +147,7 @@ class PageRunner:
         from pbj_rules.app.desk import Desk
         from pbj_rules.app.web.app import application
         from tests.app.web.answers import validate_answers
-        from tests.app.web.conftest import NOW
+        from tests.app.web.application import NOW
 
         office = Office.open("kantor")
         return TestClient(validate_answers(application(Desk(lambda: office, lambda: NOW), "$KUNCI", "Staf Contoh")))

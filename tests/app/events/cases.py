@@ -33,6 +33,8 @@ NUMBERED_ELSEWHERE = (
     "pengumuman-tender",
     "bapp",
 )
+MEETING = "ba-rapat-persiapan-kontrak"
+AGENDA = {"tempat": "Paringin", "waktu": "09.00 WITA", "pembahasan": [{"pokok": "Jadwal", "kesepakatan": "Tetap"}]}
 
 
 def load_sample(name, changes=None):
@@ -91,3 +93,19 @@ def two_deliveries():
 def amend(package, day, **values):
     """Add the draft of an administrative addendum, and return its name."""
     return package.add("adendum-kontrak", day, sebab="administrasi", **values)
+
+
+def appoint(package, position, day, firm):
+    package.fill({f"isian.sppbj[{position}]": {"tanggal": day}, PRICE: UNIT_PRICES[firm]})
+    text = package.issue_text(f"sppbj.{position}")
+    assert f"Yth. Direktur {firm}" in text
+    return text
+
+
+def sign(package, firm):
+    text = package.issue_text("kontrak")
+    assert [name for name in UNIT_PRICES if name in text] == [firm]
+    assert f"Rp{2 * UNIT_PRICES[firm]:,}".replace(",", ".") in text
+    assert package.pending == []
+    assert [finding.pesan for finding in package.result.pemeriksaan if finding.tingkat == "salah"] == []
+    return text

@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.issuing.test_stage_screens import Screen
+from tests.app.issuing.stages import Screen
 from tests.yaml_files import load_yaml
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 from lxml.html import fromstring
 
 __all__ = ["list_places", "words_of"]
@@ -16,3 +18,8 @@ def words_of(page: str, part: str) -> str:
 def list_places(page: str, kind: str) -> list[str]:
     """Return the places of a page's guesses (``usulan``) or of its other proposals (``hitungan``)."""
     return " ".join(fromstring(page).xpath(f"//@data-{kind}")).split()
+
+
+def words(page: str) -> str:
+    """What somebody reads there."""
+    return " ".join(re.sub(r"<(style|script).*?</\1>|<[^>]+>", " ", page, flags=re.DOTALL).split())

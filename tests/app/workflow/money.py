@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from datetime import date
+from datetime import UTC, date, datetime
 from decimal import Decimal
 from types import SimpleNamespace
 
@@ -50,6 +50,12 @@ LABELS = {  # patterns for the rows of a payment
     "net": "Jumlah yang diterima",
     "owed": "Jumlah yang disetor",
 }
+NOW = datetime(2026, 12, 26, 9, tzinfo=UTC)
+THIRDS = [
+    {"tahapan": "Kemajuan 30%", "persen": 30},
+    {"tahapan": "Kemajuan 70%", "persen": 40},
+    {"tahapan": "Kemajuan 100%", "persen": 30},
+]
 
 
 def describe_package(name, kind, value, day, account):
@@ -253,3 +259,7 @@ class Story:
         counted = [one for one in recap.pembayaran if str(one.kasus) == str(self.id)]
         left_out = [one for one in recap.tidak_dihitung if str(one.kasus) == str(self.id)]
         return counted, left_out
+
+
+def half_in_advance(value):
+    return {"uang_muka_persen": 50, "jaminan": [bond("uang muka", value // 2)]}

@@ -1,7 +1,10 @@
 """A road tender with five fictitious bidders, of which the cheapest is blacklisted."""
 
 from functools import cache
+from io import BytesIO
 from pathlib import Path
+
+import docx
 
 from pbj_rules import Office
 from pbj_rules.inputs.places import with_values
@@ -44,3 +47,8 @@ def load_award(values=None):
         bidder.pop("kualifikasi", None)
         bidder.pop("pembuktian", None)
     return with_values(case, values or {})
+
+
+def list_rows(paper):
+    rows = (row for table in docx.Document(BytesIO(paper.content)).tables for row in table.rows)
+    return [[cell.text.strip() for cell in row.cells] for row in rows]

@@ -1,6 +1,8 @@
 """The cases of these tests, and what a reader sees of them."""
 
+import re
 from collections.abc import Callable
+from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
@@ -52,3 +54,8 @@ def view_case(case):
 
 def view_package(desk, number):
     return Outcome(desk.package(number).result, lambda paper: desk.download(number, paper))
+
+
+def read_day(minutes):
+    day, month, year = re.search(r"(\d\d)[/-](\d\d)[/-](\d{4})", minutes).groups()
+    return date(int(year), int(month), int(day))

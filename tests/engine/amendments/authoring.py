@@ -22,6 +22,26 @@ HEADING = f"sejak: 2020-04-01\ndasar_hukum: {BASIS}\n"
 INPUTS = Path(__file__).parent / "inputs"
 AMENDMENT = (INPUTS / "perbup-9-2020.yaml").read_text(encoding="utf-8")
 AUDIT = "mulai/audit-30-hari"
+FACT = 'fakta: [{id: sekda_setuju, judul: Persetujuan Sekda, tipe: ya-tidak, pertanyaan: "Sekda setuju?"}]\n'
+STEP = """sop: tender-seleksi
+baris:
+  - label: "11z"
+    sebelum: "12"
+    kegiatan: "Sekda memeriksa hasil: jika setuju diumumkan; jika tidak setuju ditetapkan kembali"
+    keputusan:
+      - id: persetujuan-sekda
+        judul: Persetujuan Sekda
+        cabang:
+          - {aturan: sekda-ya, nilai: setuju, jika: sekda_setuju = ya, lanjut: "12", kutipan: jika setuju diumumkan}
+          - {aturan: sekda-tidak, nilai: ditolak, jika: sekda_setuju = tidak, lanjut: "11", kutipan: jika tidak setuju}
+"""
+BY_HAND = """  - label: "11"
+    keputusan:
+      - id: penetap-pemenang
+        cabang:
+          - {aturan: penetap-pemenang-pa-kpa, lanjut: "11z"}
+          - {aturan: penetap-pemenang-pokja, lanjut: "11z"}
+"""
 
 
 def write_rules(folder, **files):

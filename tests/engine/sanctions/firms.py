@@ -29,3 +29,12 @@ def verdict(result):
         return result["keputusan"][0]["nilai"]
     assert result["menunggu"][0]["fakta"] == "masuk_daftar_hitam"
     return "tanya"
+
+
+def upload(client, day, *firms, lost="1"):
+    """``lost``: how many running sanctions the administrator agrees to lose."""
+    rows = "".join(f"{firm['nama']},{firm['npwp']},2026-02-10,2027-02-09,7/SK/2026\n" for firm in firms)
+    table = f"penyedia,npwp_penyedia,tanggal_berlaku,tanggal_selesai,nomor_sk\n{rows}"
+    return client.post(
+        "/daftar-hitam", data={"tanggal": day, "hilang": lost}, files={"berkas": ("hitam.csv", table.encode())}
+    )

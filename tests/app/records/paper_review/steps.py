@@ -34,3 +34,8 @@ def issue_until(desk, last):
 
 def list_warnings(paper, code):
     return [warning.pesan for warning in paper.peringatan if warning.kode == code]
+
+
+def log_in(client, desk, login):
+    account = next(account for account in desk.accounts.all() if account.login == login)
+    client.headers["Authorization"] = f"Bearer {desk.accounts.create_key(account.id)}"

@@ -14,7 +14,7 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk
 from pbj_rules.office.layout import STORE
 from pbj_rules.office.setup import create_blank_office
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.outcomes.clerk import UNIT, Clerk
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.plans import Plan

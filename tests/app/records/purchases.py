@@ -1,0 +1,23 @@
+"""Stored purchases and their payments."""
+
+from sqlalchemy import delete
+
+from pbj_rules.inputs.places import with_values
+from pbj_rules.office.store.payments.table import PAYMENTS
+from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+
+
+def buy(desk, name="kursi", changes=None, *, issue=True):
+    """Store the sample purchase and issue its receipt."""
+    cited = {f"isian.{paper}.nomor": f"{paper}/{name}" for paper in ("nota-pesanan", "bast-pembelian")}
+    own = {"kasus": name, "paket.kode_rup": None, **cited, **(changes or {})}
+    number = desk.begin(with_values(load_unnumbered(PURCHASE), own), WHO).id
+    if issue:
+        desk.issue(number, WHO, "kuitansi")
+    return number
+
+
+def forget_payments(desk):
+    """Leave the store as an earlier release does."""
+    with desk.office().store.writing() as kept:
+        kept.connection.execute(delete(PAYMENTS))

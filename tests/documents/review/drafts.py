@@ -1,0 +1,26 @@
+"""Cases for review drafts, and their cover sheets."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from pbj_rules import Engine
+from pbj_rules.documents import Profile, ReviewSheet, review_sheet
+from tests.documents.cases import COVERING, every_case
+from tests.documents.reading_review import reviewed
+
+EVERY = every_case(COVERING)
+LOCAL: dict[str, Any] = {
+    "kasus": "setelan",
+    "sop": "prakualifikasi",
+    "tanggal": "2020-04-01",
+    "parameter": {"kuorum_peserta": 2},
+    "paket": {"nama": "Perencanaan Gedung Contoh", "jenis": "konsultansi", "pagu": 12_000_000_000},
+    "fakta": {"jumlah_peserta": 2, "jumlah_lulus": 3},
+}
+
+
+def sheet_of(engine: Engine, office: Profile, mapping: Mapping[str, Any], **settings: Any) -> ReviewSheet:
+    case, result, reviews = reviewed(engine, office, mapping, **settings)
+    return review_sheet(case, result, office, engine.regulation, reviews, file="kasus.yaml")
