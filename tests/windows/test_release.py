@@ -21,8 +21,7 @@ from pbj_rules import Desk, restore
 from pbj_rules.runtime.resources import cases_in
 from pbj_rules.version import VERSION
 from tests.app.web.new_office import PEOPLE, set_up_office
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_purchase_browser import EVERY_TIME, FIRST_TIME, fill_screen
+from tests.app.web.small_purchase import EVERY_TIME, FIRST_TIME, fill_screen
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import describe_office, open_desk
 from tests.windows.wine import PATIENCE, open_wine, wait_until
@@ -100,10 +99,10 @@ def pack_newer_installer(release, folder):
 
 
 @contextmanager
-def visit(browser, wine, shortcut):  # noqa: F811
+def visit(chromium, wine, shortcut):
     """Start PBJ with a double click and yield its page; then stop it there, and wait for its end."""
     address = wine.click(shortcut)
-    with browser.new_context(base_url=address.partition("?")[0]) as context:
+    with chromium.new_context(base_url=address.partition("?")[0]) as context:
         page = context.new_page()
         page.set_default_timeout(180_000)
         page.goto(address)
@@ -160,7 +159,7 @@ def test_each_library_is_pinned_and_has_its_licence(release):
 
 
 @pytest.mark.needs("Chromium")
-def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, tmp_path):  # noqa: F811
+def test_the_data_stays_whole_from_installing_to_uninstalling(release, chromium, tmp_path):
     with open_prefix(tmp_path / "wine") as wine:
         programs, data = wine.profile / "AppData/Local/Programs/PBJ", wine.profile / "PBJ"
         shortcut, menu = wine.profile / "Desktop/PBJ.lnk", wine.profile / START_MENU
@@ -170,7 +169,7 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, 
         assert installed == digest_files(release.tree) | {"isi-pemasangan.txt": installed["isi-pemasangan.txt"]}
         assert re.search(rf"DisplayVersion +REG_SZ +{VERSION}\n", wine.run("reg", "query", KEY))
 
-        with visit(browser, wine, shortcut) as page:
+        with visit(chromium, wine, shortcut) as page:
             set_up_office(page, [*PEOPLE[1:5], ("Pejabat Pengadaan", "Indah Sengon")])
             buy(page, EVERY_TIME | FIRST_TIME)
             issued = download_issued(page)
@@ -205,7 +204,7 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, 
         assert list_names(programs) == [f"{NEWER}-2", "hapus.exe", "pbj.cmd"]
         assert re.search(rf"DisplayVersion +REG_SZ +{NEWER}\n", wine.run("reg", "query", KEY))
         earlier = set(data.rglob("*.sqlite"))
-        with visit(browser, wine, shortcut) as page:
+        with visit(chromium, wine, shortcut) as page:
             (backup,) = set(data.rglob("*.sqlite")) - earlier
             assert download_issued(page) == issued
             buy(page, EVERY_TIME)
@@ -227,11 +226,11 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, browser, 
 
 
 @pytest.mark.needs("Chromium")
-def test_the_portable_program_opens_an_office_of_e8163de(portable, browser, tmp_path):  # noqa: F811
+def test_the_portable_program_opens_an_office_of_e8163de(portable, chromium, tmp_path):
     wine, folder = portable
     expected = json.loads((unpack("e8163de/office.tar.xz", tmp_path) / "expected.json").read_text())
     office = shutil.copytree(tmp_path / "kantor", wine.profile / "PBJ/kantor")
-    with visit(browser, wine, folder / "Mulai PBJ.cmd") as page:
+    with visit(chromium, wine, folder / "Mulai PBJ.cmd") as page:
         served = [download_issued(page, number) for number in (1, 2, 3)]
     assert sorted(served) == sorted([(one[0], one[3]) for one in package["terbit"]] for package in expected["paket"])
     assert describe_office(open_desk(office)) == expected

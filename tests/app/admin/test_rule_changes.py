@@ -13,26 +13,9 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.errors import PbjError
 from pbj_rules.office.store.tables import FILES
+from tests.app.admin.proposals import QUORUM, TERMS, approve, build_tender, change_signs
 from tests.app.offices import borrow_office
 from tests.app.rule_edits import NOW, WHO, open_desk, set_rules
-
-TERMS = {"sejak": "1 Januari 2027", "dasar_hukum": "Perbup 5/2026 Pasal 3"}
-QUORUM = {"jenis": "parameter", "id": "kuorum_penawaran", "nilai": "2", **TERMS}
-
-
-def build_tender(name, bids, day="2027-01-01", **paket):
-    return {
-        "kasus": name,
-        "sop": "tender-seleksi",
-        "tanggal": day,
-        "paket": {"nama": name, "jenis": "barang", "pagu": 900_000_000, **paket},
-        "fakta": {"perubahan_dokumen": [], "jumlah_penawaran": bids},
-    }
-
-
-def change_signs(**signs):
-    texts = {f"kuorum-penawaran-{name}": f"jumlah_penawaran {sign} kuorum_penawaran" for name, sign in signs.items()}
-    return {"jenis": "keputusan", "id": "kuorum-penawaran", "nilai": texts, **TERMS}
 
 
 def list_groups(proposal):
@@ -40,10 +23,6 @@ def list_groups(proposal):
     return {
         name: {one["nama"] for one in found} for name, found in groups if name not in ("jumlah", "contoh") and found
     }
-
-
-def approve(desk, proposal, reason="Sesuai Perbup"):
-    return desk.rule_changes.approve(proposal["id"], WHO, proposal["akibat"]["ke"], reason)
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
 from pbj_rules.engine.language.normal import alternatives
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
-from tests.app.admin.test_rule_changes import TERMS, approve, build_tender
+from tests.app.admin.proposals import TERMS, approve, build_tender
 from tests.app.rule_edits import open_desk
 
 TODAY = date(2026, 12, 1)

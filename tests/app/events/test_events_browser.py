@@ -5,17 +5,17 @@ from playwright.sync_api import expect
 
 from tests.app.events.cases import NEW_ACCOUNT, OLD_ACCOUNT, PRICE, RESERVE, WINNER, monthly, sanction, tender
 from tests.app.events.routes import StoredPackage
-from tests.app.web.conftest import KEY
+from tests.app.web.application import KEY
+from tests.app.web.servers import serve
 from tests.app.web.stage_clerk import StageClerk
-from tests.app.web.test_browser import browser, photograph  # noqa: F401
-from tests.app.web.test_tender_browser import serve
+from tests.app.web.viewports import photograph
 
 pytestmark = pytest.mark.needs("Chromium")
 
 
 @pytest.fixture
-def page(browser, desk):  # noqa: F811
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+def page(chromium, desk):
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.goto(f"/?kunci={KEY}")
         yield page

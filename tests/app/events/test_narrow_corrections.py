@@ -17,9 +17,9 @@ from tests.app.events.cases import (
     two_deliveries,
 )
 from tests.app.events.routes import REASON, StoredPackage, plain_in_trials
-from tests.app.issuing.test_stage_screens import Screen
+from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
 
 pytestmark = pytest.mark.slow

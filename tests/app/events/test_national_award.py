@@ -5,7 +5,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import with_values
 from tests.app.events.cases import RESERVE, THIRD, WINNER, leave, sanction, tender
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.money import WHO
 
 pytestmark = pytest.mark.slow

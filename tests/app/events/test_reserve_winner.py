@@ -7,16 +7,20 @@ import pytest
 from pbj_rules import InputError, ReasonRequiredError
 from pbj_rules.app.packages.winners import find_package_ending
 from tests.app.events.cases import (
+    AGENDA,
     AWARD,
+    MEETING,
     OLD_ACCOUNT,
     PRICE,
     RESERVE,
     THIRD,
     UNIT_PRICES,
     WINNER,
+    appoint,
     leave,
     load_sample,
     sanction,
+    sign,
     tender,
 )
 from tests.app.events.routes import PlainCase, StoredPackage, plain_in_trials
@@ -27,30 +31,11 @@ from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
-MEETING = "ba-rapat-persiapan-kontrak"
-AGENDA = {"tempat": "Paringin", "waktu": "09.00 WITA", "pembahasan": [{"pokok": "Jadwal", "kesepakatan": "Tetap"}]}
-
 
 def award(begin, *later, changes=None):
     package = begin(tender(changes))
     package.issue(*AWARD, *later)
     return package
-
-
-def appoint(package, position, day, firm):
-    package.fill({f"isian.sppbj[{position}]": {"tanggal": day}, PRICE: UNIT_PRICES[firm]})
-    text = package.issue_text(f"sppbj.{position}")
-    assert f"Yth. Direktur {firm}" in text
-    return text
-
-
-def sign(package, firm):
-    text = package.issue_text("kontrak")
-    assert [name for name in UNIT_PRICES if name in text] == [firm]
-    assert f"Rp{2 * UNIT_PRICES[firm]:,}".replace(",", ".") in text
-    assert package.pending == []
-    assert [finding.pesan for finding in package.result.pemeriksaan if finding.tingkat == "salah"] == []
-    return text
 
 
 def test_the_award_stands_and_the_reserve_is_appointed_at_its_own_price(begin):

@@ -1,37 +1,25 @@
 """The page asks for each bidder's result, and an objection is the Pokja's work."""
 
-import shutil
-from datetime import UTC, date, datetime
+from datetime import date
 
 import pytest
-from attrs import evolve
-from starlette.testclient import TestClient
 
-from pbj_rules import Desk, InputError
+from pbj_rules import InputError
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.engine.result import FALSE_PREMISE
-from tests.app.issuing.test_stage_screens import Screen, open_stage
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.documents.bidders.tender import INPUTS, NAMES, load_award, load_tender
+from tests.app.issuing.awards import RESULTS, WHO, correct_award, issue_award
+from tests.app.issuing.stages import Screen, open_stage
+from tests.documents.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY, registration
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
-WHO = "Pokja"
-RESULTS = {f"penyedia[{number}].penawaran.memenuhi": "ya" for number in (1, 2, 4, 5)}
-
 
 @pytest.fixture
-def desk(tmp_path):
-    shutil.copy(INPUTS / "profil.yaml", tmp_path)
-    return evolve(Desk.open(tmp_path), now=lambda: datetime(2026, 5, 4, tzinfo=UTC))
-
-
-@pytest.fixture
-def client(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+def desk(award_desk):
+    return award_desk
 
 
 def read_bid(desk, number):
@@ -95,18 +83,6 @@ def test_a_winner_who_fails_after_the_evaluation_stops_new_papers_until_it_is_co
     award = whole_text(desk.download(1, "ba-penetapan-pemenang"))
     assert NAMES[0] in award
     assert NAMES[1] not in award
-
-
-def issue_award(desk):
-    names = [one.id for one in desk.begin(load_award(), WHO).papers]
-    desk.paper_sets.issue(1, WHO, names[: names.index("pengumuman-pemenang") + 1])
-
-
-def correct_award(desk, changes):
-    """Return the warnings of each correction."""
-    desk.fill(1, WHO, changes)
-    desk.corrections.begin(1, WHO, "ba-evaluasi", "Evaluasi keliru")
-    return {one.naskah: desk.issue(1, WHO, one.naskah).catatan or "" for one in desk.package(1).pending}
 
 
 LATE_FAILURES = [

@@ -3,18 +3,22 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.issuing.test_bid_table import WHO, desk  # noqa: F401
-from tests.app.web.conftest import KEY
+from tests.app.issuing.awards import WHO
+from tests.app.web.application import KEY
+from tests.app.web.servers import serve
 from tests.app.web.stage_clerk import StageClerk
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_tender_browser import serve
 from tests.documents.bidders.tender import INPUTS, NAMES, load_award
 from tests.documents.reading_word import whole_text
 
 
+@pytest.fixture
+def desk(award_desk):
+    return award_desk
+
+
 @pytest.mark.needs("Chromium")
 @pytest.mark.lama
-def test_five_bidders_reach_the_right_winner_without_the_list_of_all_fields(browser, desk):  # noqa: F811
+def test_five_bidders_reach_the_right_winner_without_the_list_of_all_fields(chromium, desk):
     unanswered = dict.fromkeys(("fakta.jumlah_penawaran", "fakta.sebab_gagal", "daftar_hitam", "penyedia"))
     desk.begin(load_award(unanswered), WHO)
     values = {
@@ -29,7 +33,7 @@ def test_five_bidders_reach_the_right_winner_without_the_list_of_all_fields(brow
         "*.pembuktian.sesuai": "ya",
     }
     answers = {"memasukkan penawaran": "5", "gagal": "tidak-ada", "sanggah": "tidak"}
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page, visited = context.new_page(), []
         page.on("request", lambda request: visited.append(request.url))
         page.goto(f"/?kunci={KEY}")

@@ -19,16 +19,15 @@ from pbj_rules.office.issuing.consent import DEMANDS, Caller
 from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.finders import listing
 from pbj_rules.office.store.number_doubts import record_restore
-from tests.app.issuing.test_stage_screens import Screen as Stage
+from tests.app.issuing.stages import Screen as Stage
 from tests.app.offices import borrow_office
 from tests.app.packages_in_work import WHO
-from tests.app.records.test_recap import buy
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.records.purchases import buy
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.places import KIND
-from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, plan, row
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, plan, row
 from tests.documents.bidders.tender import INPUTS, load_award
 from tests.documents.fields.payments import prepare
-from tests.office.store.conftest import address, postgresql  # noqa: F401
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow
@@ -335,7 +334,7 @@ class TestRaces:
     """Two acts that each fit a line of Rp10 million, but not together."""
 
     @pytest.fixture
-    def work(self, tmp_path, address):  # noqa: F811
+    def work(self, tmp_path, address):
         write_office(tmp_path / "kantor")
         return Work(Office.open(tmp_path / "kantor", register=address))
 

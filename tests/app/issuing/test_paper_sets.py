@@ -9,16 +9,15 @@ from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError
 from pbj_rules.documents.papers import pdf
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
-from tests.app.web.conftest import desk, program  # noqa: F401
 from tests.documents.reading_word import whole_text
 
 
 @pytest.fixture
-def names(desk):  # noqa: F811
+def names(desk):
     return [one.id for one in desk.begin(load_unnumbered(PURCHASE), WHO).papers]
 
 
-def test_a_set_cites_its_own_numbers_in_any_order(desk, names):  # noqa: F811
+def test_a_set_cites_its_own_numbers_in_any_order(desk, names):
     papers = desk.paper_sets.issue(1, WHO, names[::-1])
     assert [one.id for one in papers] == names[::-1]
     assert papers[2].nomor in whole_text(papers[0].content)
@@ -29,7 +28,7 @@ def test_a_set_cites_its_own_numbers_in_any_order(desk, names):  # noqa: F811
     assert desk.package(1).revision == revision
 
 
-def test_a_set_prints_what_single_issues_print(desk, names):  # noqa: F811
+def test_a_set_prints_what_single_issues_print(desk, names):
     together = desk.paper_sets.issue(1, WHO, names)
     desk.begin(load_unnumbered(PURCHASE) | {"kasus": "satu-satu"}, WHO)
     assert issue_all(desk, 2) == []
@@ -43,7 +42,7 @@ def test_a_set_prints_what_single_issues_print(desk, names):  # noqa: F811
 
 
 @pytest.mark.parametrize("fault", ["blank", "date", "stale", "unknown"])
-def test_one_refusal_leaves_no_number_paper_or_event(desk, names, fault):  # noqa: F811
+def test_one_refusal_leaves_no_number_paper_or_event(desk, names, fault):
     if fault == "blank":
         desk.fill(1, WHO, {"penyedia[1].nama": None})
     before = desk.register(), desk.events().to_dict(), desk.package(1).revision
@@ -58,7 +57,7 @@ def test_one_refusal_leaves_no_number_paper_or_event(desk, names, fault):  # noq
     assert (desk.register(), desk.events().to_dict(), desk.package(1).revision) == before
 
 
-def test_the_preview_has_each_item_once(desk, names):  # noqa: F811
+def test_the_preview_has_each_item_once(desk, names):
     shown = desk.paper_sets.preview(1, names)
     assert (shown.blanks, shown.awaited) == ((), ())
     assert shown.amounts
@@ -71,14 +70,14 @@ def test_the_preview_has_each_item_once(desk, names):  # noqa: F811
     assert {at for one in issued for at in one.usulan} == {at for one in shown.proposals for at in one.item.places}
 
 
-def test_a_program_issues_a_set(program, names):  # noqa: F811
+def test_a_program_issues_a_set(program, names):
     assert program.post("/api/kasus/1/terbit", json={"naskah": []}).status_code == 422
     assert program.post("/api/kasus/1/terbit", json={"naskah": names[-1:]}).status_code == 422  # it cites the others
     state = program.post("/api/kasus/1/terbit", json={"naskah": names}, headers={"If-Match": '"1"'}).json()
     assert {one["keadaan"] for one in state["naskah"]} == {"terbit"}
 
 
-def test_without_libreoffice_the_zip_is_offered(desk, names, monkeypatch):  # noqa: F811
+def test_without_libreoffice_the_zip_is_offered(desk, names, monkeypatch):
     papers = desk.paper_sets.issue(1, WHO, names)
     with ZipFile(BytesIO(desk.paper_sets.download(1, names))) as archive:
         assert [archive.read(name) for name in archive.namelist()] == [one.content for one in papers]
@@ -89,7 +88,7 @@ def test_without_libreoffice_the_zip_is_offered(desk, names, monkeypatch):  # no
 
 
 @pytest.mark.needs("LibreOffice")
-def test_one_pdf_has_every_paper_in_order(desk, names):  # noqa: F811
+def test_one_pdf_has_every_paper_in_order(desk, names):
     from pypdf import PdfReader
 
     papers = desk.paper_sets.issue(1, WHO, names)

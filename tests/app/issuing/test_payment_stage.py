@@ -3,11 +3,10 @@
 import pytest
 
 from pbj_rules import with_values
-from tests.app.issuing.test_stage_screens import open_stage
+from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, load_unnumbered
-from tests.app.web.conftest import desk, program  # noqa: F401
 from tests.documents.fields.payments import prepare
-from tests.office.test_outside_events import LATE, LETTER
+from tests.office.outside_events import LATE, LETTER
 
 SHORT, UNFINED = "pembayaran-melebihi-yang-diterima", "pembayaran-tanpa-denda"
 DEFECTS = "isian.bast-pertama.cacat_kecil"
@@ -52,12 +51,12 @@ def test_an_unfined_delay_holds_only_the_payment():
     assert all(place.startswith("isian.ba-pembayaran.") for place in finding.tempat)
 
 
-def begin(desk, values):  # noqa: F811
+def begin(desk, values):
     desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-konstruksi-diulang"), values), WHO)
 
 
 @pytest.mark.slow
-def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):  # noqa: F811
+def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):
     begin(desk, {**LATE, LETTER: "2026-12-14"})
     screen = open_stage(program, "?hanya=ba-pembayaran")
     assert screen.has(f"alasan:{UNFINED}")
@@ -69,7 +68,7 @@ def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):  # noqa
 
 
 @pytest.mark.slow
-def test_a_table_is_answered_with_none(desk, program):  # noqa: F811
+def test_a_table_is_answered_with_none(desk, program):
     begin(desk, {DEFECTS: None})
     screen = open_stage(program, "?hanya=bast-pertama")
     assert "Tidak ada pekerjaan yang masih diperbaiki" in screen.text

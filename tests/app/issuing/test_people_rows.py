@@ -3,14 +3,19 @@
 import pytest
 
 from pbj_rules import with_values
-from tests.app.issuing.test_bid_table import RESULTS, WHO, client, desk  # noqa: F401
-from tests.app.issuing.test_stage_screens import Screen, open_stage
+from tests.app.issuing.awards import RESULTS, WHO
+from tests.app.issuing.stages import Screen, open_stage
 from tests.documents.bidders.tender import load_award
 
 pytestmark = pytest.mark.slow
 
 
-def test_the_form_has_a_row_for_each_bid_that_was_counted(desk, client):  # noqa: F811
+@pytest.fixture
+def desk(award_desk):
+    return award_desk
+
+
+def test_the_form_has_a_row_for_each_bid_that_was_counted(desk, client):
     desk.begin(with_values(load_award(), {"penyedia": None}), WHO)
     typed = {}
     for number in range(1, 6):
@@ -23,13 +28,13 @@ def test_the_form_has_a_row_for_each_bid_that_was_counted(desk, client):  # noqa
     assert len(screen.page.xpath("//*[@id='hasil-peserta']//tbody/tr")) == 5
 
 
-def test_a_bidder_typed_in_a_later_row_is_not_lost(desk, client):  # noqa: F811
+def test_a_bidder_typed_in_a_later_row_is_not_lost(desk, client):
     desk.begin(with_values(load_award(), {"penyedia": None}), WHO)
     screen = open_stage(client).send("simpan", {"penyedia[3].nama": "CV Ketiga"})
     assert (screen.status, screen.read("penyedia[3].nama")) == (422, "CV Ketiga")
 
 
-def test_a_member_is_added_on_the_form(desk, client):  # noqa: F811
+def test_a_member_is_added_on_the_form(desk, client):
     desk.begin(with_values(load_award(), {"pejabat.pokja": None, "paket.kelompok_kerja": "Pokja Baru"}), WHO)
     screen = open_stage(client)
     assert "pejabat.pokja[2]" in screen.page.xpath("//button[@name='tambah']/@value")
@@ -39,7 +44,7 @@ def test_a_member_is_added_on_the_form(desk, client):  # noqa: F811
     assert desk.package(1).stored.file["pejabat"]["pokja"][0]["nama"] == "Ketua Rekaan"
 
 
-def test_a_correction_begins_from_its_task(desk, client):  # noqa: F811
+def test_a_correction_begins_from_its_task(desk, client):
     desk.begin(with_values(load_award(), RESULTS), WHO)
     assert open_stage(client).send().has("terbit")
     desk.fill(1, WHO, {"penyedia[1].nama": "PT Aspal Nusaa"})

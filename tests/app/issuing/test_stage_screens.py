@@ -5,102 +5,13 @@ from datetime import UTC, datetime
 
 import pytest
 from attrs import evolve
-from lxml import html
 from starlette.testclient import TestClient
 
 from pbj_rules.app.workflow.beginning import new_package
+from tests.app.issuing.stages import ANSWERS, BIDDERS, open_stage
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.conftest import ADDRESS, KEY, create_app, desk, program  # noqa: F401
-from tests.app.web.places import KIND, find_value
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.staff import UNIT, staff_office
-
-ANSWERS = {
-    "metode_kualifikasi": "pascakualifikasi",
-    "katalog_elektronik": "tidak-tersedia",
-    "jumlah_penawaran": "3",
-    "paket.hps": "333 juta",
-    "perlu_*": "tidak",
-    "ada_*": "tidak",
-}
-BIDDERS = "Nama\tHarga penawaran\nCV Aruna\t300.000.000\nCV Bayu\t310.000.000\nCV Candra\t320.000.000"
-VALUES = {
-    "*.npwp": "012345678901000",
-    "*.nip": "199001012015032001",
-    "*.volume*": "10 unit",
-    "*.harga_satuan": "30 juta",
-    "*.rincian[1].jumlah": "",
-    "*.tahap_gugur": "",
-    "*.kemajuan": "100",
-    **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
-}
-BY_KIND = {"hari/bulan/tahun": "2/11/2026", "Rp": "300 juta"}
-
-
-class Screen:
-    """A page, whose form can be sent as a browser would."""
-
-    def __init__(self, client, response):
-        self.client, self.status, self.page = client, response.status_code, html.fromstring(response.text)
-        self.text = " ".join(self.page.get_element_by_id("isi").text_content().split())
-
-    def has(self, name):
-        return bool(self.page.xpath("//*[@id=$name]", name=name))
-
-    def read(self, name):
-        return dict(self.page.get_element_by_id("tahap").form_values()).get(name)
-
-    def check(self, typed=()):
-        """Press the form's main button."""
-        return self.post("terbitkan", typed, "periksa")
-
-    def send(self, button="terbitkan", typed=(), value=""):
-        """Press a button. By default issue, through the check page."""
-        if button != "terbitkan" or self.has("periksa"):
-            return self.post(button, typed, value)
-        answer = self.check(typed)
-        if answer.status != 200 or not answer.has("periksa"):
-            return answer
-        consent = {name: text for name, text in dict(typed).items() if name in ("pasti", "alasan_terbit")}
-        return answer.post(button, consent)
-
-    def post(self, button, typed=(), value=""):
-        form, fields = self.page.get_element_by_id("tahap"), {}
-        for name, text in form.form_values():
-            fields.setdefault(name, []).append(text)
-        doubts = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
-        if fields.get(KIND) == [""]:  # a person always chooses it
-            fields[KIND] = ["barang biasa"]
-        sent = fields | doubts | dict(typed) | {button: value}
-        return Screen(self.client, self.client.post(form.action, data=sent))
-
-    def fill(self, pasted):
-        typed = {one.name: "Memang demikian" for one in self.page.xpath("//*[@id='temuan']//textarea")}
-        typed |= dict.fromkeys(self.page.xpath("//*[@id='hasil-peserta']//select/@name[contains(., 'memenuhi')]"), "ya")
-        for one in self.page.xpath("//*[@id='kosong']//*[self::input or self::select or self::textarea]"):
-            if one.name == "tanpa_butir":
-                continue
-            if one.name.startswith(("tempel:", "pihak:")):
-                typed[one.name] = pasted.get(one.name, "")
-            elif (text := find_value(VALUES, one.name)) is not None:
-                typed[one.name] = text
-            else:
-                typed[one.name] = (
-                    one.value_options[1] if one.tag == "select" else BY_KIND.get(one.get("placeholder"), "10")
-                )
-        return {
-            at: text for at, text in typed.items() if not (typed.get("tempel:penyedia") and at.startswith("penyedia"))
-        }
-
-    def answer(self, answers):
-        (form,) = self.page.xpath("//form[contains(@action, '/jawaban')]")
-        first = form.xpath(".//input[@type='radio']/@value | .//button[@name='nilai']/@value")[:1]
-        sent = dict(form.form_values())
-        sent["nilai"] = find_value(answers, sent["fakta"]) or first
-        return Screen(self.client, self.client.post(form.action, data=sent))
-
-
-def open_stage(client, query=""):
-    return Screen(client, client.get(f"/paket/1/tahap{query}"))
 
 
 @pytest.mark.slow
@@ -112,7 +23,7 @@ def open_stage(client, query=""):
         *(pytest.param(one, marks=pytest.mark.lama) for one in ("tender", "penunjukan-langsung")),
     ],
 )
-def test_a_method_is_worked_to_its_end_on_the_stage_screens(desk, method):  # noqa: F811
+def test_a_method_is_worked_to_its_end_on_the_stage_screens(desk, method):
     later = evolve(desk, now=lambda: datetime(2026, 12, 25, tzinfo=UTC))
     client = TestClient(create_app(later), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     given = {"nama": "Laptop", "perangkat_daerah": UNIT, "jenis": "barang", "pagu": "400 juta", "tanggal": "3/8/2026"}
@@ -132,12 +43,12 @@ def test_a_method_is_worked_to_its_end_on_the_stage_screens(desk, method):  # no
 
 
 @pytest.fixture
-def screen(desk, program):  # noqa: F811
+def screen(desk, program):
     desk.begin(load_unnumbered(PURCHASE), WHO)
     return open_stage(program)
 
 
-def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, screen):  # noqa: F811
+def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, screen):
     done, revision = screen.send(), desk.package(1).revision
     assert len(desk.package(1).left) == 5
     (link,) = done.page.xpath("//a[contains(@href, 'naskah.zip')]/@href")
@@ -146,14 +57,14 @@ def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, scree
     assert desk.package(1).revision == revision
 
 
-def test_a_value_that_changes_proposals_is_saved_and_shown_first(desk, screen):  # noqa: F811
+def test_a_value_that_changes_proposals_is_saved_and_shown_first(desk, screen):
     again = screen.send("simpan").post("terbitkan", {"penyedia[1].pkp": "tidak", "dulu": "penyedia[1].pkp=ya"})
     assert again.has("periksa"), again.text
     assert not desk.package(1).left
     assert desk.package(1).stored.file["penyedia"][0]["pkp"] is False
 
 
-def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):  # noqa: F811
+def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):
     typed = {"penyedia[1].nama": "Toko <b>Baru</b>", "tempel:isian.hps.rincian": "Kertas\t2 rim\t50.000"}
     refused = screen.send(typed=typed | {"isian.kuitansi.tanggal": "kemarin dulu sekali"})
     assert (refused.status, desk.package(1).revision) == (422, 1)
@@ -166,7 +77,7 @@ def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):  # noqa:
     assert not desk.package(1).left
 
 
-def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):  # noqa: F811
+def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):
     screen = screen.send("simpan")  # stores the kind of spending
     assert "Kuitansi menyebut nomor Nota pesanan" in screen.send(typed={"naskah": "kuitansi"}).text
     assert "Pastikan tanggal" in screen.send(typed={"pasti": ""}).text
@@ -174,14 +85,14 @@ def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):  # noqa:
     assert not desk.package(1).left
 
 
-def test_a_row_is_added_below_the_typed_ones(desk, screen):  # noqa: F811
+def test_a_row_is_added_below_the_typed_ones(desk, screen):
     rows = desk.package(1).stored.file["isian"]["hps"]["rincian"]
     added = screen.send("tambah", value="isian.hps.rincian")
     assert desk.package(1).stored.file["isian"]["hps"]["rincian"] == [*rows, {}]
     assert added.has(f"isian.hps.rincian[{len(rows) + 1}].uraian")
 
 
-def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program):  # noqa: F811
+def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program):
     file = load_unnumbered(PURCHASE)
     desk.begin(file | {"kasus": "berikutnya", "penyedia": []}, WHO)
     desk.begin(file, WHO)
@@ -195,7 +106,7 @@ def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program)
     assert not desk.package(1).left
 
 
-def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, monkeypatch):  # noqa: F811
+def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, monkeypatch):
     staffed = staff_office(desk.office(), monkeypatch)
     names = [one.id for one in staffed.begin(load_unnumbered(PURCHASE), WHO).papers]
     key = staffed.accounts.create_key(next(one.id for one in staffed.accounts.all() if one.login == "ppk"))

@@ -2,9 +2,8 @@
 
 import pytest
 
-from tests.app.issuing.test_stage_screens import open_stage
-from tests.app.web.conftest import desk, program  # noqa: F401
-from tests.documents.bidders.test_ranking import FAILED, tender
+from tests.app.issuing.stages import open_stage
+from tests.documents.bidders.ranked_bids import FAILED, tender
 from tests.documents.reading_word import whole_text
 
 pytestmark = pytest.mark.slow
@@ -20,7 +19,7 @@ def read_bid(office_desk):
     return {key: bid[key] for key in ("memenuhi", "dievaluasi", "tahap_gugur", "gugur") if key in bid}
 
 
-def test_each_choice_replaces_the_one_before(desk, program):  # noqa: F811
+def test_each_choice_replaces_the_one_before(desk, program):
     desk.begin(tender([*PASSED, FAILED]), "Pokja")
     screen = open_stage(program)
     skip = (SKIPPED, {"dievaluasi": False})
@@ -31,7 +30,7 @@ def test_each_choice_replaces_the_one_before(desk, program):  # noqa: F811
     assert PROPOSED in screen.text
 
 
-def test_the_proposal_is_not_stored_and_moves_down(desk, program):  # noqa: F811
+def test_the_proposal_is_not_stored_and_moves_down(desk, program):
     desk.begin(tender([FAILED, FAILED, {}, {}]), "Pokja")
     screen = open_stage(program)
     assert PROPOSED in screen.text
@@ -40,7 +39,7 @@ def test_the_proposal_is_not_stored_and_moves_down(desk, program):  # noqa: F811
     assert PROPOSED not in screen.text
 
 
-def test_the_page_issues_with_the_proposal(desk, program):  # noqa: F811
+def test_the_page_issues_with_the_proposal(desk, program):
     desk.begin(tender([*PASSED, {}]), "Pokja")
     screen = open_stage(program).send()
     assert screen.has("terbit"), screen.text

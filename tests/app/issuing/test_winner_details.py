@@ -5,13 +5,11 @@ import pytest
 from pbj_rules import Office, with_values
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.winner_details import list_details
-from tests.app.issuing.test_bid_table import client, desk  # noqa: F401
-from tests.app.issuing.test_changed_blacklist import import_list
+from tests.app.issuing.awards import import_list
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered, read_words
 from tests.documents.bidders.tender import NAMES, load_tender
 from tests.trials import subset
 
-# ruff: noqa: F811
 pytestmark = pytest.mark.slow
 
 ACCOUNT = {"bank": "Bank Lama", "nomor": "111"}
@@ -31,6 +29,11 @@ DETAILS = {
 }
 RECORD = {"penyedia[1].rekening": ACCOUNT, "penyedia[1].wakil": AGENT, "penyedia[1].alamat": "Jalan Lama"}
 NEW_WINNER = {"penyedia[2].penawaran.gugur": None, "penyedia[2].penawaran.tahap_gugur": None}
+
+
+@pytest.fixture
+def desk(award_desk):
+    return award_desk
 
 
 @pytest.fixture

@@ -4,11 +4,9 @@ import pytest
 from lxml import html
 
 from tests.app.packages_in_work import WHO
-from tests.app.records.test_recap import buy
-from tests.app.web.conftest import desk, program  # noqa: F401
+from tests.app.records.purchases import buy
 from tests.documents.fields.payments import prepare
 
-# ruff: noqa: F811
 pytestmark = pytest.mark.slow
 
 CANCEL = {"keadaan": "dibatalkan", "alasan": "Dana dialihkan"}

@@ -12,15 +12,13 @@ from pbj_rules import Desk, Office
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.cli.main import main
 from pbj_rules.office.backup import restore
-from tests.app.admin.test_rule_changes import QUORUM
+from tests.app.admin.proposals import QUORUM
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.conftest import NOW, desk, own_folder, program  # noqa: F401
+from tests.app.web.application import NOW
 from tests.docs.harness import find_blocks
-from tests.office.store.conftest import address, postgresql  # noqa: F401
 from tests.releases.fixtures import unpack
 from tests.staff import UNIT, load_tender, staff_office
 
-# ruff: noqa: F811
 CASE = {"kasus": "obat", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 
 

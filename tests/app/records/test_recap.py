@@ -8,24 +8,22 @@ from random import Random
 
 import pytest
 from openpyxl import load_workbook
-from sqlalchemy import delete, select
+from sqlalchemy import select
 
 from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.records.recap_model import GROUPINGS
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.store.payments.table import PAYMENTS
 from pbj_rules.office.store.rounds import Round, RoundBook
 from pbj_rules.office.store.tables import ISSUED
-from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
-from tests.app.web.conftest import NOW, desk, own_folder, program  # noqa: F401
+from tests.app.packages_in_work import WHO, issue_all, load_unnumbered
+from tests.app.records.purchases import buy, forget_payments
+from tests.app.web.application import NOW
 from tests.documents.fields.payments import prepare
 from tests.documents.reading_word import whole_text
-from tests.office.store.conftest import address, postgresql  # noqa: F401
 from tests.releases.fixtures import unpack
 from tests.staff import load_tender, staff_office
 
-# ruff: noqa: F811
 SWAKELOLA = "swakelola/swakelola-tipe-iii-lengkap"
 PAYING = ("kuitansi", "ba-uang-muka", "ba-pembayaran", "pembayaran-swakelola")
 LABELS = ("Jumlah uang|Pembayaran Ini", "Potongan PPN|PPN yang dipungut", "Potongan PPh|PPh yang dipungut")
@@ -40,22 +38,6 @@ def read_file(content):
 
 def list_amounts(entries):
     return sorted((one.nomor, one.bruto, one.ppn, one.pph, one.bersih) for one in entries)
-
-
-def buy(desk, name="kursi", changes=None, *, issue=True):
-    """Store the sample purchase and issue its receipt."""
-    cited = {f"isian.{paper}.nomor": f"{paper}/{name}" for paper in ("nota-pesanan", "bast-pembelian")}
-    own = {"kasus": name, "paket.kode_rup": None, **cited, **(changes or {})}
-    number = desk.begin(with_values(load_unnumbered(PURCHASE), own), WHO).id
-    if issue:
-        desk.issue(number, WHO, "kuitansi")
-    return number
-
-
-def forget_payments(desk):
-    """Leave the store as an earlier release does."""
-    with desk.office().store.writing() as kept:
-        kept.connection.execute(delete(PAYMENTS))
 
 
 @pytest.mark.slow

@@ -10,14 +10,12 @@ from openpyxl import load_workbook
 from pbj_rules import Desk
 from pbj_rules.office.store.tables import CLOSED
 from tests.app.packages_in_work import WHO
-from tests.app.records.test_recap import buy, forget_payments
-from tests.app.web.conftest import desk, own_folder, program  # noqa: F401
+from tests.app.records.purchases import buy, forget_payments
 from tests.app.web.pages import words_of
 from tests.app.web.places import KIND
 from tests.documents.fields.payments import prepare
 from tests.releases.fixtures import unpack
 
-# ruff: noqa: F811
 pytestmark = pytest.mark.slow
 
 # Of Rp20 million before PPN: 2% of the fee, and 1.5% of the parts.

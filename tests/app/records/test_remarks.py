@@ -8,12 +8,13 @@ import docx
 import pytest
 from starlette.testclient import TestClient
 
-from pbj_rules import Desk, InputError
+from pbj_rules import Desk
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.cli.main import main
 from tests.app.offices import borrow_office
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.records.refusals import refuse
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.reviewer import Draft, load_short_case
 from tests.staff import staff_office
 
@@ -35,12 +36,6 @@ def draft(desk):
 
 def upload(desk, draft):
     return desk.remarks.upload(1, "Sari", "hps.docx", draft.save())
-
-
-def refuse(call, *arguments, **options):
-    with pytest.raises(InputError) as refused:
-        call(*arguments, **options)
-    return refused.value.problems[0].kode
 
 
 def test_open_points_block_approval_only(desk, draft):

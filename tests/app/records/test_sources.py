@@ -4,14 +4,13 @@ import pytest
 from lxml.html import fromstring
 
 from tests.app.packages_in_work import WHO
-from tests.app.web.conftest import desk, program  # noqa: F401
 from tests.documents.reading_word import whole_text
 from tests.office.guesses.cases import load_sample
 
 pytestmark = pytest.mark.slow
 
 
-def test_a_national_rule_stands_beside_its_article(desk, program):  # noqa: F811
+def test_a_national_rule_stands_beside_its_article(desk, program):
     number = desk.begin(load_sample("spk-lengkap-barang"), WHO).id
     margin = fromstring(program.get(f"/paket/{number}/naskah/spk/tinjau").text)
     sources = [cite.text_content() for cite in margin.iter("cite")]
@@ -24,7 +23,7 @@ def test_a_national_rule_stands_beside_its_article(desk, program):  # noqa: F811
     assert "SOP Penentuan" not in sheet
 
 
-def test_the_margin_has_no_note_on_a_decision_that_was_never_taken(desk, program):  # noqa: F811
+def test_the_margin_has_no_note_on_a_decision_that_was_never_taken(desk, program):
     number = desk.begin(load_sample("kuorum-gagal"), WHO).id
     margin = fromstring(program.get(f"/paket/{number}/naskah/ba-tender-gagal/tinjau").text)
     assert margin.xpath("//section[@class='catatan-tepi']")

@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import Desk
 from tests.app.offices import borrow_office
-from tests.documents.papers.test_contract_terms import load_sample
+from tests.documents.papers.samples import load_sample
 from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft
 

@@ -2,43 +2,28 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
-from contextlib import nullcontext
-from datetime import UTC, datetime
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING
 
 import pytest
-from fastapi import FastAPI
-from starlette.routing import BaseRoute
 from starlette.testclient import TestClient
 
-from pbj_rules import Office
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.store import people
-from tests.app.offices import borrow_office
-from tests.app.web.answers import validate_answers
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.clock import fix_clock
+from tests.app.web.servers import serve, serving
+from tests.app.web.viewports import DESK
+from tests.staff import staff_office
 
-NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
-KEY = "kunci-untuk-uji"
-ADDRESS = "http://127.0.0.1:8731"
-_ROUTES: list[BaseRoute] = []
-
-
-def create_app(desk: Desk, owner: str = "Staf Contoh", **options: Any) -> FastAPI:
-    """Create an application without background work."""
-    return share_routes(application(desk, KEY, owner, **options))
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser, Page
 
 
-def share_routes(app: FastAPI) -> FastAPI:
-    """Give an application the routes of the first, which FastAPI is slow to compile, and validate its answers."""
-    if not _ROUTES:
-        _ROUTES.extend(app.router.routes)
-    app.router.routes[:] = _ROUTES
-    return validate_answers(app)
+# Chromium itself reports an answer that refuses what was typed, or knows no such page.
+REFUSALS = re.compile(r"status of (404|409|422)")
 
 
 @pytest.fixture(autouse=True)
@@ -60,27 +45,44 @@ def fixed_clock(request: pytest.FixtureRequest) -> Iterator[None]:
 
 
 @pytest.fixture
-def own_folder(tmp_path: Path) -> Path:
-    """A new office without a store, for a test that changes its files; `desk` then opens this one."""
-    write_office(tmp_path / "kantor")
-    return tmp_path / "kantor"
-
-
-@pytest.fixture
-def desk(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Desk]:
-    is_own = "own_folder" in request.fixturenames
-    own = nullcontext(Office.open(request.getfixturevalue("own_folder"))) if is_own else None
-    with own or borrow_office(tmp_path_factory) as office:
-        yield Desk(lambda: office, lambda: NOW)
-
-
-@pytest.fixture
-def program(desk: Desk) -> TestClient:
-    """A program with the key."""
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
-
-
-@pytest.fixture
 def browser(desk: Desk) -> TestClient:
     """A browser that has opened nothing yet."""
     return TestClient(create_app(desk), ADDRESS)
+
+
+@pytest.fixture(scope="module")
+def served_address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    with serving(tmp_path_factory.mktemp("kantor")) as address:
+        yield address
+
+
+@pytest.fixture
+def screen(chromium: Browser, served_address: str) -> Iterator[Page]:
+    """The page as its owner opens it. Whatever its console calls an error fails the test."""
+    errors: list[str] = []
+    with chromium.new_context(
+        viewport={"width": DESK, "height": 900}, base_url=served_address.partition("?")[0]
+    ) as context:
+        screen = context.new_page()
+        screen.set_default_timeout(60_000)  # the first page compiles the templates
+        screen.on("pageerror", lambda error: errors.append(str(error)))
+        screen.on("console", lambda said: errors.append(said.text) if said.type == "error" else None)
+        screen.goto(served_address)
+        yield screen
+    assert [error for error in errors if not REFUSALS.search(error)] == []
+
+
+@pytest.fixture
+def staffed(desk, monkeypatch):
+    return staff_office(desk.office(), monkeypatch)
+
+
+@pytest.fixture
+def page(chromium, tmp_path):
+    write_office(tmp_path / "kantor")
+    desk = Desk.open(tmp_path / "kantor")
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
+        page = context.new_page()
+        page.set_default_timeout(60_000)
+        page.goto(f"/?kunci={KEY}")
+        yield page

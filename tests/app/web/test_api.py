@@ -9,10 +9,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.inputs import read_file
-from pbj_rules.runtime.resources import samples_directory
-
-SAMPLE = samples_directory() / "prakualifikasi" / "gagal-dengan-laporan-lengkap.yaml"
-CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
+from tests.app.web.api_cases import CASE, SAMPLE
 
 
 def test_a_case_is_begun_answered_and_filled_in(program: TestClient) -> None:

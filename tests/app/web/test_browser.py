@@ -2,27 +2,17 @@
 
 from __future__ import annotations
 
-import os
 import re
-import subprocess
-from collections.abc import Iterator
-from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
+from playwright.sync_api import Locator, Page, expect
 
-from pbj_rules.cli.init import write_office
-from tests.app.web.clock import PBJ
-from tests.programs import require
+from tests.app.web.viewports import DESK, PHONE, TABLET
 from tests.trials import subset
 
-# Chromium's sandbox refuses root, as whom containers run.
-WITHOUT_SANDBOX = ["--no-sandbox"] if os.name == "posix" and os.geteuid() == 0 else []
 pytestmark = pytest.mark.needs("Chromium")
 
-DESK, TABLET, PHONE = 1440, 820, 390
 SCREENS = (
     "/",
     "/?perihal=paket",
@@ -44,55 +34,6 @@ SCREENS = (
     "/templat/bahp",
     "/tidak-ada",
 )
-# Chromium itself reports an answer that refuses what was typed, or knows no such page.
-REFUSALS = re.compile(r"status of (404|409|422)")
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Browser]:
-    expect.set_options(timeout=60_000)
-    with sync_playwright() as playwright:
-        yield playwright.chromium.launch(executable_path=require("Chromium"), args=WITHOUT_SANDBOX)
-
-
-def photograph(page: Page, path: Path | str) -> None:
-    """Save a picture of the whole page for a person to look at, if PBJ_TEST_PICTURES is set. No test reads it."""
-    if os.environ.get("PBJ_TEST_PICTURES"):
-        page.screenshot(path=path, full_page=True)
-
-
-@contextmanager
-def serving(home: Path) -> Iterator[str]:
-    """What `pbj serve` prints for a new office; its first package is the example."""
-    write_office(home / "kantor")
-    command = [*PBJ, "serve", "--kantor", home / "kantor", "--port", "0", "--contoh"]
-    owner = {**os.environ, "LOGNAME": "Staf Contoh"}
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=owner) as server:
-        try:
-            assert server.stdout
-            yield server.stdout.readline().strip()
-        finally:
-            server.terminate()
-
-
-@pytest.fixture(scope="module")
-def address(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    with serving(tmp_path_factory.mktemp("kantor")) as address:
-        yield address
-
-
-@pytest.fixture
-def screen(browser: Browser, address: str) -> Iterator[Page]:
-    """The page as its owner opens it. Whatever its console calls an error fails the test."""
-    errors: list[str] = []
-    with browser.new_context(viewport={"width": DESK, "height": 900}, base_url=address.partition("?")[0]) as context:
-        screen = context.new_page()
-        screen.set_default_timeout(60_000)  # the first page compiles the templates
-        screen.on("pageerror", lambda error: errors.append(str(error)))
-        screen.on("console", lambda said: errors.append(said.text) if said.type == "error" else None)
-        screen.goto(address)
-        yield screen
-    assert [error for error in errors if not REFUSALS.search(error)] == []
 
 
 @pytest.mark.parametrize("path", subset(SCREENS, ["/paket/1/naskah/bahp"]))

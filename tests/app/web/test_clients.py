@@ -16,13 +16,12 @@ from uvicorn import Config, Server
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
-from tests.app.web.conftest import KEY
-from tests.app.web.test_browser import browser, photograph  # noqa: F401
+from tests.app.web.application import KEY
+from tests.app.web.viewports import photograph
 from tests.docs.harness import ROOT, find_blocks
 from tests.programs import CLIENTS, require
 from tests.staff import load_tender
 
-# ruff: noqa: F811
 BLOCKS = find_blocks("docs/integration/http.md")
 BEARER = {"Authorization": f"Bearer {KEY}"}
 
@@ -119,10 +118,10 @@ def test_php_posts_back_the_case_that_it_read(url, run):
 
 
 @pytest.mark.needs("Chromium")
-def test_the_mounted_page_loads_its_files_and_saves_a_value(url, browser, tmp_path):
+def test_the_mounted_page_loads_its_files_and_saves_a_value(url, chromium, tmp_path):
     case = {"kasus": "peramban", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
     package, answers = store(url, case), []
-    with browser.new_page() as page:
+    with chromium.new_page() as page:
         page.on("response", lambda one: answers.append((one.url, one.status)))
         page.goto(f"{url}?kunci={KEY}")
         page.get_by_role("link", name="peramban").first.click()

@@ -11,13 +11,15 @@ from playwright.sync_api import expect
 
 from pbj_rules import Desk
 from pbj_rules.office.setup import create_blank_office
-from tests.app.web import test_tender_browser as tender
+from tests.app.web import laptop_tender as tender
+from tests.app.web.application import KEY
 from tests.app.web.clerk import KIND, Clerk
-from tests.app.web.conftest import KEY
+from tests.app.web.controls import unfold
 from tests.app.web.new_office import UNIT, set_up_office
 from tests.app.web.pages import list_places
+from tests.app.web.servers import serve
 from tests.app.web.stage_clerk import StageClerk
-from tests.app.web.test_browser import browser, photograph  # noqa: F401
+from tests.app.web.viewports import photograph
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -126,13 +128,6 @@ SPK_VALUES = {
     "*.rekening.nomor": "1410002026",
     "*.rekening.atas_nama": "CV Aruna",
 }
-
-
-def unfold(control):
-    """Open the folded part of the page that holds a control, and return the control."""
-    for summary in control.locator("xpath=ancestor::details[not(@open)][1]/summary").all():
-        summary.click()
-    return control
 
 
 class SiteClerk(Clerk):
@@ -275,10 +270,10 @@ def archive(clerk):
 
 @pytest.mark.clock(datetime(2026, 12, 25, 9, tzinfo=UTC))  # the clerk records work that is finished
 @pytest.mark.lama
-def test_an_spk_reaches_payment_in_30_clicks_and_26_loads(browser, tmp_path):  # noqa: F811
+def test_an_spk_reaches_payment_in_30_clicks_and_26_loads(chromium, tmp_path):
     create_blank_office(tmp_path / "kantor")
     desk = Desk.open(tmp_path / "kantor")
-    with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(f"/?kunci={KEY}")
@@ -318,10 +313,10 @@ def test_an_spk_reaches_payment_in_30_clicks_and_26_loads(browser, tmp_path):  #
 
 @pytest.mark.lama
 @tender.IN_JANUARY
-def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(browser, tmp_path):  # noqa: F811
+def test_a_retendered_building_is_amended_twice_and_paid_in_three_instalments(chromium, tmp_path):
     create_blank_office(tmp_path / "kantor")
     desk = Desk.open(tmp_path / "kantor")
-    with tender.serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(f"/?kunci={KEY}")

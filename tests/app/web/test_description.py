@@ -11,14 +11,14 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.web import refusing
 from pbj_rules.documents.ooxml.seal import qr_picture
-from tests.app.admin.test_rule_changes import QUORUM, build_tender, change_signs
+from tests.app.admin.proposals import QUORUM, build_tender, change_signs
 from tests.app.rule_edits import open_desk
-from tests.app.web.admin.test_importing import SIRUP
-from tests.app.web.admin.test_letters import LETTER, PLAN
-from tests.app.web.admin.test_settings import ANSWERS
+from tests.app.web.admin.imports import SIRUP
+from tests.app.web.admin.letters import LETTER, PLAN
+from tests.app.web.admin.settings_forms import ANSWERS
 from tests.app.web.answers import JSON, validate_answer
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.app.workflow.test_rounds import FAILED
+from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.workflow.cases import FAILED
 from tests.docs.harness import PAGES
 from tests.releases.fixtures import read_archive
 from tests.reviewer import Draft, load_short_case

@@ -12,7 +12,7 @@ from pbj_rules.office.importing.incoming import Record
 from pbj_rules.office.store import Store
 from pbj_rules.runtime.files import write_files
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
-from tests.app.web.conftest import ADDRESS, create_app
+from tests.app.web.application import ADDRESS, create_app
 from tests.staff import UNIT, staff_office
 
 SECRET, OTHER_UNIT = "Kursi Rahasia", "Dinas Pendidikan"

@@ -15,9 +15,8 @@ from starlette.testclient import TestClient
 from pbj_rules.app.workflow.unstored import MAX_ITEMS, MAX_PAPERS, STATE_KEYS
 from pbj_rules.documents.ooxml.seal import qr_picture
 from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.engine.sanctions.firms import FIRM, registration
-from tests.engine.sanctions.test_office import upload
+from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.engine.sanctions.firms import FIRM, registration, upload
 from tests.staff import load_tender
 
 ROUTES = ("/api/evaluasi", "/api/evaluasi/naskah.zip")

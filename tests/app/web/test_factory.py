@@ -15,9 +15,9 @@ from pbj_rules import InputError, Office
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.packages import summaries
 from pbj_rules.runtime.jobs import ignore_progress
-from tests.app.web.admin.test_importing import SIRUP
-from tests.app.web.conftest import ADDRESS, KEY, share_routes
-from tests.app.web.test_prefix import CASE, crawl, find_links
+from tests.app.web.admin.imports import SIRUP
+from tests.app.web.application import ADDRESS, KEY, share_routes
+from tests.app.web.links import CASE, crawl, find_links
 from tests.staff import PASSWORD
 
 BEARER = {"Authorization": f"Bearer {KEY}"}

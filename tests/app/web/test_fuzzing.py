@@ -12,7 +12,7 @@ from schemathesis.specs.openapi.checks import positive_data_acceptance
 from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 
 BEGUN = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
 TEXT = {"type": "string", "pattern": "^[A-Za-z ]{1,40}$"}

@@ -7,7 +7,7 @@ from playwright.sync_api import expect, sync_playwright
 
 from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered
-from tests.app.web.conftest import ADDRESS
+from tests.app.web.application import ADDRESS
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.programs import require
 

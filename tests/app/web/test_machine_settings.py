@@ -6,15 +6,22 @@ from urllib.parse import urljoin
 from zipfile import ZipFile
 
 import pytest
+from attrs import evolve
 from lxml import html
 
 from pbj_rules.app.web.app import HERE
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.documents.papers import pdf
-from tests.app.web.conftest import KEY
-from tests.app.web.workflow.test_purchases import FIRST, Screen, desk  # noqa: F401  # on the day of that purchase
+from tests.app.web.application import KEY
+from tests.app.web.workflow.purchases import FIRST, NOW, Screen
 
 TYPES = {".css": "text/css", ".js": "text/javascript", ".woff2": "font/woff2", ".LICENSE": "text/plain"}
+
+
+@pytest.fixture
+def desk(desk):
+    """The desk on the day of the purchase."""
+    return evolve(desk, now=lambda: NOW)
 
 
 @pytest.mark.slow

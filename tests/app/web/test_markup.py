@@ -16,7 +16,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow

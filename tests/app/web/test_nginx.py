@@ -12,7 +12,7 @@ from contextlib import contextmanager
 import httpx2
 import pytest
 
-from tests.app.web.test_prefix import CASE, crawl
+from tests.app.web.links import CASE, crawl
 from tests.docs.harness import find_blocks
 from tests.programs import require
 from tests.trials import subset

@@ -6,7 +6,7 @@ import pytest
 from fastapi.testclient import TestClient
 
 from pbj_rules import Desk
-from tests.app.web.conftest import KEY, create_app
+from tests.app.web.application import KEY, create_app
 
 CASE = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 FAULTS = {

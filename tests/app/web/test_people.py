@@ -10,10 +10,10 @@ from lxml.html import fromstring
 from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
-from tests.app.web.conftest import ADDRESS, KEY, NOW, create_app
+from tests.app.web.accounts import PASSWORD, log_in
+from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
-PASSWORD = "sandi yang panjang"
 
 
 @pytest.fixture
@@ -25,11 +25,6 @@ def office(desk: Desk) -> TestClient:
         added = page.post("/orang", data=account, headers={"Authorization": f"Bearer {KEY}"})
         assert added.status_code == 200, added.text
     return page
-
-
-def log_in(page: TestClient, name: str, password: str = PASSWORD, to: str = "/") -> int:
-    page.cookies.clear()
-    return page.post("/masuk", data={"nama": name, "sandi": password, "ke": to}, follow_redirects=False).status_code
 
 
 def test_somebody_comes_in_where_they_wanted_to_go_and_leaves(office: TestClient) -> None:

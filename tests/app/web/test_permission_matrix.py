@@ -11,8 +11,8 @@ from starlette.testclient import TestClient
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.web import app
 from pbj_rules.office.model import Office
-from tests.app.admin.test_rule_changes import QUORUM
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.admin.proposals import QUORUM
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 from tests.trials import sizes
 

@@ -8,8 +8,8 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.workflow.beginning import example
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.app.web.test_people import PASSWORD, log_in
+from tests.app.web.accounts import PASSWORD, log_in
+from tests.app.web.application import ADDRESS, KEY, create_app
 
 PAGES = (
     "/",

@@ -10,7 +10,7 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules.app.web.app import PARTS
-from tests.app.web.conftest import KEY
+from tests.app.web.application import KEY
 from tests.trials import subset
 
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}

@@ -4,11 +4,10 @@ import json
 
 import pytest
 from lxml.html import fromstring
-from starlette.testclient import TestClient
 
-from tests.app.web.conftest import ADDRESS, create_app
+from tests.app.web.accounts import connect
 from tests.app.web.pages import words_of
-from tests.staff import GROUP, UNIT, load_tender, staff_office
+from tests.staff import GROUP, UNIT, load_tender
 
 DISPUTE = {
     "kasus": "selisih",
@@ -18,16 +17,6 @@ DISPUTE = {
     "fakta": {"hasil_disetujui": False, "sepakat": False},
 }
 PROMPT = "Atur pemisahan tugas"
-
-
-@pytest.fixture
-def staffed(desk, monkeypatch):
-    return staff_office(desk.office(), monkeypatch)
-
-
-def connect(desk, login):
-    key = desk.accounts.create_key(next(one.id for one in desk.accounts.all() if one.login == login))
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {key}"})
 
 
 def submit(client, page, files=None, position=-1, **typed):

@@ -4,27 +4,20 @@ from datetime import UTC, datetime
 
 import pytest
 from attrs import evolve
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.web.clerk import Clerk
-from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
-from tests.app.web.test_separation import staffed  # noqa: F401
-from tests.app.web.test_tender_browser import serve
+from tests.app.web.inspections import check_screen
+from tests.app.web.servers import serve, serving
 from tests.staff import GROUP, PASSWORD
 
 pytestmark = pytest.mark.needs("Chromium")
 
 
-def check_screen(page, picture):
-    photograph(page, picture)
-    assert [one["id"] for one in Axe().run(page).response["violations"]] == []
-
-
-def test_the_editor_and_the_issue_button_ask_for_a_reason(browser, tmp_path):  # noqa: F811
+def test_the_editor_and_the_issue_button_ask_for_a_reason(chromium, tmp_path):
     with serving(tmp_path) as address:
-        page = browser.new_page(base_url=address.partition("?")[0])
+        page = chromium.new_page(base_url=address.partition("?")[0])
         page.set_default_timeout(90_000)
         page.goto(address.replace("?", "orang?"))
         for field, text in (("#nama", "Budi"), ("#masuk", "budi"), ("#sandi", PASSWORD)):
@@ -63,14 +56,14 @@ def test_the_editor_and_the_issue_button_ask_for_a_reason(browser, tmp_path):  #
 
 
 @pytest.mark.clock(datetime(2026, 12, 2, 3, tzinfo=UTC))  # the day of the sample's receipt
-def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(browser, staffed, tmp_path):  # noqa: F811
+def test_three_accounts_take_a_purchase_to_its_receipt_by_their_turns(chromium, staffed, tmp_path):
     desk = evolve(staffed, now=staffed.office().now)
     desk.accounts.separate_duties("administrator")
     file = load_unnumbered("pembelian-langsung/pembelian-lengkap-nota-toko")
     del file["fakta"]
     del file["isian"]["belanja"]
     desk.as_account("ppk").begin(file, "ppk")
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
 
         def list_turns(login):

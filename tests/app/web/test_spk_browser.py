@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.app.web.servers import serving
 from tests.app.web.stage_clerk import StageClerk
-from tests.app.web.test_browser import browser, serving  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -35,8 +35,8 @@ VALUES = {
 }
 
 
-def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(browser, tmp_path):  # noqa: F811
-    with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
+def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(chromium, tmp_path):
+    with serving(tmp_path) as address, chromium.new_context(base_url=address.partition("?")[0]) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(address)

@@ -4,10 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from tests.app.web import test_tender_browser as tender
+from tests.app.web import laptop_tender as tender
+from tests.app.web.small_purchase import CATALOGUE_VALUES
 from tests.app.web.stage_clerk import StageClerk
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_purchase_browser import CATALOGUE_VALUES, page  # noqa: F401
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 
@@ -47,7 +46,7 @@ class TenderClerk(StageClerk):
 
 
 @pytest.mark.clock(datetime(2027, 6, 30, 9, tzinfo=UTC))  # the clerk records work that is finished
-def test_a_tender_reaches_its_last_paper(page):  # noqa: F811
+def test_a_tender_reaches_its_last_paper(page):
     clerk = TenderClerk(page, TENDER_VALUES, {})
     clerk.begin(tender.PACKAGE | {"Tanggal mulai": "4/1/2027"})
     clerk.choose_method("tender")
@@ -61,7 +60,7 @@ def test_a_tender_reaches_its_last_paper(page):  # noqa: F811
     assert clerk.refusals == []
 
 
-def test_an_order_reaches_payment(page):  # noqa: F811
+def test_an_order_reaches_payment(page):
     values = {"*].jumlah": "", "*.kuantitas": "100", "*.satuan": "rim"} | CATALOGUE_VALUES
     clerk = StageClerk(page, values, {"katalog elektronik": "tersedia", "?": "ya"})
     clerk.begin({"Nama paket": "Kertas", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": "350 juta"})

@@ -5,181 +5,26 @@ something in. The office's set-up is counted apart. Navigating, issuing and conf
 """
 
 import re
-from contextlib import contextmanager
-from datetime import UTC, datetime
-from io import BytesIO
-from socket import IPPROTO_TCP, TCP_NODELAY, create_server
-from threading import Thread
-from zipfile import ZipFile
 
 import pytest
-from playwright.sync_api import expect
-from uvicorn import Config, Server
 
 from pbj_rules import Desk
 from pbj_rules.office.setup import create_blank_office
-from tests.app.web.clerk import KIND, Clerk
-from tests.app.web.conftest import KEY, create_app
-from tests.app.web.new_office import GROUP, UNIT, set_up_office
-from tests.app.web.test_browser import browser  # noqa: F401
+from tests.app.web.application import KEY
+from tests.app.web.clerk import KIND
+from tests.app.web.laptop_tender import IN_JANUARY, PACKAGE, VALUES, TenderClerk, read_text
+from tests.app.web.new_office import set_up_office
+from tests.app.web.servers import serve
 
 pytestmark = pytest.mark.needs("Chromium")
-
-# A tender takes months, and its contract must end within the budget year.
-IN_JANUARY = pytest.mark.clock(datetime(2027, 1, 4, 9, tzinfo=UTC))
-PACKAGE = {"Nama paket": "Pengadaan Laptop Puskesmas", "Perangkat daerah": UNIT, "Barang": True, "Pagu": "850 juta"}
-ANSWERS = {
-    "perlu_asistensi": "tidak",
-    "spek_rab_disetujui": "ya",
-    "perlu_pendampingan": "tidak",
-    "katalog_elektronik": "tidak-tersedia",
-    "dokumen_lengkap": "ya",
-    "metode_kualifikasi": "pascakualifikasi",
-    "perubahan_dokumen": None,
-    "jumlah_penawaran": "3",
-    "pemilik_manfaat_sama": "tidak",
-    "sebab_gagal": "tidak-ada",
-    "penawaran_lulus": "lainnya",
-    "ada_sanggah": "tidak",
-    "hasil_disetujui": "ya",
-    "anggaran_tersedia": "ya",
-    "hasil_sesuai": "ya",
-}
-BIDDERS = (("CV Aruna", "799.200.000"), ("CV Bayu", "810.000.000"), ("CV Candra", "820.000.000"))
-VALUES = {
-    "paket.kode_rup": "61234567",
-    "paket.kode_tender": "10012345000",
-    "paket.sumber_dana": "APBD",
-    "paket.tahun_anggaran": "2027",
-    "paket.kode_rekening": "5.2.02.10.01.0002",
-    "paket.lokasi": "Gudang Dinas Kesehatan",
-    "paket.kelompok_kerja": GROUP,
-    "*.nilai_rab": "840 juta",
-    "*.kesimpulan": "Dapat diterima",
-    "*.persetujuan-spek-rab.nomor": "800/12/DINKES/2027",
-    "*.sumber_data[1].uraian": "Survei tiga distributor",
-    "*.rincian[1].uraian": "Laptop 14 inci",
-    "*.volume*": "50 unit",
-    "*.rincian[1].harga_satuan": "15 juta",
-    "*.rka_dpa": "DPA/A.1/2027 tanggal 4 Januari 2027",
-    "*.waktu_penggunaan": "Juni 2027",
-    "*.ba-reviu-dpp.tempat": "Ruang Pokja",
-    "*.metode_evaluasi": "Harga terendah",
-    "*.uraian_singkat": "Pengadaan 50 laptop untuk puskesmas",
-    "*.syarat_peserta[1].uraian": "memiliki izin usaha perdagangan komputer",
-    "*.peserta": "CV Bayu",
-    "*.pertanyaan": "Apakah tas termasuk?",
-    "*.jawaban": "Termasuk.",
-    "*.dok-pemilihan.nomor": "01/DOKPIL/2027",
-    **{f"penyedia[{at}].npwp": f"0{at}2345678901000" for at in (1, 2, 3)},
-    **{f"penyedia[{at}].penawaran.nomor": f"0{at}/PNW/2027" for at in (1, 2, 3)},
-    "*.penawaran.tanggal": "16/2/2027",
-    "penyedia[1].alamat": "Jalan Pinus 3, Sukarimba",
-    "*.wakil.nama": "Indra Aruna",
-    "*.wakil.jabatan": "Direktur",
-    "*.pkp": "ya",
-    "*.hal": "Garansi",
-    "*.penjelasan": "Tiga tahun",
-    "*.alasan_tanpa_negosiasi": "tiga penawaran bersaing",
-    "*.hal_khusus[1].uraian": "Tidak ada",
-    "*.masa_hari": "60",
-    "*.rekening.bank": "Bank Rimba",
-    "*.rekening.nomor": "1410002027",
-    "*.permohonan_nomor": "115/ARUNA/2027",
-    "*.permohonan_tanggal": "3/5/2027",
-    "isian.bast.tanggal": "5/5/2027",
-    "*.mutu": "Baik",
-    "*.sesuai": "ya",
-    "*.tagihan": "121/ARUNA/2027 tanggal 4 Juni 2027",
-}
-PASTE = """(field, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    field.dispatchEvent(new ClipboardEvent("paste", {clipboardData, cancelable: true}));
-}"""
-
-
-class TenderClerk(Clerk):
-    """Also takes what the page offers: proposed answers, a column at once, pasting."""
-
-    def answer_questions(self):
-        page = self.page
-        page.goto(self.package_url)
-        while (form := page.locator('form[action$="/jawaban"]')).count():
-            fact = form.locator('[name="fakta"]').input_value()
-            assert fact not in self.entered
-            if form.locator("[data-sumber]").count():
-                self.follow(form.locator("[data-sumber]"))
-                self.fill_paper()
-                page.goto(self.package_url)
-                expect(page.locator("[data-sumber]")).to_have_count(0)
-                continue
-            answer, button = ANSWERS.get(fact), form.locator("button.utama")
-            if answer in ("ya", "tidak"):
-                button = form.locator(f'button[value="{answer}" i]')
-            if answer in ("ya", "tidak", None):
-                self.entered.append(fact)
-            elif form.locator(".pilihan").count():
-                self.enter(form.locator(f'input[value="{answer}"]'), fact, True)
-            else:
-                self.enter(form.locator('[name="nilai"]'), fact, answer)
-            self.follow(button)
-
-    def fill_paper(self):
-        page = self.page
-        if (blank := page.locator('.kosong[data-p="penyedia[1].nama"]')).count():
-            blank.first.click()
-            rows = (("Nama", "Harga penawaran"), *BIDDERS)
-            page.locator(".sunting > input").evaluate(PASTE, "\n".join(map("\t".join, rows)))
-            self.entered += [cell for row in BIDDERS for cell in row]
-            expect(page.locator("#lembar")).to_contain_text(BIDDERS[-1][0], timeout=60_000)
-        self.press_offers("[data-sekolom] button")
-        super().fill_paper()
-        self.press_offers(".temuan .tulis button")
-        super().fill_paper()
-
-    def press_offers(self, selector):
-        while button := self.page.query_selector(selector):
-            self.entered.append(button.inner_text())
-            button.click()
-            self.page.wait_for_function("button => !button.isConnected", arg=button)
-
-    def close_bids(self, day):
-        self.follow(self.page.get_by_role("link", name="Jadwal", exact=True))
-        self.page.get_by_text("Ubah pemasukan penawaran").click()
-        form = self.page.locator("main details[open]")
-        self.enter(form.get_by_label("Selesai"), "jadwal", day)
-        self.follow(form.get_by_role("button", name="Simpan"))
-
-
-@contextmanager
-def serve(desk):
-    """Serve a desk in this process, and yield its address."""
-    # Unlike a browser, `page.request` does not retry when the server closes an idle connection just as it is reused.
-    server = Server(Config(create_app(desk), log_config=None, timeout_keep_alive=3600))
-    with create_server(("127.0.0.1", 0)) as door:
-        door.setsockopt(IPPROTO_TCP, TCP_NODELAY, 1)  # as `pbj serve` does; else a body may wait 40 ms
-        thread = Thread(target=server.run, args=([door],))
-        thread.start()
-        try:
-            yield f"http://127.0.0.1:{door.getsockname()[1]}"
-        finally:
-            server.should_exit = True
-            thread.join()
-
-
-def read_text(content):
-    with ZipFile(BytesIO(content)) as file:
-        xml = "".join(file.read(name).decode() for name in file.namelist() if name.endswith(".xml"))
-    return re.sub("<[^>]*>", "", xml.replace("</w:p>", "\n"))
 
 
 @IN_JANUARY
 @pytest.mark.lama
-def test_a_new_district_pays_its_first_tender_with_at_most_81_values(browser, tmp_path):  # noqa: F811
+def test_a_new_district_pays_its_first_tender_with_at_most_81_values(chromium, tmp_path):
     create_blank_office(tmp_path / "kantor")  # as `pbj serve` does with an empty folder
     desk = Desk.open(tmp_path / "kantor")
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(f"/?kunci={KEY}")

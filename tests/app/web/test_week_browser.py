@@ -8,11 +8,12 @@ from playwright.sync_api import expect
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.clock import NOW
+from tests.app.web.controls import PASTE
 from tests.app.web.pages import list_places
 from tests.app.web.places import find_value
-from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
-from tests.app.web.test_tender_browser import PASTE
-from tests.app.web.workflow.test_purchases import STATIONERY
+from tests.app.web.servers import serving
+from tests.app.web.viewports import photograph
+from tests.app.web.workflow.purchases import STATIONERY
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -93,10 +94,10 @@ class WatchfulClerk(Clerk):
 
 
 @pytest.fixture(scope="module")
-def hire(browser, tmp_path_factory):  # noqa: F811
+def hire(chromium, tmp_path_factory):
     with serving(tmp_path_factory.mktemp("pekan")) as address:
         base, _, key = address.partition("?kunci=")
-        with browser.new_context(base_url=base, viewport={"width": 1366, "height": 900}) as context:
+        with chromium.new_context(base_url=base, viewport={"width": 1366, "height": 900}) as context:
             page = context.new_page()
             page.set_default_timeout(60_000)
             page.goto(address)

@@ -10,8 +10,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_listed, load_defaults
 from tests.app.offices import borrow_office
-from tests.app.workflow.money import CLERICAL, WHO, Story, contract
-from tests.app.workflow.test_money_stories import NOW, THIRDS, half_in_advance
+from tests.app.workflow.money import CLERICAL, NOW, THIRDS, WHO, Story, contract, half_in_advance
 
 pytestmark = pytest.mark.slow
 

@@ -6,12 +6,9 @@ from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.conftest import desk  # noqa: F401
 from tests.yaml_files import load_yaml
 
 pytestmark = pytest.mark.slow
-
-# ruff: noqa: F811
 
 
 def begin(desk, kind, **more):

@@ -9,12 +9,11 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import value_at, with_values
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered, read_words
-from tests.app.web.conftest import cheap_passwords, desk, own_folder  # noqa: F401
+from tests.app.web.conftest import cheap_passwords  # noqa: F401
 from tests.staff import GROUP, PASSWORD, UNIT
 
 pytestmark = pytest.mark.slow
 
-# ruff: noqa: F811
 PRICE, NEXT = "isian.hps.rincian[1].harga_satuan", "dok-persiapan-pengadaan.1"
 
 

@@ -7,10 +7,8 @@ from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.copies import paper_with
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.conftest import desk, program  # noqa: F401
-from tests.app.web.editor.test_field_list import parse, submit
+from tests.app.web.editor.forms import parse, submit
 
-# ruff: noqa: F811
 WHO = "Staf"
 
 

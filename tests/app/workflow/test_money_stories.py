@@ -1,24 +1,29 @@
 """Payments follow what happened to a stored package. The expected amounts are model-labelled."""
 
 import random
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, timedelta
 
 import pytest
 
 from pbj_rules import Desk, InputError, ReasonRequiredError
 from tests.app.offices import borrow_office
-from tests.app.workflow.money import CLERICAL, WHO, Story, bond, contract, purchase, read_rows
+from tests.app.workflow.money import (
+    CLERICAL,
+    NOW,
+    THIRDS,
+    WHO,
+    Story,
+    bond,
+    contract,
+    half_in_advance,
+    purchase,
+    read_rows,
+)
 from tests.documents.reading_word import whole_text
 from tests.trials import sizes
 
 pytestmark = pytest.mark.slow
 
-NOW = datetime(2026, 12, 26, 9, tzinfo=UTC)
-THIRDS = [
-    {"tahapan": "Kemajuan 30%", "persen": 30},
-    {"tahapan": "Kemajuan 70%", "persen": 40},
-    {"tahapan": "Kemajuan 100%", "persen": 30},
-]
 SHORT = {"alasan.volume-kurang-tetapi-sesuai": "Sisanya tidak dikirim dan tidak dibayar"}
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
 REASON = "Disepakati pada tanggal itu, tetapi terlambat diketik"
@@ -28,10 +33,6 @@ REASON = "Disepakati pada tanggal itu, tetapi terlambat diketik"
 def desk(tmp_path_factory):
     with borrow_office(tmp_path_factory) as office:
         yield Desk(lambda: office, lambda: NOW)
-
-
-def half_in_advance(value):
-    return {"uang_muka_persen": 50, "jaminan": [bond("uang muka", value // 2)]}
 
 
 def find_row(content, description):

@@ -2,7 +2,6 @@
 
 from datetime import UTC, date, datetime
 from decimal import Decimal
-from pathlib import Path
 
 import pytest
 from attrs import evolve
@@ -14,12 +13,12 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.office.issuing.doubts import DATE
 from pbj_rules.runtime.jobs import ignore_progress
 from tests.app.offices import borrow_office
-from tests.app.web.admin.test_settings import connect
-from tests.app.web.workflow.test_purchases import draw
+from tests.app.web.admin.settings_forms import connect
+from tests.app.web.workflow.purchases import draw
+from tests.app.workflow.cases import load_tender
 from tests.app.workflow.money import CLERICAL, WHO, Story, contract
 from tests.documents.reading_word import whole_text
 from tests.office.issuing.cases import find_doubts
-from tests.yaml_files import load_yaml
 
 pytestmark = pytest.mark.slow
 
@@ -33,10 +32,6 @@ PLAN_2027 = """\
 73000002;Talud;Dinas Kesehatan;Pekerjaan Konstruksi;Pengadaan Langsung;190000000;2027
 27000001;Ambulans;Dinas Kesehatan;Barang;Tender;1200000000;2027
 """
-
-
-def load_tender():
-    return load_yaml((Path(__file__).with_name("inputs") / "tender-dini.yaml").read_bytes())
 
 
 class Clock:

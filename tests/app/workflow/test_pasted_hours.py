@@ -9,11 +9,9 @@ from pbj_rules.app.editor.pasting import parse_clipboard
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.targets import target_named
 from tests.app.packages_in_work import TENDER, WHO
-from tests.app.web.conftest import desk  # noqa: F401
-from tests.app.workflow.test_tables import STAGES, begin
+from tests.app.workflow.cases import STAGES, begin
 from tests.documents.reading_word import whole_text
 
-# ruff: noqa: F811
 OFFICE = Office()
 
 

@@ -1,7 +1,5 @@
 """Every ending has a next step, and a new round leaves the old one intact."""
 
-from pathlib import Path
-
 import pytest
 from attrs import evolve
 
@@ -15,11 +13,9 @@ from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.store import StoredCase
 from pbj_rules.office.store.package_list.listing import Filter
-from tests.app.web.conftest import NOW, desk, program  # noqa: F401
+from tests.app.web.application import NOW
+from tests.app.workflow.cases import FAILED, SAMPLES
 
-# ruff: noqa: F811
-SAMPLES = Path(__file__).parents[3] / "samples"
-FAILED = SAMPLES / "tender-seleksi/gagal-dengan-berita-acara-lengkap.yaml"
 WHO = "Staf"
 
 

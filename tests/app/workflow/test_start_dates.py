@@ -15,7 +15,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 
 INPUTS = Path(__file__).parent / "inputs"
 WHO = "Staf"

@@ -13,11 +13,9 @@ from pbj_rules.app.workflow.tables import list_rows
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.store import StoredCase
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered, read_words
-from tests.app.web.conftest import desk, program  # noqa: F401
+from tests.app.workflow.cases import ORDER, STAGES, begin
 from tests.reviewer import Draft
 
-# ruff: noqa: F811
-ORDER, STAGES = "isian.nota-pesanan.rincian", "isian.jadwal-pemilihan.tahapan"
 ITEMS = [{"uraian": name, "volume": f"{at} buah", "harga_satuan": 1000} for at, name in enumerate("ABC", 1)]
 HEADINGS = "No\tNama Barang\tJumlah\tSatuan\tHarga Satuan\tTotal\n"
 STATIONERY = [
@@ -36,10 +34,6 @@ STATIONERY = [
 ]
 TWELVE = HEADINGS + "".join(STATIONERY) + "\tJUMLAH\t\t\t\t8.031.500\n"
 TEN = HEADINGS + "".join(STATIONERY[2:]) + "\tJUMLAH\t\t\t\t3.851.500\n"
-
-
-def begin(desk, sample, values=()):
-    return desk.begin(with_values(load_unnumbered(sample), dict(values)), WHO).id
 
 
 def begin_order(desk, rows=None):

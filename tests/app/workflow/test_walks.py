@@ -13,13 +13,11 @@ from pbj_rules import Desk, InputError
 from pbj_rules.cli.main import main
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending, load_unnumbered, try_issue
-from tests.app.web.conftest import own_folder  # noqa: F401
 from tests.documents.reading_word import whole_text
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow
 
-# ruff: noqa: F811
 NUMBER = r"\b\d{3}/\d+/[A-Za-z0-9/-]+/\d{4}"
 OFFICIAL = {"pangkat": "Penata (III/c)", "jabatan": "PPK", "sk": "Keputusan PA Nomor 5", "alamat": "Jalan Contoh 2"}
 

@@ -7,7 +7,7 @@ from starlette.testclient import TestClient
 from pbj_rules.office.layout import STORE
 from tests.app.offices import borrow_office, restore_store
 from tests.app.records.paper_review.steps import issue_until
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.reviewer import load_short_case
 from tests.staff import load_tender, staff_office
 

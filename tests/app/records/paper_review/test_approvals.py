@@ -9,7 +9,7 @@ from pbj_rules import InputError, StaleError
 from pbj_rules.cli.main import main
 from pbj_rules.documents import read_sheet, verify_paper
 from tests.app.records.paper_review.steps import DAYS, REWORDED, list_warnings, propose, read, sign
-from tests.app.records.test_remarks import refuse
+from tests.app.records.refusals import refuse
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text

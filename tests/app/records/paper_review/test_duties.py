@@ -8,11 +8,11 @@ import pytest
 
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.cli.main import main
-from tests.app.records.paper_review.steps import HEADING, REWORDED, propose, read, reword, sign
-from tests.app.web.admin.test_importing import fields
+from tests.app.records.paper_review.steps import HEADING, REWORDED, log_in, propose, read, reword, sign
+from tests.app.web.admin.imports import fields
 from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
-from tests.app.web.workflow.test_purchases import FIRST, Screen, row
+from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.reviewer import load_short_case
 
 pytestmark = pytest.mark.slow
@@ -30,11 +30,6 @@ def separated(desk):
 @pytest.fixture
 def lawyer(desk):
     return desk.as_account("hukum")
-
-
-def log_in(client, desk, login):
-    account = next(account for account in desk.accounts.all() if account.login == login)
-    client.headers["Authorization"] = f"Bearer {desk.accounts.create_key(account.id)}"
 
 
 def test_only_the_legal_team_accepts(desk, lawyer, client):

@@ -5,7 +5,7 @@ from lxml import html
 
 from pbj_rules import InputError
 from tests.app.records.paper_review.steps import list_warnings, propose, read, reword
-from tests.app.records.paper_review.test_fixed_sentences import SPK, find_refusal
+from tests.app.records.paper_review.wordings import LETTER, SPK, UNTIL, find_refusal, load_late_spk
 from tests.app.web.forms import load_sample, open_form
 from tests.app.web.pages import words_of
 from tests.reviewer import Draft
@@ -13,17 +13,6 @@ from tests.reviewer import Draft
 pytestmark = pytest.mark.slow
 
 DISTRICT = "Pemerintah Provinsi Andai c.q. "
-LETTER = "perhitungan-denda"
-UNTIL = "hari Penyedia mengajukan serah terima atas pekerjaan yang telah selesai"
-
-
-def load_late_spk():
-    case = load_sample(SPK)
-    case["isian"]["kontrak"].update(tanggal="2026-10-20", mulai="2026-10-20")
-    case["isian"]["ba-pemeriksaan-hasil"].update(tanggal="2026-11-26", permohonan_tanggal="2026-11-25")
-    case["isian"].update({"bast": {"tanggal": "2026-11-26"}, LETTER: {"tanggal": "2026-11-27"}})
-    case["isian"]["ba-pembayaran"]["tanggal"] = "2026-12-01"
-    return case
 
 
 @pytest.fixture

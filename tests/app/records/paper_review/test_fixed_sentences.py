@@ -1,29 +1,13 @@
 """Which sentences of the shipped papers can be reworded."""
 
-from functools import cache
-
 import pytest
 
-from pbj_rules import Office
-from pbj_rules.documents.templates.rewording import Rewording
-from tests.app.web.forms import load_sample
+from tests.app.records.paper_review.wordings import SPK, find_refusal
 
 pytestmark = pytest.mark.slow
 
 TENDER = "proses-utama/pengadaan-lengkap-barang"
-SPK = "pengadaan-langsung/spk-lengkap-barang"
 PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"
-
-
-@cache
-def load_papers(sample):
-    return Office.open().prepare(load_sample(sample)).reference.papers
-
-
-def find_refusal(sample, paper, old, new):
-    wording = load_papers(sample).bind(f"{paper}.1").read_wording()
-    wording.apply(Rewording(old, new, 1))
-    return wording.outcomes[0][1]
 
 
 @pytest.mark.parametrize(

@@ -6,8 +6,7 @@ from lxml import html
 
 from pbj_rules import InputError
 from pbj_rules.app.packages.refusals import NotAllowedError
-from tests.app.records.paper_review.steps import list_warnings, propose, read, reword, sign
-from tests.app.records.paper_review.test_duties import log_in
+from tests.app.records.paper_review.steps import list_warnings, log_in, propose, read, reword, sign
 from tests.app.web.pages import words_of
 from tests.reviewer import load_short_case
 

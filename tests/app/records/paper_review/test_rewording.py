@@ -8,7 +8,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import clean_copy
 from tests.app.records.paper_review.steps import COPIES, HEADING, REWORDED, list_warnings, propose, read, reword, sign
-from tests.app.records.test_remarks import refuse
+from tests.app.records.refusals import refuse
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text

@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import InputError
 from tests.app.records.paper_review.steps import propose
-from tests.app.records.paper_review.test_fixed_sentences import SPK, find_refusal
+from tests.app.records.paper_review.wordings import SPK, find_refusal
 from tests.app.web.forms import load_sample
 
 pytestmark = pytest.mark.slow

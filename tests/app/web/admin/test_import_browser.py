@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serving
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -27,8 +27,8 @@ def upload(page, address, table):
     page.locator(".kisi").wait_for()
 
 
-def test_rows_and_columns_are_put_right_without_editing_the_file(browser, tmp_path):  # noqa: F811
-    with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
+def test_rows_and_columns_are_put_right_without_editing_the_file(chromium, tmp_path):
+    with serving(tmp_path) as address, chromium.new_context(base_url=address.partition("?")[0]) as context:
         page = context.new_page()
         page.set_default_timeout(120_000)
         page.goto(address)

@@ -14,8 +14,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.documents.fields.scoring import scored
 from pbj_rules.office.importing.incoming import Record
 from pbj_rules.office.importing.matching import identify_package, match_rows
-from tests.app.web.admin.test_importing import begun, fields, shown, take, workbook
-from tests.app.web.admin.test_jobs import finish
+from tests.app.web.admin.imports import begun, fields, finish, shown, take, workbook
 
 INPUTS = Path(__file__).parents[3] / "office/importing/inputs"
 

@@ -3,73 +3,23 @@
 import io
 import random
 import re
-from pathlib import Path
 
 import docx
 import openpyxl
 import pytest
-from lxml import html
 
 from pbj_rules.app.admin import import_grid
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.values.formatting import rupiah
+from tests.app.web.admin.previews import HPS, TABLES, Preview, list_packages, run_import
 from tests.documents.reading_word import whole_text
 from tests.office.importing import workbooks
-from tests.office.importing.test_file_totals import DETAILS, LAYOUTS
+from tests.office.importing.workbooks import DETAILS, LAYOUTS
 from tests.reviewer import load_short_case
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow
-
-TABLES = Path(__file__).with_name("tables")
-HPS = "/paket/1/impor?ke=isian.hps.rincian"
-
-
-class Preview:
-    """Sends the form as a browser would."""
-
-    def __init__(self, client, table, address="/impor"):
-        self.client, self.address = client, address
-        content = table
-        if isinstance(table, str):
-            content = table.encode() if "\n" in table else next(TABLES.glob(f"{table}-*")).read_bytes()
-        self._show(client.post(address, files={"berkas": ("tabel", content)}))
-
-    def _show(self, answer):
-        self.answer, self.tree = answer, html.fromstring(answer.text)
-        self.text = " ".join(self.tree.text_content().split())
-
-    def send(self, **values):
-        form = {}
-        for name, value in self.tree.xpath("//main//form")[0].form_values():
-            form.setdefault(name, []).append(value or "")
-        self._show(self.client.post(self.address, data=form | values))
-        return self
-
-    def tick(self, *lines):
-        for line in lines:
-            (box,) = self.tree.xpath(f"//input[@name='baris'][@value='0:{line}']")
-            box.checked = not box.checked
-        return self
-
-    def take(self, how="baru"):
-        self.send(ambil=how)
-        assert self.answer.history, self.text
-
-    def list_ticked(self):
-        rows = self.tree.xpath("//tbody/tr[.//input[@checked]]")
-        return [[cell.text_content() for cell in row.findall("td")] for row in rows]
-
-
-def list_packages(desk):
-    with desk.office().store.reading() as kept:
-        return [one.package for one in sorted(kept.cases.list_heads(), key=lambda one: one.id)]
-
-
-def run_import(desk, name, **answers):
-    content = next(TABLES.glob(f"{name}-*")).read_bytes()
-    return import_packages(desk, content, "Sari", "semua", ignore_progress, **answers)
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ from pbj_rules import with_values
 from pbj_rules.app.admin import import_grid
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.runtime.jobs import ignore_progress
-from tests.app.web.admin.test_import_grid import HPS, Preview, list_packages, run_import
-from tests.app.web.editor.test_papers import Clerk
+from tests.app.web.admin.previews import HPS, Preview, list_packages, run_import
+from tests.app.web.editor.forms import Clerk
 from tests.app.web.forms import load_sample, open_form
 from tests.trials import subset
 

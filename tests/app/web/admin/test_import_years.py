@@ -5,10 +5,9 @@ from datetime import UTC, date, datetime
 import pytest
 from attrs import evolve
 
-from pbj_rules.app.admin.importing import import_packages
-from pbj_rules.runtime.jobs import ignore_progress
-from tests.app.web.admin.test_import_grid import TABLES, Preview, list_packages
-from tests.app.web.workflow.test_purchases import FIRST, Screen, row
+from tests.app.web.admin.imports import run_import
+from tests.app.web.admin.previews import TABLES, Preview, list_packages
+from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.app.workflow.money import WHO, purchase
 from tests.trials import subset
 
@@ -30,10 +29,6 @@ def write_plan(more=None):
     cells = {"Nama Paket": PAPER, "Satuan Kerja": "Dinas Kesehatan", "Jenis Pengadaan": "Barang"}
     cells |= {"Metode": "Pengadaan Langsung", "Pagu": "25000000"} | (more or {})
     return f"{';'.join(cells)}\n{';'.join(cells.values())}\n"
-
-
-def run_import(desk, table, take="semua", **answers):
-    return import_packages(desk, table.encode(), WHO, take, ignore_progress, **answers)
 
 
 def begin_purchase(desk, changes=None):

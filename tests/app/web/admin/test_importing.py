@@ -8,14 +8,11 @@ import re
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, datetime
-from html import unescape
-from typing import Any
 
 import pytest
 import yaml
 from hypothesis import given
 from hypothesis import strategies as st
-from openpyxl import Workbook
 from starlette.testclient import TestClient
 
 from pbj_rules.app.admin.importing import Importing
@@ -29,51 +26,9 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.importing.incoming import Record, load_source
 from pbj_rules.office.importing.targets import PACKAGES_PLACE
 from pbj_rules.runtime.resources import samples_directory
+from tests.app.web.admin.imports import SIRUP, begun, fields, shown, take, workbook
 from tests.app.web.pages import words_of
 from tests.yaml_files import load_yaml
-
-SIRUP = """sep=;
-Rencana Umum Pengadaan Kabupaten Contoh;;;;;;;
-;;;;;;;
-No.;Kode RUP;Nama Paket;Total Pagu (Rp);Satuan Kerja;Jenis Pengadaan;Sumber Dana;Waktu Pemilihan
-(1);(2);(3);(4);(5);(6);(7);(8)
-1;45000001;"Rehabilitasi Gedung Contoh; tahap I";Rp 1.250.000.000,00;Dinas Contoh;Pekerjaan Konstruksi;APBD;April 2020
-2;45000002;Pengadaan Meja Contoh;850.000;Dinas Contoh;Barang;APBD;Mei 2020
-3;45000003;Pengawasan Gedung Contoh;belum tahu;Dinas Contoh;Jasa Konsultansi;APBD;Mei 2020
-;;Jumlah;1.350.850.000;;;;
-"""
-CASE = {"kasus": "gedung", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
-
-
-def workbook(*rows: tuple[Any, ...]) -> bytes:
-    book, file = Workbook(), io.BytesIO()
-    for row in rows:
-        book.active.append(row)
-    book.save(file)
-    return file.getvalue()
-
-
-def fields(page: str) -> dict[str, Any]:
-    """What a browser sends of the form that shows what would come."""
-    hidden = {name: unescape(value) for name, value in re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page)}
-    chosen = [re.search(r'value="([^"]*)" selected', one) for one in re.findall("<select.*?</select>", page, re.DOTALL)]
-    return hidden | {"kolom": [one[1] if one else "" for one in chosen]}
-
-
-def shown(program: TestClient, address: str, table: str | bytes) -> str:
-    sent = {"files": {"berkas": ("tabel", table)}} if isinstance(table, bytes) else {"data": {"tabel": table}}
-    answer = program.post(address, **sent)
-    assert answer.status_code == 200, answer.text
-    return answer.text
-
-
-def take(program: TestClient, address: str, table: str | bytes, how: str = "baru") -> None:
-    taken = program.post(address, data=fields(shown(program, address, table)) | {"ambil": how}, follow_redirects=False)
-    assert taken.status_code == 303, taken.text
-
-
-def begun(program: TestClient, **more: Any) -> str:
-    return f"/paket/{program.post('/api/kasus', json=CASE | more).json()['id']}"
 
 
 def test_packages_come_from_sirup_and_never_twice(program: TestClient, desk: Desk) -> None:

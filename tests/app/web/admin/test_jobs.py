@@ -8,19 +8,13 @@ from lxml.html import fromstring
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.runtime.jobs import MAX_RUNNING, Jobs, ignore_progress
-from tests.app.web.admin.test_importing import CASE, SIRUP, fields
+from tests.app.web.admin.imports import CASE, SIRUP, fields, finish
 from tests.staff import UNIT, staff_office
 
 
 @pytest.fixture(autouse=True)
 def small_batches(monkeypatch):
     monkeypatch.setattr("pbj_rules.app.admin.import_batches._BATCH", 1)
-
-
-def finish(program, started, owner):
-    address = started.headers["location"]
-    program.app.state.jobs.find(owner, address.rpartition("/")[2]).outcome.exception(60)
-    return program.get(address, follow_redirects=False)
 
 
 def test_only_the_owner_finds_a_job_and_few_run_at_once():

@@ -16,7 +16,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.checking.own_templates import list_template_warnings
 from pbj_rules.values.formatting import angka
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text

@@ -1,40 +1,27 @@
 """From an office's letter to an issued paper."""
 
 import json
-from io import BytesIO
-from xml.sax.saxutils import escape, quoteattr
+from xml.sax.saxutils import quoteattr
 
 import pytest
-from docx import Document
 from lxml import html
 
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.documents.lint.linting import check_instead
-from pbj_rules.documents.ooxml.markup import parse, w
-from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
+from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.errors import InputError
 from pbj_rules.office.layout import list_sources
 from tests.app.rule_edits import QUORUM, WHO, open_desk, set_rules
+from tests.app.web.admin.letters import LETTER, PLAN, create_letter, field, read_lines, runs
 from tests.staff import create_staffed_desk, load_tender
 
 pytestmark = pytest.mark.slow
 
-PLAN = {"judul": "Nota: <dinas> #1", "kode": "ND"}
 NAME = "Meja & <Kursi>"
-
-
-def runs(*texts):
-    return "".join(f'<w:r><w:t xml:space="preserve">{escape(text)}</w:t></w:r>' for text in texts)
 
 
 def simple(code, shown="lama"):
     return f"<w:fldSimple w:instr={quoteattr(code)}>{runs(shown)}</w:fldSimple>"
-
-
-def field(code, *shown, inner=""):
-    begin, separate, end = (f'<w:r><w:fldChar w:fldCharType="{one}"/></w:r>' for one in ("begin", "separate", "end"))
-    instruction = runs(code[:5], code[5:]).replace("w:t", "w:instrText")
-    return begin + instruction + inner + (separate + runs(*shown) if shown else "") + end
 
 
 def text_box(text):
@@ -46,25 +33,10 @@ def text_box(text):
     return f"<w:r><mc:AlternateContent>{both}</mc:AlternateContent></w:r>"
 
 
-def create_letter(*paragraphs):
-    document, stream = Document(), BytesIO()
-    document.sections[0].header.paragraphs[0].text = "TA [tahun anggaran]"
-    document.add_table(1, 1).cell(0, 0).text = "Nomor: [No. Surat], [tgl surat]"
-    document.save(stream)
-    parts, body = unpack(stream.getvalue()), "".join(f"<w:p>{one}</w:p>" for one in paragraphs)
-    return pack({**parts, BODY: parts[BODY].replace(b"</w:tbl>", f"</w:tbl>{body}".encode())})
-
-
-def read_lines(content):
-    pages = (parse(data) for name, data in unpack(content).items() if name.endswith(".xml"))
-    return ["".join(one.itertext(w("t"))) for page in pages for one in page.iter(w("p"))]
-
-
 def read_files(desk):
     return {file: file.read_bytes() for file in list_sources(desk.office().folder)}
 
 
-LETTER = create_letter(runs("Paket [nama ", "paket], rapat di [ruang rapat] [sic]."))
 PRINTED = {
     runs("a [na", "ma pek", "erjaan] b [pa", "gu]"): f"a {NAME} b Rp3.000.000.000,00",
     runs("Rp. ${nilaiPagu},- ([terbilang])"): "Rp. 3.000.000.000,- (tiga miliar rupiah)",

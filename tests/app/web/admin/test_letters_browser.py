@@ -5,9 +5,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.admin.test_letters import create_letter, runs
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.admin.letters import create_letter, runs
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serving
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -15,8 +15,8 @@ LETTER = create_letter(runs("Paket [nama paket], rapat di [ruang rapat] [sic].")
 
 
 @pytest.mark.lama
-def test_a_letter_becomes_a_paper_of_the_office(browser, tmp_path):  # noqa: F811
-    with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
+def test_a_letter_becomes_a_paper_of_the_office(chromium, tmp_path):
+    with serving(tmp_path) as address, chromium.new_context(base_url=address.partition("?")[0]) as context:
         page = context.new_page()
         page.set_default_timeout(120_000)
         page.goto(address)

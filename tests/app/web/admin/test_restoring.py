@@ -18,8 +18,8 @@ from pbj_rules.app.admin.uploaded_backups import settle_restore
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.setup import create_blank_office
 from pbj_rules.office.store.backup_file import read_label
-from tests.app.web.admin.test_settings import ANSWERS
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.admin.settings_forms import ANSWERS
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.releases.fixtures import read_archive
 from tests.releases.full_office import describe_office, open_desk
 

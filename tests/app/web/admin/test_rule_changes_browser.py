@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import expect
 
 from pbj_rules import Office
-from tests.app.admin.test_rule_changes import TERMS, build_tender
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.admin.proposals import TERMS, build_tender
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serving
 
 pytestmark = pytest.mark.needs("Chromium")
 CASES = [
@@ -35,10 +35,10 @@ def evaluate_all(folder):
 
 
 @pytest.mark.lama
-def test_the_quorum_goes_from_three_to_two(browser, tmp_path):  # noqa: F811
+def test_the_quorum_goes_from_three_to_two(chromium, tmp_path):
     folder = tmp_path / "kantor"
     with serving(tmp_path) as address:
-        page = browser.new_page(base_url=address.partition("?")[0])
+        page = chromium.new_page(base_url=address.partition("?")[0])
         page.set_default_timeout(90_000)
         page.goto(address)
         for case in CASES:

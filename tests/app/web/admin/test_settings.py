@@ -7,41 +7,26 @@ from io import BytesIO
 from zipfile import ZipFile
 
 import pytest
-from lxml.html import fromstring
-from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.office.profile_file import parse_profile, rewrite_profile
 from pbj_rules.office.setup import create_blank_office
 from pbj_rules.runtime.resources import templates_directory
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.admin.settings_forms import ANSWERS, connect, submit
 from tests.app.web.pages import words_of
 from tests.documents.cases import COVERING, full_case, minimal_case
 
 pytestmark = pytest.mark.slow
 
-ANSWERS = {"daerah": "pemerintah kota rimba", "alamat": ["Jalan Ulin 1"], "tempat": "Rimba", "laman_spse": "rimba.test"}
 FOREIGN = re.compile(
     r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"
 )
 STREET = "Jalan Contoh Nomor 1, Paringin, Kode Pos 00000"
-OTHER_FORMS = ("/cadangan/pulihkan", "/paket/1/tinjauan", "/paket/1/catatan")
 FAILED = {
     "kasus": "dua", "sop": "tender-seleksi", "tanggal": "2026-03-02", "paket": {"jenis": "barang", "pagu": 850_000_000},
     "fakta": {"perubahan_dokumen": [], "jumlah_penawaran": 2, "jumlah_penawaran_perpanjangan": 2},
 }  # fmt: skip
-
-
-def connect(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
-
-
-def submit(client, address, values):
-    """Send the form of a page with some values changed."""
-    forms = fromstring(client.get(address).text).forms
-    (form,) = (one for one in forms if not (one.action or "").startswith(OTHER_FORMS))
-    return client.post(address, data=dict(form.form_values()) | values)
 
 
 def read_text(content):

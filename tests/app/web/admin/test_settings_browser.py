@@ -1,31 +1,20 @@
 """The set-up and the office's pages in Chromium."""
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from pbj_rules import Office
+from tests.app.web.inspections import inspect
 from tests.app.web.new_office import GROUP, UNIT, serve_empty_folder, set_up_office
-from tests.app.web.test_browser import browser, photograph  # noqa: F401
 
 pytestmark = pytest.mark.needs("Chromium")
 SCREENS = ("/kantor", "/kantor/kop", "/kantor/unit", "/kantor/pejabat?peran=ppk", "/kantor/pola", "/bantuan")
 
 
-def inspect(page, picture):
-    for width in (360, 768, 1280):
-        page.set_viewport_size({"width": width, "height": 700})
-        assert page.evaluate("document.documentElement.scrollWidth") <= width, page.url
-        assert width == 360 or page.locator(".atas").bounding_box()["height"] < 60
-        photograph(page, f"{picture}-{width}.png")
-    violations = Axe().run(page).response["violations"]
-    assert [one for one in violations if one["impact"] in ("serious", "critical")] == []
-
-
 @pytest.mark.lama
-def test_an_empty_folder_becomes_another_district(browser, tmp_path):  # noqa: F811
+def test_an_empty_folder_becomes_another_district(chromium, tmp_path):
     with serve_empty_folder(tmp_path / "baru") as address:
-        page = browser.new_page(base_url=address.partition("?")[0])
+        page = chromium.new_page(base_url=address.partition("?")[0])
         page.goto(address)
         page.get_by_label("Nama daerah").fill("Kota <Uji>")
         expect(page.locator(".kop")).to_contain_text("PEMERINTAH KOTA <UJI>")

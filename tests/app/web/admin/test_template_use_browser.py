@@ -3,9 +3,9 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.admin.test_letters import create_letter
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.admin.letters import create_letter
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serving
 from tests.office.own_material.offices import CHECK, CLEARANCE, build_template
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
@@ -22,8 +22,8 @@ def choose(page, label, picture):
     expect(page.get_by_label(label)).to_be_checked()
 
 
-def test_an_outcome_and_a_stage_are_chosen(browser, tmp_path):  # noqa: F811
-    with serving(tmp_path) as address, browser.new_context(base_url=address.partition("?")[0]) as context:
+def test_an_outcome_and_a_stage_are_chosen(chromium, tmp_path):
+    with serving(tmp_path) as address, chromium.new_context(base_url=address.partition("?")[0]) as context:
         page = context.new_page()
         page.set_default_timeout(120_000)
         page.goto(address)

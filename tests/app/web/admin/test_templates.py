@@ -12,7 +12,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.office.offices import Offices
 from pbj_rules.runtime.resources import templates_directory
-from tests.app.web.conftest import NOW
+from tests.app.web.application import NOW
 from tests.app.web.pages import words_of
 from tests.documents.writing_word import line, word_parts
 

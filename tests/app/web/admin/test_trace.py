@@ -16,8 +16,7 @@ from pbj_rules.app.admin.logins import log_failure
 from pbj_rules.cli.main import main
 from pbj_rules.office.backup import restore
 from pbj_rules.office.store.tables import KEYS
-from tests.app.web.conftest import ADDRESS, KEY, NOW, create_app
-from tests.office.store.conftest import address, postgresql  # noqa: F401
+from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import GROUP, PASSWORD, UNIT
 
 CASE = {"kasus": "kursi", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
@@ -178,7 +177,7 @@ def test_a_failed_login_keeps_no_password_and_no_unknown_name(site):
     assert "Gagal masuk" not in site.read("/peristiwa?hal=kantor")
 
 
-def test_failed_logins_cannot_fill_the_log(address):  # noqa: F811
+def test_failed_logins_cannot_fill_the_log(address):
     store = Office.open(register=address).store
     with store.writing() as kept:
         for number in range(12):
@@ -235,7 +234,7 @@ def test_the_page_goes_back_through_the_whole_log(site):
     assert site.auditor.get("/peristiwa?sebelum=x").status_code == 422
 
 
-def test_a_key_does_not_outlast_its_transaction(address):  # noqa: F811
+def test_a_key_does_not_outlast_its_transaction(address):
     office = Office.open(register=address)
     desk = Desk(lambda: office, lambda: NOW)
     desk.accounts.add("sari", "Sari", PASSWORD)

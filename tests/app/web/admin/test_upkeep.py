@@ -8,12 +8,11 @@ from lxml import html
 
 from pbj_rules import Desk, Office
 from pbj_rules.app.admin.upkeep import list_upkeep
-from tests.app.web import test_separation
-from tests.app.web.admin.test_settings import connect
+from tests.app.web import accounts
+from tests.app.web.admin.settings_forms import connect
 from tests.app.web.pages import words_of
 from tests.app.workflow.money import Story, purchase
-from tests.engine.sanctions.firms import FIRM
-from tests.engine.sanctions.test_office import upload
+from tests.engine.sanctions.firms import FIRM, upload
 from tests.staff import staff_office
 
 pytestmark = pytest.mark.slow
@@ -96,5 +95,5 @@ def test_other_staff_are_not_reminded(desk, monkeypatch):
     staffed = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
     Story(staffed, purchase("Toner", 7_215_000))  # an empty office shows its gallery
     for login, is_reminded in (("administrator", True), ("ppk", False)):
-        page = test_separation.connect(staffed, login).get("/").raise_for_status()
+        page = accounts.connect(staffed, login).get("/").raise_for_status()
         assert ('id="pemeliharaan"' in page.text) is is_reminded

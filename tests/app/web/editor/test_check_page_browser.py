@@ -4,20 +4,19 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.conftest import KEY
-from tests.app.web.editor.test_typing_browser import press
+from tests.app.web.application import KEY
+from tests.app.web.controls import press
+from tests.app.web.inspections import check_widths
 from tests.app.web.places import KIND
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_purchase_browser import check_widths
-from tests.app.web.test_tender_browser import serve
+from tests.app.web.servers import serve
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 
 
-def test_the_links_of_a_refusal_and_of_the_check_page_focus_their_fields(browser, desk, tmp_path):  # noqa: F811
+def test_the_links_of_a_refusal_and_of_the_check_page_focus_their_fields(chromium, desk, tmp_path):
     desk.begin(load_unnumbered(PURCHASE), WHO)
     desk.fill(1, WHO, {"penyedia[1].nama": None, KIND: "barang biasa"})
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.goto(f"/?kunci={KEY}")
         page.goto("/paket/1/tahap")

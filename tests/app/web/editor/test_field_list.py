@@ -13,24 +13,11 @@ from pbj_rules.app.packages.places import entry_of
 from pbj_rules.documents.fields.declared import BIDDERS
 from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.workflow.test_drafts import begin
-from tests.app.web.workflow.test_whole_packages import TYPED, WHO
+from tests.app.web.editor.forms import parse, submit
+from tests.app.web.workflow.drafts import TYPED, WHO, begin
 from tests.trials import sizes
 
 CONTRACT = "/paket/1/tahap?hanya=kontrak"
-
-
-def parse(response):
-    assert response.status_code == 200, lxml.html.fromstring(response.text).text_content()[:1500]
-    return lxml.html.fromstring(response.text)
-
-
-def submit(client, page, values):
-    """Send the form as a browser would; it must offer each of the values and buttons."""
-    form = page.forms[-1]
-    for name, value in values.items():
-        assert name in form.fields or form.xpath(".//button[@name=$n][@value=$v]", n=name, v=value), name
-    return client.post(form.action, data=dict(form.form_values()) | values)
 
 
 def list_leaves(place, entries):

@@ -4,18 +4,17 @@ import pytest
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
-from tests.app.web.admin.test_settings_browser import inspect
+from tests.app.web.inspections import inspect
 from tests.app.web.new_office import serve_empty_folder, set_up_office
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.workflow.test_drafts import begin
+from tests.app.web.workflow.drafts import begin
 
 pytestmark = pytest.mark.needs("Chromium")
 
 
 @pytest.mark.lama
-def test_instalments_are_no_dead_end(browser, tmp_path):  # noqa: F811
+def test_instalments_are_no_dead_end(chromium, tmp_path):
     with serve_empty_folder(tmp_path / "kantor") as address:
-        page = browser.new_page(base_url=address.partition("?")[0])
+        page = chromium.new_page(base_url=address.partition("?")[0])
         page.set_default_timeout(90_000)  # the first page compiles the templates
         page.goto(address)
         set_up_office(page)

@@ -5,9 +5,9 @@ from attrs import evolve
 
 from pbj_rules.app.web.forms import MAX_FIELDS
 from tests.app.packages_in_work import WHO
+from tests.app.web.accounts import connect
 from tests.app.web.forms import load_bidders, open_form, save
-from tests.app.web.test_separation import connect, staffed  # noqa: F401
-from tests.app.web.workflow.test_purchases import FIRST, NOW, Screen, row
+from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
 
 pytestmark = pytest.mark.slow
 
@@ -21,7 +21,7 @@ def test_a_form_with_130_bidders_is_saved(desk, program):
 
 
 @pytest.mark.lama
-def test_330_items_are_issued_with_a_reason(staffed):  # noqa: F811
+def test_330_items_are_issued_with_a_reason(staffed):
     desk = evolve(staffed, now=lambda: NOW)
     desk.accounts.separate_duties(WHO)
     client, typed = connect(desk, "ppk"), FIRST | {"tempelan": ""}

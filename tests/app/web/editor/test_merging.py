@@ -5,8 +5,8 @@ from lxml.html import tostring
 
 from pbj_rules.inputs.places import value_at
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.web.accounts import connect
 from tests.app.web.forms import load_bidders, open_form, read_alert, save
-from tests.app.web.test_separation import connect, staffed  # noqa: F401
 from tests.staff import load_tender
 
 pytestmark = pytest.mark.slow
@@ -177,7 +177,7 @@ def test_typing_for_a_paper_that_a_colleague_issued_is_kept_and_not_stored(desk,
 
 
 @pytest.mark.parametrize("button", ["simpan", "pulihkan"])
-def test_a_merge_tells_no_secret(staffed, button):  # noqa: F811
+def test_a_merge_tells_no_secret(staffed, button):
     staffed.begin(load_bidders(3), WHO)
     staffed.accounts.separate_duties("administrator")
     screen, price = open_form(connect(staffed, "staf"), "bapp"), "penyedia[1].penawaran.harga"

@@ -4,49 +4,20 @@ from __future__ import annotations
 
 import os
 from html import unescape
-from json import loads
 from pathlib import Path
-from re import findall, search
+from re import findall
 from typing import Any
 
 import pytest
-from attrs import frozen
 from lxml import html
 from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import samples_directory
+from tests.app.web.editor.forms import Clerk
 from tests.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
-
-
-@frozen
-class Clerk:
-    """Somebody at the page of a paper."""
-
-    client: TestClient
-    paper: str
-
-    def at(self, name: str) -> Clerk:
-        """The same at another paper."""
-        return Clerk(self.client, f"{self.paper.rpartition('/')[0]}/{name}")
-
-    def sees(self) -> str:
-        shown = self.client.get(self.paper)
-        assert shown.status_code == 200, shown.text
-        return unescape(shown.text)
-
-    def values(self) -> dict[str, Any]:
-        """What the page lets fill in."""
-        given: dict[str, Any] = loads(search(r"data-isian='([^']*)'", self.client.get(self.paper).text)[1])
-        return given
-
-    def does(self, what: str, **given: Any) -> Any:
-        return self.client.post(f"{self.paper}/{what}", data=given, headers={"accept": "application/json"})
-
-    def types(self, place: str, text: str, before: str = "") -> Any:
-        return self.does("isi", tempat=place, nilai=text, dulu=before)
 
 
 @pytest.fixture

@@ -8,12 +8,11 @@ from playwright.sync_api import expect
 
 from tests.app.packages_in_work import PURCHASE as PURCHASE_SAMPLE
 from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.web.controls import press, unfold
 from tests.app.web.forms import load_bidders
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_construction_browser import unfold
-from tests.app.web.test_separation_browser import check_screen
-from tests.app.web.test_tender_browser import serve
-from tests.app.web.workflow.test_purchases import FIRST, plan, row
+from tests.app.web.inspections import check_screen
+from tests.app.web.servers import serve
+from tests.app.web.workflow.purchases import FIRST, plan, row
 from tests.staff import PASSWORD, staff_office
 
 pytestmark = pytest.mark.needs("Chromium")
@@ -49,11 +48,11 @@ def desk(desk, monkeypatch):
 
 
 @pytest.fixture
-def open_page(browser, desk):  # noqa: F811
+def open_page(chromium, desk):
     pages, errors = [], []
 
     def open_page(login, path):
-        page = browser.new_page(base_url=address)
+        page = chromium.new_page(base_url=address)
         pages.append(page)
         page.on("pageerror", lambda error: errors.append(error))
         page.set_default_timeout(60_000)
@@ -66,11 +65,6 @@ def open_page(browser, desk):  # noqa: F811
         for page in pages:
             page.close()
     assert errors == []
-
-
-def press(page, button):
-    with page.expect_navigation():
-        page.get_by_role("button", name=button, exact=True).click()
 
 
 def sign_in(page, login):

@@ -12,9 +12,9 @@ from tests.app.web.outcomes.offices import set_up_office
 from tests.app.web.outcomes.plans import find_plan
 from tests.app.web.outcomes.stories import NATIONAL, NOW, START
 from tests.app.web.outcomes.tab import StuckError, Tab
+from tests.app.web.servers import serve
 from tests.app.web.sittings.readers import ChromiumReader
-from tests.app.web.test_browser import PHONE, browser, photograph  # noqa: F401
-from tests.app.web.test_tender_browser import serve
+from tests.app.web.viewports import PHONE, photograph
 from tests.staff import PASSWORD
 
 pytestmark = [pytest.mark.lama, pytest.mark.needs("Chromium")]
@@ -103,8 +103,8 @@ def desk(tmp_path):
 
 
 @pytest.fixture
-def tab(browser, desk, tmp_path):  # noqa: F811
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+def tab(chromium, desk, tmp_path):
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         context.set_default_timeout(60_000)
         yield ChromiumTab(context.new_page(), tmp_path)
 

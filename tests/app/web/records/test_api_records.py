@@ -15,8 +15,8 @@ from openpyxl import load_workbook
 from pbj_rules import Case, Desk, DuplicatePackageError, InputError
 from pbj_rules.app.web import record_schemas
 from pbj_rules.cli.main import main
-from tests.app.web.conftest import NOW
-from tests.app.web.test_api import CASE, SAMPLE
+from tests.app.web.api_cases import CASE, SAMPLE
+from tests.app.web.application import NOW
 
 
 def test_list_pages_as_the_contract_says(program, desk):

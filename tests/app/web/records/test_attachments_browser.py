@@ -5,15 +5,16 @@ import zipfile
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, photograph, serving  # noqa: F401
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serving
+from tests.app.web.viewports import photograph
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 
 
-def test_the_whole_file_is_kept_and_handed_over(browser, tmp_path):  # noqa: F811
+def test_the_whole_file_is_kept_and_handed_over(chromium, tmp_path):
     with serving(tmp_path) as address:
-        page = browser.new_page(base_url=address.partition("?")[0])
+        page = chromium.new_page(base_url=address.partition("?")[0])
         page.set_default_timeout(120_000)
         page.goto(address)
         assert page.request.post("/api/kasus/1/naskah/hps/terbit").ok

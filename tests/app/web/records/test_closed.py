@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 
 from pbj_rules import InputError
 from pbj_rules.cli.main import main
-from tests.app.web.records.test_issued import CASE
+from tests.app.web.records.cases import CASE
 
 
 @pytest.mark.slow

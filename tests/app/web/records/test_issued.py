@@ -14,17 +14,9 @@ from pbj_rules.documents.verification.codes import read_code
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.store.tables import FILES
 from pbj_rules.office.verification import Verifier
-from tests.documents.papers.test_terms import NEW, SAMPLE
+from tests.app.web.records.cases import CASE
+from tests.documents.papers.officials import NEW
 
-CASE = {
-    **{key: SAMPLE[key] for key in ("kasus", "tanggal", "paket")},
-    "sop": "persiapan-pengadaan",
-    "fakta": {"spek_rab_disetujui": True, "perlu_pendampingan": False},
-    "isian": {
-        "hps": {**SAMPLE["isian"]["hps"], "tanggal": "2020-07-01"},
-        "persetujuan-spek-rab": {"nomor": "1/PA", "tanggal": "2020-06-30"},
-    },
-}
 PAGE = "/paket/1/naskah/hps"
 
 

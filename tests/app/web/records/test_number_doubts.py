@@ -7,8 +7,8 @@ from attrs import evolve
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.repeats import NumberForecast
-from tests.app.web.records.test_issued import CASE
-from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, edit_profile
+from tests.app.web.records.cases import CASE
+from tests.office.series import HEALTH, LETTERHEAD, NAME, edit_profile
 
 pytestmark = pytest.mark.slow
 

@@ -7,9 +7,9 @@ from playwright.sync_api import expect
 
 from pbj_rules import Desk
 from tests.app.records.paper_review.steps import COPIES, DAYS, read
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.records.test_remarks_browser import close, upload
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.inspections import inspect
+from tests.app.web.records.remark_forms import close, upload
+from tests.app.web.servers import serving
 from tests.reviewer import Draft, save_in_libreoffice
 from tests.staff import PASSWORD, load_tender
 
@@ -24,14 +24,14 @@ def read_contract(desk):
     return re.sub(r"Kode verifikasi \S+", "", text)
 
 
-def test_the_issued_contract_is_the_approved_one(browser, tmp_path):  # noqa: F811
+def test_the_issued_contract_is_the_approved_one(chromium, tmp_path):
     with serving(tmp_path) as address:
         desk = Desk.open(tmp_path / "kantor")
         case = load_tender()
         del case["isian"]["belanja"]  # answered on the form, after the approval
         names = list(desk.begin(case, "Budi").produced)
         appointment = desk.paper_sets.issue(2, "Budi", names[: names.index("kontrak")])[-1]
-        staff, lawyer = (browser.new_page(base_url=address.partition("?")[0]) for _ in range(2))
+        staff, lawyer = (chromium.new_page(base_url=address.partition("?")[0]) for _ in range(2))
         for name, role, page in (("sari", "hukum", lawyer), ("budi", "ppk", staff)):
             desk.accounts.add(name, name.title(), PASSWORD, [role])
             page.set_default_timeout(60_000)

@@ -11,8 +11,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.store import Store
 from pbj_rules.office.store.faults import busy
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.test_separation import connect
-from tests.office.store.test_series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
+from tests.app.web.accounts import connect
+from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
 from tests.staff import load_tender, staff_office
 
 

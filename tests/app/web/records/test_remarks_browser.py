@@ -3,30 +3,19 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.web.inspections import inspect
+from tests.app.web.records.remark_forms import close, upload
+from tests.app.web.servers import serving
 from tests.reviewer import Draft, save_in_libreoffice
 from tests.staff import PASSWORD
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.needs("LibreOffice")]
 
 
-def upload(page, *files):
-    page.get_by_label("Draf yang dikembalikan").set_input_files(files)
-    page.get_by_role("button", name="Unggah draf").click()
-    return page.locator("#butir").inner_text()
-
-
-def close(page, number, button, reason):
-    page.fill(f"#alasan-{number}", reason)
-    page.locator(f"#butir-{number}").get_by_role("button", name=button).click()
-    page.locator(f"#butir-{number}:not(.terbuka)").wait_for()
-
-
 @pytest.mark.lama
-def test_the_review_loop_closes(browser, tmp_path):  # noqa: F811
+def test_the_review_loop_closes(chromium, tmp_path):
     with serving(tmp_path) as address:
-        staff, lawyer = (browser.new_page(base_url=address.partition("?")[0]) for _ in range(2))
+        staff, lawyer = (chromium.new_page(base_url=address.partition("?")[0]) for _ in range(2))
         for page in (staff, lawyer):
             page.set_default_timeout(120_000)
         staff.goto(address)

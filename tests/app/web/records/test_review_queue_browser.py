@@ -5,10 +5,10 @@ from playwright.sync_api import expect
 
 from pbj_rules import Desk
 from tests.app.records.paper_review.steps import read
-from tests.app.records.paper_review.test_edits_in_place import LETTER, UNTIL, load_late_spk
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.records.test_remarks_browser import upload
-from tests.app.web.test_browser import browser, serving  # noqa: F401
+from tests.app.records.paper_review.wordings import LETTER, UNTIL, load_late_spk
+from tests.app.web.inspections import inspect
+from tests.app.web.records.remark_forms import upload
+from tests.app.web.servers import serving
 from tests.reviewer import Draft, save_in_libreoffice
 from tests.staff import PASSWORD, UNIT
 
@@ -37,12 +37,12 @@ def issue_checked(page):
     page.locator("#periksa").wait_for(state="detached")
 
 
-def test_an_edited_penalty_clause_reaches_the_signer_of_the_penalty(browser, tmp_path):  # noqa: F811
+def test_an_edited_penalty_clause_reaches_the_signer_of_the_penalty(chromium, tmp_path):
     with serving(tmp_path) as address:
         desk = Desk.open(tmp_path / "kantor")
         names = list(desk.begin(load_late_spk(), "Budi").produced)
         desk.paper_sets.issue(2, "Budi", names[: names.index("spk")])
-        staff, lawyer = (browser.new_page(base_url=address.partition("?")[0]) for _ in range(2))
+        staff, lawyer = (chromium.new_page(base_url=address.partition("?")[0]) for _ in range(2))
         desk.accounts.add("admin", "Admin", PASSWORD, ["administrator"])
         for name, role, page in (("sari", "hukum", lawyer), ("budi", "ppk", staff)):
             desk.accounts.add(name, name.title(), PASSWORD, [role], [UNIT])

@@ -3,9 +3,9 @@
 import pytest
 
 from pbj_rules import Office
-from tests.office.store.test_series import HEALTH, REQUEST, make_case
+from tests.office.old_folders import CASE, load
+from tests.office.series import HEALTH, REQUEST, make_case
 from tests.releases.fixtures import read_archive
-from tests.releases.test_folders import CASE, load
 
 
 @pytest.mark.slow

@@ -6,7 +6,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk
 from pbj_rules.office.setup import create_blank_office
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.sittings.readers import Reader
 from tests.app.web.sittings.walker import set_up_office
 

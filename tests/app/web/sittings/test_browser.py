@@ -6,7 +6,7 @@ from axe_playwright_python.sync_playwright import Axe
 from tests.app.web.new_office import serve_empty_folder
 from tests.app.web.sittings.readers import ChromiumReader
 from tests.app.web.sittings.walker import Walker, load_walk, set_up_office
-from tests.app.web.test_browser import DESK, PHONE, TABLET, browser, photograph  # noqa: F401
+from tests.app.web.viewports import DESK, PHONE, TABLET, photograph
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -22,10 +22,10 @@ def inspect_page(tab, folder):
 
 
 @pytest.mark.parametrize(("name", "rounds"), [pytest.param("works", 3, marks=pytest.mark.lama), ("order", 2)])
-def test_a_journey_runs_and_every_page_is_usable(browser, tmp_path, name, rounds):  # noqa: F811
+def test_a_journey_runs_and_every_page_is_usable(chromium, tmp_path, name, rounds):
     with (
         serve_empty_folder(tmp_path / "kantor") as address,
-        browser.new_context(base_url=address.partition("?")[0]) as context,
+        chromium.new_context(base_url=address.partition("?")[0]) as context,
     ):
         tab = context.new_page()
         tab.set_default_timeout(60_000)

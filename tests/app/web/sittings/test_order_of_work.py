@@ -9,10 +9,10 @@ from pbj_rules.app.packages.awaiting import list_awaiting
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered
+from tests.app.web.sittings.answers import ANSWERS, answer_screen
 from tests.app.web.sittings.readers import Reader
-from tests.app.web.sittings.test_tender import ANSWERS, answer_screen
 from tests.app.web.sittings.walker import UNIT
-from tests.documents.papers.test_without_candidate import (
+from tests.documents.papers.tenders import (
     FAILED,
     NATIONAL,
     NEGOTIATION,

@@ -8,7 +8,7 @@ from lxml import html
 
 from pbj_rules.app.packages.work import find_work
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen, row
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, row
 from tests.documents.fields.payments import prepare
 
 pytestmark = pytest.mark.slow

@@ -6,11 +6,11 @@ import pytest
 from attrs import evolve
 from lxml import html
 
-from tests.app.issuing.test_stage_screens import open_stage
+from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, read_words
-from tests.app.records.test_recap import buy
+from tests.app.records.purchases import buy
 from tests.app.web.places import KIND
-from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.documents.fields.payments import prepare
 
 pytestmark = pytest.mark.slow

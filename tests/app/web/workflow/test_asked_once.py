@@ -5,21 +5,19 @@ from attrs import evolve
 from lxml.html import fromstring
 
 from pbj_rules import Desk
-from tests.app.issuing import test_stage_screens as stage
+from tests.app.issuing import stages as stage
 from tests.app.packages_in_work import WHO, read_words
-from tests.app.web import test_separation as accounts
-from tests.app.web.admin.test_settings import submit
+from tests.app.web import accounts
+from tests.app.web.admin.settings_forms import submit
 from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert, save
 from tests.app.web.pages import list_places
-from tests.app.web.workflow.test_known_values import RANK, change_ppk
-from tests.app.web.workflow.test_purchases import FIRST, NOW, Screen, row
+from tests.app.web.workflow.known_values import BLACKLIST, CLEAN, LISTED, RANK, change_ppk
+from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
 from tests.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT
 
 pytestmark = pytest.mark.slow
 
 VERIFIER = {"pejabat.verifikator_lpse.nama": "Vera Rekaan", "pejabat.verifikator_lpse.nip": "199001012015032001"}
-LISTED, CLEAN = "01.234.567.8-901.000", "00.999.111.2-735.000"
-BLACKLIST = f"nama,npwp,mulai,selesai\nCV Hitam,{LISTED},2026-01-01,2027-12-31\n".encode()
 
 
 @pytest.fixture

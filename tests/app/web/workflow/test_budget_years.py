@@ -7,9 +7,9 @@ from attrs import evolve
 
 from pbj_rules import with_values
 from tests.app.web.pages import words_of
-from tests.app.web.workflow.test_purchases import Screen
+from tests.app.web.workflow.purchases import Screen
+from tests.app.workflow.cases import load_tender
 from tests.app.workflow.money import WHO
-from tests.app.workflow.test_new_year import load_tender
 
 pytestmark = pytest.mark.slow
 

@@ -5,10 +5,9 @@ from playwright.sync_api import expect
 
 from pbj_rules import Desk
 from pbj_rules.app.gallery.scenarios import list_scenarios
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.conftest import KEY
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_tender_browser import serve
+from tests.app.web.application import KEY
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serve
 from tests.app.web.workflow.cards import TYPED, list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
 
@@ -42,9 +41,9 @@ def edit_input(page, office, card):
 
 
 @pytest.mark.parametrize("is_real", [False, True], ids=["sample", "real"])
-def test_one_edit_flips_every_card_and_gives_filled_files(browser, own_folder, tmp_path, is_real):  # noqa: F811
+def test_one_edit_flips_every_card_and_gives_filled_files(chromium, own_folder, tmp_path, is_real):
     desk = open_real_office(tmp_path / "baru") if is_real else Desk.open(own_folder)
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(f"/?kunci={KEY}")

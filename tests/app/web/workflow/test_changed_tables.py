@@ -12,9 +12,9 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.office.store.tables import CLOSED
 from pbj_rules.runtime.resources import templates_directory
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
-from tests.app.web.conftest import NOW
+from tests.app.web.accounts import connect
+from tests.app.web.application import NOW
 from tests.app.web.pages import words_of
-from tests.app.web.test_separation import connect
 from tests.staff import load_tender, staff_office
 
 pytestmark = pytest.mark.slow

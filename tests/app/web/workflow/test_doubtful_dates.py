@@ -20,7 +20,7 @@ DOUBTS = [
 @pytest.fixture
 def begin(desk, monkeypatch):
     def begin_on(today, year):
-        monkeypatch.setattr("tests.app.web.conftest.NOW", datetime(2026, 10, today, 9, tzinfo=UTC))
+        monkeypatch.setattr("tests.app.conftest.NOW", datetime(2026, 10, today, 9, tzinfo=UTC))
         file = load_unnumbered(PURCHASE)
         file["paket"]["tahun_anggaran"] = year
         desk.begin(file, WHO)

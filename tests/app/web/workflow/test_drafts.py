@@ -6,13 +6,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.errors import InputError
-from tests.app.web.workflow.test_whole_packages import WHO, issue
-
-
-def begin(desk, **facts):
-    about = {"nama": "Jembatan", "jenis": "konstruksi", "perangkat_daerah": "Dinas Rekaan"}
-    case = {"kasus": "a", "sop": "pelaksanaan-kontrak", "tanggal": "2020-04-01", "paket": about}
-    return desk.begin(case | {"fakta": {"hasil_disetujui": True, **facts}}, WHO)
+from tests.app.web.workflow.drafts import WHO, begin, issue
 
 
 def test_contract_and_payment_come_and_go_with_their_steps(desk):

@@ -11,8 +11,8 @@ from starlette.testclient import TestClient
 from pbj_rules.app.gallery.scenarios import begin_scenario, describe_practice, list_scenarios
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import example
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.app.web.workflow.test_packages import words
+from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.web.pages import words
 from tests.documents.reading_word import highlighted, whole_text
 
 TODAY = date(2026, 12, 28)

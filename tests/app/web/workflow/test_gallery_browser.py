@@ -4,7 +4,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from tests.app.web.test_browser import DESK, PHONE, TABLET, address, browser, photograph, screen  # noqa: F401
+from tests.app.web.viewports import DESK, PHONE, TABLET, photograph
 from tests.documents.reading_word import highlighted, whole_text
 from tests.trials import subset
 
@@ -26,7 +26,7 @@ def decide(page, label, text):
 
 
 @pytest.mark.parametrize("name", FLIPS)
-def test_one_edit_flips_the_decision_and_its_paper(screen, name):  # noqa: F811
+def test_one_edit_flips_the_decision_and_its_paper(screen, name):
     label, text, before, after, printed = FLIPS[name]
     screen.goto(f"/contoh/{name}")
     verdict = screen.locator("#keputusan h2")
@@ -45,7 +45,7 @@ def test_one_edit_flips_the_decision_and_its_paper(screen, name):  # noqa: F811
 
 
 @pytest.mark.parametrize("name", subset(FLIPS, ["daftar-hitam"]))
-def test_the_answer_is_in_sight_and_accessible_at_three_widths(screen, name, tmp_path):  # noqa: F811
+def test_the_answer_is_in_sight_and_accessible_at_three_widths(screen, name, tmp_path):
     label, good, *_ = FLIPS[name]
     screen.goto(f"/contoh/{name}")
     for width in (DESK, TABLET, PHONE):

@@ -13,7 +13,7 @@ from pbj_rules.documents.papers.production import list_names
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.runtime.resources import templates_directory
-from tests.app.web.admin.test_settings import connect
+from tests.app.web.admin.settings_forms import connect
 from tests.app.web.workflow.cards import list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
 

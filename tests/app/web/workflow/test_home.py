@@ -14,8 +14,8 @@ from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.office.store.package_list.filters import Filter
 from pbj_rules.office.store.package_list.tasks import Task
 from pbj_rules.runtime.jobs import ignore_progress
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.app.web.test_separation import connect, staffed  # noqa: F401
+from tests.app.web.accounts import connect
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.staff import load_tender
 
 CASE = {"sop": "prakualifikasi", "tanggal": "2020-04-01"}
@@ -124,7 +124,7 @@ def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk)
 
 
 @pytest.mark.slow
-def test_nothing_comes_from_hidden_packages_or_secret_bids(staffed):  # noqa: F811
+def test_nothing_comes_from_hidden_packages_or_secret_bids(staffed):
     staffed.begin(load_tender(), "Staf")
     staffed.accounts.separate_duties("administrator")
     for login, count in (("ppk", 1), ("ppk-lain", 0), ("pokja-lain", 0)):

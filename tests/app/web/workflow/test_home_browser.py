@@ -3,16 +3,16 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.web.test_browser import browser, serving  # noqa: F401
-from tests.app.web.test_separation_browser import check_screen
+from tests.app.web.inspections import check_screen
+from tests.app.web.servers import serving
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 SCREENS = ("/?urut=pagu", "/ringkasan", "/laporan", "/baru?perihal=pendaftaran")
 
 
-def test_home_screens_and_picking(browser, tmp_path):  # noqa: F811
+def test_home_screens_and_picking(chromium, tmp_path):
     with serving(tmp_path) as address:
-        page = browser.new_page(base_url=address.partition("?")[0])
+        page = chromium.new_page(base_url=address.partition("?")[0])
         page.goto(address)
         about = {
             "nama": "Rehabilitasi Jalan",

@@ -8,17 +8,15 @@ from attrs import evolve
 from pbj_rules import Desk
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.workflow.beginning import new_package
-from pbj_rules.office.setup import find_unit
-from tests.app.issuing.test_stage_screens import open_stage
+from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, read_words
-from tests.app.web.admin.test_settings import connect, submit
-from tests.app.web.workflow.test_purchases import FIRST, NOW, Screen
+from tests.app.web.admin.settings_forms import connect, submit
+from tests.app.web.workflow.known_values import RANK, change_ppk
+from tests.app.web.workflow.purchases import FIRST, NOW, Screen
 from tests.documents.bidders.tender import INPUTS, load_tender
 from tests.staff import UNIT
 
 pytestmark = pytest.mark.slow
-
-RANK = "pejabat.ppk.pangkat"
 
 
 @pytest.fixture
@@ -31,15 +29,6 @@ def tender_desk(tmp_path):
     """The desk of an office with one working group."""
     shutil.copy(INPUTS / "profil.yaml", tmp_path)
     return evolve(Desk.open(tmp_path), now=lambda: NOW)
-
-
-def change_ppk(desk, **values):
-    def change(profile):
-        official = find_unit(profile, UNIT)["pejabat"]["ppk"]
-        official.pop("pangkat", None)
-        official.update(values)
-
-    desk.settings.edit(change)
 
 
 def begin(desk, name):

@@ -9,6 +9,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests.app.web.pages import words
 
 QUALIFYING = {
     "kasus": "prakualifikasi-1",
@@ -16,11 +17,6 @@ QUALIFYING = {
     "tanggal": "2020-04-01",
     "paket": {"nama": "Perencanaan Gedung Contoh", "jenis": "konsultansi", "pagu": 12_000_000_000},
 }
-
-
-def words(page: str) -> str:
-    """What somebody reads there."""
-    return " ".join(re.sub(r"<(style|script).*?</\1>|<[^>]+>", " ", page, flags=re.DOTALL).split())
 
 
 @pytest.fixture

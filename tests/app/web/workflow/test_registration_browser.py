@@ -2,11 +2,9 @@
 
 import pytest
 
+from tests.app.web.inspections import check_screen
 from tests.app.web.stage_clerk import StageClerk
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_purchase_browser import page  # noqa: F401
-from tests.app.web.test_separation_browser import check_screen
-from tests.app.web.workflow.test_asked_once import BLACKLIST, CLEAN
+from tests.app.web.workflow.known_values import BLACKLIST, CLEAN
 
 pytestmark = pytest.mark.needs("Chromium")
 
@@ -59,14 +57,14 @@ class Registrar(StageClerk):
         super().fill_stage()
 
 
-def look_at(page, folder):  # noqa: F811
+def look_at(page, folder):
     for width in (390, 1280):
         page.set_viewport_size({"width": width, "height": 900})
         assert page.evaluate("document.documentElement.scrollWidth") <= width
         check_screen(page, folder / f"{'formulir' if '/tahap' in page.url else 'paket'}-{width}.png")
 
 
-def test_a_second_auditor_takes_at_most_9_clicks_and_15_fields(page):  # noqa: F811
+def test_a_second_auditor_takes_at_most_9_clicks_and_15_fields(page):
     for name in ("Auditor Satu", "Auditor Dua"):
         numbers = {"*tugas-audit.nomor": f"ST/{name}", "*.nomor": f"700/{name}"}
         clerk = Registrar(page, numbers | VALUES, ANSWERS)
@@ -76,7 +74,7 @@ def test_a_second_auditor_takes_at_most_9_clicks_and_15_fields(page):  # noqa: F
     assert len(clerk.typed) <= 15, clerk.typed
 
 
-def test_a_clean_supplier_takes_at_most_12_clicks_and_12_fields(page, tmp_path):  # noqa: F811
+def test_a_clean_supplier_takes_at_most_12_clicks_and_12_fields(page, tmp_path):
     upload = {"name": "hitam.csv", "mimeType": "text/csv", "buffer": BLACKLIST}
     assert page.request.post("/daftar-hitam", multipart={"berkas": upload}).ok
     clerk = Registrar(page, VALUES, ANSWERS)

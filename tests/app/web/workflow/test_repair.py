@@ -6,7 +6,7 @@ from lxml.html import fromstring
 
 from pbj_rules import with_values
 from pbj_rules.documents.checks.checking import Checks
-from tests.app.web.conftest import NOW
+from tests.app.web.application import NOW
 from tests.documents.checks.packages import package
 
 CASE = {

@@ -7,7 +7,7 @@ from attrs import evolve
 from lxml.html import fromstring
 
 from tests.app.packages_in_work import PURCHASE, TENDER, WHO, load_unnumbered, read_words
-from tests.app.web.workflow.test_purchases import FIRST, Screen, row
+from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.documents.reading_word import highlighted
 
 pytestmark = pytest.mark.slow

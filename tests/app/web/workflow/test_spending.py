@@ -5,7 +5,7 @@ from attrs import evolve
 
 from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
-from tests.app.web.workflow.test_purchases import FIRST, NOW, PAPERS, Screen, draw, list_issued, plan, row
+from tests.app.web.workflow.purchases import FIRST, NOW, PAPERS, Screen, draw, list_issued, plan, row
 from tests.app.workflow.money import WHO, Story, purchase
 from tests.trials import subset
 

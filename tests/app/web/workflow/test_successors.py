@@ -9,9 +9,9 @@ from lxml import html
 from pbj_rules import Desk
 from tests.app.packages_in_work import WHO, list_pending, read_words
 from tests.app.records.paper_review.steps import list_warnings
-from tests.app.web.conftest import KEY
+from tests.app.web.application import KEY
 from tests.app.web.forms import open_form, save
-from tests.app.web.workflow.test_purchases import FIRST, PAPERS, Screen
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.office.issuing.cases import purchase
 from tests.staff import UNIT
 

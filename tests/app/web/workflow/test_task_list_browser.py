@@ -5,17 +5,16 @@ from playwright.sync_api import expect
 
 from pbj_rules import Desk
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.admin.test_settings_browser import inspect
-from tests.app.web.conftest import KEY
-from tests.app.web.test_browser import browser  # noqa: F401
-from tests.app.web.test_tender_browser import serve
+from tests.app.web.application import KEY
+from tests.app.web.inspections import inspect
+from tests.app.web.servers import serve
 
 pytestmark = pytest.mark.needs("Chromium")
 
 
-def test_everybody_can_use_the_gallery_and_the_pages_of_a_package(browser, own_folder, tmp_path):  # noqa: F811
+def test_everybody_can_use_the_gallery_and_the_pages_of_a_package(chromium, own_folder, tmp_path):
     desk = Desk.open(own_folder)
-    with serve(desk) as address, browser.new_context(base_url=address) as context:
+    with serve(desk) as address, chromium.new_context(base_url=address) as context:
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(f"/?kunci={KEY}")

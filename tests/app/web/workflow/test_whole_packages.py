@@ -5,39 +5,10 @@ from __future__ import annotations
 import pytest
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.editor.filling import Filling
-from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.runtime.resources import samples_directory
+from tests.app.web.workflow.drafts import WHO, issue
 
-WHO = "Staf Contoh"
 ANSWERS = ("kasus", "sop", "tanggal", "fakta")
-# What somebody types who knows nothing but what kind of value is asked for.
-TYPED = {
-    "tanggal": "1/4/2020",
-    "rupiah": "800 juta",
-    "jumlah": "1",
-    "bilangan": "10",
-    "ya-tidak": "ya",
-    "nip": "000000000000000101",
-    "npwp": "000000000000001",
-    "ukuran": "10 unit",
-}
-
-
-def issue(desk: Desk, package: int, paper: str) -> None:
-    """Fills in a paper and issues it, with a reason for whatever a check says."""
-    sheet, clerk = Sheet(desk.package(package), paper), Filling(desk, package, paper, WHO)
-    while place := next(iter((*sheet.blanks, *(one.place for one in sheet.waits_for))), ""):
-        values = {**sheet.form.values, **{one.place: one for one in sheet.unseen}}
-        sheet = clerk.type({place: typed(values[place])}, {})
-        assert place not in sheet.blanks
-    clerk.explain({one.id: "Isinya hanya contoh" for one in sheet.held_back_by})
-    desk.issue(package, WHO, paper)
-
-
-def typed(one: FormValue) -> str:
-    return one.choices[0] if one.choices else TYPED.get(one.kind, "Contoh")
 
 
 @pytest.mark.slow

@@ -13,9 +13,8 @@ from pbj_rules import ReasonRequiredError
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.work import find_work
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.app.web.test_separation import connect as connect_as
-from tests.app.web.test_separation import staffed  # noqa: F401
+from tests.app.web.accounts import connect as connect_as
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.staff import UNIT
 
 CONSTRUCTION = "pengadaan-langsung/spk-lengkap-konstruksi-diulang"
@@ -171,7 +170,7 @@ def test_an_exempt_purchase_need_not_be_repeated(desk):
 
 
 @pytest.mark.slow
-def test_a_clerk_types_but_decides_and_issues_only_for_someone(staffed):  # noqa: F811
+def test_a_clerk_types_but_decides_and_issues_only_for_someone(staffed):
     staffed.accounts.separate_duties("administrator")
     file, clerk = load_unnumbered(PURCHASE), staffed.as_account("staf")
     ((fact, value),) = file.pop("fakta").items()
