@@ -7,15 +7,13 @@ import pytest
 from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
-from tests.documents.bidders.tender import INPUTS
-from tests.documents.bidders.test_results import list_rows
+from tests.documents.bidders.ranked_bids import FAILED, price, tender
+from tests.documents.bidders.tender import INPUTS, list_rows
 from tests.documents.reading_word import highlighted, whole_text
-from tests.first_samples.edits import load_sample
 from tests.yaml_files import load_yaml
 
 OFFICE = Office.open()
 METHOD = "paket.metode_pemilihan"
-FAILED = {"gugur": "Alat kurang", "tahap_gugur": "teknis"}
 SKIPPED = "Tidak dievaluasi"
 LISTING = ("ba-evaluasi", "bahp", "pengumuman-pemenang", "laporan-hasil-pemilihan")
 FAILURE = {
@@ -28,22 +26,6 @@ FAILURE = {
 
 def load_input(name, values=None):
     return with_values(load_yaml((INPUTS / f"{name}.yaml").read_text("utf-8")), values or {})
-
-
-def price(number):
-    return 2_200_000_000 + number * 10_000_000
-
-
-def tender(bids, values=None):
-    """Return a tender by lowest price. Each bid is dearer than the one before, unless it has its own price."""
-    case = load_sample("kuorum-terpenuhi")
-    first, case["penyedia"] = case["penyedia"][0], []
-    for number, bid in enumerate(bids, 1):
-        firm = {"nama": f"PT Peserta {number}", "npwp": f"00.900.{number:03}.0-735.000", "alamat": f"Jalan {number}"}
-        firm["wakil"] = first["wakil"] | {"nama": f"Wakil {number}"}
-        firm["penawaran"] = {"nomor": f"{number}/P", "tanggal": "2020-06-15", "harga": price(number), **bid}
-        case["penyedia"].append(firm)
-    return with_values(case, {"fakta.jumlah_penawaran": len(bids), **(values or {})})
 
 
 def rank(case):

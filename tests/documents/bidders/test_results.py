@@ -1,15 +1,13 @@
 """A bidder has one result, which follows from every record, and a bidder who failed never wins."""
 
 import re
-from io import BytesIO
 from random import Random
 
-import docx
 import pytest
 
 from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
-from tests.documents.bidders.tender import AWARD, NAMES, load_award, load_tender, open_office
+from tests.documents.bidders.tender import AWARD, NAMES, list_rows, load_award, load_tender, open_office
 from tests.documents.cases import full_case
 from tests.documents.checks.packages import changed
 from tests.documents.reading_word import whole_text
@@ -31,11 +29,6 @@ def fail(number, record):
 def render(case, kind, **options):
     (paper,) = OFFICE.render(case, only=[kind], **options)
     return paper
-
-
-def list_rows(paper):
-    rows = (row for table in docx.Document(BytesIO(paper.content)).tables for row in table.rows)
-    return [[cell.text.strip() for cell in row.cells] for row in rows]
 
 
 def read_winner(case):

@@ -13,8 +13,8 @@ from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.parties import bidders, holder_of
 from pbj_rules.runtime.resources import templates_directory
+from tests.documents.checks.deadlines import EARLY, build_case, find_ids
 from tests.documents.checks.packages import OFFICE
-from tests.documents.checks.test_deadlines import EARLY, build_case, find_ids
 
 CASE = {"kasus": "uji", "sop": "tender-seleksi", "tanggal": "2020-06-01"}
 OTHER = {"nama": "CV Lain", "penawaran": {"harga": 990}}

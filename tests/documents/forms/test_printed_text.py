@@ -9,9 +9,10 @@ from pbj_rules.documents.forms.stored_page import render_stored
 from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.cases import CASES, COVERING, full_case
+from tests.documents.forms.numbered_lists import NUMBERING, item, part
 from tests.documents.forms.printed_text import read_page, read_word, shorten_blanks
-from tests.documents.templates.test_normalising import field
-from tests.documents.writing_word import MAIN, cell, line, relations, row, run, table, word_parts
+from tests.documents.templates.markup import field
+from tests.documents.writing_word import cell, line, relations, row, run, table, word_parts
 from tests.trials import subset
 
 TESTS = Path(__file__).parents[2]
@@ -31,10 +32,6 @@ def box(text):
     choices = f"<mc:Choice>{shape}</mc:Choice><mc:Fallback>{shape}</mc:Fallback>"
     namespace = 'xmlns:mc="http://schemas.openxmlformats.org/markup-compatibility/2006"'
     return f"<w:r><mc:AlternateContent {namespace}>{choices}</mc:AlternateContent></w:r>"
-
-
-def part(root, content):
-    return f'<w:{root} xmlns:w="{MAIN}">{content}</w:{root}>'.encode()
 
 
 @pytest.mark.slow
@@ -86,21 +83,6 @@ def test_symbols_and_form_fields():
     tick = '<w:r><w:sym w:font="Wingdings" w:char="F0FC"/></w:r>'
     body = line(form('<w:checkBox><w:default w:val="0"/><w:checked/></w:checkBox>'), form(choice), tick)
     assert read_page(render_stored(pack(word_parts(body)))) == ["☒tidak✓"]
-
-
-def item(level, *runs):
-    return line(f'<w:pPr><w:numPr><w:ilvl w:val="{level}"/><w:numId w:val="1"/></w:numPr></w:pPr>', *runs)
-
-
-LEVELS = "".join(
-    f'<w:lvl w:ilvl="{at}"><w:start w:val="{start}"/><w:numFmt w:val="{kind}"/><w:lvlText w:val="{text}"/></w:lvl>'
-    for at, (start, kind, text) in enumerate(
-        [(4, "upperRoman", "%1."), (1, "decimal", "%1.%2"), (1, "lowerLetter", "(%3)")]
-    )
-)
-LIST = f'<w:abstractNum w:abstractNumId="0">{LEVELS}</w:abstractNum>'
-LIST += '<w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>'
-NUMBERING = {"word/numbering.xml": part("numbering", LIST)}
 
 
 def test_lists_are_numbered_as_in_word():

@@ -3,20 +3,15 @@
 import re
 from datetime import date
 from functools import cache
-from pathlib import Path
 
 import pytest
 
-from tests.documents.papers.test_premises import OFFICE, change, load, read
+from tests.documents.papers.premises import OFFICE, change, load, read
+from tests.documents.papers.samples import load_input
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
 
 AWARD = ["ba-penetapan-pemenang", "pengumuman-pemenang"]
 LATER = ["laporan-hasil-pemilihan", "tembusan-hasil", "keputusan-reviu-hasil", "ba-rapat-persiapan-kontrak"]
-
-
-def load_input(name):
-    return load_yaml((Path(__file__).with_name("inputs") / f"{name}.yaml").read_text("utf-8"))
 
 
 @cache

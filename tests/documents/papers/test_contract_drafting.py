@@ -10,7 +10,7 @@ from attrs import evolve
 from pbj_rules import Office
 from pbj_rules.documents import to_pdf
 from tests.covering_samples import FILLED, SAMPLES
-from tests.documents.papers.test_pages import ends
+from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 

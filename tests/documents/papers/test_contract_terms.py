@@ -3,25 +3,16 @@
 import re
 import shutil
 from datetime import date
-from functools import cache
 
 import pytest
 
 from pbj_rules import Engine, Office
 from pbj_rules.documents.ooxml.list_numbers import number_paragraphs
-from pbj_rules.runtime.resources import default_profile, samples_directory, templates_directory
+from pbj_rules.runtime.resources import default_profile, templates_directory
 from pbj_rules.values.formatting import rupiah
+from tests.documents.papers.samples import load_sample, open_office
 from tests.documents.reading_word import W, body_of, parts_of, text_of, whole_text
 from tests.yaml_files import load_yaml
-
-
-@cache
-def open_office():
-    return Office.open()
-
-
-def load_sample(name):
-    return load_yaml(next(samples_directory().glob(f"*/{name}.yaml")).read_text(encoding="utf-8"))
 
 
 def read(case, kind):

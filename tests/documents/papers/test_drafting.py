@@ -11,8 +11,8 @@ from pbj_rules.documents import to_pdf
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.documents.cases import full_case
 from tests.documents.conftest import paper, text_of_paper
-from tests.documents.papers.test_contract_terms import load_sample
-from tests.documents.papers.test_pages import ends
+from tests.documents.papers.page_ends import ends
+from tests.documents.papers.samples import load_sample
 
 FAILURE, PROPOSAL = "ba-tender-gagal", "usulan-daftar-hitam"
 REPEAT = {"langkah": "tender/seleksi ulang", "sebab": "Tender/seleksi gagal"}

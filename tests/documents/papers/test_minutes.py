@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from tests.documents.cases import full_case
-from tests.documents.papers.test_award import load_input
-from tests.documents.papers.test_premises import OFFICE, assert_kept_back, change, list_false, load, read
+from tests.documents.papers.premises import OFFICE, assert_kept_back, change, list_false, load, read
+from tests.documents.papers.samples import load_input
 from tests.documents.reading_word import whole_text
 
 

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import io
 import re
-import zlib
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -14,27 +12,17 @@ from docx.shared import Pt
 
 from pbj_rules.documents import Paper, to_pdf
 from tests.documents.conftest import Render
+from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
 from tests.trials import sizes
 from tests.yaml_files import load_yaml
 
 COMPLETE = [Path(f"samples/proses-utama/pengadaan-lengkap-{kind}.yaml") for kind in ("konsultansi", "jalan", "barang")]
-_FOOTER = 110  # points from the edge of the page
 
 
 @pytest.fixture(scope="module")
 def packages(render: Render) -> list[tuple[Paper, ...]]:
     return [render(load_yaml(sample.read_text(encoding="utf-8"))) for sample in COMPLETE]
-
-
-def ends(pdf: bytes) -> Iterator[float]:
-    """How far down each page its last line stands, from 0 to 1, as LibreOffice writes them."""
-    for height, number in re.findall(rb"/MediaBox\[0 0 [\d.]+ ([\d.]+)\]/Contents (\d+) 0 R", pdf):
-        found = re.search(rb"\n%s 0 obj\n<<[^>]*>>\nstream\r?\n" % number, pdf)
-        assert found is not None
-        drawn = zlib.decompressobj().decompress(pdf[found.end() :])
-        lines = [float(line) for line in re.findall(rb"BT\n[\d.]+ ([\d.]+) Td", drawn)]
-        yield 1 - min(line for line in lines if line > _FOOTER) / float(height)
 
 
 @pytest.mark.needs("LibreOffice")

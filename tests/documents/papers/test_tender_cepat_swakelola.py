@@ -9,8 +9,8 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.checks.packages import OFFICE, changed
-from tests.documents.papers.test_validity import faults
 from tests.documents.reading_word import every_text
+from tests.documents.validators import faults
 
 CEPAT = "tender-cepat-lengkap"
 OWN, AGENCY, ORMAS, GROUP = (f"swakelola-tipe-{kind}-lengkap" for kind in ("i", "ii", "iii", "iv"))

@@ -7,14 +7,12 @@ import pytest
 from pbj_rules import InputError, Office
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.inputs.places import with_values
-from pbj_rules.runtime.resources import default_profile, samples_directory
+from pbj_rules.runtime.resources import default_profile
+from tests.documents.papers.officials import DETAILS, NEW, SAMPLE
 from tests.yaml_files import load_yaml
 
 OFFICE = Office.open()
-SAMPLE = load_yaml((samples_directory() / "proses-utama" / "tender-yang-diketik.yaml").read_text("utf-8"))
-DETAILS = {"pangkat": "Penata", "jabatan": "PPK", "sk": "SK 1", "alamat": "Jalan Satu", "instansi": "Dinas"}
 OLD = {"nama": "Ani Lama", "nip": "000000000000000901", **DETAILS}
-NEW = {"nama": "Budi Baru", "nip": "000000000000000902", **DETAILS}
 TEAM = [{"nama": f"Anggota {name}", "nip": f"00000000000000080{at}"} for at, name in enumerate("ABCD")]
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from tests.covering_samples import FILLED
 from tests.documents.cases import COVERING, full_case
-from tests.documents.papers.test_contract_terms import load_sample, open_office
+from tests.documents.papers.samples import load_sample, open_office
 from tests.documents.reading_word import W, body_of, text_of
 from tests.trials import subset
 

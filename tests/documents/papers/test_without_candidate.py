@@ -2,49 +2,26 @@
 
 import pytest
 
-from pbj_rules import InputError, Office
-from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
-from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules import InputError
+from pbj_rules.engine.result import AWAITED_ANSWER
 from pbj_rules.office.case_view import CaseView
+from tests.documents.papers.tenders import (
+    FAILED,
+    NATIONAL,
+    NEGOTIATION,
+    OFFICE,
+    PASSED,
+    PERBUP,
+    PROOF,
+    list_found,
+    make_bidders,
+    make_firm,
+    make_tender,
+)
 from tests.documents.reading_word import every_text
 
-OFFICE = Office.open()
-PERBUP, NATIONAL = "perbup-balangan-21-2020", "berlaku"
-PROOF, NEGOTIATION = "ba-pembuktian", "ba-klarifikasi-negosiasi"
 PROVEN = "telah melaksanakan pembuktian"
-FAILED = {"gugur": "tidak sesuai persyaratan", "tahap_gugur": "teknis"}
 TOO_DEAR = {"harga": 590_000_000, "gugur": "harga di atas HPS", "tahap_gugur": "harga"}
-PASSED = {"memenuhi": True}
-
-
-def make_firm(number, **records):
-    return {"nama": f"CV Rekaan {'ABC'[number - 1]}", "npwp": f"00.70{number}.456.7-735.000", **records}
-
-
-def make_bidders(*results):
-    bidders = []
-    for number, result in enumerate(results, 1):
-        bidders.append(make_firm(number, penawaran={"harga": 520_000_000 + number * 5_000_000, **result}))
-    return bidders
-
-
-def make_tender(law, firms, kind="barang", **answers):
-    """Return a case with postqualification whose bids are counted, and that asks for the proof's minutes."""
-    facts = {"perlu_asistensi": False, "spek_rab_disetujui": True, "perlu_pendampingan": False, "dokumen_lengkap": True}
-    facts |= {"metode_kualifikasi": "pascakualifikasi", "perubahan_dokumen": [], "jumlah_penawaran": len(firms) or 3}
-    if law == NATIONAL:
-        facts |= {"katalog_elektronik": "tidak-tersedia", "tanggal_pengumuman": "2027-01-11"}
-        facts["pemilik_manfaat_sama"] = False
-    return {
-        "kasus": "alat-peraga",
-        "sop": "proses-utama",
-        "regulasi": law,
-        "tanggal": "2027-01-11",
-        "paket": {"nama": "Alat peraga", "jenis": kind, "pagu": 600_000_000, "hps": 555_000_000},
-        "penyedia": firms,
-        "fakta": facts | answers,
-        "isian": {PROOF: {}},
-    }
 
 
 def make_prequalification(law, firms, **answers):
@@ -53,10 +30,6 @@ def make_prequalification(law, firms, **answers):
         facts |= {"tanggal_pengumuman": "2027-01-11", "prakualifikasi_ulang": False}
         facts["sebab_prakualifikasi_gagal"] = "yang-lulus-kurang"
     return make_tender(law, firms) | {"sop": "prakualifikasi", "fakta": facts | answers, "isian": {}}
-
-
-def list_found(case, check=FALSE_PREMISE):
-    return {find_paper(finding.tempat[0])[0] for finding in OFFICE.prepare(case).findings if finding.id == check}
 
 
 def list_papers(case):

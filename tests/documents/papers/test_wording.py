@@ -8,7 +8,7 @@ import pytest
 
 from tests.documents.cases import COVERING, full_case
 from tests.documents.conftest import paper, text_of_paper
-from tests.documents.papers.test_contract_terms import load_sample
+from tests.documents.papers.samples import load_sample
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 
 GOODS, ROAD = "pengadaan-lengkap-barang", "pengadaan-lengkap-jalan"

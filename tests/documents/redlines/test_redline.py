@@ -26,10 +26,10 @@ from pbj_rules.errors import InputError, PbjError
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.conftest import Render, paper
-from tests.documents.papers.test_validity import faults
 from tests.documents.reading_word import W, digest, parts_of, whole_text
-from tests.documents.templates.test_hostile_values import HOSTILE
+from tests.documents.templates.markup import HOSTILE
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
+from tests.documents.validators import faults
 from tests.trials import subset
 
 pytestmark = pytest.mark.slow

@@ -5,12 +5,7 @@ from __future__ import annotations
 import pytest
 
 from pbj_rules.documents.redlines.versions import accepted_text, changes_of, rejected_text
-
-NAMESPACES = (
-    'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '
-    'xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"'
-)
-MARK = 'w:id="1" w:author="x"'
+from tests.documents.redlines.markup import MARK, NAMESPACES, paragraph, row
 
 
 def word(body: str, **headers: str) -> dict[str, bytes]:
@@ -25,16 +20,6 @@ def word(body: str, **headers: str) -> dict[str, bytes]:
     } | {
         f"word/{name}.xml": f"<w:hdr {NAMESPACES}>{paragraph(text)}</w:hdr>".encode() for name, text in headers.items()
     }
-
-
-def paragraph(text: str, mark: str = "") -> str:
-    properties = f"<w:pPr><w:rPr><w:{mark} {MARK}/></w:rPr></w:pPr>" if mark else ""
-    return f"<w:p>{properties}<w:r><w:t>{text}</w:t></w:r></w:p>"
-
-
-def row(text: str, mark: str) -> str:
-    """A row that is marked itself, and nothing in it."""
-    return f"<w:tr><w:trPr><w:{mark} {MARK}/></w:trPr><w:tc>{paragraph(text)}</w:tc></w:tr>"
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import whole_text
-from tests.documents.remarks.test_remarks import read
+from tests.documents.remarks.drafts import read
 from tests.reviewer import Draft
 from tests.staff import load_tender
 

@@ -23,6 +23,7 @@ from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.remarks.alignment import align_stories, delete_struck
 from pbj_rules.documents.remarks.reader import Versions, read_returned
 from pbj_rules.documents.remarks.stories import Char, Place, Revision, Story
+from tests.documents.remarks.drafts import read
 from tests.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
 from tests.staff import load_tender
 
@@ -38,11 +39,6 @@ def state():
 @pytest.fixture
 def draft(state):
     return Draft(next(one.draft.content for one in state.reviews if one.paper.id == "hps"))
-
-
-def read(draft, state=None):
-    content = draft.save() if isinstance(draft, Draft) else draft
-    return read_returned(open_paper(content), state and Versions([state])).catatan
 
 
 def without(content, prefix):

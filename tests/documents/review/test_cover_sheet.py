@@ -16,7 +16,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, ReviewSheet, read_sheet, review_sheet
+from pbj_rules.documents import Profile, read_sheet
 from pbj_rules.documents.fields.names import PROGRAM
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
@@ -26,21 +26,16 @@ from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 from tests.documents.cases import CASES, TYPICAL, every_case, full_case
 from tests.documents.libreoffice import convert
-from tests.documents.papers.test_validity import faults
 from tests.documents.reading_review import review_of, reviewed
 from tests.documents.reading_word import whole_text
-from tests.documents.review.test_review import EVERY, LOCAL
-from tests.documents.review.test_review_templates import template_folder
+from tests.documents.review.drafts import EVERY, LOCAL, sheet_of
+from tests.documents.review.edited_templates import template_folder
+from tests.documents.validators import faults
 from tests.trials import sizes
 
 HOME = Path(__file__).resolve().parents[3]
 BLOCKS = tuple((HOME / "doc_templates" / "blok").glob("*.docx"))
 UNSEEN = "\u200b"
-
-
-def sheet_of(engine: Engine, office: Profile, mapping: Mapping[str, Any], **settings: Any) -> ReviewSheet:
-    case, result, reviews = reviewed(engine, office, mapping, **settings)
-    return review_sheet(case, result, office, engine.regulation, reviews, file="kasus.yaml")
 
 
 def bare(text: str) -> str:

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import io
-from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -15,34 +13,13 @@ from hypothesis import strategies as st
 from pbj_rules import Engine
 from pbj_rules.documents import Profile
 from pbj_rules.documents.fields.blanks import Blanks
-from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
-from pbj_rules.documents.review.parts import commented, first_number
-from pbj_rules.documents.review.placing import placed
-from pbj_rules.documents.templates.compiled import compile_template
+from pbj_rules.documents.fields.template_folder import TemplateFolder
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_review import comments_of, printed, review_of, reviewed
 from tests.documents.reading_word import highlighted, whole_text
-from tests.documents.templates.test_docxtpl import BOLD, ROW, TABLE, line, template_of
+from tests.documents.review.edited_templates import CONTEXT, TITLE, ordinary_and_draft, template_folder
+from tests.documents.templates.markup import BOLD, ROW, TABLE, line, template_of
 from tests.trials import examples
-
-DAY = date(2020, 4, 1)
-CONTEXT: dict[str, Any] = {
-    "keputusan": {"x": "ya", "y": "tidak", "kosong": None},
-    "fakta": {"n": 3, "kata": "A & <B>\n\"C\"\t'D'", "hampa": "", "isi": ["satu", "dua"]},
-    "daftar": [{"nama": "P"}, {"nama": "Q"}],
-    "nama": "N",
-}
-
-
-def ordinary_and_draft(path: Path, context: dict[str, Any] = CONTEXT) -> tuple[bytes, bytes]:
-    """The paper of a template, and its review draft with a comment for each anchor."""
-    paper = (template := compile_template(path)).pack(template.render(context))
-    parts = unpack(io.BytesIO(paper))
-    printouts = template.printouts(first := first_number(parts))
-    xml, anchors = placed(template.render(context, printouts)[BODY].decode("utf-8"), printouts[BODY])
-    parts[BODY] = xml.encode("utf-8")
-    return paper, pack(commented(parts, [[anchor.words] for anchor in anchors], first, DAY))
 
 
 def commented_words(path: Path) -> list[str]:
@@ -55,7 +32,6 @@ def commented_words(path: Path) -> list[str]:
     return [one.text for one in found][1:]
 
 
-TITLE = line("Judul")
 IF, ELSE, END, OVER = (line(f"{{%p {tag} %}}") for tag in ("if keputusan.x == 'ya'", "else", "endif", "endfor"))
 BODIES = {
     "a value": (line("Ada {{ fakta.n }} orang"), ["3"]),
@@ -198,18 +174,6 @@ def test_branches_however_nested_come_out_of_the_draft_again(
     paper, draft = ordinary_and_draft(path, {**CONTEXT, "fakta": {"n": 3, "kosong": blank}})
     assert printed(draft) == printed(paper)
     assert all(one.words for one in comments_of(draft))
-
-
-def template_folder(folder: Path, old: str, new: str) -> Path:
-    """A folder with the shipped templates; one piece of text in that of the bapp is replaced."""
-    for paper, path in SHIPPED.files.items():
-        parts = unpack(path)
-        if paper == "bapp":
-            text = parts[BODY].decode("utf-8")
-            assert old in text
-            parts[BODY] = text.replace(old, new, 1).encode("utf-8")
-        (folder / path.name).write_bytes(pack(parts))
-    return folder
 
 
 @pytest.mark.slow

@@ -23,7 +23,7 @@ from pbj_rules.errors import InputError
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import parts_of
-from tests.documents.review.test_cover_sheet import sheet_of
+from tests.documents.review.drafts import sheet_of
 from tests.documents.tampering import edited as edited_file
 from tests.trials import sizes
 

@@ -9,7 +9,7 @@ import pytest
 
 from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError
-from tests.documents.tables.test_reader import read
+from tests.documents.tables.layouts import read
 
 INPUTS = Path(__file__).parents[2] / "office/importing/inputs"
 

@@ -11,7 +11,7 @@ from pbj_rules.documents.tables.reader import find_tables
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError
-from tests.documents.tables.test_reader import LAYOUT, read
+from tests.documents.tables.layouts import LAYOUT, read
 
 MEJA = [{"nama": "Meja", "pagu": 450_000}]
 

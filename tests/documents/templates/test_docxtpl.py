@@ -26,6 +26,7 @@ from pbj_rules.documents.templates.jinja.sandbox import environment
 from pbj_rules.documents.templates.look import Look
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
+from tests.documents.templates.markup import BOLD, ROW, TABLE, line, template_of
 from tests.trials import examples, subset
 
 # Parts that every paper gets anew, from the case.
@@ -119,39 +120,6 @@ def words(data: bytes) -> list[str]:
     ]
 
 
-SKELETON = {
-    "[Content_Types].xml": (
-        b'<?xml version="1.0" encoding="UTF-8" standalone="yes"?><Types xmlns="http://schemas.openxmlformats.org/'
-        b'package/2006/content-types"><Default Extension="rels" ContentType="application/vnd.openxmlformats-package.'
-        b'relationships+xml"/><Default Extension="xml" ContentType="application/xml"/><Override PartName="/word/'
-        b'document.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.document.'
-        b'main+xml"/>'
-        b"</Types>"
-    ),
-    "_rels/.rels": (
-        b'<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"><Relationship Id="rId1" '
-        b'Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument" Target="word/'
-        b'document.xml"/></Relationships>'
-    ),
-    "word/styles.xml": f'<w:styles xmlns:w="{W[1:-1]}"/>'.encode(),
-}
-
-
-def template_of(folder: Path, body: str) -> Path:
-    """A template with this body and nothing else."""
-    page = f'<w:document xmlns:w="{W[1:-1]}"><w:body>{body}<w:sectPr/></w:body></w:document>'
-    path = folder / "uji.docx"
-    path.write_bytes(pack({**SKELETON, "word/document.xml": page.encode()}))
-    return path
-
-
-def line(text: str, properties: str = "") -> str:
-    return f"<w:p><w:r>{properties}<w:t>{text}</w:t></w:r></w:p>"
-
-
-BOLD = "<w:rPr><w:b/></w:rPr>"
-ROW = "<w:tr><w:tc><w:p><w:r><w:t>{}</w:t></w:r></w:p></w:tc></w:tr>"
-TABLE = "<w:tbl><w:tblPr/><w:tblGrid><w:gridCol w:w='900'/></w:tblGrid>{}</w:tbl>"
 LOOPED = "".join(map(ROW.format, ("{%tr for satu in daftar %}", "{{ satu.nama }}", "{%tr endfor %}")))
 CONTEXT: dict[str, Any] = {
     "nama": "A & <B>",

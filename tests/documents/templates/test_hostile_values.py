@@ -20,24 +20,9 @@ from pbj_rules.errors import InputError
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, paper, text_of_paper
 from tests.documents.reading_word import body_of, parts_of, text_of, whole_text
+from tests.documents.templates.markup import HOSTILE
 from tests.documents.writing_word import BOLD, KIND, MAIN, line, relations, row, run, table, with_footer, word_file
 from tests.trials import examples
-
-HOSTILE = [
-    "A & B <C> \"D\" 'E'",
-    "</w:t></w:r></w:p><w:p><w:r><w:t>disisipkan",
-    "{{ 7 * 7 }} {% for x in y %} {# z #}",
-    "{_{ nama_paket }_} {_% if x %_}",
-    "{{ ''.__class__.__mro__ }}",
-    "&amp; &lt; &#x41; &nope;",
-    "]]> <!-- --> <?php ?>",
-    "مرحبا 你好 🏛 é\u0301",
-    "\u202eterbalik\u202c \u200f\u200e\u2067x\u2069\ufeff",
-    "a\u2028b\u2029c\u00a0d\u00ade",
-    "%s {0} ${x} \\N{BULLET} \\1 &#x41;",
-    "}} %} #} {{p kop }} {%p if x %} {%tr endfor %}",
-    "x" * 900,
-]
 
 
 def with_name(name: str) -> dict[str, Any]:

@@ -19,6 +19,7 @@ from pbj_rules.documents.templates.composing import dressed_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.normalising import normalise_template
 from pbj_rules.runtime.resources import templates_directory
+from tests.documents.templates.markup import field, instruction
 from tests.documents.writing_word import line, relations, row, run, table, with_footer, word_file, word_parts
 
 FILES = Path(__file__).parent / "office_files"
@@ -44,15 +45,6 @@ def print_paper(folder, name):
 
 def read_text(data):
     return "".join(node.text or "" for node in parse(data).iter(w("t")))
-
-
-def field(code, result=""):
-    begin, separate, end = (f'<w:r><w:fldChar w:fldCharType="{step}"/></w:r>' for step in ("begin", "separate", "end"))
-    return begin + (code if code.startswith("<") else instruction(code)) + separate + result + end
-
-
-def instruction(code):
-    return f"<w:r><w:instrText>{code}</w:instrText></w:r>"
 
 
 def picture(attributes, name="Gambar"):

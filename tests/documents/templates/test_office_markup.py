@@ -18,10 +18,10 @@ from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.normalising import normalise_template
 from pbj_rules.documents.templates.opening import list_changes
+from tests.documents.forms.numbered_lists import NUMBERING, item
 from tests.documents.forms.printed_text import read_page, read_word
-from tests.documents.forms.test_printed_text import NUMBERING, item
-from tests.documents.templates.test_normalising import field
-from tests.documents.templates.test_preflight import BOTH_RENDERERS, CASE, HEAD, issue, refuse, template  # noqa: F401
+from tests.documents.templates.markup import field
+from tests.documents.templates.preflight import BOTH_RENDERERS, CASE, HEAD, issue, refuse
 from tests.documents.writing_word import BOLD, line, row, run, table, word_file
 
 FILES = Path(__file__).with_name("office_files")
@@ -52,21 +52,21 @@ def issue_and_compare(path):
 
 @pytest.mark.slow
 @BOTH_RENDERERS
-def test_reference_follows_its_bookmark(template, more):  # noqa: F811
+def test_reference_follows_its_bookmark(template, more):
     body = line(stale("REF n \\h \\* Upper")) + line("Paket ", bookmark("n", run("{{ nama_paket }}")))
     word_file(template, body + HEAD + more)
     assert read_word(issue_and_compare(template))[:2] == ["GEDUNG {{ A }}", "Paket Gedung {{ A }}"]
 
 
 @pytest.mark.slow
-def test_reference_without_a_bookmark_is_shown_and_reported(template):  # noqa: F811
+def test_reference_without_a_bookmark_is_shown_and_reported(template):
     shutil.copy(FILES / "templat-rujukan-pasal.docx", template)
     assert "menurut Pasal 1 paling lambat" in read_word(issue_and_compare(template))[1]
     assert "`REF pasal \\h` tidak dapat diisi ulang dan menjadi teks tetap “Pasal 1”" in str(list_changes(template)[0])
 
 
 @pytest.mark.slow
-def test_reference_to_an_unprinted_clause_stops_issuing(template):  # noqa: F811
+def test_reference_to_an_unprinted_clause_stops_issuing(template):
     clause = line("{%p if pagu == 1 %}") + line(bookmark("p", run("Pasal 9"))) + line("{%p endif %}")
     word_file(template, HEAD + clause + line(stale("REF p")))
     assert "REF p; yang dirujuk tidak tercetak" in refuse(template)
@@ -159,7 +159,7 @@ def test_pasted_emblem_keeps_its_picture_and_a_workbook_is_refused():
 
 
 @pytest.mark.slow
-def test_justified_break_notes_in_a_loop_and_bold(template):  # noqa: F811
+def test_justified_break_notes_in_a_loop_and_bold(template):
     shutil.copy(FILES / "templat-rata-dan-catatan-kaki.docx", template)
     content = issue_and_compare(template)
     parts = unpack(content)

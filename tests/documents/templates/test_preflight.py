@@ -1,11 +1,10 @@
 """Nothing broken is issued, and a refusal uses no number."""
 
 import shutil
-from pathlib import Path
 
 import pytest
 
-from pbj_rules import InputError, Office
+from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import verify_paper
 from pbj_rules.documents.ooxml.markup import parse, w
@@ -14,40 +13,12 @@ from pbj_rules.documents.ooxml.seal import CODE_MARK
 from pbj_rules.documents.ooxml.structure import find_faults
 from tests.documents.reading_word import whole_text
 from tests.documents.tampering import edited
+from tests.documents.templates.preflight import BOTH_RENDERERS, FILES, HEAD, issue, refuse
 from tests.documents.writing_word import cell, line, relations, row, table, word_file, word_parts
 
 pytestmark = pytest.mark.slow
 
-FILES = Path(__file__).with_name("preflight")
-CASE = {
-    "kasus": "uji",
-    "sop": "prakualifikasi",
-    "tanggal": "2020-04-01",
-    "paket": {"nama": "Gedung {{ A }}", "pagu": 1000, "jenis": "konstruksi", "perangkat_daerah": "Dinas Kesehatan"},
-    "isian": {"uji": {"tanggal": "2020-04-02"}},
-}
-HEAD = line("{{ nomor }} {{ kode_verifikasi }}")
 NO_ROWS = table(row("{%tr if pagu == 1 %}"), row("a", "b"), row("{%tr endif %}"))
-# Multiplication sends a template to docxtpl.
-BOTH_RENDERERS = pytest.mark.parametrize("more", ["", line("{{ pagu * 2 }}")], ids=["compiled", "docxtpl"])
-
-
-@pytest.fixture
-def template(same_path):
-    assert main(["init", str(same_path / "k")]) == 0
-    shutil.copy(FILES.with_name("office_files") / "uji.yaml", same_path / "k" / "isian")
-    return same_path / "k" / "naskah" / "uji.docx"
-
-
-def issue(template, **case):
-    return Office.open(template.parents[1]).render(CASE | case, only=["uji"], final=True)[0]
-
-
-def refuse(template):
-    with pytest.raises(InputError) as refused:
-        issue(template)
-    assert {one.kode for one in refused.value.problems} == {"templat-rusak"}
-    return str(refused.value)
 
 
 @BOTH_RENDERERS

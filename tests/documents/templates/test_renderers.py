@@ -3,17 +3,14 @@
 import io
 import re
 import shutil
-from pathlib import Path
 
 import docx
 import pytest
-import yaml
 from attrs import evolve
 from docxtpl import DocxTemplate
 from jinja2 import Environment
 
 from pbj_rules import Desk, InputError, Office
-from pbj_rules.cli.main import main
 from pbj_rules.documents import check_templates, template_filters, verify_paper
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
@@ -22,9 +19,9 @@ from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.sandbox import environment
 from pbj_rules.documents.templates.jinja.templating import needs_docxtpl, parsed
 from tests.documents.cases import CASES, COVERING, TYPICAL, full_case, minimal_case
+from tests.documents.templates.renderers import INPUTS, install, load_case, read_lines, render
 from tests.trials import subset
 
-INPUTS = Path(__file__).with_name("jinja_inputs")
 NAME = "Gedung A & B <Tahap 2>"
 CONSTRUCTS = {
     "{% for a in pokja %}{{ loop.index }}{% endfor %}": "123",
@@ -58,43 +55,6 @@ CONSTRUCTS = {
     "a{%r if hps %}b{%r else %}c{%r endif %} {_% d %_}": "ab {% d %}",
     "{{r R('a', font='eastAsia:Arial', underline='double') }}": "a",
 }
-
-
-def load_case(**paket):
-    case = yaml.safe_load((INPUTS / "kasus.yaml").read_text())
-    case["paket"] = {key: value for key, value in (case["paket"] | paket).items() if value is not None}
-    team = [{"nama": name, "nip": f"19800101200501100{n}"} for n, name in enumerate(("Citra", "Ani", "Budi"), 1)]
-    return case | {"pejabat": {"pokja": team}}
-
-
-@pytest.fixture(scope="module")
-def folder(tmp_path_factory):
-    made = tmp_path_factory.mktemp("perender") / "kantor"
-    assert main(["init", str(made)]) == 0
-    shutil.copy(INPUTS / "uji.yaml", made / "isian")
-    shutil.copy(INPUTS / "blankcmp.docx", made / "naskah/uji.docx")
-    return made
-
-
-def install(folder, *lines, rows=()):
-    document = docx.Document(INPUTS / "blankcmp.docx")
-    document._body.clear_content()
-    for line in lines:
-        document.add_paragraph(line)
-    table = document.add_table(len(rows), 3) if rows else None
-    for at, row in enumerate(rows):
-        for cell, text in zip(table.rows[at].cells, row, strict=False):
-            cell.text = text
-    document.save(folder / "naskah/uji.docx")
-    return Office.open(folder)
-
-
-def render(office, case=None, **options):
-    return office.prepare(case or load_case()).render(["uji"], **options)[0]
-
-
-def read_lines(paper):
-    return [one.text for one in docx.Document(io.BytesIO(paper.content)).paragraphs]
 
 
 def select_docxtpl(office):
@@ -196,7 +156,7 @@ def test_footnotes_are_filled_once(folder):
 def test_a_photograph_comes_from_an_open_attachment_and_the_page_offers_the_fields(folder):
     from fastapi.testclient import TestClient
 
-    from tests.app.web.conftest import ADDRESS, KEY, create_app
+    from tests.app.web.application import ADDRESS, KEY, create_app
 
     install(folder, "{{ nomor }} {{ gambar('Foto', lebar=50) }}", "{{ nama_paket }}")
     desk, photo = Desk.open(folder), qr_picture("foto", "1")

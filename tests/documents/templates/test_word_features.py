@@ -15,7 +15,7 @@ from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.documents.templates.signatures import lacks_company, with_company
-from tests.documents.templates.test_renderers import folder, install, read_lines, render  # noqa: F401
+from tests.documents.templates.renderers import install, read_lines, render
 from tests.documents.writing_word import cell, document, line, row, run, table, word_file
 
 DELETED = "<w:del><w:r><w:delText>{{ lama }}</w:delText></w:r></w:del>"
@@ -69,7 +69,7 @@ def read_as_dotx(file):
 
 
 @pytest.mark.slow
-def test_dotx_in_the_folder_is_issued_as_docx(folder):  # noqa: F811
+def test_dotx_in_the_folder_is_issued_as_docx(folder):
     file = install(folder, "Surat {{ 1 }}").templates.files["uji"]
     file.with_suffix(".dotx").write_bytes(read_as_dotx(file))
     assert Office.open(folder).templates.files["uji"] == file
@@ -80,7 +80,7 @@ def test_dotx_in_the_folder_is_issued_as_docx(folder):  # noqa: F811
     assert any(".dotx" in one.message for one in templates_of(office)["uji"].list_changes())
 
 
-def test_uploaded_dotx_is_stored_as_docx_and_reset_removes_both(folder):  # noqa: F811
+def test_uploaded_dotx_is_stored_as_docx_and_reset_removes_both(folder):
     office = Office.open(folder)
     template = templates_of(office)["bapp"]
     content = read_as_dotx(template.file)

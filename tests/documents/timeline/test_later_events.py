@@ -5,8 +5,7 @@ from datetime import date
 import pytest
 
 from tests.documents.checks.packages import OFFICE, changed
-from tests.documents.timeline.cases import load
-from tests.documents.timeline.test_printed_dates import read_day
+from tests.documents.timeline.cases import load, read_day
 
 pytestmark = pytest.mark.slow
 TOO_EARLY = "pa-dianggap-setuju-terlalu-dini"

@@ -7,7 +7,7 @@ import pytest
 
 from pbj_rules import InputError
 from pbj_rules.values.periods import find_last_day
-from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, WHO, load, view_package
+from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, WHO, load, read_day, view_package
 
 DAY = r"\d+ [A-Z][a-z]+ \d{4}"
 STAGES = "isian.jadwal-pemilihan.tahapan"
@@ -18,11 +18,6 @@ def read_term(text):
     """Return the first and last day that a contract prints."""
     found = re.search(rf"({DAY}) (?:sampai dengan|s\.d\.) (?:tanggal )?({DAY})", text)
     return find_last_day(found[1]), find_last_day(found[2])
-
-
-def read_day(minutes):
-    day, month, year = re.search(r"(\d\d)[/-](\d\d)[/-](\d{4})", minutes).groups()
-    return date(int(year), int(month), int(day))
 
 
 def read_bid_row(announcement):

@@ -10,8 +10,11 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.runtime.resources import rules_directory
 from tests.engine.amendments.authoring import (
+    BY_HAND,
+    FACT,
     HEADING,
     PERBUP,
+    STEP,
     create_office,
     evaluate_example,
     list_warnings,
@@ -19,7 +22,6 @@ from tests.engine.amendments.authoring import (
     load_sample,
     write_template,
 )
-from tests.engine.amendments.test_national_paths import BY_HAND, FACT, STEP
 
 PARAMETER = "parameter:\n  - id: %s\n    nilai: %s\n"
 CHANGE = PARAMETER % ("masa_audit_hari", 14)

@@ -6,9 +6,12 @@ from pbj_rules import Engine
 from pbj_rules.engine.regulation.flow import successors
 from pbj_rules.engine.regulation.snapshot import RuleSnapshot, SnapshotLibrary, read_shipped_rules
 from tests.engine.amendments.authoring import (
+    BY_HAND,
+    FACT,
     HEADING,
     NEWEST,
     PERBUP,
+    STEP,
     evaluate_example,
     list_warnings,
     load_rules,
@@ -17,26 +20,6 @@ from tests.engine.amendments.authoring import (
 
 CONSULTANCY = "tender-seleksi/seleksi-satu-penawaran-dinegosiasi"
 REFUSED = "tender-seleksi/pa-menolak-ditender-ulang"
-FACT = 'fakta: [{id: sekda_setuju, judul: Persetujuan Sekda, tipe: ya-tidak, pertanyaan: "Sekda setuju?"}]\n'
-STEP = """sop: tender-seleksi
-baris:
-  - label: "11z"
-    sebelum: "12"
-    kegiatan: "Sekda memeriksa hasil: jika setuju diumumkan; jika tidak setuju ditetapkan kembali"
-    keputusan:
-      - id: persetujuan-sekda
-        judul: Persetujuan Sekda
-        cabang:
-          - {aturan: sekda-ya, nilai: setuju, jika: sekda_setuju = ya, lanjut: "12", kutipan: jika setuju diumumkan}
-          - {aturan: sekda-tidak, nilai: ditolak, jika: sekda_setuju = tidak, lanjut: "11", kutipan: jika tidak setuju}
-"""
-BY_HAND = """  - label: "11"
-    keputusan:
-      - id: penetap-pemenang
-        cabang:
-          - {aturan: penetap-pemenang-pa-kpa, lanjut: "11z"}
-          - {aturan: penetap-pemenang-pokja, lanjut: "11z"}
-"""
 
 
 @pytest.mark.slow

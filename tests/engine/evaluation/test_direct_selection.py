@@ -9,7 +9,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
-from tests.documents.papers.test_validity import faults
+from tests.documents.validators import faults
 from tests.yaml_files import load_yaml
 
 OFFICE = Office.open()

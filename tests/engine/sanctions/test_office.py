@@ -16,7 +16,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.office.offices import Offices
 from tests.app.web.answers import validate_answers
-from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, verdict
+from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, upload, verdict
 
 pytestmark = pytest.mark.slow
 
@@ -35,15 +35,6 @@ def client(folder):
     desk = Desk(lambda: offices["kantor"], lambda: datetime(2026, 6, 20, tzinfo=UTC))
     app = validate_answers(application(desk, "k", "Staf"))
     return TestClient(app, "http://127.0.0.1:8731", headers={"Authorization": "Bearer k"})
-
-
-def upload(client, day, *firms, lost="1"):
-    """``lost``: how many running sanctions the administrator agrees to lose."""
-    rows = "".join(f"{firm['nama']},{firm['npwp']},2026-02-10,2027-02-09,7/SK/2026\n" for firm in firms)
-    table = f"penyedia,npwp_penyedia,tanggal_berlaku,tanggal_selesai,nomor_sk\n{rows}"
-    return client.post(
-        "/daftar-hitam", data={"tanggal": day, "hilang": lost}, files={"berkas": ("hitam.csv", table.encode())}
-    )
 
 
 def result_of(client):
