@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.programs import write_program
+
 ROOT = Path(__file__).parents[1]
 RUNNING = f"{sys.version_info.major}.{sys.version_info.minor}"
 # Stands in for a Python, and for the `python` and `pytest` of its environments.
@@ -21,13 +23,6 @@ case "$*" in
     "-n "*) echo "$0 $*"; exit 7 ;;
 esac
 """
-
-
-def write_program(file, script):
-    file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
-    file.chmod(0o755)
-    return str(file)
 
 
 @pytest.fixture

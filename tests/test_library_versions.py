@@ -20,16 +20,15 @@ from packaging.requirements import Requirement
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from tests import pythons
-from tests.app.web.admin.test_real_input import COMMANDS, follow_guide
-from tests.cli.test_batch import write_parquet
+from tests.app.web.admin.import_guide import COMMANDS, follow_guide
+from tests.cli.parquet_files import write_parquet
+from tests.distributions import HOME, SERVE
 from tests.documents.reading_word import every_text, parts_of
-from tests.documents.verification.test_qr import scanned
-from tests.office.store.conftest import address, postgresql  # noqa: F401
+from tests.documents.verification.scanner import scanned
+from tests.first_samples.outcomes import OUTCOMES
 from tests.programs import require
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import describe_office, open_desk
-from tests.test_first_samples import OUTCOMES
-from tests.test_packaging import HOME, SERVE, distributions, source  # noqa: F401
 
 pytestmark = [pytest.mark.lama, pytest.mark.posix]
 
@@ -111,7 +110,7 @@ def require_oldest_python():
 
 
 @pytest.fixture(scope="module", params=["lowest", "newest"])
-def host(request, distributions, tmp_path_factory):  # noqa: F811
+def host(request, distributions, tmp_path_factory):
     folder = tmp_path_factory.mktemp(request.param)
     python, pins = sys.executable, []
     if request.param == "lowest":
@@ -166,7 +165,7 @@ def test_the_page_takes_uploaded_exports_to_final_papers(host, tmp_path):
         follow_guide(client, tmp_path)
 
 
-def test_an_office_issues_a_tender_and_is_backed_up_and_restored(host, address):  # noqa: F811
+def test_an_office_issues_a_tender_and_is_backed_up_and_restored(host, address):
     host.run("pbj", "init", "kantor")
     host.run("pbj", "run", TENDER, "--final", "--out", "issued", "--kantor", "kantor")
     host.run("pbj", "backup", "cadangan.sqlite", "--kantor", "kantor")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import shlex
-import shutil
 import subprocess
 import sys
 import sysconfig
@@ -17,52 +16,14 @@ import httpx2
 import pytest
 
 from pbj_rules.runtime.resources import cases_in
-from tests.app.web.admin.test_real_input import COMMANDS, follow_guide
+from tests.app.web.admin.import_guide import COMMANDS, follow_guide
+from tests.distributions import HOME, SERVE, SOURCES
+from tests.distributions import run_command as _run
+from tests.first_samples.outcomes import OUTCOMES, assert_outcome
 from tests.programs import require
-from tests.test_first_samples import OUTCOMES, assert_outcome
 from tests.trials import sizes, subset
 
 pytestmark = pytest.mark.slow
-
-HOME = Path(__file__).resolve().parent.parent
-SOURCES = ("pbj_rules", "rules", "doc_templates", "samples", "setup.cfg", "pyproject.toml", "README.md")
-# As `pbj serve`, but with a fixed clock: the sample's sanction ends.
-SERVE = """
-import datetime, socket, sys, uvicorn, pbj_rules
-from pbj_rules.app.web.app import application
-
-assert pbj_rules.__file__.startswith(sys.prefix)
-office, door = pbj_rules.Office.open("kantor"), socket.create_server(("127.0.0.1", 0))
-desk = pbj_rules.Desk(lambda: office, lambda: datetime.datetime(2026, 12, 1, tzinfo=datetime.UTC))
-print(door.getsockname()[1], flush=True)
-uvicorn.Server(uvicorn.Config(application(desk, "kunci", "Staf Contoh"), log_config=None)).run([door])
-"""
-
-
-def _run(*command: str | Path, at: Path) -> str:
-    done = subprocess.run([str(part) for part in command], cwd=at, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
-
-
-@pytest.fixture(scope="module")
-def source(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A copy of the project."""
-    source = tmp_path_factory.mktemp("sumber")
-    ignored = shutil.ignore_patterns("__pycache__", "*.egg-info")
-    for name in SOURCES:
-        if (HOME / name).is_dir():
-            shutil.copytree(HOME / name, source / name, ignore=ignored)
-        else:
-            shutil.copy(HOME / name, source / name)
-    return source
-
-
-@pytest.fixture(scope="module")
-def distributions(source: Path) -> Path:
-    """The sdist, and the wheel built from it."""
-    _run(sys.executable, "-m", "build", "--outdir", source / "dist", source, at=source)
-    return source / "dist"
 
 
 def _commit_sources(source: Path) -> str:

@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from tests import pythons
-from tests.test_dev import write_program
+from tests.programs import write_program
 
 
 @pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md", "docs/installation.md"])

@@ -19,6 +19,7 @@ import pytest
 from pbj_rules.bulk.report import share
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests.cli.parquet_files import COLUMNS, write_parquet
 
 PBJ = [sys.executable, "-c", "import sys; from pbj_rules.cli.main import main; sys.exit(main())"]
 BOTH = ("--perbedaan", "--pemeriksaan")
@@ -81,19 +82,6 @@ def test_a_faulty_case_is_told_in_its_place_and_stops_none(tmp_path: Path) -> No
     assert {one["berkas"] for line in faulty for one in line["kesalahan"]} == {str(source)}
 
 
-COLUMNS = {
-    "kasus": "contoh",
-    "sop": "prakualifikasi",
-    "tanggal": "2020-04-01",
-    "paket.nama": "2020",
-    "paket.pagu": 12_000_000_000,
-    "fakta.jumlah_peserta": 2,
-    "fakta.jumlah_peserta_perpanjangan": 5,
-    "fakta.jumlah_lulus": 3,
-    "penyedia[1].nama": None,
-}
-
-
 def write_csv(file: Path) -> None:
     with file.open("w", encoding="cp1252", newline="") as stream:
         csv.writer(stream, delimiter=";").writerows([COLUMNS, COLUMNS.values(), [], COLUMNS.values()])
@@ -107,13 +95,6 @@ def write_workbook(file: Path) -> None:
     for row in (COLUMNS, COLUMNS.values(), [], COLUMNS.values()):
         sheet.append(list(row))
     book.save(file)
-
-
-def write_parquet(file: Path) -> None:
-    import pyarrow
-    from pyarrow import parquet
-
-    parquet.write_table(pyarrow.Table.from_pylist([COLUMNS, COLUMNS]), file)
 
 
 def write_nested_parquet(file: Path) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from pbj_rules import EvaluationError
 from pbj_rules.cli.main import main
-from tests.engine.regulation.test_settings import BASIS, TERMS, branches, open_office, tender
+from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
 
 QUORUM = f"parameter: [{{id: kuorum_penawaran, nilai: 2, {TERMS}}}]"
 

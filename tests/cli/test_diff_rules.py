@@ -12,8 +12,8 @@ import pytest
 from pbj_rules.cli.main import main
 from pbj_rules.documents import verify_paper
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, samples_directory
-from tests.documents.papers.test_validity import faults
 from tests.documents.reading_word import whole_text
+from tests.documents.validators import faults
 
 pytestmark = pytest.mark.slow
 

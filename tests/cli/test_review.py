@@ -13,7 +13,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents import find_soffice
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
-from tests.documents.review.test_cover_sheet import convert
+from tests.documents.libreoffice import convert
 from tests.yaml_files import dump_yaml
 
 Screen = pytest.CaptureFixture[str]

@@ -13,6 +13,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal
 from pbj_rules.runtime.resources import default_profile, rules_directory, samples_directory
+from tests.compat.cases import remove_numbers
 from tests.documents.reading_word import every_text
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
@@ -32,13 +33,6 @@ def case(engine):
 @pytest.fixture(scope="module")
 def result(engine, case):
     return engine.evaluate(case)
-
-
-def remove_numbers(case):
-    parts = case.to_dict()["isian"]
-    return evolve(
-        case, isian={name: {key: part[key] for key in part if key != "nomor"} for name, part in parts.items()}
-    )
 
 
 def test_case_readers(engine, case):

@@ -16,23 +16,10 @@ from typing import Any
 import pytest
 
 from pbj_rules import Offices
+from tests.docs.example_clients import BEGUN, answered, send
 from tests.documents.reading_word import every_text
 
 DOCS = Path(__file__).parents[2] / "docs"
-BEGUN = {
-    "sop": "cuti",
-    "tanggal": "2021-06-01",
-    "pegawai": {"nama": "Nama Pegawai Misal", "nip": "000000000000000302"},
-    "isian": {
-        "surat-izin-cuti": {
-            "tanggal": "2021-06-02",
-            "mulai": "2021-06-14",
-            "selesai": "2021-06-16",
-            "alamat": "Misalsari",
-        }
-    },
-}
-ANSWERS = {"hari_diminta": 3, "pegawai.sisa_cuti": 8, "camat_setuju": True}
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -62,24 +49,6 @@ def django() -> Any:
     from django.test import Client
 
     return Client(headers={"host": "localhost"})
-
-
-def send(client: Any, method: str, address: str, body: Any = None) -> Any:
-    """Both clients take JSON, each in its way."""
-    if type(client).__module__.startswith("django"):
-        return getattr(client, method)(address, body, content_type="application/json")
-    return client.request(method.upper(), address, json=body)
-
-
-def answered(client: Any, name: str) -> None:
-    """A case of this name, answered question by question to its end."""
-    state = send(client, "put", f"/kecamatan-misal/{name}", BEGUN).json()
-    asked = []
-    while state["pertanyaan"]:
-        asked.append(state["pertanyaan"][0]["fakta"])
-        answer = {"fakta": asked[-1], "nilai": ANSWERS[asked[-1]]}
-        state = send(client, "post", f"/kecamatan-misal/{name}/jawaban", answer).json()
-    assert asked == list(ANSWERS)
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from pbj_rules import Desk
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
-from tests.app.web.conftest import KEY, create_app
+from tests.app.web.application import KEY, create_app
 from tests.docs.harness import PAGES, ROOT, SAMPLES, find_blocks
 
 

@@ -8,19 +8,9 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
+from tests.office.outside_events import HANDOVER, LATE, LETTER
 
-LETTER = "isian.ba-pemeriksaan-hasil.permohonan_tanggal"
-HANDOVER = "isian.bast-pertama.tanggal"
 FINE = "terlambat-tanpa-denda"
-LATE = {
-    "penyedia[2].penawaran.harga_negosiasi": 178_000_000,
-    "isian.kontrak.barang[1].harga_satuan": 890_000,
-    "isian.kontrak.masa_hari": 42,
-    "isian.kontrak.selesai": "2026-12-02",
-    "isian.ba-pemeriksaan-hasil.tanggal": "2026-12-14",
-    HANDOVER: "2026-12-14",
-    LETTER: None,
-}
 
 
 def prepare(values, office=None):

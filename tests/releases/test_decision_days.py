@@ -2,19 +2,13 @@
 
 import pytest
 
-from pbj_rules import restore
-from tests.releases.fixtures import unpack
-from tests.releases.full_office import LATER, WHO, open_desk
+from tests.office.old_folders import restore_desk
+from tests.releases.full_office import WHO
 
 pytestmark = pytest.mark.slow
 
 WARNING = "hari-keputusan-berbeda"
 FIRM, AUDITOR, SAME_VERDICT = 1, 2, 3  # see dated_packages.py
-
-
-def restore_desk(archive, home):
-    restore(unpack(archive, home) / "cadangan.sqlite", home / "dipulihkan")
-    return open_desk(home / "dipulihkan", LATER)
 
 
 @pytest.fixture

@@ -11,8 +11,8 @@ from pbj_rules.inputs.migrations.folders import upgrade_folder
 from pbj_rules.inputs.migrations.merge import Merge
 from pbj_rules.inputs.migrations.plan import Plan, drop_keys, parse_yaml
 from pbj_rules.runtime.resources import LAYER_NAME, rules_directory, templates_directory
+from tests.office.old_folders import edit, load, read_tree
 from tests.releases.fixtures import PERBUP, unpack
-from tests.releases.test_folders import edit, load, read_tree
 
 
 def convert(folder, kind):

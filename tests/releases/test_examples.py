@@ -12,7 +12,7 @@ import pytest
 
 from pbj_rules import Engine, Office, documents
 from pbj_rules.runtime.resources import default_profile
-from tests.compat.test_adapters import remove_numbers
+from tests.compat.cases import remove_numbers
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 HERE = Path(__file__).parent
@@ -147,7 +147,7 @@ SERVE_BOTH = """
 import django_proyek, fastapi_app
 from django.test import Client
 from fastapi.testclient import TestClient
-from tests.docs.test_integrating import answered, send
+from tests.docs.example_clients import answered, send
 
 for client in (TestClient(fastapi_app.app), Client(headers={"host": "localhost"})):
     answered(client, "lama")

@@ -14,15 +14,8 @@ from pbj_rules import Engine, InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import TemplateFolder
 from pbj_rules.runtime.resources import rules_directory, templates_directory
+from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, PERBUP, load_results, unpack
-
-CASE = HERE / "kasus.yaml"
-
-
-def edit(file, old, new):
-    text = file.read_text(encoding="utf-8")
-    assert old in text
-    file.write_text(text.replace(old, new, 1), encoding="utf-8")
 
 
 def read_records(office):
@@ -34,22 +27,6 @@ def read_records(office):
         # Version 7 adds the round, which is 0 for all that a release stored.
         added = {"putaran": 0} | dict.fromkeys(("kunci", "sandi_dari", "asal", "dibuat"))  # version 9 adds these
         return numbers, [[{**added, **row} for row in store.execute(f"SELECT * FROM {one}")] for one in tables]
-
-
-def read_tree(folder):
-    return {file.relative_to(folder): read_content(file) for file in folder.rglob("*") if file.is_file()}
-
-
-def read_content(file):
-    """SQLite copies a store in WAL mode itself, and gives the copy another change counter."""
-    if file.suffix != ".sqlite":
-        return file.read_bytes()
-    with closing(sqlite3.connect(f"{file.as_uri()}?immutable=1", uri=True)) as connection:
-        return list(connection.iterdump())
-
-
-def load(file):
-    return yaml.load(file.read_bytes(), getattr(yaml, "CSafeLoader", yaml.SafeLoader))
 
 
 def upgrade(folder):

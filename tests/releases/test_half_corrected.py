@@ -9,7 +9,9 @@ from pbj_rules import InputError
 from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.office.layout import STORE
 from tests.app.events.cases import (
+    AGENDA,
     AWARD,
+    MEETING,
     MONTH,
     NEW_ACCOUNT,
     NEW_BANK,
@@ -17,15 +19,16 @@ from tests.app.events.cases import (
     RESERVE,
     WINNER,
     amend,
+    appoint,
     leave,
     sanction,
+    sign,
 )
 from tests.app.events.routes import StoredPackage
-from tests.app.events.test_reserve_winner import AGENDA, MEETING, appoint, sign
 from tests.app.offices import restore_store
 from tests.documents.reading_word import whole_text
+from tests.office.old_folders import restore_desk
 from tests.releases import half_corrected as old
-from tests.releases.test_decision_days import restore_desk
 
 pytestmark = pytest.mark.slow
 

@@ -9,9 +9,9 @@ from tests.app.events.routes import StoredPackage
 from tests.app.workflow.money import CLERICAL, WHO
 from tests.documents.reading_word import whole_text
 from tests.office.answers.routes import list_levels, list_tasks
+from tests.office.old_folders import restore_desk
 from tests.releases.fixtures import unpack
 from tests.releases.open_contracts import AMENDED, AWARD, GOODS, LATE, NET_PRICES, PAID, WORKS
-from tests.releases.test_decision_days import restore_desk
 
 pytestmark = pytest.mark.slow
 

@@ -11,9 +11,9 @@ from starlette.testclient import TestClient
 
 from pbj_rules import create_app
 from pbj_rules.runtime.resources import default_profile
-from tests.app.web.conftest import KEY
+from tests.app.web.application import KEY
+from tests.docs.data_examples import CODE, run_beside
 from tests.docs.harness import FENCE, PAGES, PageRunner
-from tests.docs.test_data_engineers import CODE, run_beside
 from tests.trials import subset
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")

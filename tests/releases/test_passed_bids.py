@@ -5,8 +5,8 @@ import re
 import pytest
 
 from tests.documents.reading_word import whole_text
+from tests.office.old_folders import restore_desk
 from tests.releases.full_office import WHO
-from tests.releases.test_decision_days import restore_desk
 from tests.trials import sizes
 
 pytestmark = pytest.mark.slow

@@ -16,8 +16,8 @@ from pbj_rules.documents import read_sheet, verify_paper, write_papers
 from pbj_rules.documents.tables.vocabulary import read_alias_file
 from pbj_rules.office.store.tables import ISSUED, VERSION
 from pbj_rules.runtime.resources import default_profile
+from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, load_results, unpack
-from tests.releases.test_folders import CASE, edit, load, read_tree
 
 pytestmark = pytest.mark.slow
 

@@ -9,8 +9,8 @@ from docxtpl import DocxTemplate
 
 from pbj_rules import InputError, with_values
 from tests.covering_samples import COVERING, FILLED, SAMPLES
-from tests.documents.papers.test_validity import faults
 from tests.documents.reading_word import W, body_of, every_text, parts_of, whole_text
+from tests.documents.validators import faults
 from tests.office.decision_papers.cases import (
     ACCOUNT,
     AUDIT,

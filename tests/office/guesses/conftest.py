@@ -5,7 +5,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk
 from tests.app.offices import borrow_office
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 
 
 @pytest.fixture

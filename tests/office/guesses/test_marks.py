@@ -6,9 +6,9 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk, with_values
 from pbj_rules.documents.papers.sources import load_defaults
 from pbj_rules.office.setup import create_blank_office
-from tests.app.web.conftest import ADDRESS, KEY, create_app
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.pages import words_of
-from tests.app.web.workflow.test_purchases import FIRST, Screen, row
+from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.covering_samples import COVERING, FILLED, SAMPLES
 from tests.office.guesses.cases import ACCOUNT, WHO, load_sample, order, purchase
 from tests.office.guesses.reading import COPIED, UNCHOSEN

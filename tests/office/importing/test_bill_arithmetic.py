@@ -12,27 +12,11 @@ from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import load_source, read_rows
 from pbj_rules.office.importing.targets import target_named
 from pbj_rules.values.formatting import angka, rupiah
-from pbj_rules.values.quantities import quantity_amount
-from tests.office.importing.test_bills import HEAD, HPS, INPUTS, OFFICE, ROW, paste
+from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ORDER, ROW, add_up, paste, propose
 
 KEYS = ("uraian", "volume", "harga_satuan", "jumlah")
 SUMMED = HEAD + ROW + "|Jumlah||||1.000.000\n"
 CUT = "adalah diskon Rp50.000,00"
-ORDER = "isian.nota-pesanan.rincian"
-
-
-def propose(content, place=HPS):
-    """The rows and the account of the proposed sheet."""
-    target, account = target_named(OFFICE, place), Account()
-    content = content.replace("|", "\t") if isinstance(content, str) else content
-    tables = Headings(None, target).find_tables(load_source(content), account)
-    return [record.value for record in read_rows(target, tables[:1], account)], " ".join(account.lines())
-
-
-def add_up(rows):
-    return sum(
-        row.get("jumlah") or quantity_amount(row.get("volume", "0")) * row.get("harga_satuan", 0) for row in rows
-    )
 
 
 @pytest.mark.parametrize(

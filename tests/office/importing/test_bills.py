@@ -1,27 +1,18 @@
 """A RAB gives the same items by paste and by upload."""
 
-from pathlib import Path
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from pbj_rules import Office
-from pbj_rules.app.editor.pasting import parse_clipboard
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.errors import InputError
 from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import load_source, read_rows
 from pbj_rules.office.importing.targets import target_named
 from pbj_rules.values.formatting import angka
-from tests.app.web.admin.test_importing import workbook
+from tests.app.web.admin.imports import workbook
+from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ROW, SECTION, paste
 
-INPUTS = Path(__file__).with_name("inputs")
-OFFICE = Office()
-HPS = "isian.hps.rincian"
-SECTION = "bagian"  # test_sections.py holds it
-HEAD = "No|Uraian|Volume|Satuan|Harga Satuan|Jumlah\n"
-ROW = "1|Galian|10|m3|100.000|1.000.000\n"
 DIG = ("Galian", "10 m3", 100_000, 1_000_000)
 
 
@@ -32,11 +23,6 @@ def upload(content):
     places = [column.place for column in target.columns if column.place != SECTION]
     rows = [tuple(record.value[place] for place in places if place in record.value) for record in records]
     return rows, " ".join(account.lines())
-
-
-def paste(text, place=HPS, cursor="uraian"):
-    pasted = parse_clipboard(text.replace("|", "\t"), Headings(None, target_named(OFFICE, place)), cursor)
-    return [tuple(value for key, value in row.items() if value is not None and key != SECTION) for row in pasted.rows]
 
 
 def read(text):

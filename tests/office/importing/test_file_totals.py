@@ -10,23 +10,24 @@ from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import Answers, load_source, read_rows
 from pbj_rules.office.importing.targets import target_named
 from pbj_rules.values.formatting import rupiah
-from tests.office.importing.test_bill_arithmetic import add_up
-from tests.office.importing.test_bills import HPS, OFFICE
+from tests.office.importing.bills import HPS, OFFICE, add_up
 from tests.office.importing.workbooks import (
-    BARE_SUMMARY,
+    DETAILS,
     EARTH,
     FENCE,
     HEADINGS,
     ITEMS,
+    LAYOUTS,
     NAMES,
     NET,
     NOTES,
     OUTDATED,
+    RECAP,
     SCHEDULE,
     SHORT_HEADINGS,
+    SHORT_RECAP,
     SUMMARY,
     UNUSED,
-    Hidden,
     close,
     item,
     total,
@@ -36,21 +37,6 @@ from tests.office.importing.workbooks import (
 from tests.trials import subset
 
 TARGET = target_named(OFFICE, HPS)
-DETAILS = [HEADINGS, *ITEMS]
-RECAP = [["REKAPITULASI"], HEADINGS, *SUMMARY, *close(NET)]
-SHORT_RECAP = [["REKAPITULASI"], SHORT_HEADINGS, *BARE_SUMMARY, *close(NET)]
-WEEKS = [
-    [*HEADINGS, "Bobot", "Minggu 1", "Minggu 2"],
-    *([*item(row[0], row[1], row[2], 2 * row[3], row[4]), 25, 10, 15] for row in ITEMS if len(row) > 2 and row[3]),
-    total("JUMLAH", 2 * NET),
-]
-ANALYSIS = [HEADINGS, item(1, "Pekerja", "OH", 2, 45_000), total("Jumlah", 90_000)]
-ANALYSIS += [HEADINGS, item(1, "Sirtu", "m3", 2, 110_000), total("Jumlah", 220_000)]
-SWITCHED_OFF = [
-    Hidden(["III", "Pekerjaan Atap"]),
-    Hidden([1, "Genteng", "m2", 50, 80_000, None]),
-    Hidden(total("JUMLAH", 0)),
-]
 
 
 def propose(sheets, chosen=(), ticks=None):
@@ -59,37 +45,6 @@ def propose(sheets, chosen=(), ticks=None):
     tables = Headings(None, TARGET).find_tables(load_source(write_workbook(**sheets)), account)
     tables = [table for table in tables if table.sheet.name in chosen] or tables[:1]
     return [record.value for record in read_rows(TARGET, tables, account, answers=Answers(ticks or {}))], account
-
-
-LAYOUTS = {
-    "summary above": {"RAB": [*RECAP, [], ["RENCANA ANGGARAN BIAYA"], *DETAILS]},
-    "summary above, and a total below": {"RAB": [*RECAP, *DETAILS, *close(NET)]},
-    "summary under the only headings": {"RAB": [*RECAP, *ITEMS]},
-    "summary without tax": {"RAB": [HEADINGS, *SUMMARY, total("Jumlah", NET), *DETAILS]},
-    "summary of one row": {"RAB": [HEADINGS, item(1, "Pagar kantor", "paket", 1, NET), *close(NET), *DETAILS]},
-    "summary a page above": {"RAB": [*SHORT_RECAP, *NOTES, *DETAILS]},
-    "summary that counts units": {
-        "RAB": [HEADINGS, SUMMARY[0], item("II", "Pekerjaan Pagar", "sisi", 2, 8_025_000), *close(NET), *DETAILS]
-    },
-    "summary with a switched-off row": {
-        "RAB": [*RECAP[:4], Hidden(item("III", "Pekerjaan Atap", "paket", 1, 0)), *close(NET), *DETAILS, *SWITCHED_OFF]
-    },
-    "summary without a total": {"RAB": [HEADINGS, *SUMMARY, *DETAILS, *close(NET)]},
-    "summary below": {"RAB": [*DETAILS, *RECAP]},
-    "short summary below": {"RAB": [*DETAILS, *SHORT_RECAP]},
-    "details on two pages": {"RAB": [*RECAP, HEADINGS, *ITEMS[:4], ["RENCANA ANGGARAN BIAYA"], HEADINGS, *ITEMS[4:]]},
-    "summary on another sheet": {"Rekap": RECAP, "RAB": DETAILS},
-    "outdated schedule": {"RAB": [*SHORT_RECAP, *NOTES, *DETAILS], "JADWAL": SCHEDULE},
-    "schedule first": {"JADWAL": SCHEDULE, "Rekap": SHORT_RECAP, "RAB": DETAILS},
-    "schedule below": {"RAB": [*RECAP, *DETAILS, *SCHEDULE]},
-    "larger schedule of the items": {"JADWAL": WEEKS, "RAB": [*RECAP, *DETAILS]},
-    "price analysis below": {"RAB": [*DETAILS, *close(NET), *ANALYSIS]},
-    "unused rows": {"RAB": [HEADINGS, *EARTH, *UNUSED, *ITEMS[3:], total("TOTAL", NET)]},
-    "visible unused rows": {"RAB": [HEADINGS, *EARTH, *map(list, UNUSED), *FENCE, *close(NET)]},
-    "switched-off section": {"RAB": [*DETAILS, *SWITCHED_OFF, *close(NET)]},
-    "unused rows, judged by the summary": {"RAB": [*RECAP, HEADINGS, *EARTH, *UNUSED, *FENCE, *SWITCHED_OFF]},
-    "only a rounded total": {"RAB": [HEADINGS, *EARTH, *UNUSED, *FENCE, *close(NET)[1::2]]},
-}
 
 
 @pytest.mark.parametrize("layout", LAYOUTS)

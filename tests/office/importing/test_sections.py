@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.office.importing.test_bill_arithmetic import ORDER, propose
-from tests.office.importing.test_bills import HEAD, ROW
+from tests.office.importing.bills import HEAD, ORDER, ROW, propose
 
 SUM = "|Jumlah||||1.000.000\n"
 SECOND = "2" + ROW[1:]

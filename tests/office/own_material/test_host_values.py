@@ -9,13 +9,11 @@ import pytest
 from pbj_rules import InputError, Office, missing, why_not, with_values
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.records.test_recap import buy
-from tests.app.web.conftest import desk  # noqa: F401
+from tests.app.records.purchases import buy
 from tests.documents.reading_word import whole_text
-from tests.office.importing.test_bill_arithmetic import HEAD, propose
+from tests.office.importing.bills import HEAD, propose
 from tests.office.own_material.offices import ACCOUNT, AUDIT, CHECK, CLEAN, TENDER, issue, write_folder
 
-# ruff: noqa: F811
 HOSTILE = Context(prec=3, rounding=ROUND_DOWN, traps=[Inexact, Rounded, FloatOperation])
 ONE_SEN_ABOVE = with_values(TENDER, {"paket.pagu": Decimal("100000000000.01")})
 WIB = timezone(timedelta(hours=7))

@@ -1,78 +1,29 @@
-"""A store of each kind; for PostgreSQL a server of our own, which only this machine's sockets reach."""
+"""A store of each kind, and what its tests open on it."""
 
 from __future__ import annotations
 
-import os
-import shutil
-import subprocess
-import tempfile
-from collections.abc import Callable, Iterator
-from itertools import count
-from pathlib import Path
+from collections.abc import Callable
 from typing import Any
 
 import pytest
+from sqlalchemy import LargeBinary, NullPool, create_engine, insert
 
-from pbj_rules import Engine
+from pbj_rules import Desk, Engine, Office
 from pbj_rules.documents import NumberSource, Paper, Profile, render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import default_profile
-from tests.programs import require
+from tests.databases import STORE_KINDS
+from tests.office.stores import NOW, SPLIT, read_tables
+from tests.releases.fixtures import unpack
 from tests.trials import subset
 
 Render = Callable[..., tuple[Paper, ...]]
 
-_DATABASES = count(1)
-_KINDS = ("sqlite", "postgresql")
-
 
 def quick_on(kind: str) -> pytest.MarkDecorator:
     """Run a test on this kind of store by default, and on the other in the trials."""
-    return pytest.mark.parametrize("address", subset(_KINDS, [kind]), indirect=True)
-
-
-def postgresql_program(folder: str, program: str, *arguments: str) -> None:
-    """Runs a program of the server whose data are in a folder."""
-    programs = require("PostgreSQL").resolve().parent
-    command = [str(programs / program), "-D", f"{folder}/data", *arguments]
-    # It refuses to run as root.
-    user = None if os.getuid() else Path(folder).owner()
-    subprocess.run(command, check=True, stdout=subprocess.DEVNULL, user=user, cwd=folder, env={"LC_ALL": "C"})
-
-
-@pytest.fixture(scope="session")
-def postgresql() -> Iterator[str]:
-    """The address of a server, without the name of a database."""
-    pwd = pytest.importorskip("pwd", reason="needs POSIX")
-    require("PostgreSQL")
-    with tempfile.TemporaryDirectory(prefix="pg-") as folder:
-        if not os.getuid():
-            names = {one.pw_name for one in pwd.getpwall()}
-            shutil.chown(folder, "postgres" if "postgres" in names else "nobody")
-        postgresql_program(folder, "initdb", "--auth=trust", "--username=pbj", "--encoding=UTF8", "--no-sync")
-        options = f"-k {folder} -c listen_addresses= -c fsync=off"
-        postgresql_program(folder, "pg_ctl", "start", "-w", "-s", "-l", f"{folder}/log", "-o", options)
-        try:
-            yield f"postgresql://pbj@/{{}}?host={folder}"
-        finally:
-            postgresql_program(folder, "pg_ctl", "stop", "-m", "immediate", "-s")
-
-
-@pytest.fixture(params=_KINDS)
-def address(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
-    """Where a store may be made: there is none yet."""
-    if request.param == "sqlite":
-        yield str(tmp_path / "berkas.sqlite")
-        return
-    import psycopg
-
-    server, name = request.getfixturevalue("postgresql"), f"kantor_{next(_DATABASES)}"
-    with psycopg.connect(server.format("postgres"), autocommit=True) as connection:
-        connection.execute(f"CREATE DATABASE {name}")
-    yield str(server.format(name))
-    with psycopg.connect(server.format("postgres"), autocommit=True) as connection:
-        connection.execute(f"DROP DATABASE {name} WITH (FORCE)")  # with the connections that stores keep open
+    return pytest.mark.parametrize("address", subset(STORE_KINDS, [kind]), indirect=True)
 
 
 @pytest.fixture
@@ -96,3 +47,24 @@ def finally_rendered(engine: Engine, office: Profile) -> Render:
         return render_papers(checked, engine.evaluate(checked), by, final=final, numbers=numbers)
 
     return rendered
+
+
+@pytest.fixture
+def desk(address):
+    office = Office.open(register=address)
+    return Desk(lambda: office, lambda: NOW)
+
+
+@pytest.fixture
+def old_store(store, tmp_path):
+    tables, rows = read_tables(f"sqlite:///{unpack(SPLIT, tmp_path) / 'berkas.sqlite'}")
+    if not store.is_file:
+        tables.tables["terbit"].c.isi.type = LargeBinary()
+        with create_engine(store.address, poolclass=NullPool).begin() as connection:
+            tables.create_all(connection)
+            for table in (one for one in tables.sorted_tables if rows[one.name]):
+                # The server counts the ids itself, as it did for the release.
+                connection.execute(
+                    insert(table), [{k: v for k, v in row.items() if k != "id"} for row in rows[table.name]]
+                )
+    return store

@@ -11,7 +11,7 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.editor import papers
 from pbj_rules.cli.init import write_office
-from tests.app.web.conftest import ADDRESS, KEY, NOW, create_app
+from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import load_tender
 
 CHANGED = "sampai koreksinya terbit"

@@ -20,7 +20,7 @@ from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.location import remember_store
 from pbj_rules.office.store import Store
-from tests.app.web.records.test_issued import CASE
+from tests.app.web.records.cases import CASE
 
 pytestmark = [pytest.mark.lama, pytest.mark.skipif(not Path("/proc").is_dir(), reason="memory is read in /proc")]
 MEASURED = "import sys; from pbj_rules.cli.main import main; assert not main(); print(open('/proc/self/status').read())"

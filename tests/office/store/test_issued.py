@@ -14,9 +14,9 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.store import Store
 from tests.documents.cases import MADE
 from tests.documents.reading_word import whole_text
+from tests.office.processes import RENDER, child, finish, kill, until
 from tests.office.store.conftest import Render, quick_on
 from tests.office.store.letters import numbers_in, unnumbered
-from tests.office.store.test_processes import RENDER, child, finish, kill, until
 
 pytestmark = pytest.mark.slow
 

@@ -1,22 +1,21 @@
 """The package list on both databases: search, cursors, filters and bounded work."""
 
 import time
-from datetime import UTC, date, datetime
+from datetime import date
 from decimal import Decimal
 from random import Random
 
 import pytest
 from sqlalchemy import delete
 
-from pbj_rules import Case, Desk, InputError, Office
+from pbj_rules import Case, InputError
 from pbj_rules.app.packages import summaries
 from pbj_rules.office.store.package_list.listing import Filter
 from pbj_rules.office.store.package_list.listing_tables import LISTING, WORDS
 from pbj_rules.office.store.package_list.summaries import extract_columns
 from tests.office.store.conftest import quick_on
+from tests.office.stores import CASE, NOW
 
-NOW = datetime(2020, 4, 1, tzinfo=UTC)
-CASE = {"kasus": "tender-7", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 ROAD = {
     "nama": "Jalan Café 100% (Tahap_II)",
     "kode_rup": "23456789",
@@ -25,12 +24,6 @@ ROAD = {
     "tahun_anggaran": 2021,
     "metode_pemilihan": "Tender Cepat",
 }
-
-
-@pytest.fixture
-def desk(address):
-    office = Office.open(register=address)
-    return Desk(lambda: office, lambda: NOW)
 
 
 def import_cases(desk, names):

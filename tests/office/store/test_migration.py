@@ -5,19 +5,18 @@ import subprocess
 import sys
 
 import pytest
-from sqlalchemy import LargeBinary, MetaData, NullPool, create_engine, insert, select
 
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.series import report_series
-from tests.office.store.test_series import HEALTH, NAME, REQUEST, edit_profile, make_case, take_next
+from tests.office.series import HEALTH, NAME, REQUEST, edit_profile, make_case, take_next
+from tests.office.stores import SPLIT, read_tables
 from tests.releases.fixtures import unpack
 from tests.trials import sizes
 
 pytestmark = pytest.mark.slow
 
-SPLIT = "stores/split-series.tar.xz"
 # Forks a migration for every nth statement that writes, and kills it there; then one just before its commit.
 KILL = """
 import itertools, os, signal, sys
@@ -41,28 +40,6 @@ for last in itertools.count(1, int(sys.argv[2])):
     if status >= 0:
         break
 """
-
-
-def read_tables(address):
-    tables = MetaData()
-    with create_engine(address, poolclass=NullPool).connect() as connection:
-        tables.reflect(connection)
-        return tables, {one.name: connection.execute(select(one)).mappings().all() for one in tables.sorted_tables}
-
-
-@pytest.fixture
-def old_store(store, tmp_path):
-    tables, rows = read_tables(f"sqlite:///{unpack(SPLIT, tmp_path) / 'berkas.sqlite'}")
-    if not store.is_file:
-        tables.tables["terbit"].c.isi.type = LargeBinary()
-        with create_engine(store.address, poolclass=NullPool).begin() as connection:
-            tables.create_all(connection)
-            for table in (one for one in tables.sorted_tables if rows[one.name]):
-                # The server counts the ids itself, as it did for the release.
-                connection.execute(
-                    insert(table), [{k: v for k, v in row.items() if k != "id"} for row in rows[table.name]]
-                )
-    return store
 
 
 @sizes("step", 12, 1)

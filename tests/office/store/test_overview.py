@@ -9,9 +9,8 @@ import pytest
 from pbj_rules import Case, InputError
 from pbj_rules.office.store.package_list.listing_tables import PARTIES
 from pbj_rules.office.store.package_list.totals import Total
-from tests.office.store.test_listing import CASE, NOW, desk  # noqa: F401
+from tests.office.stores import CASE, NOW
 
-# ruff: noqa: F811
 FIRM = {"nama": "CV Maju Jaya", "npwp": "00.555.666.7-735.000", "alamat": "Jalan Satu", "wakil": {"nama": "Ani"}}
 OFFICIAL = {"nama": "Siti Aminah, S.T.", "nip": "198001012005012001", "jabatan": "PPK Bidang Jalan"}
 

@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 import random
-import signal
-import subprocess
-import sys
 import time
 from pathlib import Path
 
@@ -19,28 +16,13 @@ from pbj_rules.office.store import Store
 from tests.documents.cases import MADE
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import whole_text
+from tests.office.processes import RENDER, child, finish, kill, until
 from tests.office.store.conftest import Render, quick_on
 from tests.office.store.letters import letter, numbers_in, take, unnumbered
 from tests.trials import subset
 
-ROOT = Path(__file__).parents[3]
 TENDER = MADE["tender"]
 
-# What the other processes do. Each says where it is and goes on when it is told to, or is killed there.
-CHILD = """
-import os, sys
-from pathlib import Path
-from pbj_rules.office.store import Store
-from pbj_rules.runtime.files import write_files
-from tests.office.store.letters import letter
-
-def pause(place):
-    print(place, flush=True)
-    sys.stdin.readline()
-
-address, job, *rest = sys.argv[1:]
-store = Store(address)
-"""
 TAKE_MANY = """
 for number in range(int(rest[0])):
     with store.numbering() as numbers, numbers.issue() as number_of:
@@ -59,50 +41,6 @@ with store.numbering() as numbers:
     write_files([(Path(rest[0], job), given.encode())], when_staged=keep)
     pause("sudah menulis")
 """
-RENDER = """
-import resource
-from pbj_rules import Office
-from pbj_rules.documents import Paper, render_papers, write_papers
-from tests.office.store.letters import unnumbered
-
-engine, office = Office.open().engine, Office.open().profile
-case = engine.read(unnumbered("tender", job))
-with store.numbering() as numbers:
-    papers = render_papers(case, engine.evaluate(case), office, final=True, numbers=numbers)
-    if rest[1:]:
-        papers += (Paper(9, "lampiran", "lampiran.docx", bytes(50_000), ()),)
-        resource.setrlimit(resource.RLIMIT_FSIZE, (int(rest[1]), resource.RLIM_INFINITY))
-    write_papers(papers, rest[0], when_staged=numbers.keep)
-    pause("sudah menulis")
-"""
-
-
-def child(program: str, *arguments: object) -> subprocess.Popen[str]:
-    command = [sys.executable, "-c", CHILD + program, *map(str, arguments)]
-    return subprocess.Popen(
-        command, cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
-    )
-
-
-def until(process: subprocess.Popen[str], place: str) -> None:
-    """Lets the process go on until it says that it is there."""
-    assert process.stdin is not None
-    assert process.stdout is not None
-    while (line := process.stdout.readline().strip()) != place:
-        assert line, process.communicate()[1]
-        process.stdin.write("\n")
-        process.stdin.flush()
-
-
-def finish(process: subprocess.Popen[str]) -> str:
-    """Lets it go on to its end; what it said of an error."""
-    return process.communicate("\n" * 9)[1]
-
-
-def kill(process: subprocess.Popen[str]) -> None:
-    process.kill()
-    process.communicate()
-    assert process.returncode == -signal.SIGKILL
 
 
 # Failures

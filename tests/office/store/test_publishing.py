@@ -18,10 +18,10 @@ from pbj_rules.office import health
 from pbj_rules.office.store import locks, opening
 from pbj_rules.runtime import files
 from pbj_rules.runtime.resources import JOURNAL, templates_directory
-from tests.app.admin.test_rule_changes import QUORUM
+from tests.app.admin.proposals import QUORUM
 from tests.app.rule_edits import WHO, open_desk
-from tests.app.web.admin.test_letters import LETTER
-from tests.office.store.test_migration import old_store, read_tables  # noqa: F401
+from tests.app.web.admin.letters import LETTER
+from tests.office.stores import read_tables
 
 pytestmark = pytest.mark.slow
 
@@ -114,7 +114,7 @@ def test_the_receipt_and_the_block_of_its_name_are_replaced_apart(folder):
     assert main(["check", str(folder / "blok" / block.file.name), "--kantor", str(folder)]) == 0
 
 
-def test_commands_that_read_do_not_migrate(old_store, address, folder, tmp_path):  # noqa: F811
+def test_commands_that_read_do_not_migrate(old_store, address, folder, tmp_path):
     before = read_tables(old_store.address)[1]
     office = ["--kantor", str(folder), "--database", address]
     assert main(["backup", str(tmp_path / "cadangan.sqlite"), *office]) == 0

@@ -21,10 +21,10 @@ from pbj_rules.office.series import continue_series
 from pbj_rules.office.store import Store
 from pbj_rules.office.verification import Verifier
 from pbj_rules.runtime.files import open_scratch
-from tests.app.web.conftest import ADDRESS, KEY, create_app
-from tests.app.web.records.test_issued import CASE
+from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.web.records.cases import CASE
+from tests.office.series import HEALTH, issue
 from tests.office.store.letters import letter, take
-from tests.office.store.test_series import HEALTH, issue
 
 DOUBT = "mungkin sudah pernah terbit"
 

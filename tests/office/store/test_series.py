@@ -14,44 +14,16 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.office.series import add_unit_name, continue_series, report_series
 from pbj_rules.office.store.tables import NUMBERS
 from pbj_rules.values.names import fold_name, fold_number
+from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, issue, take_next
 from tests.office.store.letters import letter, take
-from tests.releases.test_folders import CASE, load
 
 NOW = datetime(2020, 4, 1, tzinfo=UTC)
-HEALTH, REQUEST = "Dinas Kesehatan", "permohonan-pemilihan"
 
 
 @pytest.fixture
 def folder(tmp_path):
     write_office(tmp_path / "kantor")
     return tmp_path / "kantor"
-
-
-def edit_profile(folder, *pairs):
-    text = (folder / "profil.yaml").read_text(encoding="utf-8")
-    for old, new in pairs:
-        assert old in text
-        text = text.replace(old, new)
-    (folder / "profil.yaml").write_text(text, encoding="utf-8")
-
-
-def make_case(name, unit=HEALTH, number=None):
-    case = load(CASE) | {"kasus": name}
-    case["paket"] |= {"perangkat_daerah": unit, "alamat_perangkat_daerah": "Jalan Contoh"}
-    del case["isian"][REQUEST]["nomor"]
-    case["isian"][REQUEST] |= {"nomor": number} if number else {}
-    return case
-
-
-def issue(office, *case):
-    return office.render(make_case(*case), only=[REQUEST], final=True)[0]
-
-
-def take_next(office, *units, paper=REQUEST):
-    """Number one paper for each unit as issuing does, without rendering it."""
-    with office.store.numbering() as numbers:
-        numbers.use_profile(office.profile)
-        return [numbers.write(letter(f"k{len(numbers.given())}", paper=paper, office=unit), 2020) for unit in units]
 
 
 def test_keys_ignore_spelling_but_not_meaning():
@@ -93,7 +65,6 @@ def test_database_refuses_a_repeated_running_number(store):
         kept.connection.execute(insert(NUMBERS), row | {"kantor": "KANTOR", "pembuatan": 2})
 
 
-NAME, LETTERHEAD = (HEALTH, "Dinas Baru"), ("DINAS KESEHATAN", "DINAS BARU")
 INSERTED = ("  - nama: Dinas Baru", "  - {nama: Dinas Lain, kop: {nama: LAIN}}\n  - nama: Dinas Baru")
 
 

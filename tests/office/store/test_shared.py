@@ -2,7 +2,7 @@
 
 import shutil
 from threading import Event
-from time import sleep, time
+from time import time
 
 import pytest
 from starlette.testclient import TestClient
@@ -14,12 +14,12 @@ from pbj_rules.errors import StoreUnavailableError
 from pbj_rules.office.store.copying import count_rows
 from pbj_rules.office.store.shared.jobs import JobBoard
 from pbj_rules.runtime.jobs import MAX_RUNNING
-from tests.app.web.admin.test_importing import SIRUP, fields
+from tests.app.web.admin.imports import SIRUP, fields
 from tests.office.store.conftest import quick_on
+from tests.office.stores import PATTERN, poll
 
 pytestmark = pytest.mark.slow
 postgresql_only = pytest.mark.parametrize("address", ["postgresql"], indirect=True)
-PATTERN = {"nomor": {"pola_naskah": {"hps": "000.3/{urut}/HPS/{tahun}"}}}
 
 
 @pytest.fixture
@@ -49,14 +49,6 @@ def edit(folder, name="profil.yaml"):
 def serve(folder, address):
     app = create_app(Desk.open(folder, database=address), "kunci")
     return TestClient(app, "http://127.0.0.1", headers={"Authorization": "Bearer kunci"}, follow_redirects=False)
-
-
-def poll(ask):
-    for _ in range(1200):
-        if found := ask():
-            return found
-        sleep(0.05)
-    pytest.fail("never finished")
 
 
 @quick_on("postgresql")

@@ -5,7 +5,7 @@ from sqlalchemy import Column, Index, Integer, Table, Text
 
 from pbj_rules.office.store import Store, upgrading
 from pbj_rules.office.store.tables import CASES, FILES, ISSUED, NUMBERS, TABLES, VERSION
-from tests.office.store.test_migration import old_store, read_tables  # noqa: F401 - a fixture
+from tests.office.stores import read_tables
 from tests.releases.fixtures import unpack
 
 STORES = {f"stores/store-{version}.tar.xz": "register.sqlite" for version in range(1, VERSION + 1)}
@@ -54,7 +54,7 @@ def test_every_stored_version_takes_the_next_step(archive, runs, tmp_path):
     assert any(row["putaran"] for row in after["terbit"]) == archive.startswith("e8163de")
 
 
-def test_both_databases_take_two_steps_at_once(old_store, runs):  # noqa: F811
+def test_both_databases_take_two_steps_at_once(old_store, runs):
     check_migration(old_store, runs)
 
 

@@ -20,7 +20,7 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
 from pbj_rules.office.store import Change
-from tests.office.store.conftest import postgresql_program
+from tests.databases import postgresql_program
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 pytestmark = [

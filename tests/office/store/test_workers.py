@@ -13,7 +13,7 @@ import pytest
 from benchmarks.load.servers import list_spawned
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
-from tests.office.store.test_shared import PATTERN, poll
+from tests.office.stores import PATTERN, poll
 from tests.trials import subset
 
 PBJ = "from pbj_rules.cli.main import main; raise SystemExit(main())"
