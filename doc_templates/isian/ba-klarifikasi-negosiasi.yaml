@@ -79,3 +79,12 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
   tanpa_negosiasi:
     judul: naskah ini menyatakan bahwa harganya tidak dinegosiasikan
     tabel: {baris: [{bila: {dinegosiasikan: tidak, pemenang.penawaran.harga_negosiasi: {ada: tidak}}, maka: true}]}
+  banyak_klarifikasi: {banyak: {dari: klarifikasi}}
+  acara:
+    judul: yang dilaksanakan atas penawaran
+    tabel:
+      baris:
+        - {bila: {banyak_klarifikasi: {ada: ya, sampai: 0}, tanpa_negosiasi: {ada: ya}}, maka: penelitian}
+        - {bila: {banyak_klarifikasi: {ada: ya, sampai: 0}}, maka: negosiasi}
+        - {bila: {tanpa_negosiasi: {ada: ya}}, maka: klarifikasi}
+        - {maka: klarifikasi dan negosiasi}
