@@ -55,6 +55,16 @@ def test_a_tender_cepat_does_not_call_every_result_a_verification():
     assert "mulai dari penawar terendah. Hasil penilaian setiap penawaran" in text
 
 
+@pytest.mark.parametrize(("price", "is_asked"), [(500_000_000, True), (520_000_000, False)], ids=["winner", "reserve"])
+def test_a_tender_cepat_asks_only_for_the_verification_of_its_winner(price, is_asked):
+    case = load_yaml((samples_directory() / "tender-cepat/tender-cepat-lengkap.yaml").read_bytes())
+    case["penyedia"].append({"nama": "CV Rekaan C", "penawaran": {"harga": price, "memenuhi": True}})
+    case["fakta"]["jumlah_penawaran"] = 3
+    (draft,) = Office.open().prepare(case).render(["ba-pembuktian"])
+    messages = " ".join(warning.pesan for warning in draft.peringatan)
+    assert ("hasil pembuktian kualifikasinya belum diisi" in messages) == is_asked
+
+
 def test_swakelola_without_spending_hands_over_no_receipts():
     sample = "swakelola/swakelola-tipe-i-lengkap"
     assert "bukti belanjanya" in read_draft(sample, "bast-swakelola")
