@@ -56,7 +56,8 @@ class VariableOrigins:
         own_part = [ValueSource(name, case.part(name), case.part(name))] if name in fields.case_parts else []
         if name in _OF_BIDDERS:
             return self._trace_firms(name, production) + own_part
-        if name in fields.roles or name in _SIGNERS:
+        is_role = name in fields.roles and name not in self.common.values
+        if is_role or name in _SIGNERS:
             role = self._find_role(name, production)
             official = self.common.profile.defaults.resolve_official(case, role)
             return [ValueSource(f"pejabat.{role}", case.pejabat.get(role), official)]
