@@ -35,6 +35,7 @@ class StageTables:
         for stage in stages:
             for cells in self._list_rows(self.dates.regulation.tahapan[stage], round_):
                 row = {column: cells.get(column) for column in columns}
+                row[FOLLOWS] = cells["tahap"]  # issuing stores the table, and its hours must remain proposals
                 if row not in rows:  # one typed row may be about two stages
                     rows.append(row)
         return rows
@@ -79,12 +80,11 @@ class StageTables:
             return {}
         statements = self.dates.statements
         opens, closes = (statements.get_hour(stage.id, round_, edge, Origin.ENTRY) for edge in (START, END))
-        bids = self.dates.regulation.tahapan.get(statements.terms.bids)
-        if opens or closes:
-            stage = evolve(stage, jam_mulai=opens, jam_selesai=closes)
-        elif bids is not None and stage.jam_mulai and stage.jam_mulai == bids.jam_selesai:
-            # What usually starts when bids close follows their stated hour.
-            stage = evolve(stage, jam_mulai=statements.get_hour(bids.id, round_, END, Origin.ENTRY) or stage.jam_mulai)
+        if not opens and not closes:
+            opens, closes = statements.propose_hours(stage, round_)
+            if (opens, closes) == (stage.jam_mulai, stage.jam_selesai):
+                return self._list_cells(stage, first, last)
+        stage = evolve(stage, jam_mulai=opens, jam_selesai=closes)
         return self._list_cells(stage, first, last)
 
     def _list_cells(self, stage: Stage, first: date, last: date) -> dict[str, Any]:

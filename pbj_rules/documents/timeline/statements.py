@@ -7,9 +7,9 @@ from datetime import date
 from enum import IntEnum, auto
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from pbj_rules.documents.fields.proposed_rows import name_stage
-from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.regulation.deadlines import Edge
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS, name_stage
+from pbj_rules.engine.case.model import Case, PlannedHour
+from pbj_rules.engine.regulation.deadlines import Edge, Stage
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.values.periods import find_hours, find_last_day
@@ -81,11 +81,14 @@ class Statements:
         self.days: list[Statement] = []
         self.lines: dict[tuple[str, int], list[Line]] = {}
         self._hours: dict[tuple[str, int, str, Origin], str] = {}
+        self._carried_hours: dict[tuple[str, int, str, Origin], str] = {}
         self._isian = case.isian
+        self._stages = regulation.tahapan
         self._read_tables(regulation)
         self._read_entries(regulation)
         self._read_addenda()
         self._read_edits()
+        self._admit_carried_hours()
         self.days.sort(key=lambda one: one.origin)
         self._versions: dict[tuple[str, int, str], list[Statement]] = {}
         for one in self.days:
@@ -113,6 +116,13 @@ class Statements:
             if origin <= until and (hour := self._hours.get((stage, round_, edge, origin))):
                 return hour
         return ""
+
+    def propose_hours(self, stage: Stage, round_: int) -> tuple[str, str]:
+        """Return the hours of a stage for which none are stated. What starts when bids close follows their hour."""
+        bids = self._stages.get(self.terms.bids)
+        if bids is None or not stage.jam_mulai or stage.jam_mulai != bids.jam_selesai:
+            return stage.jam_mulai, stage.jam_selesai
+        return self.get_hour(bids.id, round_, END, Origin.ENTRY) or stage.jam_mulai, stage.jam_selesai
 
     def count_rounds(self, stage: str) -> int:
         """Return the last round for which something is stated of a stage."""
@@ -153,7 +163,21 @@ class Statements:
         last = max(reversed(lines), key=lambda one: one.cells.get(END) or date.min)
         for edge, line in ((START, first), (END, last)):
             statement = Statement(stage, round_, edge, line.cells.get(edge), origin, f"{line.place}.{edge}")
-            self._add(statement, line.get_hour(edge))
+            if line.cells.get(FOLLOWS) and stage in self._stages:
+                self._add(statement)
+                self._carried_hours[stage, round_, edge, origin] = line.get_hour(edge)
+            else:
+                self._add(statement, line.get_hour(edge))
+
+    def _admit_carried_hours(self) -> None:
+        """A row that follows a proposal states only the hours that differ from it, also after its paper is issued."""
+        bids_first = sorted(self._carried_hours, key=lambda key: key[0] != self.terms.bids)
+        for key in bids_first:
+            stage, round_, edge, _ = key
+            opens, closes = self.propose_hours(self._stages[stage], round_)
+            hour = self._carried_hours[key]
+            if hour and hour != (opens if edge == START else closes):
+                self._hours[key] = hour
 
     def _read_entries(self, regulation: Regulation) -> None:
         targets = {name: edges[0] for name, edges in self.terms.copies.items()}
@@ -172,7 +196,7 @@ class Statements:
             # An announcement that has a table uses its entry only where the table gives no hour.
             has_table = any(one.startswith(f"{paper}.") for one in list_tables(regulation, self.terms.master))
             for round_, _, typed in list_copies(self._isian, paper):
-                if typed.get(entry):
+                if typed.get(entry) and not isinstance(typed[entry], PlannedHour):
                     self._hours[stage, round_, END, Origin.SCHEDULE if has_table else Origin.ENTRY] = typed[entry]
 
     def _read_addenda(self) -> None:
