@@ -104,12 +104,13 @@ _PREVIEW: Final = describe_object(
     ),
 )
 
+_OPTIONAL_TEXT: Final[Schema] = {"type": ["string", "null"]}
 _REMARK: Final = describe_object(
     *("jenis", "penulis", "letak", "teks", "kutipan", "dahulu", "kini", "tanggal", "naskah", "membalas"),
     *("usulan", "formulir", "acuan", "keterangan", "sidik"),
     selesai=FLAG,
     di_samping_nilai=FLAG,
-    ubah_kata=describe_list("semula", menjadi={"type": ["string", "null"]}, ke=OPTIONAL_INTEGER),
+    ubah_kata=describe_list("semula", menjadi=_OPTIONAL_TEXT, ke=OPTIONAL_INTEGER, jangkar=_OPTIONAL_TEXT),
     sumber=describe_list("jenis", "judul", "tempat", "rincian"),
 )
 _POINT: Final = describe_object(

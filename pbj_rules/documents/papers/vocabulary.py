@@ -43,7 +43,7 @@ class PaperVocabulary:
         wording = Wording(read_paragraphs(body), locked)
         for row in self.context.get(REWORDINGS) or ():
             if row["semula"]:  # else it is a blank of the paper
-                wording.apply(Rewording(row["semula"], row["menjadi"], row["ke"]))
+                wording.apply(Rewording(row["semula"], row["menjadi"], row["ke"], row.get("jangkar")))
         self.wording = wording
         return wording.write()
 

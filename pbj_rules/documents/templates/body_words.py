@@ -14,7 +14,7 @@ from pbj_rules.documents.templates.jinja.printout import GUARD
 VALUE_SIGN: Final = "…"
 WORD: Final = re.compile(r"\w+|\s+|.", re.DOTALL)
 _TOKEN: Final = re.compile(r"<[^<>]*>|[^<]+")
-_GUARD: Final = re.compile(re.escape(GUARD).replace(r"\{\}", r"(\w+)( diputuskan)?"))
+_GUARD: Final = re.compile(re.escape(GUARD).replace(r"\{\}", r"(\w+)( diputuskan)?( berulang)?(?: =(.*))?"))
 _TAG: Final = re.compile(r"<(/?)w:(p|t|br|tab)(?: [^>]*?)?(/?)>")
 _MARKS: Final = re.compile("\ufdd9[0-9]+\ufdda|[\ufdd0-\ufdef]")  # of blanks, and of a form's values
 
@@ -27,6 +27,8 @@ class Piece:
         text: What it prints.
         is_decided: A decision chose or gave it.
         in_run: Text may be written beside it.
+        names: What a value is made of.
+        is_listed: It is a value in a loop, so its names do not tell it from its like.
     """
 
     xml: str
@@ -35,6 +37,8 @@ class Piece:
     is_decided: bool = False
     in_run: bool = False
     is_deleted: bool = False
+    names: str = ""
+    is_listed: bool = False
 
 
 @define(eq=False)
@@ -80,7 +84,7 @@ class _Reader:
 
     def read(self, token: str) -> None:
         if mark := _GUARD.fullmatch(token):
-            self._read_mark(mark[1], is_decided=bool(mark[2]))
+            self._read_mark(mark[1], mark[4] or "", is_decided=bool(mark[2]), is_listed=bool(mark[3]))
             return
         tag = _TAG.fullmatch(token)
         name = "".join(tag.groups()) if tag else ""
@@ -96,7 +100,7 @@ class _Reader:
         else:
             self._read_markup(token, name)
 
-    def _read_mark(self, kind: str, *, is_decided: bool) -> None:
+    def _read_mark(self, kind: str, names: str, *, is_decided: bool, is_listed: bool) -> None:
         if kind == "akhir":
             self.decided.pop()
             self.value = None
@@ -104,6 +108,7 @@ class _Reader:
         self.decided.append(is_decided)
         if kind == "nilai":
             self.value = Piece("", is_value=True, is_decided=any(self.decided), in_run=self.in_run)
+            self.value.names, self.value.is_listed = names, is_listed
             self.paragraphs[-1].pieces.append(self.value)
 
     def _read_markup(self, token: str, name: str) -> None:

@@ -5,16 +5,19 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from functools import cached_property
 from itertools import accumulate
 from typing import Final, NamedTuple
 
-from attrs import Factory, define, evolve, frozen
+from attrs import Factory, define, evolve, field, frozen
 
+from pbj_rules.documents.templates.anchors import Landmarks, parse_anchor
 from pbj_rules.documents.templates.body_words import VALUE_SIGN, WORD, Paragraph, Piece, spell, split_words
 from pbj_rules.documents.templates.jinja.printing import properties_at
 from pbj_rules.documents.templates.locked_words import LockedWords
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
+_UNANCHORED: Final = "tempat ia diketik tidak ada lagi dalam naskah, atau kini ada lebih dari satu"
 _REPEATED: Final = "kata-kata itu ada lebih dari sekali; sebut yang keberapa dengan `ke`"
 _VALUE: Final = "bagian ini sebuah nilai atau satuannya; nilai diubah pada isian naskah atau di profil kantor"
 _QUOTATION: Final = "bagian ini kutipan; kutipan tidak diubah dalam konsep, hanya pada templat yang memuatnya"
@@ -35,14 +38,27 @@ class ValueEditError(NotChangeableError):
 
 @frozen
 class Rewording:
-    """A passage and what it becomes; ``…`` stands for a value. ``ke``: which one, if the passage is repeated."""
+    """A passage and what it becomes; ``…`` stands for a value.
+
+    If the passage is repeated, ``jangkar`` says which one is meant. Without it, ``ke`` counts them from 1.
+    """
 
     semula: str
     menjadi: str | None = None
     ke: int | None = None
+    jangkar: str | None = field(default=None, eq=False)
 
     def __str__(self) -> str:
-        return f"“{self.semula}” menjadi “{self.menjadi}”" if self.menjadi else f"“{self.semula}” dihapus"
+        if not self.menjadi:
+            return f"“{self.semula}” dihapus"
+        if self.semula.strip(" .,;") == VALUE_SIGN:
+            return f"“{' '.join(self.menjadi.replace(VALUE_SIGN, '').split())}” di samping sebuah nilai"
+        return f"“{self.semula}” menjadi “{self.menjadi}”"
+
+    @property
+    def is_counted(self) -> bool:
+        """Whether only a count says where it belongs, which any value above it can shift."""
+        return self.ke is not None and self.jangkar is None
 
 
 class ChangedParagraph(NamedTuple):
@@ -64,11 +80,19 @@ class _Passage(NamedTuple):
 
 @define
 class Wording:
-    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was."""
+    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was.
+
+    ``anchors``: where each counted change was made.
+    """
 
     paragraphs: list[Paragraph]
     locked: LockedWords
     outcomes: list[tuple[Rewording, str]] = Factory(list)
+    anchors: dict[Rewording, str] = Factory(dict)
+
+    @cached_property
+    def _landmarks(self) -> Landmarks:
+        return Landmarks(self.paragraphs)
 
     def apply(self, change: Rewording) -> None:
         """Make a change whole, or not at all."""
@@ -77,6 +101,8 @@ class Wording:
         except NotChangeableError as error:
             self.outcomes.append((change, str(error)))
             return
+        if change.is_counted:
+            self.anchors[change] = self._make_anchor(change)
         for passage, text in edits:
             _replace(passage, text)
         if edits:
@@ -106,6 +132,9 @@ class Wording:
             change = evolve(change, ke=next(own, None))
         if not self._plan(change):
             raise NotChangeableError(_LAYOUT)
+        # Values alone do not tell one passage from another, even while the paper has no second one.
+        if change.is_counted or not any(map(str.isalpha, change.semula)):
+            return evolve(change, jangkar=self._make_anchor(change))
         return change
 
     def reads_as(self, change: Rewording) -> bool:
@@ -152,14 +181,39 @@ class Wording:
                         found[words[start]] = _Passage(paragraph, words, start, index[match.end()])
             yield from (found[piece] for piece in paragraph.pieces if piece in found)
 
-    def _plan(self, change: Rewording) -> list[tuple[_Passage, str]]:
-        """Return the smallest edits that make a change, so that the other words keep their format."""
+    def _locate(self, change: Rewording) -> _Passage:
+        """Return the passage that a change means. Raises NotChangeableError."""
         found = list(self._find(" ".join(change.semula.split())))
+        if found and change.jangkar is not None:
+            return self._follow_anchor(change.jangkar, found)
         if len(found) < (change.ke or 1):
             raise NotChangeableError(_GONE)
         if len(found) > 1 and not change.ke:
             raise NotChangeableError(_REPEATED)
-        whole = found[(change.ke or 1) - 1]
+        return found[(change.ke or 1) - 1]
+
+    def _follow_anchor(self, text: str, found: Sequence[_Passage]) -> _Passage:
+        anchor = parse_anchor(text)
+        if anchor is None:
+            raise NotChangeableError(_UNANCHORED)
+        fitting = [passage for passage in found if self._landmarks.fits(anchor, passage.paragraph)]
+        paragraphs = {passage.paragraph for passage in fitting}
+        if len(paragraphs) != 1 or anchor.position >= len(fitting):
+            raise NotChangeableError(_UNANCHORED)
+        return fitting[anchor.position]
+
+    def _make_anchor(self, change: Rewording) -> str:
+        """Return the anchor of the passage that a change means now."""
+        found = list(self._find(" ".join(change.semula.split())))
+        index = (change.ke or 1) - 1
+        paragraph = found[index].paragraph
+        position = sum(passage.paragraph is paragraph for passage in found[:index])
+        rivals = [passage.paragraph for passage in found]
+        return str(self._landmarks.make_anchor(paragraph, position, rivals))
+
+    def _plan(self, change: Rewording) -> list[tuple[_Passage, str]]:
+        """Return the smallest edits that make a change, so that the other words keep their format."""
+        whole = self._locate(change)
         old = [spell([word]) for word in whole.words[whole.start : whole.end]]
         lines = (" ".join(line.split()) for line in (change.menjadi or "").splitlines())
         new = WORD.findall("\n".join(filter(None, lines)))

@@ -1,4 +1,4 @@
-"""Finds the changes of wording that a case holds and its papers do not print."""
+"""Finds the changes of wording that a case holds and its papers do not print, or may print in another place."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
 from pbj_rules.documents.templates.rewording import Wording
-from pbj_rules.engine.result import LOST_REWORDING, Pemeriksaan
+from pbj_rules.engine.result import COUNTED_REWORDING, LOST_REWORDING, Pemeriksaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 
@@ -34,3 +34,9 @@ def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Ite
             if fault:
                 message = f"Perubahan kata pada {paper.title}, {change}, tidak tercetak: {fault}."
                 yield Pemeriksaan(LOST_REWORDING, "periksa", message, (place,), (), None)
+            elif change.is_counted:
+                message = (
+                    f"Perubahan kata pada {paper.title}, {change}, dicetak pada kemunculan ke-{change.ke}, yang dapat "
+                    "bergeser bila isian lain berubah. Periksa letaknya, atau ubah lagi pada draf yang baru."
+                )
+                yield Pemeriksaan(COUNTED_REWORDING, "periksa", message, (place,), (), None)

@@ -181,7 +181,10 @@ class Printout:
         mark = ""
         if self.guards and self.vocabulary:
             kind = "cabang" if chosen else "nilai"
-            mark = GUARD.format(f"{kind} diputuskan" if self.vocabulary.is_decided(self.sites[site]) else kind)
+            if self.vocabulary.is_decided(self.sites[site]):
+                kind += " diputuskan"
+            listed = "" if _item(self._round) is None else " berulang"
+            mark = GUARD.format(f"{kind}{listed} ={','.join(self.sites[site])}")
         if self.first is None:
             return mark
         names = self.sites[site]

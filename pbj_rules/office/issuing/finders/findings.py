@@ -9,6 +9,7 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import (
     AWAITED_ANSWER,
     CHANGED_CLAUSE,
+    COUNTED_REWORDING,
     LOST_REWORDING,
     MISDATED_DECISION,
     UNCERTAIN_TEMPLATE,
@@ -38,7 +39,7 @@ def find_open_findings(subject: Subject) -> Iterator[Doubt]:
             if finding.id == AWAITED_ANSWER:
                 level = Level.FIX if paper.key.id in definitions.papers.awaits else Level.EXPLAIN
                 yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
-            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, CHANGED_CLAUSE):
+            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, CHANGED_CLAUSE):
                 yield Doubt(FINDING, Level.CONFIRM, subject.quote(finding), (paper.name,))
             elif finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
                 level = Level.NOTE if finding.alasan else Level.EXPLAIN
