@@ -354,6 +354,15 @@ def signatures(package: Package) -> tuple[SignOff, ...]:
     )
 
 
+def list_verdicts(package: Package) -> tuple[SignOff, ...]:
+    """Return every approval and return, of the whole package and of chosen papers, the latest first."""
+    with package.office.store.reading() as kept:
+        signed = kept.signoffs.list_all(package.stored.id)
+    if package.withheld:  # a note may quote a secret
+        return tuple(evolve(verdict, note=HIDDEN if verdict.note else "") for verdict in signed)
+    return signed
+
+
 def review_of(session: Session, number: int | str) -> LegalReview:
     """The review of a package. Raises UnknownPackageError."""
     package = require_whole(session.package(number))

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import partial
+from heapq import merge
 from itertools import dropwhile
+from operator import attrgetter
 from typing import Annotated, Any, Final
 from urllib.parse import quote, urlencode
 
@@ -28,7 +30,7 @@ from pbj_rules.app.packages.winners import name_supplier
 from pbj_rules.app.packages.work import arrange_tasks
 from pbj_rules.app.permissions.redaction import HIDDEN
 from pbj_rules.app.purchases.service import Purchases
-from pbj_rules.app.records.legal import signatures
+from pbj_rules.app.records.legal import list_verdicts, signatures
 from pbj_rules.app.records.points import count_open
 from pbj_rules.app.records.recap import list_paid
 from pbj_rules.app.web.access import Asking, Requested, desk_of
@@ -49,7 +51,9 @@ from pbj_rules.app.workflow.sittings import describe_dropped, list_sitting_quest
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.errors import Refusal
+from pbj_rules.office.store import Change
 from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
+from pbj_rules.office.store.signoffs import SignOff
 from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]
@@ -228,7 +232,14 @@ def history(request: Request, _: Asking, number: int) -> Response:
     desk = desk_of(request)
     package = desk.package(number)
     said = {"sebut": partial(places.called, package), "bunyi": partial(places.quoted, package)}
-    return page(request, "riwayat.html", paket=package, riwayat=desk.history(number), rahasia=HIDDEN, **said)
+    changes = desk.history(number)
+    events = _merge_verdicts(changes, list_verdicts(package))
+    return page(request, "riwayat.html", paket=package, riwayat=changes, peristiwa=events, rahasia=HIDDEN, **said)
+
+
+def _merge_verdicts(changes: Sequence[Change], verdicts: Sequence[SignOff]) -> list[Change | SignOff]:
+    """Return both in one list, the latest first. Each keeps its own order, also if a clock was set back."""
+    return list(merge(verdicts, changes, key=attrgetter("when"), reverse=True))
 
 
 @ROUTES.post("/paket/{number}/riwayat")
