@@ -28,6 +28,7 @@ from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
 from pbj_rules.documents.review.reviewing import explainer_of, list_findings, write_comments
+from pbj_rules.documents.templates.blocks import used_blocks
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.templates.rewording import Wording
 from pbj_rules.documents.verification.by_case import CaseReference
@@ -74,14 +75,15 @@ class Original:
         return tuple(dict.fromkeys(found))
 
     def _find_file(self, paragraph: str) -> str:
-        """Return the template or block that has most of a printed paragraph's words."""
+        """Return the block that alone has most of a printed paragraph's words; else the template."""
         printed = " ".join(paragraph.split())
-        best, most = self.template, 0
+        shares: dict[str, int] = {}
         for name, pieces in self._fixed_words:
             shared = sum(len(piece) for piece in pieces if piece in printed)
-            if shared > most:
-                best, most = name, shared
-        return best
+            shares[name] = max(shared, shares.get(name, 0))
+        most = max(shares.values(), default=0)
+        best = [name for name, shared in shares.items() if shared == most]
+        return best[0] if most and len(best) == 1 else self.template
 
     @cached_property
     def _fixed_words(self) -> list[tuple[str, set[str]]]:
@@ -143,7 +145,8 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     comments += write_comments(explainer, anchors, state.profile, findings)  # those above: of earlier releases
     notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
-    files = (made.compiled.path, *made.compiled.blocks)
+    template = made.compiled.path
+    files = (template, *used_blocks(template, state.profile.templates.blocks_of(template)))
     clauses = _find_clauses(state, made)
     return Original(name, files[0].name, stories, values, rules, notes, clauses, files, made.read_wording())
 
