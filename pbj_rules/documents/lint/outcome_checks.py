@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from pbj_rules.documents.fields.declared import Fields, PaperFields, key_of
 from pbj_rules.documents.fields.outcomes import Premises
-from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.shapes import nearest
 
-__all__ = ["check_premises", "find_undeclared"]
+__all__ = ["check_premises", "find_added_outcomes", "find_undeclared"]
 
 _DECLARE: Final = (
     "sebut di `premis` atau `pelengkap.dipicu` naskah yang mencatatnya (isian/<id>.yaml), "
@@ -21,20 +21,31 @@ _DECLARE: Final = (
 )
 
 
-def find_undeclared(regulations: Iterable[Regulation], fields: Fields) -> list[Problem]:
-    """Return a problem for each outcome that no paper records and that is not declared to need none."""
+def find_undeclared(
+    regulations: Iterable[Regulation], fields: Fields, only: Container[str] | None = None
+) -> list[Problem]:
+    """Return a problem for each outcome that no paper records and that is not declared to need none.
+
+    ``only``: the decisions to look at; None for all.
+    """
     found: dict[tuple[str, str], Problem] = {}
     for regulation in regulations:
         for row in regulation.rows():
             outcomes = [(one.id, branch.nilai) for one in row.keputusan for branch in one.cabang if branch.dicatat]
             for decision, value in outcomes:
-                if (decision, value) not in fields.declared_outcomes:
+                if (decision, value) not in fields.declared_outcomes and (only is None or decision in only):
                     message = (
                         f"hasil `{value}` dari keputusan `{decision}` ({regulation.id}) tidak dicatat naskah mana pun"
                     )
                     problem = Problem(message, row.file, row.line, f"baris {row.id}", remedy=_DECLARE)
                     found.setdefault((decision, value), problem)
     return list(found.values())
+
+
+def find_added_outcomes(regulations: Iterable[Regulation], fields: Fields) -> list[Problem]:
+    """Do `find_undeclared` for an office. A decision of its own finds its papers through its rules."""
+    shipped = {decision for decision, _ in SHIPPED.fields.declared_outcomes}
+    return find_undeclared(regulations, fields, shipped)
 
 
 def check_premises(regulations: Sequence[Regulation], templates: TemplateFolder) -> list[Problem]:

@@ -1,0 +1,40 @@
+"""Finds what a profile sets for a paper whose template does not read it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from pbj_rules.documents.fields.conclusions import Conclusions
+from pbj_rules.documents.papers.contradicting import list_variables
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.rendering import make_loader
+
+
+def list_idle_settings(profile: Profile) -> Iterator[str]:
+    """Yield a warning for each kind of setting that some of its papers pass over. Raises InputError."""
+    for variable, papers in _list_settings(profile).items():
+        idle = [paper for paper in dict.fromkeys(papers) if not _is_read(profile, paper, variable)]
+        if idle:
+            named = ", ".join(f"`{paper}`" for paper in idle)
+            yield (
+                f"profil.yaml: `{variable}` diatur untuk {named}, tetapi templatnya tidak mencetak `{variable}`. "
+                "Tambahkan dalam templat itu, atau hapus setelannya."
+            )
+
+
+def _list_settings(profile: Profile) -> dict[str, list[str]]:
+    """Return the papers that each setting names, by the variable under which templates read it."""
+    return {
+        "dasar_hukum": [paper for basis in profile.dasar_hukum for paper in basis.naskah],
+        "tembusan": [paper for paper, recipients in profile.tembusan.items() if recipients],
+        "pengesah": [paper for paper, role in profile.pengesah.items() if role],
+    }
+
+
+def _is_read(profile: Profile, paper: str, variable: str) -> bool:
+    if paper not in profile.templates.files:
+        return False
+    production = Production(None, paper, "", 1, {}, (), (), Conclusions())
+    template = make_loader(profile)(production)
+    return variable in template.variables or variable in list_variables(production, template, profile.templates)
