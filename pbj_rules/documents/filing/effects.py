@@ -19,14 +19,15 @@ from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
-from pbj_rules.errors import EvaluationError
+from pbj_rules.errors import EvaluationError, InputError
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["Effect", "Effects", "Version", "describe_effect", "try_versions"]
+__all__ = ["Effect", "Effects", "Version", "assign_laws", "describe_effect", "try_versions"]
 
 _NAMED: Final = 3  # cases that an effect names; a list of all would hide it
-# Renders some papers of a case by a result, as `Office.render` does.
-Render = Callable[[Case, Result, Collection[str]], tuple[Paper, ...]]
+# Renders some drafts of a case under an engine's rules.
+Render = Callable[[Engine, Case, Collection[str]], tuple[Paper, ...]]
 
 
 @frozen
@@ -45,9 +46,13 @@ class Version:
     def regulation(self) -> Regulation:
         return self.engine.regulation
 
+    def adopt(self, case: Case) -> Case:
+        """Return a case under these rules, whichever it names itself."""
+        return evolve(case, regulasi=self.regulation.id)
+
     def evaluate(self, case: Case) -> Result:
         """The result of a case by these rules, whichever it names itself."""
-        return self.engine.evaluate(evolve(case, regulasi=self.regulation.id))
+        return self.engine.evaluate(self.adopt(case))
 
     @property
     def keterangan(self) -> str:
@@ -108,35 +113,67 @@ class Effects:
         return Counter(title for one in self.beda for title in dict.fromkeys(one.naskah))
 
 
+def assign_laws(case: Case, old: Version, new: Version) -> tuple[Case, Case]:
+    """Return a case as each version judges it. An office's rules lie over every law, so there it keeps its own."""
+    is_one_regulation = old.regulation.id == new.regulation.id
+    if is_one_regulation and (old.kantor or new.kantor):
+        return case, case
+    return old.adopt(case), new.adopt(case)
+
+
 def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile: Profile, render: Render) -> Effects:
     """What becomes of cases, by their names."""
     found, outside = [], 0
     for name, case in cases.items():
+        old_case, new_case = assign_laws(case, old, new)
         try:
-            first, second = old.evaluate(case), new.evaluate(case)
-        except EvaluationError:
+            before, after = _Side.judge(old.engine, old_case), _Side.judge(new.engine, new_case)
+        except (EvaluationError, InputError):
             outside += 1
             continue
-        difference = compared(first, second)
-        papers = _reworded(case, first, second, profile, render)
+        difference = compared(before.result, after.result)
+        papers = _list_reworded(before, after, profile, render)
         if papers or not difference.sama:
-            found.append(Effect(name, difference, describe_effect(difference, old.regulation, new.regulation), papers))
+            sentence = describe_effect(difference, before.regulation, after.regulation)
+            found.append(Effect(name, difference, sentence, papers))
     return Effects(len(cases) - outside, outside, tuple(found))
 
 
-def _reworded(case: Case, first: Result, second: Result, profile: Profile, render: Render) -> tuple[str, ...]:
-    """The papers of both results with other words; only those are rendered that state something else."""
-    fields, files = profile.templates.fields, frozenset(profile.templates.files)
-    made = ({one.key: one for one in productions(result, fields, files, case.isian)} for result in (first, second))
-    before, after = made
-    changed = {
-        name for name in before.keys() & after.keys() if _stated(before[name], profile) != _stated(after[name], profile)
-    }
-    if not changed:
+@frozen
+class _Side:
+    """A case under one version."""
+
+    engine: Engine
+    case: Case
+    regulation: Regulation
+    result: Result
+
+    @classmethod
+    def judge(cls, engine: Engine, case: Case) -> _Side:
+        """Raises InputError or EvaluationError for a case that these rules cannot decide."""
+        ruling = engine.ruling(case)
+        if (ruling.sop or case.sop) not in ruling.regulation.sop:
+            raise InputError.of(f"SOP `{case.sop}` tidak ada dalam `{ruling.regulation.id}`")
+        return cls(engine, case, ruling.regulation, engine.evaluate(case))
+
+    def list_papers(self, profile: Profile) -> dict[PaperKey, Production]:
+        templates = profile.templates
+        papers = productions(self.result, templates.fields, frozenset(templates.files), self.case.isian)
+        return {paper.key: paper for paper in papers}
+
+
+def _list_reworded(before: _Side, after: _Side, profile: Profile, render: Render) -> tuple[str, ...]:
+    """Return the titles of the papers that both sides make, and word differently."""
+    old, new = before.list_papers(profile), after.list_papers(profile)
+    suspects = old.keys() & new.keys()
+    if not before.case.isian:  # with entries, periods and limits also reach its dates and sentences
+        suspects = {key for key in suspects if _stated(old[key], profile) != _stated(new[key], profile)}
+    if not suspects:
         return ()
-    only = {name for name, _ in changed}
-    sides = (render(case, result, only) for result in (first, second))
-    pairs = (pair for pair in pair_papers(*sides) if (pair.id, pair.number) in changed)
+    only = {key.id for key in suspects}
+    old_drafts = render(before.engine, before.case, only)
+    new_drafts = render(after.engine, after.case, only)
+    pairs = (pair for pair in pair_papers(old_drafts, new_drafts) if (pair.id, pair.number) in suspects)
     return tuple(pair.title for pair in pairs if pair.a and pair.b and pair.a.kode != pair.b.kode)
 
 
