@@ -679,10 +679,14 @@ class Record:
     def _defaults(self) -> dict[str, Any]:
         return {key: item.default for key, item in self.fields.items()}
 
+    def advise(self, key: str) -> str:
+        """Return what to do about an unknown key."""
+        return nearest(key, self.fields) or "hapus kunci ini"
+
     def _unknown(self, node: Node, key: str, place: Place) -> Any:
         child = node.value[key]
         here = place.key(one_line(key), node.key_lines.get(key) or child.line, child.file)
-        remedy = nearest(key, self.fields) or "hapus kunci ini"
+        remedy = self.advise(key)
         if child.value is None and not re.fullmatch("[a-z][a-z0-9_-]*", key):  # YAML splits `{nama: Ani, S.T.}`
             remedy = "bila ini lanjutan teks sebelum koma, apit seluruh teks itu dengan tanda kutip"
         return here.note(

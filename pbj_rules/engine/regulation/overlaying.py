@@ -7,7 +7,7 @@ comes from.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any, Final
 
@@ -36,13 +36,14 @@ class Overlay:
     ``parts``: the files of the vocabulary, by name; ``tables``: those of the SOPs. ``gone``: where each name that
     is no longer there was taken out. ``list_foreign`` gives the entries that any law has, by holder and name; a
     change to one that this law lacks is ``deferred`` rather than refused. ``repealed``: what its layers took out.
-    ``inserted`` and ``heirs``: as `Wiring` has them.
+    ``inserted`` and ``heirs``: as `Wiring` has them. ``incomplete``: what the entries within new ones lack.
     """
 
     def __init__(self, parts: Mapping[str, Node], tables: Iterable[Node], problems: list[Problem]) -> None:
         self.parts = dict(parts)
         self.tables = Node(list(tables))
         self.problems = problems
+        self.incomplete: list[Problem] = []
         self.gone: dict[str, str] = {}
         self.changed: set[tuple[str, str]] = set()
         self.list_foreign: Callable[[], Container[tuple[str, str]]] = tuple
@@ -183,20 +184,22 @@ class Overlay:
     def is_new(self, at: Place, entries: Entries, owner: str, names: Iterable[str | None]) -> bool:
         """Whether an entry that is not beneath can be a new one; else it changes something that does not exist."""
         given = at.written.value
-        missing = [f"`{key}`" for key, item in entries.fields.items() if item.required and key not in given]
-        if entries.sort == "pemeriksaan" and given.keys().isdisjoint({"bila", "temuan"}):
-            missing.append("`bila`")
+        missing = _list_missing(at.written, entries)
         short = entries.name(at.written) or ""
         name = entries.full_name(owner, short)
         is_repealed = entries.key == "label" and name in self.repealed
         if is_repealed or ((missing or GONE in given) and (owner, short) in self.list_foreign()):
             self.deferred.append(at.written)
             return False
-        if missing or GONE in given:
-            expected = f"nama yang ada di sana, atau butir baru yang lengkap: kurang {', '.join(missing)}"
-            remedy = nearest(short, filter(None, names)) or _UPGRADED
-            message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"
-            self.problems.append(at.problem(message, expected if missing else "", remedy))
+        message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"
+        likely = nearest(short, filter(None, names))
+        if GONE in given:
+            self.problems.append(at.problem(message, remedy=likely or _UPGRADED))
+        elif missing:
+            message += f", dan sebagai butir baru kurang {missing}"
+            self.problems.append(at.problem(message, remedy=f"tambahkan {missing}; atau {likely or _UPGRADED}"))
+        if GONE not in given and not (missing and likely):
+            self.incomplete += _find_incomplete(at, entries)
         return not missing and GONE not in given
 
     def slot(self, at: Place, entries: Entries, owner: str, names: list[str | None]) -> int:
@@ -218,6 +221,29 @@ class Overlay:
         if (name, key) in self.changed:
             self.problems.append(at.problem(f"`{key}` dari `{name}` diubah dua kali", remedy="gabungkan perubahannya"))
         self.changed.add((name, key))
+
+
+def _list_missing(entry: Node, entries: Entries) -> str:
+    """Return the keys that an entry lacks to be a new one, in words; empty if none."""
+    missing = [key for key, item in entries.fields.items() if item.required and key not in entry.value]
+    if entries.sort == "pemeriksaan" and entry.value.keys().isdisjoint({"bila", "temuan"}):
+        missing.append("bila")
+    return ", ".join(f"`{key}`" for key in missing)
+
+
+def _find_incomplete(at: Place, entries: Entries) -> Iterator[Problem]:
+    """Yield a problem for each entry within a new one that lacks a key, such as a row without `kegiatan`."""
+    for key, inner in entries_in(entries.fields).items():
+        listed = at.written.value.get(key, Node(None)).value
+        for number, entry in enumerate(listed if isinstance(listed, list) else ()):
+            if not isinstance(entry.value, dict):
+                continue
+            here = at.at(key, number)
+            if missing := _list_missing(entry, inner):
+                yield here.problem(
+                    f"{inner.sort} `{inner.name(entry)}` kurang {missing}", remedy=f"tambahkan {missing}"
+                )
+            yield from _find_incomplete(here, inner)
 
 
 def _rest_anew(record: dict[str, Any], given: Mapping[str, Node]) -> None:

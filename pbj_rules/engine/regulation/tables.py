@@ -77,6 +77,18 @@ class RowDocument:
             note_rows((self.salinan_dari,), at.at("salinan_dari"))
 
 
+@frozen
+class _OneRole(Wrapper):
+    """The role that leads a row. Authors try a list first."""
+
+    shape: Shape = PERAN
+
+    def read(self, node: Node, place: Place) -> Any:
+        if isinstance(node.value, list):
+            return place.note("`peran` hanya satu", "", "tulis pelaksana lainnya dalam `juga: [...]`")
+        return self.shape.read(node, place)
+
+
 @frozen(kw_only=True)
 class Performer:
     """Who does a row. Where the printed mark is lost the actor is inferred, with its reason.
@@ -84,7 +96,7 @@ class Performer:
     ``keyakinan``: tersurat where the text itself marks the actor, else how sure the inference is.
     """
 
-    peran: str = key(PERAN)
+    peran: str = key(_OneRole())
     juga: tuple[str, ...] = key(TupleOf(PERAN), "", ())
     keyakinan: str = key(
         Choice(("tersurat", "tinggi", "sedang", "rendah")),
@@ -242,7 +254,9 @@ class Sop:
     pasal: str = key(WORDS, "pasal yang menetapkannya, bila ada", "")
     prosedur: Procedure | None = key(Made(Procedure), "kasus rujukan yang dijalankan dengan SOP ini", None)
     kolom_keterangan: bool = key(Flag(), "tanpa ini: bila suatu baris mengisinya", False)
-    lanes: tuple[Lane, ...] = key(TupleOf(Made(Lane), 1), "kolom pelaksana", name="kolom")
+    lanes: tuple[Lane, ...] = key(
+        TupleOf(Made(Lane), 1), "kolom pelaksana; tanpa ini, satu untuk setiap pelaksana barisnya", (), name="kolom"
+    )
     baris: Mapping[str, Row] = key(Listed(Made(Row, named=_row_name), 1, "label"))
     file: str = beside(lambda _, place: place.file)
 
@@ -264,7 +278,16 @@ class Sop:
                 target = row.lanjut.baris if row.lanjut is not None else below[number]
                 rows[row.label] = evolve(row, lanjut=None, keputusan=direct_branches(row.keputusan, target))
         noted = at.has("kolom_keterangan") or not any(row.keterangan for row in rows.values())
-        return evolve(self, baris=rows, kolom_keterangan=self.kolom_keterangan if noted else True)
+        lanes = self.lanes or self._list_performers(at)
+        return evolve(self, baris=rows, lanes=lanes, kolom_keterangan=self.kolom_keterangan if noted else True)
+
+    def _list_performers(self, at: Place) -> tuple[Lane, ...]:
+        """Return a column for each role that its rows name; one nameless column if they name none."""
+        known = at.known.names["peran"]
+        performers = [row.pelaksana for row in self.baris.values() if row.pelaksana is not None]
+        roles = dict.fromkeys(role for performer in performers for role in (performer.peran, *performer.juga))
+        lanes = tuple(Lane(judul=known[role].nama, peran=role) for role in roles if role in known)
+        return lanes or (Lane(judul="Pelaksana", peran=""),)
 
     @property
     def sebutan(self) -> str:

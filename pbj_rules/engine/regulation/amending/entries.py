@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping
+from datetime import date
 from typing import Final
 
 from attrs import evolve, frozen
@@ -14,7 +15,7 @@ from pbj_rules.engine.regulation.overlaying import NAMING
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field
 
-__all__ = ["AmendedEntries", "Trail", "list_entries"]
+__all__ = ["AmendedEntries", "Trail", "cite_own_file", "list_entries"]
 
 Trail = tuple[tuple[str, str, str], ...]  # down to an entry: the key of each list, the naming key, the name
 _Edit = Callable[[Trail, Node], "Node | None"]
@@ -33,6 +34,12 @@ def list_entries(node: Node, fields: Mapping[str, Field] = RULES, trail: Trail =
             yield from list_entries(entry, entries.fields, path)
 
 
+def cite_own_file(files: Files, name: str) -> Files:
+    """Return the rules of an undated file with a citation for each that has none, as an amendment's get one."""
+    heading = AmendingAct(file=name, sejak=date.min, dasar_hukum=f"Aturan dalam {name}")
+    return _edit_files(files, AmendedEntries(heading, files, {}).add_citations)
+
+
 @frozen
 class AmendedEntries:
     """The entries of one amendment. ``known``: those that any law or earlier amendment has."""
@@ -47,7 +54,7 @@ class AmendedEntries:
         def prepare(trail: Trail, entry: Node) -> Node | None:
             if len(trail) == 1 and self._is_declaration(trail, entry) != declaring:
                 return None
-            return self._add_citations(trail, entry)
+            return self.add_citations(trail, entry)
 
         files = _edit_files(self.files, prepare)
         if declaring:  # what has no name, such as `hari_naskah`, is always a change
@@ -114,7 +121,7 @@ class AmendedEntries:
             is_enacted=amendment.is_enacted,
         )
 
-    def _add_citations(self, trail: Trail, entry: Node) -> Node:
+    def add_citations(self, trail: Trail, entry: Node) -> Node:
         """A new rule needs no words of its own: it rests on the amendment."""
         key, given = trail[-1][0], dict(entry.value)
         if key in _CITED and isinstance(given.get("dasar_hukum", entry).value, str):

@@ -8,6 +8,7 @@ from typing import Final
 
 from attrs import evolve
 
+from pbj_rules.engine.regulation.amending.entries import cite_own_file
 from pbj_rules.engine.regulation.citations import AmendingAct
 from pbj_rules.engine.regulation.differences import GONE, RULES, Differences
 from pbj_rules.engine.regulation.files import FILES, SOP_FILE, Files, unread_files
@@ -46,10 +47,32 @@ def read_folder(directory: Path, problems: list[Problem]) -> Files:
             amendments.extend(_read_amendment(node, problems))
         elif path.stem in FILES:
             parts[path.stem] = node
+        elif isinstance(node.value, dict) and isinstance(node.value.get("sop", node).value, list):
+            tables += _split_tables(node, path.name, problems)
         else:
             tables.append(node)
     tables = [_move_declarations(table, parts, problems) for table in tables]
     return Files({name: parts[name] for name in FILES if name in parts}, tuple(tables), tuple(amendments))
+
+
+def _split_tables(file: Node, name: str, problems: list[Problem]) -> list[Node]:
+    """Return the tables of a file that is written like an amendment without a date.
+
+    The first table carries the names that the file declares, as a file with one table does.
+    """
+    found = read_shape(Differences(RULES), file, file.file)[1]
+    tables = tuple(table.in_file(file.file) for table in file.value["sop"].value)
+    if not tables or not all(isinstance(table.value, dict) and "sop" in table.value for table in tables):
+        found.append(
+            Problem("`sop` tidak memuat tabel", file.file, file.line, remedy="awali setiap SOP dengan `- sop:`")
+        )
+    if found:
+        problems += found
+        return []
+    cited = cite_own_file(Files(_list_parts(file), tables), name)
+    declared = {key: entries for part in cited.parts.values() for key, entries in part.value.items()}
+    first, *others = cited.tables
+    return [evolve(first, value=declared | first.value), *others]
 
 
 def _read_amendment(node: Node, problems: list[Problem]) -> Iterator[tuple[AmendingAct, Files]]:
