@@ -109,6 +109,8 @@ def _describe_loss(row: Row, paper: str, citing: list[str]) -> str:
 
 def _doubt_loss(before: Row, after: Row | None, paper: str, citing: list[str]) -> Problem | None:
     """Whoever writes `hapus` means the paper to go, but may not know who cites it."""
+    if after is not None and any(item.dokumen == paper for item in after.output):
+        return None  # its `dokumen` hides the output, which has a warning of its own
     file, line = after.written_at if after else (None, None)
     written = list_written(file, before.sop) if after else ()
     is_meant = after is None or any(node.line == line and GONE in node.value for node in written)
@@ -125,6 +127,6 @@ def _list_bypassing(shipped: Regulation, changed: Collection[str]) -> Iterator[t
         for sop in (sop for sop in referral.sop if sop in changed):
             papers = {paper for row in shipped.sop[sop].baris.values() for paper in _list_papers(row)}
             alike = [row.sop for row in shipped.rows() if not papers.isdisjoint(_list_papers(row))]
-            others = [name for name in dict.fromkeys(alike) if name not in referral.sop]
+            others = [name for name in dict.fromkeys(alike) if name not in referral.sop and name not in changed]
             advice = f"; bila perlu, ubah juga {', '.join(others)}" if others else ""
             yield sop, f"{sop} tidak dilalui paket bermetode {', '.join(referral.nilai)}{advice}"

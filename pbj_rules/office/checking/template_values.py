@@ -54,18 +54,24 @@ def list_unstated_values(graph: ValueGraph, paper: Production) -> Iterator[str]:
     for name in dict.fromkeys(silent):
         if (meaning := value_at(names, name)) and _is_unstated(graph, paper, name):
             yield f"tidak mencetak apa pun untuk {meaning.title}, yang belum diisi. Isi, atau periksa kalimatnya."
-    for name, is_compared in _list_conditions(text).items():
+    for name, is_compared in _list_own_conditions(paper.id, text).items():
         meaning = value_at(names, name)
         is_asked = meaning and meaning.origin == CASE and (is_compared or meaning.kind == "ya-tidak")
-        if meaning and is_asked and _is_unstated(graph, paper, name) and not _is_shipped_condition(paper.id, name):
+        if meaning and is_asked and _is_unstated(graph, paper, name):
             yield f"menguji {meaning.title} (`{name}`), yang belum diisi dan dianggap “tidak”. Isi nilainya."
 
 
-def _list_conditions(text: str) -> dict[str, bool]:
-    """Return the names in conditions, each with whether it is compared. A name that is tested with `is` is handled."""
+def _list_own_conditions(paper: str, text: str) -> dict[str, bool]:
+    """Return the names in conditions, each with whether it is compared.
+
+    A name that is tested with `is` is handled. So is a condition of the shipped template, which knows what to say
+    without the value.
+    """
     found: dict[str, bool] = {}
-    conditions = _CONDITION.findall(text)
+    conditions = _read_conditions(text)
     handled = {name for condition in conditions for name in _TESTED.findall(condition)}
+    if paper in SHIPPED.files:
+        conditions -= _read_conditions(_read_text(SHIPPED.files[paper]))
     for condition in conditions:
         compared = {name for pair in _COMPARED.findall(condition) for name in pair}
         for name in set(re.findall(_NAME, condition)) - handled:
@@ -83,9 +89,8 @@ def _is_unstated(graph: ValueGraph, paper: Production, name: str) -> bool:
     return value is None
 
 
-def _is_shipped_condition(paper: str, name: str) -> bool:
-    """A copy of a shipped template knows what to say without the value."""
-    return paper in SHIPPED.files and name in _list_conditions(_read_text(SHIPPED.files[paper]))
+def _read_conditions(text: str) -> set[str]:
+    return {" ".join(condition.split()) for condition in _CONDITION.findall(text)}
 
 
 def _read_shipped(paper: str) -> str:
