@@ -175,8 +175,9 @@ class Statements:
         for key in bids_first:
             stage, round_, edge, _ = key
             opens, closes = self.propose_hours(self._stages[stage], round_)
+            usual = opens if edge == START else closes or opens  # a lone hour in `waktu` reads as an end
             hour = self._carried_hours[key]
-            if hour and hour != (opens if edge == START else closes):
+            if hour and hour != usual:
                 self._hours[key] = hour
 
     def _read_entries(self, regulation: Regulation) -> None:
