@@ -45,6 +45,7 @@ class Secret:
     peran: tuple[str, ...] = key(_NAMES, "peran yang boleh membacanya")
     tempat: tuple[str, ...] = key(_NAMES, "tempat dalam berkas kasus", ())
     naskah: tuple[str, ...] = key(_NAMES, "naskah, dengan isiannya selain nomor dan tanggal", ())
+    diulang_di: tuple[str, ...] = key(_NAMES, "tempat yang mengulang nilainya, sampai sebuah naskah terbuka terbit", ())
     terbuka_setelah: tuple[str, ...] = key(_NAMES, "naskah yang penerbitannya mengakhiri kerahasiaan", ())
 
 

@@ -11,7 +11,7 @@ from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import load_policy
-from pbj_rules.app.permissions.redaction import Redaction
+from pbj_rules.app.permissions.redaction import Redaction, add_repetitions
 from pbj_rules.errors import InputError
 
 _LOCK_TIMEOUT: Final = 0.2  # seconds
@@ -24,7 +24,8 @@ def collect_findings(package: Package, late: date | None = None) -> dict[str, An
     policy, issued = load_policy(package.home), {paper for paper, _ in package.issued}
     every = tuple(policy.rahasia.values())
     in_force = tuple(one for one in every if issued.isdisjoint(one.terbuka_setelah))
-    readers = (Redaction(secrets, policy.naskah_terbuka) for secrets in ((), in_force, every))
+    repeated = tuple(add_repetitions(secret, package.stored.file) for secret in in_force)
+    readers = (Redaction(secrets, policy.naskah_terbuka) for secrets in ((), in_force, repeated, every))
     return _dump_findings(package, {one.hidden: one.redact_package(package) for one in readers}, late)
 
 
