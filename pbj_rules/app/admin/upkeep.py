@@ -30,8 +30,7 @@ def list_upkeep(office: Office, today: date) -> list[Upkeep]:
             f"Tarif PPN dan PPh terakhir ditinjau untuk {reviewed}. Cocokkan dengan peraturan {year} bersama bendahara."
         )
         due.append(Upkeep("tinjauan pajak", text, year))
-    known = {*office.calendar.years, *(day.year for day in office.calendar.own.libur)}
-    for year in sorted({today.year, soon.year} - known):
+    for year in sorted({day.year for day in (today, soon) if not office.calendar.knows(day)}):
         text = f"Hari libur {year} belum dikenal. Mutakhirkan program, atau tulis di `kalender` dalam profil.yaml."
         due.append(Upkeep("hari libur", text))
     blacklist = office.current_blacklist

@@ -22,7 +22,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import trim_case
 from pbj_rules.engine.explanation.rules import activity_in_short
 from pbj_rules.engine.model import Engine
-from pbj_rules.engine.regulation.calendar import Calendar
+from pbj_rules.engine.regulation.calendar import Calendar, describe_unknown_years
 from pbj_rules.engine.regulation.deadlines import ORDINARY_TIME_WORDS, Count, Deadline, Edge, Limit, Moment, TimeWord
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
@@ -173,10 +173,8 @@ def _counted(calendar: Calendar, stage: Tahap) -> Tahap:
 
 
 def _warnings(calendar: Calendar, stages: tuple[Tahap, ...]) -> Iterator[str]:
-    unknown = sorted({stage.selesai.year for stage in stages if stage.selesai and not calendar.knows(stage.selesai)})
-    if unknown:
-        years = ", ".join(map(str, unknown))
-        yield f"hari libur nasional tahun {years} belum dikenal: hanya Sabtu dan Minggu yang tidak dihitung hari kerja"
+    if unknown := describe_unknown_years(calendar, (stage.selesai for stage in stages if stage.selesai)):
+        yield unknown
     for stage in stages:
         for limit in stage.tenggat:
             if limit.batas == Limit.MOST and stage.selesai is not None and stage.selesai > limit.selesai:

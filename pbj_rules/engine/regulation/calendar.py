@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, timedelta
 from functools import cache
 from typing import Any, Final
@@ -18,7 +18,7 @@ from pbj_rules.runtime.records import cached_property
 from pbj_rules.runtime.resources import rules_directory
 from pbj_rules.values.formatting import hari
 
-__all__ = ["HOLIDAYS", "HOLIDAY_FILE", "Calendar", "OwnDays", "national_calendar"]
+__all__ = ["HOLIDAYS", "HOLIDAY_FILE", "Calendar", "OwnDays", "describe_unknown_years", "national_calendar"]
 
 _SATURDAY: Final = 5
 _ONE_DAY: Final = timedelta(days=1)
@@ -97,8 +97,12 @@ class Calendar:
         return self.days_off.get(day) or (hari(day) if weekend else "")
 
     def knows(self, day: date) -> bool:
-        """Whether the holidays of its year have been decided."""
-        return day.year in self.years
+        """Return whether the holidays of its year are known: shipped, or written by the office."""
+        return day.year in self._known_years
+
+    @cached_property
+    def _known_years(self) -> frozenset[int]:
+        return frozenset((*self.years, *(day.year for day in self.own.libur)))
 
     def after(self, day: date, number: int, *, working: bool = False) -> date:
         """The day that many days after another, which is not counted; before it for a negative number."""
@@ -130,6 +134,15 @@ class Calendar:
         while self.closed(day):
             day -= _ONE_DAY
         return day
+
+
+def describe_unknown_years(calendar: Calendar, days: Iterable[date]) -> str:
+    """Return the warning that the holidays around some days are not known; empty if all are."""
+    unknown = sorted({day.year for day in days if not calendar.knows(day)})
+    if not unknown:
+        return ""
+    years = ", ".join(map(str, unknown))
+    return f"hari libur nasional tahun {years} belum dikenal: hanya Sabtu dan Minggu yang tidak dihitung hari kerja"
 
 
 @cache
