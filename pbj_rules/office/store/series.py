@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Connection, Row, Table, and_, exists, func
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.office.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
 from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, PRINTED, STARTS, UNIT_NAMES
-from pbj_rules.office.store.units import Roster
+from pbj_rules.office.store.units import Roster, find_unit
 from pbj_rules.values.names import fold_name, fold_number
 
 __all__ = [
@@ -157,6 +157,15 @@ class SeriesBook:
 def match_series(unit: int | None, paper: str, year: int) -> ColumnElement[bool]:
     """Return the condition for the rows of a series in `NUMBERS`; an unknown unit has none."""
     return and_(NUMBERS.c.unit == unit, NUMBERS.c.naskah == paper, NUMBERS.c.tahun == year)
+
+
+def find_latest_day(connection: Connection, office: str, paper: str, today: date) -> date | None:
+    """Return the date of the latest paper of a kind that an office has numbered in any year, up to ``today``."""
+    is_of_series = and_(NUMBERS.c.unit == find_unit(connection, office), NUMBERS.c.naskah == paper)
+    day: date | None = connection.scalar(
+        select(func.max(NUMBERS.c.tanggal)).where(is_of_series, NUMBERS.c.tanggal <= today)
+    )
+    return day
 
 
 def find_next(connection: Connection, unit: int, paper: str, year: int, letter: Letter | None = None) -> int:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from typing import Final
 
 from pbj_rules.documents.papers.printed_values import read_place
@@ -25,6 +25,7 @@ from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import tanggal_panjang
 
+_MANY_MONTHS: Final = timedelta(days=270)  # a late receipt of December stays quiet
 _UNSTATED_DAY: Final = "sebelum hari ini, padahal tanggal itu tidak diketik dan keputusannya diambil menurut hari itu"
 
 
@@ -36,7 +37,7 @@ def find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
 
 
 def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each paper that is dated in the future, outside its budget year, or backdated by default."""
+    """Yield a doubt for each paper that is dated in the future, outside its budget year, or far back."""
     view = subject.binding.prepared
     payments = subject.templates.definitions.payments.papers
     purchase_order = load_definition()["butir"]["naskah"]
@@ -51,10 +52,29 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
         if _is_backdated_by_default(subject, paper):
             oddities.append(_UNSTATED_DAY)
             places = (f"{paper.key.place}.tanggal",)
+        is_only_overtaken = not oddities
+        if latest := _find_far_later_day(subject, paper):
+            oddities.append(f"jauh sebelum naskah terakhir dalam deretnya ({tanggal_panjang(latest)})")
         if oddities:
             text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
             level = Level.CONFIRM if paper.name in new_names else Level.NOTE
-            yield Doubt(DATE, level, text, (paper.name,), paper.day.isoformat(), places)
+            yield Doubt(
+                DATE, level, text, (paper.name,), paper.day.isoformat(), places, spares_programs=is_only_overtaken
+            )
+
+
+def _find_far_later_day(subject: Subject, paper: Candidate) -> date | None:
+    """Return the latest date in a new paper's series, if it lies so far behind that its year may be mistyped."""
+    if subject.kept is None or paper.day is None or paper.key in subject.binding.in_force:
+        return None
+    if paper.day >= subject.today - _MANY_MONTHS:
+        return None
+    from pbj_rules.office.store.series import find_latest_day  # a host's own register needs no store
+
+    graph = subject.get_view(paper).papers.build_graph()
+    letter = graph.register.letter(graph.produced[paper.key], paper.day)
+    latest = find_latest_day(subject.kept.connection, letter.office, letter.paper, subject.today)
+    return latest if latest is not None and paper.day < latest - _MANY_MONTHS else None
 
 
 def _is_backdated_by_default(subject: Subject, paper: Candidate) -> bool:
