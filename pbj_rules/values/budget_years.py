@@ -7,10 +7,21 @@ from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any, Final
 
-__all__ = ["find_budget_year", "list_budget_years", "move_budget_year"]
+__all__ = [
+    "find_budget_year",
+    "fits_year",
+    "list_budget_years",
+    "list_source_years",
+    "move_budget_year",
+    "move_source_year",
+]
 
 _BUDGETS: Final = r"APB[DN](?:-P)?|RKA|DPA|RUP\)?|DAU|DBH|DAK(?: (?:Non[ -]?)?Fisik)?"
 _YEAR: Final = re.compile(rf"(?i)(\b(?:Tahun Anggaran|T\.?A\.?|(?:{_BUDGETS})(?: Tahun)?)[ :]+)(20[0-9]{{2}})\b")
+# A regulation's number and year come first, so that the group takes only the other years.
+_SOURCE_YEAR: Final = re.compile(
+    r"(?i)(?<![0-9])[0-9]{1,3}(?: Tahun |/(?:[\w.]+/)*)[0-9]{4}\b|(?<![0-9])(?<![0-9]\.)(20[0-9]{2})(?!\.?[0-9])"
+)
 
 
 def find_budget_year(package: Mapping[str, Any], start: date | str) -> int:
@@ -19,8 +30,28 @@ def find_budget_year(package: Mapping[str, Any], start: date | str) -> int:
     return int(year or str(start)[:4])
 
 
+def list_source_years(source: str) -> list[int]:
+    """Return the years that a source of funds names: every year that is not a regulation's.
+
+    >>> list_source_years("BOK 2026 (Perda 5 Tahun 2025, PMK 12/PMK.07/2024), rekening 5.1.2024.01")
+    [2026]
+    """
+    return [int(year) for year in _SOURCE_YEAR.findall(source) if year]
+
+
+def move_source_year(source: str, year: int) -> str:
+    """Return a source of funds that names this year in place of its own."""
+    return _SOURCE_YEAR.sub(lambda found: str(year) if found[1] else found[0], source)
+
+
+def fits_year(source: str, year: int) -> bool:
+    """Return whether a source of funds can serve a budget year: it names none, or spans that one."""
+    years = list_source_years(source)
+    return not years or min(years) <= year <= max(years)
+
+
 def list_budget_years(text: str) -> list[int]:
-    """Return the budget years that a text names."""
+    """Return the years that a title or a name calls a budget's."""
     return [int(year) for _, year in _YEAR.findall(text)]
 
 

@@ -12,23 +12,7 @@ turunan:
   tahun_sumber: # tahun terakhir yang disebut sumber dana paket
     tabel:
       baris:
-        - {bila: {sumber_dana: {ada: ya, kata: ["2035"]}}, maka: 2035}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2034"]}}, maka: 2034}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2033"]}}, maka: 2033}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2032"]}}, maka: 2032}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2031"]}}, maka: 2031}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2030"]}}, maka: 2030}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2029"]}}, maka: 2029}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2028"]}}, maka: 2028}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2027"]}}, maka: 2027}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2026"]}}, maka: 2026}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2025"]}}, maka: 2025}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2024"]}}, maka: 2024}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2023"]}}, maka: 2023}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2022"]}}, maka: 2022}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2021"]}}, maka: 2021}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2020"]}}, maka: 2020}
-        - {bila: {sumber_dana: {ada: ya, kata: ["2019"]}}, maka: 2019}
+        - {bila: {tahun_sumber_dana: {ada: ya}}, maka: "{tahun_sumber_dana}"}
         - {bila: {sumber_dana: {ada: ya, kata: [tahun anggaran, TA]}}, maka: "{tahun_paket}"}
   sumber_berlanjut:
     tabel:

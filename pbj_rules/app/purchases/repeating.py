@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.purchase_terms import load_definition
-from pbj_rules.values.budget_years import move_budget_year
+from pbj_rules.values.budget_years import fits_year, move_budget_year
 from pbj_rules.values.parse import format_value
 
 __all__ = ["list_repeated_texts"]
+
+_SOURCE: Final = "paket.sumber_dana"
 
 
 def list_repeated_texts(package: Package, year: int) -> dict[str, str]:
@@ -18,6 +22,9 @@ def list_repeated_texts(package: Package, year: int) -> dict[str, str]:
     texts = {}
     for place in definition["diulang"]:
         texts[place] = move_budget_year(_format_place(package, place), lambda _: year)
+    source = _format_place(package, _SOURCE)
+    if _SOURCE in texts:
+        texts[_SOURCE] = source if fits_year(source, year) else ""
     for place, rate_place in definition["persen_diulang"].items():
         if rate := _format_place(package, rate_place):
             texts[place] = f"{rate}%"

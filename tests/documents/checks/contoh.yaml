@@ -423,6 +423,9 @@
 - pemeriksaan: tahun-anggaran-berbeda
   salah: {kasus: barang, ubah: {paket.tahun_anggaran: 2021}}
   boleh: {kasus: barang, ubah: {paket.sumber_dana: APBD Kabupaten Balangan}, karena: tanpa menyebut tahun}
+- pemeriksaan: sumber-dana-tahun-lain
+  salah: {kasus: barang, ubah: {paket.sumber_dana: BOK 2019}}
+  boleh: {kasus: barang, ubah: {paket.sumber_dana: "BOK 2020, Perda 5 Tahun 2019"}, karena: tahun sebuah peraturan bukan tahun dananya}
 - pemeriksaan: nomor-ganda
   salah: {kasus: barang, ubah: {isian.sppbj.nomor: 600/305/PPK-Dinkes/VIII/2020}}
   boleh: {kasus: barang, karena: 027/93/BAHP/… dan 027/93/BA-PENETAPAN/… berbeda; kantor menomori per jenis naskah}

@@ -38,7 +38,7 @@ _OF_BIDDERS: Final = frozenset(
     }
 )
 _SIGNERS: Final = ("penetap", "pengesah", "ketua_pokja")
-_ALIASES: Final = {"jenis_pengadaan": "jenis_paket", "kop": "perangkat_daerah"}
+_ALIASES: Final = {"jenis_pengadaan": "jenis_paket", "kop": "perangkat_daerah", "tahun_sumber_dana": "sumber_dana"}
 
 
 @define(eq=False)
