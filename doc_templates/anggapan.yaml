@@ -36,7 +36,7 @@ bawaan: # berlaku di setiap paket selama tidak diketik lain; halaman penyiapan k
   isian.kontrak.pemeliharaan_hari: Hanya konstruksi yang mempunyai masa pemeliharaan, 180 hari.
   isian.kontrak.retensi_persen: Retensi hanya ditahan bila ada masa pemeliharaan, sebesar yang ditetapkan aturan.
   isian.kontrak.denda: Denda keterlambatan dihitung dari nilai seluruh kontrak.
-  isian.*.cacat_mutu_bulan: Masa tanggung jawab atas cacat mutu 6 bulan.
+  isian.*.cacat_mutu_bulan: Masa tanggung jawab atas cacat mutu 6 bulan, atau lebih lama bila masa pemeliharaannya lebih panjang.
   isian.kontrak.edisi_syarat: Kontrak memakai syarat umum bawaan, kecuali kantor mengganti templatnya.
   isian.*.cara_pembayaran: Kontrak dibayar langsung (LS), dan kuitansi dari uang persediaan (UP).
   isian.*.atas_nama: Rekening adalah atas nama penyedia itu sendiri.

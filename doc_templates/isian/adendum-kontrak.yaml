@@ -250,7 +250,7 @@ turunan:
         - bila: {kontrak.edisi_syarat: edisi 2026, kontrak.sebutan: Surat Perintah Kerja}
           maka:
             nilai: bagian Ketentuan Pembayaran pada Surat Perintah Kerja
-            volume: rincian pekerjaan pada Surat Perintah Kerja
+            volume: Surat Perintah Kerja
             waktu: bagian Waktu Pelaksanaan pada Surat Perintah Kerja
             pembayaran: bagian Ketentuan Pembayaran pada Surat Perintah Kerja
             penyedia: Surat Perintah Kerja

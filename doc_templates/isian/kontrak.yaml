@@ -31,7 +31,7 @@ isian:
       perselisihan: {judul: penyelesaian perselisihan, tipe: paragraf, wajib: false}
       khusus: {judul: ketentuan khusus paket ini, tipe: paragraf, wajib: false}
 turunan:
-  cacat_mutu_bulan: {tabel: {baris: [{maka: 6}]}} # hanya usulan, jadi bukan hitungan
+  cacat_mutu: {sertakan: cacat-mutu}
   syarat: {sertakan: perjanjian}
   # Jaminan pemeliharaan baru ada pada serah terima, dan tidak boleh mengubah kontrak yang sudah ditandatangani.
   jaminan_kontrak: {judul: jaminan, saring: {dari: kontrak.jaminan, kolom: jenis, selain: [pemeliharaan]}}

@@ -18,7 +18,7 @@ isian:
   bahpl_tanggal: {judul: tanggal berita acara hasil pengadaan langsung, tipe: tanggal, wajib: false}
   cacat_mutu_bulan: {judul: tanggung jawab cacat mutu dalam bulan, tipe: jumlah}
 turunan:
-  cacat_mutu_bulan: {tabel: {baris: [{maka: 6}]}} # hanya usulan, jadi bukan hitungan
+  cacat_mutu: {sertakan: cacat-mutu}
   undangan: {kalimat: {bunyi: "{sebelumnya.undangan_langsung.nomor} tanggal {sebelumnya.undangan_langsung.tanggal}"}}
   hasil_langsung: {kalimat: {bunyi: "{sebelumnya.ba_hasil_langsung.nomor} tanggal {sebelumnya.ba_hasil_langsung.tanggal}"}}
   hasil_pemilihan: {kalimat: {bunyi: "{sebelumnya.bahp.nomor} tanggal {sebelumnya.bahp.tanggal}"}}
