@@ -36,6 +36,10 @@ semua:
     pokok_penjelasan:
       - {uraian: spesifikasi dan lingkup pekerjaan}
       - {uraian: tata cara penyampaian penawaran}
+  ba-penjelasan-kualifikasi:
+    pokok_penjelasan:
+      - {uraian: persyaratan kualifikasi}
+      - {uraian: tata cara penyampaian dokumen kualifikasi}
   ba-evaluasi: {kertas_kerja: kertas kerja evaluasi penawaran yang tersimpan pada SPSE}
   keputusan-reviu-hasil:
     butir_reviu:

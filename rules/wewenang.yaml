@@ -97,6 +97,7 @@ naskah:
   pengumuman-hasil-teknis: [pokja]
   jawaban-sanggah-banding: [pa-kpa]
   sk-pejabat-pengadaan: [pa]
+  rancangan-kontrak: [ppk] # juga yang final, dan dalam prosedur nasional
   daftar-hadir: []
   pakta-integritas: [pokja, pejabat-pengadaan, ppk]
   surat-jaminan: [pokja, ppk]

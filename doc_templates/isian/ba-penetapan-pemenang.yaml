@@ -21,7 +21,13 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
   negosiasi_terdahulu:
     judul: negosiasi sebelum naskah ini
     tabel: {baris: [{bila: {keputusan.negosiasi_biaya: tidak-tercapai}, maka: 0}, {maka: "{banyak_negosiasi}"}]}
-  tempat: {cadangan: true, pakai: {yang_ada: [sebelumnya.ba_reviu_dpp.tempat]}}
+  tempat: # PA/KPA menetapkan di kantornya sendiri; `lazim` menyebut ruang Pokja
+    tabel:
+      baris:
+        - bila: {keputusan.penetap_pemenang: [pa-kpa, pa], keputusan.jawaban_pa: {ada: tidak}}
+          maka: Kantor {perangkat_daerah}
+        - bila: {keputusan.penetap_pemenang: [pa-kpa, pa], keputusan.jawaban_pa: [ditetapkan, ditolak]}
+          maka: Kantor {perangkat_daerah}
   bahp_dirujuk: {saring: {dari: sebelumnya.bahp, kolom: tanggal, ada: true}}
   menurut_pasal_9: # kantor boleh memakai ambang yang lebih rendah, tetapi dasarnya bukan pasal itu
     tabel:

@@ -54,6 +54,9 @@ nomor:
     ba-periksa-administratif: BA-ADM, jawaban-sanggah-banding: JSB, ba-rapat-persiapan-kontrak: BA-RAPAT-KONTRAK,
     penilaian-kinerja-penyedia: KINERJA-PENYEDIA, ba-pembayaran: BAP, penyerahan-ke-pa: PENYERAHAN, usulan-daftar-hitam: USUL-DH,
     ba-pembatalan: BA-BATAL, ba-penyelesaian-penolakan: BA-PENOLAKAN, catatan-katalog: CAT-KATALOG, catatan-metode: CAT-METODE,
+    sk-ppk: SK-PPK, surat-permohonan-asistensi: MOHON-ASISTENSI, persetujuan-spek-rab: KEP-SPEK, rancangan-kontrak: RANC-KONTRAK,
+    perbaikan-dpp: PERBAIKAN-DPP, keputusan-ppk-perubahan: KEP-PERUBAHAN, cek-anggaran: CEK-DPA, sp-perbaikan-administrasi: SP-PERBAIKAN,
+    perbaikan-administrasi: PERBAIKAN-ADM, usulan-perbaikan-rup: USUL-RUP,
   }
   pola_naskah: # bukan naskah paket
     undangan-sosialisasi: "005/{urut}/PBJ/{bulan_romawi}/{tahun}"

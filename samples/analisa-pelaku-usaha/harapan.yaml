@@ -22,3 +22,9 @@ hasil-evaluasi-pelaku-usaha-ditunggu:
   status: menunggu
   menunggu: jumlah_pelaku_usaha_memenuhi
   jalur: 1-5
+
+naskah-usulan-perbaikan-rup:
+  status: selesai
+  jalur: 1-9
+  keputusan:
+    ketersediaan-pelaku-usaha: tidak-tersedia

@@ -283,3 +283,21 @@ kontrak-diputus:
     reviu-hasil-pemilihan: disetujui
     ketersediaan-anggaran: tersedia
     surat-perintah: spmk
+
+naskah-anggaran-dan-perbaikan-administrasi:
+  status: menunggu
+  menunggu: administrasi_sesuai
+  jalur: 1-3 6-7 9-18 16
+  keputusan:
+    reviu-hasil-pemilihan: disetujui
+    ketersediaan-anggaran: tersedia
+    surat-perintah: spmk
+    pemeriksaan-hasil: sesuai
+    pemeriksaan-administratif: tidak-sesuai
+
+naskah-anggaran-tidak-tersedia:
+  status: dibatalkan
+  jalur: 1-3 6-8 20
+  keputusan:
+    reviu-hasil-pemilihan: disetujui
+    ketersediaan-anggaran: tidak-tersedia

@@ -150,3 +150,19 @@ spk-strategis-2022:
     kewajiban-jaminan-penawaran: tidak-wajib
     kewajiban-jaminan-pelaksanaan: tidak-wajib
     spk-katalog: wajib
+
+naskah-rancangan-spk:
+  status: menunggu
+  menunggu: dokumen_lengkap
+  jalur:
+    - 1-2
+    - penentuan-metode/1-8
+    - pengadaan-langsung/3-6
+  keputusan:
+    kesesuaian-metode: sesuai
+    pelaksana-pemilihan: pejabat-pengadaan
+    bentuk-kontrak: spk
+    kewajiban-hps: wajib
+    kewajiban-jaminan-penawaran: tidak-wajib
+    kewajiban-jaminan-pelaksanaan: tidak-wajib
+    spk-katalog: tidak-wajib

@@ -33,3 +33,10 @@ persetujuan-rencana-kinerja-ditunggu:
   status: menunggu
   menunggu: rencana_disetujui
   jalur: 1-7
+
+naskah-persetujuan-dan-sosialisasi:
+  status: selesai
+  jalur: 1-18 12-19
+  keputusan:
+    persetujuan-rencana-kinerja: disetujui
+    tindak-lanjut-kinerja: [rekomendasi-disetujui, lanjut-tanpa-perbaikan]

@@ -63,3 +63,10 @@ analisis-risiko-belum-ditindaklanjuti:
   status: menunggu
   menunggu: risiko_perlu_ditangani
   jalur: 1-4
+
+naskah-rencana-penanganan:
+  status: selesai
+  jalur: 1-11 14
+  keputusan:
+    penanganan-risiko: ditangani
+    tindak-lanjut-risiko: ditolerir

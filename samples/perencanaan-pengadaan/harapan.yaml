@@ -16,3 +16,9 @@ keperluan-asistensi-belum-dijawab:
   status: menunggu
   menunggu: perlu_asistensi
   jalur: 1-3
+
+naskah-ppk-dan-asistensi:
+  status: selesai
+  jalur: 1-12
+  keputusan:
+    asistensi-perencanaan: diperlukan

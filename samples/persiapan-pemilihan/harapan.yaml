@@ -176,3 +176,10 @@ konstruksi-tanpa-penyedia-provinsi:
     metode-kualifikasi: pascakualifikasi
     pelaku-usaha-lokal: lokal
     domisili-penyedia: nasional
+
+naskah-perbaikan-dokumen-persiapan:
+  status: menunggu
+  menunggu: dokumen_lengkap
+  jalur: 1-5 4
+  keputusan:
+    reviu-dokumen-persiapan: tidak-lengkap

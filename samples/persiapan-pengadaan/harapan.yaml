@@ -43,3 +43,10 @@ keperluan-pendampingan-belum-dijawab:
   jalur: 1-5
   keputusan:
     persetujuan-spek-rab: disetujui
+
+naskah-spek-dan-rancangan-kontrak:
+  status: selesai
+  jalur: 1-4 3-10
+  keputusan:
+    persetujuan-spek-rab: [ditolak, disetujui]
+    pendampingan-hps: diperlukan

@@ -232,3 +232,8 @@ tanpa-sanggah-kualifikasi:
     kuorum-peserta: terpenuhi
     kuorum-lulus: terpenuhi
     sanggah-kualifikasi: tidak-ada
+
+naskah-penjelasan-kualifikasi:
+  status: menunggu
+  menunggu: jumlah_peserta
+  jalur: 1-6

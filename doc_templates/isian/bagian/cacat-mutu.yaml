@@ -6,6 +6,7 @@ turunan:
   cacat_mutu_bulan: # hanya usulan, jadi bukan hitungan
     tabel:
       baris:
+        - {bila: {kontrak.cacat_mutu_bulan: {ada: ya}}, maka: "{kontrak.cacat_mutu_bulan}"}
         - {bila: {kontrak.pemeliharaan_hari: {ada: ya, di_atas: 1095}}, maka: "{bulan_pemeliharaan}"}
         - {bila: {kontrak.pemeliharaan_hari: {ada: ya, di_atas: 730}}, maka: 36}
         - {bila: {kontrak.pemeliharaan_hari: {ada: ya, di_atas: 546}}, maka: 24}

@@ -1,0 +1,21 @@
+# Isian naskah keputusan-ppk-perubahan: lihat ../isian.yaml untuk arti kuncinya.
+
+atas_permintaan: ya
+kop: perangkat-daerah
+keputusan: [persetujuan-adendum]
+fakta: [perubahan_dokumen]
+premis: {persetujuan-adendum: [disetujui, ditolak]}
+isian:
+  sifat: {judul: sifat surat, tipe: teks, wajib: false}
+  lampiran: {judul: lampiran surat, tipe: teks, wajib: false}
+  perubahan:
+    judul: perubahan yang diusulkan
+    tipe: daftar
+    kolom:
+      bagian: {judul: bagian dokumen, tipe: teks}
+      semula: {judul: semula, tipe: paragraf}
+      menjadi: {judul: menjadi, tipe: paragraf}
+  catatan: {judul: catatan pada persetujuan, tipe: paragraf, dinilai: true, wajib: false}
+  alasan: {judul: alasan penolakan, tipe: paragraf, dinilai: true}
+turunan:
+  perubahan: {pakai: {yang_ada: [sebelumnya.usulan_perubahan.perubahan]}}

@@ -1,0 +1,15 @@
+# Isian naskah persetujuan-spek-rab: lihat ../isian.yaml untuk arti kuncinya.
+# Satu surat setiap kali PA/KPA memutuskan: bila lebih dari sekali, isi dengan daftar.
+
+atas_permintaan: ya
+kop: perangkat-daerah
+keputusan: [persetujuan-spek-rab]
+premis: {persetujuan-spek-rab: [disetujui, ditolak]}
+isian:
+  sifat: {judul: sifat surat, tipe: teks, wajib: false}
+  lampiran: {judul: lampiran surat, tipe: teks, wajib: false}
+  nilai_rab: {judul: nilai perkiraan biaya/RAB (termasuk PPN), tipe: rupiah}
+  catatan: {judul: catatan pada persetujuan, tipe: paragraf, dinilai: true, wajib: false}
+  alasan: {judul: alasan tidak menyetujui, tipe: paragraf, dinilai: true}
+turunan:
+  nilai_rab: {pakai: {yang_ada: [sebelumnya.laporan_reviu_spek_rab.nilai_rab]}}
