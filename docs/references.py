@@ -221,6 +221,8 @@ def generate_papers() -> Iterator[str]:
     for paper, declared in sorted(office.templates.fields.papers.items()):
         if declared.extra:
             rows.append(f"| `{paper}` | {declared.extra.title} | {declared.extra.when} |")
+        elif declared.is_on_request:
+            rows.append(f"| `{paper}` | {documents[paper].judul} | by a row, on request |")
         else:
             rows.append(f"| `{paper}` | {documents[paper].judul} | by a row |")
     yield "\n".join(rows)

@@ -25,6 +25,7 @@ def count_totals() -> dict[str, int]:
     decisions = [decision for row in rows for decision in row.keputusan]
     ranked = {paper.id for paper in regulation.dokumen.values() if paper.templat}
     extras = {paper.id for paper in office.templates.fields.papers.values() if paper.extra is not None}
+    on_request = office.templates.fields.on_request
     return {
         "SOPs": len(regulation.sop),
         "rows": len(rows),
@@ -39,7 +40,8 @@ def count_totals() -> dict[str, int]:
         "templates": len(office.templates.files),
         "templates of the Perbup": len(ranked),
         "templates of practice": len(extras),
-        "templates of national law": len(office.templates.files.keys() - ranked - extras),
+        "templates on request": len(on_request),
+        "templates of national law": len(office.templates.files.keys() - ranked - extras - on_request),
     }
 
 

@@ -13,6 +13,7 @@ from pbj_rules.documents import Paper, Profile
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.profile import Verification
 from pbj_rules.runtime.resources import default_profile
+from tests.documents.cases import name_papers
 from tests.documents.reading_word import whole_text
 
 Render = Callable[..., tuple[Paper, ...]]
@@ -51,7 +52,8 @@ def render(office: Profile) -> Render:
         if is_cached and key in cached:
             return cached[key]
         prepared = (shipped if by is office else shipped.using(profile=by)).prepare(case)
-        papers = prepared.issue(None, None) if final else prepared.render()
+        only = name_papers(prepared.productions)
+        papers = prepared.issue(only, None) if final else prepared.render(only)
         if is_cached:
             cached[key] = papers
         return papers

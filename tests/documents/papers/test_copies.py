@@ -9,7 +9,7 @@ from attrs import evolve
 from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.covering_samples import COVERING, SAMPLES
-from tests.documents.cases import CASES, full_case
+from tests.documents.cases import CASES, full_case, name_papers
 from tests.documents.conftest import paper
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.releases.fixtures import unpack
@@ -39,7 +39,8 @@ def test_every_paper_prints_its_recipients_once():
     cases = [SAMPLES[name] for name in COVERING] + [full_case(name) for name in CASES]
     counts = defaultdict(set)
     for case in cases:
-        for made in office.render(case):
+        prepared = office.prepare(case)
+        for made in prepared.render(name_papers(prepared.productions)):
             text = whole_text(made.content)
             counts[made.id] |= {text.count(RECIPIENT), text.count("Tembusan:")}
     assert counts.keys() == SHIPPED.files.keys()

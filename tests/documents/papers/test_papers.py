@@ -44,8 +44,9 @@ def national(engine: Engine) -> set[str]:
 def test_every_template_belongs_to_the_perbup_national_law_or_practice(ranked: set[str], national: set[str]) -> None:
     extras = {paper.id for paper in SHIPPED.fields.papers.values() if paper.extra is not None}
     assert not ranked & extras
-    assert set(SHIPPED.fields.papers) == ranked | extras | national
-    assert SHIPPED.files.keys() == ranked | extras | national
+    assert not SHIPPED.fields.on_request & (ranked | extras | national)
+    assert set(SHIPPED.fields.papers) == ranked | extras | national | SHIPPED.fields.on_request
+    assert SHIPPED.files.keys() == SHIPPED.fields.papers.keys()
 
 
 @pytest.mark.slow
@@ -54,7 +55,8 @@ def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
 ) -> None:
     drafts = {name: render(full_case(name)) for name in CASES}
     made = [paper for name in CASES for paper in drafts[name]]
-    assert sorted(ranked - {paper.id for paper in made if paper.index is not None}) == []
+    of_rows = ranked | SHIPPED.fields.on_request
+    assert sorted(of_rows - {paper.id for paper in made if paper.index is not None}) == []
     assert sorted(national - {paper.id for paper in made}) == ["bast-pertama"]  # see test_works_papers.py
     assert {paper.id for name in COVERING for paper in drafts[name]} == {paper.id for paper in made}
 

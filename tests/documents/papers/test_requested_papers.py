@@ -1,0 +1,121 @@
+"""The papers that a row makes on request: each is complete, states its outcome, and is signed by the right official."""
+
+import pytest
+
+from pbj_rules import InputError, Office
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from tests.covering_samples import SAMPLES
+from tests.documents.reading_word import highlighted, whole_text
+from tests.yaml_files import load_yaml
+
+pytestmark = pytest.mark.slow
+
+PA = "Kepala Dinas Kesehatan selaku Pengguna Anggaran,"
+PPK = "Kepala Bidang Sumber Daya Kesehatan selaku Pejabat Pembuat Komitmen,"
+HEAD = "Kepala Bagian Pengadaan Barang dan Jasa,"
+PLANNING = "naskah-ppk-dan-asistensi"
+PREPARATION = "naskah-spek-dan-rancangan-kontrak"
+CONTRACT = "naskah-anggaran-dan-perbaikan-administrasi"
+PERFORMANCE = "naskah-persetujuan-dan-sosialisasi"
+
+# Each paper in each of its outcomes: the sample, the paper's position there, the outcome's words, and the signer.
+OUTCOMES = {
+    "sk-ppk": [(PLANNING, 1, "sebagai Pejabat Pembuat Komitmen pada Dinas Kesehatan", PA)],
+    "surat-permohonan-asistensi": [(PLANNING, 1, "kami memerlukan asistensi", PPK)],
+    "persetujuan-spek-rab": [
+        (PREPARATION, 1, "kami tidak menyetujui spesifikasi", PA),
+        (PREPARATION, 2, "kami menyetujui spesifikasi", PA),
+    ],
+    "rancangan-kontrak": [
+        (PREPARATION, 1, "RANCANGAN SURAT PERJANJIAN", PPK),
+        ("naskah-rancangan-spk", 1, "RANCANGAN SURAT PERINTAH KERJA", PPK),
+    ],
+    "laporan-pendampingan": [(PREPARATION, 1, "kami telah mendampingi", "Nama Pengelola Pengadaan Contoh Dua")],
+    "perbaikan-dpp": [("naskah-perbaikan-dokumen-persiapan", 1, "Gambar instalasi listrik belum dilampirkan", PPK)],
+    "ba-penjelasan-kualifikasi": [
+        ("naskah-penjelasan-kualifikasi", 1, "penjelasan dokumen kualifikasi", "Nama Ketua Pokja Contoh"),
+    ],
+    "keputusan-ppk-perubahan": [
+        ("naskah-perubahan-disetujui-ppk", 1, "kami menyetujui usulan perubahan", PPK),
+        ("naskah-perubahan-ditolak-ppk", 1, "kami menolak usulan perubahan", PPK),
+    ],
+    "cek-anggaran": [
+        (CONTRACT, 1, "paket tersebut tersedia dalam DPA", PPK),
+        ("naskah-anggaran-tidak-tersedia", 1, "paket tersebut tidak tersedia dalam DPA", PPK),
+    ],
+    "sp-perbaikan-administrasi": [(CONTRACT, 1, "dengan ini memerintahkan Nama PPK Contoh", PA)],
+    "perbaikan-administrasi": [(CONTRACT, 1, "Surat Perintah Nomor 800/65/SP/Dinkes/IX/2020", PPK)],
+    "usulan-perbaikan-rup": [("naskah-usulan-perbaikan-rup", 1, "kami mengusulkan perbaikan Rencana Umum", PPK)],
+    "persetujuan-kinerja": [
+        (PERFORMANCE, 1, "menyetujui rencana kinerja", HEAD),
+        (PERFORMANCE, 2, "menyetujui rekomendasi perbaikan", HEAD),
+    ],
+    "laporan-sosialisasi": [(PERFORMANCE, 1, "telah melaksanakan sosialisasi", "Nama Ketua Tim Kelembagaan Contoh")],
+    "rencana-penanganan": [("naskah-rencana-penanganan", 1, "Prioritas: Tinggi", "Nama Pemilik Risiko Contoh")],
+}
+
+
+def load_sample(name):
+    return load_yaml(SAMPLES[name].read_text(encoding="utf-8"))
+
+
+def issue(case, name):
+    prepared = Office.open().prepare(case)
+    (paper,) = prepared.render([name], final=True)
+    return paper
+
+
+def list_outcomes():
+    for kind, outcomes in OUTCOMES.items():
+        for sample, position, words, signer in outcomes:
+            yield pytest.param(kind, sample, position, words, signer, id=f"{kind}.{position}-{sample}")
+
+
+def test_every_paper_on_request_is_listed():
+    assert OUTCOMES.keys() == SHIPPED.fields.on_request
+
+
+@pytest.mark.parametrize(("kind", "sample", "position", "words", "signer"), list(list_outcomes()))
+def test_a_final_paper_states_its_own_outcome(kind, sample, position, words, signer):
+    paper = issue(SAMPLES[sample], f"{kind}.{position}")
+    text = whole_text(paper.content)
+    assert paper.kosong == ()
+    assert highlighted(paper.content) == []
+    assert words in text
+    assert signer in text
+    for _, _, other_words, _ in OUTCOMES[kind]:
+        assert other_words == words or other_words not in text
+
+
+def test_the_estimate_cites_the_approval_and_not_the_refusal():
+    text = whole_text(issue(SAMPLES[PREPARATION], "hps").content)
+    assert "600/76/Dinkes/IV/2020" in text
+    assert "600/72/Dinkes/IV/2020" not in text
+
+
+def test_a_refusal_needs_its_reason():
+    case = load_sample("naskah-perubahan-ditolak-ppk")
+    del case["isian"]["keputusan-ppk-perubahan"]["alasan"]
+    with pytest.raises(InputError, match="alasan penolakan"):
+        issue(case, "keputusan-ppk-perubahan")
+
+
+def test_the_order_lists_what_is_missing_or_wrong():
+    text = whole_text(issue(SAMPLES[CONTRACT], "sp-perbaikan-administrasi").content)
+    assert "Laporan bulan Juli" in text
+    assert "Daftar hadir pelatihan" in text
+    assert "Laporan hasil pemilihan" not in text
+
+
+def test_a_budget_below_the_price_is_not_available():
+    case = load_sample(CONTRACT)
+    case["isian"]["cek-anggaran"]["anggaran"] = 395_999_999
+    with pytest.raises(InputError, match="kurang dari nilai yang akan dikontrakkan"):
+        issue(case, "cek-anggaran")
+
+
+def test_the_budget_of_one_year_may_be_below_a_multi_year_price():
+    case = load_sample(CONTRACT)
+    case["paket"]["tahun_jamak"] = True
+    case["isian"]["cek-anggaran"]["anggaran"] = 200_000_000
+    assert issue(case, "cek-anggaran").kosong == ()

@@ -1,0 +1,53 @@
+"""Every output of every row, under every law, renders in a sample or says where it comes from."""
+
+from functools import cache
+
+import pytest
+
+from pbj_rules import Office
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from tests.covering_samples import COVERING, FILLED, SAMPLES
+from tests.documents.reading_word import whole_text
+
+OFFICE = Office.open()
+ORIGINS = SHIPPED.fields.origins
+
+
+def list_outputs():
+    """Return the documents that an Output cell or a row's own list names."""
+    outputs = set()
+    for law in OFFICE.engine.regulations.values():
+        for row in law.rows():
+            outputs.update(cell.dokumen for cell in row.output if cell.dokumen)
+            outputs.update(document.id for document in row.dokumen)
+    return sorted(outputs)
+
+
+OUTPUTS = list_outputs()
+
+
+@cache
+def choose_samples():
+    """Return a sample for each paper, a filled one where there is one."""
+    chosen = {}
+    for sample in dict.fromkeys([*FILLED, *COVERING]):
+        for paper in OFFICE.prepare(SAMPLES[sample]).productions:
+            chosen.setdefault(paper.id, sample)
+    return chosen
+
+
+def test_exactly_the_outputs_without_a_template_have_an_origin():
+    assert ORIGINS.keys() == set(OUTPUTS) - SHIPPED.files.keys()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("output", OUTPUTS)
+def test_an_output_renders_or_has_its_origin(output):
+    if output in ORIGINS:
+        origin = ORIGINS[output]
+        assert bool(origin.papers) == (origin.kind == "naskah")
+        assert set(origin.papers) <= SHIPPED.files.keys()
+        return
+    prepared = OFFICE.prepare(SAMPLES[choose_samples()[output]])
+    (paper,) = prepared.render([f"{output}.1"])
+    assert whole_text(paper.content)

@@ -1,0 +1,106 @@
+"""What a lawyer would have to mend before signing: capacities, places, citations and periods."""
+
+import re
+
+import pytest
+from attrs import evolve
+from lxml import etree
+
+from pbj_rules import Office
+from tests.covering_samples import SAMPLES
+from tests.documents.reading_word import W, parts_of, whole_text
+from tests.yaml_files import load_yaml
+
+pytestmark = pytest.mark.slow
+
+POST = "Kepala Bidang Sarana"
+WORKS = "spk-lengkap-konstruksi-diulang"
+
+
+def load_sample(name):
+    return load_yaml(SAMPLES[name].read_text(encoding="utf-8"))
+
+
+def read(case, name):
+    prepared = Office.open().prepare(case)
+    paper = prepared.render([name])[0]
+    return whole_text(paper.content)
+
+
+def appoint(case, role, post):
+    official = {"nama": "Nama Rekaan", "nip": "000000000000000777", "pangkat": "Penata (III/c)", "jabatan": post}
+    case.setdefault("pejabat", {})[role] = official
+
+
+@pytest.mark.parametrize(
+    ("sample", "name", "role", "capacity"),
+    [
+        ("spk-lengkap-barang", "hps", "ppk", "Pejabat Pembuat Komitmen"),
+        ("spk-lengkap-barang", "sppbj", "ppk", "Pejabat Pembuat Komitmen"),
+        ("spk-lengkap-barang", "spk", "ppk", "Pejabat Pembuat Komitmen"),
+        ("spk-lengkap-barang", "spp", "ppk", "Pejabat Pembuat Komitmen"),
+        ("spk-lengkap-barang", "bast", "ppk", "Pejabat Pembuat Komitmen"),
+        ("spk-lengkap-barang", "ba-pembayaran", "ppk", "Pejabat Pembuat Komitmen"),
+        ("spk-lengkap-barang", "undangan-langsung", "pejabat_pengadaan", "Pejabat Pengadaan"),
+        ("pembelian-lengkap-kuitansi", "kuitansi", "ppk", "Pejabat Pembuat Komitmen"),
+        ("katalog-lengkap-tanpa-hps", "penilaian-katalog", "ppk", "Pejabat Pembuat Komitmen"),
+        ("kontrak-sampai-pembayaran", "ba-pemeriksaan-termin", "ppk", "Pejabat Pembuat Komitmen"),
+        ("kontrak-sampai-pembayaran", "penyerahan-ke-pa", "ppk", "Pejabat Pembuat Komitmen"),
+        ("kontrak-sampai-pembayaran", "hasil-periksa-administratif", "pjphp_pphp", "Pejabat/Panitia Pemeriksa"),
+        ("kontrak-sampai-pembayaran", "ba-periksa-administratif", "pjphp_pphp", "Pejabat/Panitia Pemeriksa"),
+    ],
+)
+def test_a_signer_with_a_real_post_states_the_capacity_once(sample, name, role, capacity):
+    case = load_sample(sample)
+    appoint(case, role, POST)
+    text = read(case, name)
+    assert f"{POST} selaku {capacity}" in text
+    assert not re.search(rf"^{POST},$", text, re.MULTILINE)
+    assert not re.search(r"selaku [\w/ ]+ selaku", text)
+
+
+def test_a_post_that_names_the_role_stands_alone():
+    case = load_sample("spk-lengkap-barang")
+    appoint(case, "ppk", "PPK Bidang Sarana")
+    assert "PPK Bidang Sarana selaku" not in read(case, "spk")
+
+
+@pytest.mark.parametrize(
+    ("sample", "place"),
+    [("pemenang-oleh-pa", "Kantor Dinas Kesehatan"), ("pemenang-oleh-pokja", "Ruang Pokja Pemilihan")],
+)
+def test_an_award_is_proposed_at_its_signers_office(sample, place):
+    case = load_sample(sample)
+    case["isian"]["ba-penetapan-pemenang"].pop("tempat", None)
+    assert f"bertempat di {place}," in read(case, "ba-penetapan-pemenang")
+
+
+def test_a_blacklisted_applicant_is_told_the_regulation():
+    text = read(load_sample("daftar-hitam-ditolak"), "hasil-daftar-hitam")
+    assert "Bupati Balangan Nomor 21 Tahun 2020, SOP Registrasi dan Verifikasi Penyedia kegiatan 8" in text
+
+
+def test_the_addendum_of_a_work_order_names_the_details_once():
+    case = load_sample("spk-lengkap-barang")
+    change = {"uraian": "Kursi tunggu empat dudukan", "semula": 40, "menjadi": 42}
+    case["isian"]["adendum-kontrak"] = {"tanggal": "2026-11-02", "volume": [change]}
+    assert "Rincian pekerjaan dalam Surat Perintah Kerja diubah" in read(case, "adendum-kontrak")
+
+
+@pytest.mark.parametrize(
+    ("days", "months"), [(180, 6), (181, 6), (182, 9), (365, 12), (366, 18), (730, 24), (1095, 36), (1200, 41)]
+)
+def test_liability_for_defects_covers_the_maintenance(days, months):
+    case = load_sample(WORKS)
+    case["isian"]["kontrak"]["pemeliharaan_hari"] = days
+    assert f"cacat mutu selama {months} (" in read(case, "spk")
+
+
+def test_the_footer_is_as_wide_as_the_text_on_a4():
+    office = Office.open()
+    page = evolve(office.profile.halaman, lebar_mm=210, tinggi_mm=297)
+    office = office.using(profile=evolve(office.profile, halaman=page))
+    paper = office.render(SAMPLES["daftar-hitam-bersih"])[0]
+    footer = etree.fromstring(parts_of(paper.content)["word/footer1.xml"])
+    width = footer.find(f".//{W}tblW")
+    assert (width.get(f"{W}w"), width.get(f"{W}type")) == ("5000", "pct")
