@@ -113,7 +113,8 @@ def test_a_number_comes_from_the_register_where_nobody_types_it() -> None:
 
 
 def test_the_number_of_a_paper_from_elsewhere_is_typed(shipped: dict[str, tuple[TemplateField, ...]]) -> None:
-    typed = {f"isian.{cited}.nomor" for cited in SHIPPED.fields.cited}
+    never_ours = set(SHIPPED.fields.cited) - SHIPPED.fields.on_request
+    typed = {f"isian.{cited}.nomor" for cited in never_ours}
     elsewhere = [field for fields in shipped.values() for field in fields if field.isi in typed]
     assert elsewhere
     assert {field.asal for field in elsewhere} == {"kasus"}

@@ -67,10 +67,10 @@ def test_a_changed_a_new_and_a_removed_paper_are_seen(common: Path) -> None:
 def test_a_renamed_paper_is_another_paper(common: Path) -> None:
     papers = common.parent / "isian"
     read_fields(common.parent)
-    (papers / "undangan-sosialisasi.yaml").rename(papers / "undangan-sosialisasi-lain.yaml")
-    assert {"undangan-sosialisasi-lain", "undangan-sosialisasi"} & read_fields(common.parent).papers.keys() == {
-        "undangan-sosialisasi-lain"
-    }
+    (papers / "laporan-sosialisasi.yaml").rename(papers / "laporan-sosialisasi-lain.yaml")
+    declared = read_fields(common.parent).papers
+    assert "laporan-sosialisasi-lain" in declared
+    assert "laporan-sosialisasi" not in declared
 
 
 def test_faulty_declarations_are_never_kept(common: Path) -> None:

@@ -55,11 +55,12 @@ def list_field_triggers(law):
 
 def list_row_triggers(law):
     outcomes = list_outcomes(law)
+    unasked = OFFICE.templates.files.keys() - FIELDS.on_request  # no decision names a paper on request
     triggers = set()
     for table in OFFICE.engine.regulations[law].sop.values():
         for row in table.baris.values():
             for document in row.dokumen:
-                if document.jika is not None and document.id in OFFICE.templates.files:
+                if document.jika is not None and document.id in unasked:
                     triggers.update(read_condition(row, document, outcomes))
     if law in NEEDING_NO_ESTIMATE:
         assert find_walk(law, ESTIMATED_ORDER) is None

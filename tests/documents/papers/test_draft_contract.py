@@ -1,8 +1,11 @@
 """The draft contract has the terms of the contract, but neither its supplier nor its price."""
 
+import shutil
+
 import pytest
 
-from pbj_rules import Desk, Office
+from pbj_rules import Desk, InputError, Office
+from pbj_rules.runtime.resources import default_profile
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.yaml_files import load_yaml
@@ -23,6 +26,13 @@ def load_sample(name):
 def render(case, name):
     prepared = Office.open().prepare(case)
     return prepared.render([name])[-1]
+
+
+def open_desk(folder):
+    profile = default_profile()
+    shutil.copy(profile, folder / "profil.yaml")
+    shutil.copy(profile.with_name("logo.png"), folder)
+    return Desk.open(folder)
 
 
 def list_lines(paper):
@@ -76,7 +86,7 @@ def test_it_reads_the_same_once_the_winner_is_known():
 
 @pytest.mark.parametrize("sample", ["naskah-spek-dan-rancangan-kontrak", "naskah-rancangan-spk"])
 def test_an_issued_draft_binds_neither_supplier_nor_price(sample, tmp_path):
-    desk = Desk.open(tmp_path)
+    desk = open_desk(tmp_path)
     number = desk.begin(load_sample(sample), WHO).id
     desk.issue(number, WHO, DRAFT)
     award = {
@@ -86,4 +96,14 @@ def test_an_issued_draft_binds_neither_supplier_nor_price(sample, tmp_path):
         "isian.kontrak.mulai": "2026-11-02",
     }
     desk.fill(number, WHO, award)
-    assert desk.package(number).typed.penyedia[0]["nama"] == "CV Contoh Pemenang"
+    package = desk.package(number)
+    assert package.typed.penyedia[0]["nama"] == "CV Contoh Pemenang"
+    assert not package.pending
+
+
+def test_an_issued_draft_holds_the_contract_to_its_terms(tmp_path):
+    desk = open_desk(tmp_path)
+    number = desk.begin(load_sample("naskah-spek-dan-rancangan-kontrak"), WHO).id
+    desk.issue(number, WHO, DRAFT)
+    with pytest.raises(InputError, match="masa_hari"):
+        desk.fill(number, WHO, {"isian.kontrak.masa_hari": 165})

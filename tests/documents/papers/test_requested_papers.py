@@ -87,6 +87,14 @@ def test_a_final_paper_states_its_own_outcome(kind, sample, position, words, sig
         assert other_words == words or other_words not in text
 
 
+@pytest.mark.parametrize("sample", [PLANNING, PREPARATION, CONTRACT, PERFORMANCE])
+def test_no_decision_names_a_paper_on_request(sample):
+    prepared = Office.open().prepare(SAMPLES[sample])
+    for decision in prepared.result.keputusan:
+        kinds = {name.partition(".")[0] for name in decision.naskah}
+        assert kinds.isdisjoint(OUTCOMES)
+
+
 def test_the_estimate_cites_the_approval_and_not_the_refusal():
     text = whole_text(issue(SAMPLES[PREPARATION], "hps").content)
     assert "600/76/Dinkes/IV/2020" in text

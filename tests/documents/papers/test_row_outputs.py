@@ -1,5 +1,6 @@
 """Every output of every row, under every law, renders in a sample or says where it comes from."""
 
+from collections import Counter
 from functools import cache
 
 import pytest
@@ -8,6 +9,7 @@ from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.covering_samples import COVERING, FILLED, SAMPLES
 from tests.documents.reading_word import whole_text
+from tests.totals import SCOPE
 
 OFFICE = Office.open()
 ORIGINS = SHIPPED.fields.origins
@@ -38,6 +40,19 @@ def choose_samples():
 
 def test_exactly_the_outputs_without_a_template_have_an_origin():
     assert ORIGINS.keys() == set(OUTPUTS) - SHIPPED.files.keys()
+
+
+def test_the_scope_page_counts_them():
+    page = SCOPE.read_text(encoding="utf-8")
+    named = {cell.dokumen for row in OFFICE.engine.regulation.rows() for cell in row.output if cell.dokumen}
+    counts = Counter(origin.kind for origin in ORIGINS.values())
+    assert f"names {len(named)} documents" in page
+    assert f"{len(named) - len(ORIGINS)} have a template, and {len(SHIPPED.fields.on_request)} of those" in page
+    assert f"The other {len(ORIGINS)} have none" in page
+    assert f"| the supplier | {counts['penyedia']} |" in page
+    assert f"| another system | {counts['sistem']} |" in page
+    assert f"| an attachment | {counts['lampiran']} |" in page
+    assert f"| within a generated paper | {counts['naskah']} |" in page
 
 
 @pytest.mark.slow

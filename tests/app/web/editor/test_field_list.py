@@ -84,6 +84,7 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
         decided = {one.id: one.nilai for one in office.engine.evaluate(case).keputusan}
         extras = {name for name in papers if fields.papers[name].extra and fields.papers[name].is_decided(decided)}
         made = {one.id for one in prepared.productions} & papers
+        made |= {document.id for document in prepared.evaluated.dokumen} & fields.on_request & papers
         for paper in sorted(made | (extras if case["sop"] == "proses-utama" else set())):
             package = desk.begin(case | {"kasus": paper}, WHO)
             home = f"/paket/{package.id}"
