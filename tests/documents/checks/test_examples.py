@@ -117,6 +117,8 @@ LATER |= {("kuitansi", "kontrak")}
 LATER |= {("sppbj", "kontrak"), ("pembayaran-swakelola", "bast-swakelola")}
 # A failure record precedes the negotiation with the next firm; the last record has its own check.
 LATER |= {("ba-hasil-langsung", "ba-klarifikasi-negosiasi")}
+# The plan is approved before any report; the order of the flow dates the approval of a report.
+LATER |= {("persetujuan-kinerja", "laporan-kinerja")}
 
 
 def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:

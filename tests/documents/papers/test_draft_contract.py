@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from pbj_rules import Desk, InputError, Office
+from pbj_rules import Desk, Office
 from pbj_rules.runtime.resources import default_profile
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import W, body_of, text_of, whole_text
@@ -101,9 +101,10 @@ def test_an_issued_draft_binds_neither_supplier_nor_price(sample, tmp_path):
     assert not package.pending
 
 
-def test_an_issued_draft_holds_the_contract_to_its_terms(tmp_path):
+def test_changing_a_term_calls_for_a_correction_of_the_issued_draft(tmp_path):
     desk = open_desk(tmp_path)
     number = desk.begin(load_sample("naskah-spek-dan-rancangan-kontrak"), WHO).id
     desk.issue(number, WHO, DRAFT)
-    with pytest.raises(InputError, match="masa_hari"):
-        desk.fill(number, WHO, {"isian.kontrak.masa_hari": 165})
+    desk.fill(number, WHO, {"isian.kontrak.masa_hari": 165})
+    (correction,) = desk.package(number).pending
+    assert correction.naskah == DRAFT
