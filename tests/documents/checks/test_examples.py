@@ -117,6 +117,8 @@ LATER |= {("kuitansi", "kontrak")}
 LATER |= {("sppbj", "kontrak"), ("pembayaran-swakelola", "bast-swakelola")}
 # A failure record precedes the negotiation with the next firm; the last record has its own check.
 LATER |= {("ba-hasil-langsung", "ba-klarifikasi-negosiasi")}
+# The draft contract and the check of the budget read the coming contract's terms, and not its number.
+LATER |= {("rancangan-kontrak", "kontrak"), ("cek-anggaran", "kontrak")}
 # The plan is approved before any report; the order of the flow dates the approval of a report.
 LATER |= {("persetujuan-kinerja", "laporan-kinerja")}
 

@@ -53,6 +53,8 @@ EXEMPTIONS = {
     "Prices may be surveyed while the documents are under review.": ("c survei-harga < ba-reviu-dpp",),
     "A report is archived after it is signed.": ("b laporan-pelaksanaan-pemilihan < tanggal_arsip",),
     "The HPS is drafted before the assistance, but signed after it.": ("c surat-tugas-pendampingan < hps",),
+    "So is the draft contract.": ("c surat-tugas-pendampingan < rancangan-kontrak",),
+    "The assistance may be reported after its result is signed.": ("c dok-persiapan-pengadaan < laporan-pendampingan",),
     "Payment rests on the supplier's handover, not on the office's later steps.": (
         "c ba-pembayaran < penyerahan-ke-pa", "c ba-pembayaran < ba-periksa-administratif",
     ),
@@ -66,6 +68,7 @@ SAMPLES = (
     "gagal-dengan-laporan-lengkap", "sanggah-banding-dengan-naskah-lengkap", "audit-30-hari", "daftar-hitam-bersih",
     "rencana-disetujui-indikator-tercapai", "tidak-ada-pelaku-usaha-yang-memenuhi",
     "laporan-dikembalikan-lalu-disahkan", "risiko-ditangani-lalu-ditolerir",
+    *sorted(file.stem for file in samples_directory().glob("*/naskah-*.yaml")),
 )  # fmt: skip
 # Under each of these laws, the book of outcomes adds cases for the triggers and papers that its walks reach.
 LAWS = ("perbup-balangan-21-2020", "peraturan-lkpp-3-2026")
