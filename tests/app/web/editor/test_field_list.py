@@ -10,6 +10,7 @@ from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.places import entry_of
+from pbj_rules.app.workflow.drafts import list_requestable
 from pbj_rules.documents.fields.declared import BIDDERS
 from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.runtime.resources import samples_directory
@@ -89,7 +90,8 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
             package = desk.begin(case | {"kasus": paper}, WHO)
             home = f"/paket/{package.id}"
             if paper not in {one.id for one in package.produced.values()}:
-                assert paper in [one.id for one in desk.drafts.list_addable(package.id)]
+                offered = [*desk.drafts.list_addable(package.id), *list_requestable(package)]
+                assert paper in [draft.id for draft in offered]
                 program.post(f"{home}/pelengkap", data={"naskah": paper}, follow_redirects=False)
             wanted -= fill_everything(desk, program, package.id, f"{home}/naskah/{paper}", wanted)
             papers.remove(paper)
