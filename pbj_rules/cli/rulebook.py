@@ -17,6 +17,7 @@ from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.documents import to_pdf, write_papers
 from pbj_rules.documents.filing.keeping import free_name
 from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.pdf import count_pages
 from pbj_rules.engine.explanation.departures import Departures
 from pbj_rules.engine.regulation.layers import read_layers
 from pbj_rules.engine.regulation.loading import load_regulation
@@ -49,6 +50,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     word = tuple(evolve(paper, name=free_name(options.out, paper.name)) for paper in book.word)
     pdf = _pdf(word)
     papers = [*word, *pdf, *book.others]
+    pages = count_pages(pdf[-1].content) if pdf else None  # only the word processor breaks the closing list into pages
     stale = [] if pdf else _old_pdf(word, options.out)
     write_papers(papers, options.out, stale=stale)
     tell_kept(word)
@@ -61,7 +63,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
             "sop": len(regulation.sop),
             "baris": sum(1 for _ in regulation.rows()),
             "anomali": len(regulation.anomali),
-            "halaman_lampiran": book.pages,
+            "halaman_lampiran": pages or book.pages,
+            "halaman_tabel": book.pages,
             "berkas": [paper.name for paper in papers],
         }
         print_json(figures)
@@ -70,7 +73,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     console.print(f"{len(papers)} berkas di {options.out}:", style="bold", soft_wrap=True)
     for paper in papers:
         console.print(f"  {paper.name}")
-    console.print(f"Lampiran {book.pages} halaman, {len(regulation.anomali)} anomali dalam register.")
+    length = f"Lampiran {pages} halaman" if pages else f"Tabel dan keterangan Lampiran {book.pages} halaman"
+    console.print(f"{length}, {len(regulation.anomali)} anomali dalam register.")
     if national.points:
         console.print(f"{len(national.points)} pokok diatur lain oleh hukum nasional; daftarnya ada di akhir Lampiran.")
     return 0

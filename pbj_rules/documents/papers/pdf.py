@@ -30,7 +30,7 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, Refusal, reason_of
 from pbj_rules.runtime.processes import NO_WINDOW
 
-__all__ = ["MAX_WAITING", "find_soffice", "has_soffice", "is_as_made", "join_pdfs", "to_pdf"]
+__all__ = ["MAX_WAITING", "count_pages", "find_soffice", "has_soffice", "is_as_made", "join_pdfs", "to_pdf"]
 
 MAX_WAITING: Final = 8  # each holds one of a web server's 40 threads
 
@@ -275,3 +275,8 @@ def _day_of(word: bytes) -> bytes:
         if found is not None:
             return b"".join(found.groups())
     return b"19800101"  # the day of the parts of our archives
+
+
+def count_pages(pdf: bytes) -> int:
+    """Return the number of pages of a PDF that LibreOffice wrote, which compresses no page's dictionary."""
+    return len(re.findall(rb"/Type\s*/Page\b", pdf))
