@@ -20,6 +20,7 @@ from pbj_rules.app.packages.places import name_quoted
 from pbj_rules.app.packages.winners import ask_decree, may_replace_winner
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB
+from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.pdf import has_soffice
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import Problem
@@ -52,6 +53,10 @@ def _say_plainly(message: object, package: Package | None = None) -> str:
     return re.sub(r"`([^`]*)`", r"“\1”", name_quoted(package, text) if package else text)
 
 
+def _cite_article(text: str) -> str:
+    return SHIPPED.definitions.cite_as_amended(text)
+
+
 def _say_finding(finding: Pemeriksaan) -> str:
     """Return a finding's message without the id of a decision, which only programs need."""
     return re.sub(r" \(`[^`]*`\)", "", finding.pesan)
@@ -76,6 +81,7 @@ _PAGES.filters |= FILTERS | {
     "kalimat": kapital_awal,
     "lugas": _say_plainly,
     "temuan": _say_finding,
+    "pasal": _cite_article,
     "saat": moment,
 }
 _PAGES.globals["ada_libreoffice"] = has_soffice
