@@ -5,18 +5,19 @@ The program does not understand the new words, and goes on computing by the ship
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.definitions import ClauseUse, ContractTerms
 from pbj_rules.documents.papers.checked_values import CheckedGraph
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.documents.templates.rewording import ChangedParagraph
+from pbj_rules.documents.templates.rewording import ChangedParagraph, Rewording
 from pbj_rules.engine.result import CHANGED_CLAUSE, Pemeriksaan
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.paper_entries import list_entries
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.checking.lost_rewordings import read_wording
 
@@ -47,6 +48,32 @@ def find_changed_clauses(values: CheckedGraph, issued: Collection[PaperKey]) -> 
                 "Periksa apakah jumlah dan isi naskah ini sesuai dengan bunyi itu."
             )
             yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (graph.typed.given(*paper.key)[1],), (), None)
+
+
+def find_unfollowed_draft(graph: ValueGraph, issued: Collection[PaperKey]) -> Iterator[Pemeriksaan]:
+    """Yield a finding for a contract that is still to be issued, and lacks changes of wording that its draft has."""
+    terms = graph.profile.templates.definitions.papers.terms
+    if terms is None or not terms.draft:
+        return
+    drafts = list_entries(graph.case.isian.get(terms.draft))
+    changes = [change for entries in drafts for change in _list_rewordings(entries)]
+    contract = graph.produced.get(PaperKey(graph.typed.holder(terms.paper)))
+    if not changes or contract is None or not _is_draft(graph, contract, issued):
+        return
+    entries, place = graph.typed.given(*contract.key)
+    followed = {(change.semula, change.menjadi) for change in _list_rewordings(entries or {})}
+    lacking = [str(change) for change in changes if (change.semula, change.menjadi) not in followed]
+    if lacking:
+        message = (
+            f"Kata dalam rancangan kontrak diubah, tetapi tidak dalam {contract.title}: "
+            f"{'; '.join(dict.fromkeys(lacking))}. Ubah juga di sana, atau pastikan bunyi kontraknya memang lain."
+        )
+        yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (place,), (), None)
+
+
+def _list_rewordings(entries: Mapping[str, Any]) -> list[Rewording]:
+    rows = entries.get(REWORDINGS) or ()
+    return [Rewording(row["semula"], row.get("menjadi")) for row in rows if row.get("semula")]
 
 
 def _is_draft(graph: ValueGraph, paper: Production, issued: Collection[PaperKey]) -> bool:
