@@ -28,6 +28,8 @@ turunan: # negosiasi jasa konsultansi dilakukan setelah masa sanggah (Pasal 50 a
           maka: Kantor {perangkat_daerah}
         - bila: {keputusan.penetap_pemenang: [pa-kpa, pa], keputusan.jawaban_pa: [ditetapkan, ditolak]}
           maka: Kantor {perangkat_daerah}
+        - bila: {lazim.tempat: {ada: tidak}, sebelumnya.ba_reviu_dpp.tempat: {ada: ya}}
+          maka: "{sebelumnya.ba_reviu_dpp.tempat}"
   bahp_dirujuk: {saring: {dari: sebelumnya.bahp, kolom: tanggal, ada: true}}
   menurut_pasal_9: # kantor boleh memakai ambang yang lebih rendah, tetapi dasarnya bukan pasal itu
     tabel:

@@ -53,7 +53,7 @@ baris:
         judul: Asistensi penyusunan perencanaan pengadaan
         cabang:
           - aturan: asistensi-perencanaan-diperlukan
-            nilai: diperlukan # dinyatakan dalam naskah surat-permohonan-asistensi, surat-tugas-jf
+            nilai: diperlukan # dinyatakan dalam naskah surat-tugas-jf
             jika: perlu_asistensi = ya
             lanjut: "4"
             kutipan: >-

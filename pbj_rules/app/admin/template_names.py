@@ -14,7 +14,7 @@ from pbj_rules.documents.checks.names import call_paper
 from pbj_rules.documents.fields.blanks import Missing
 from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.meanings import Items, Meaning, Value, columns_of
-from pbj_rules.documents.fields.names import GROUPS
+from pbj_rules.documents.fields.names import GROUPS, USUAL
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.remarks.model import shorten
 from pbj_rules.errors import InputError
@@ -50,7 +50,9 @@ def list_template_names(office: Office, paper: str) -> dict[str, list[TemplateNa
     used = read_template(paper, templates).used
     headings = dict.fromkeys(templates.fields.citable.keys() - templates.fields.shared.keys(), _CITED) | _HEADINGS
     headings |= {entry.name: _OWN for entry in templates.fields.entries_of(paper)}
-    names = {name: meaning for name, meaning in templates.names(paper).items() if name not in ("sebelumnya", GROUPS)}
+    names = {
+        name: meaning for name, meaning in templates.names(paper).items() if name not in ("sebelumnya", GROUPS, USUAL)
+    }
     listed: dict[str, list[TemplateName]] = {title: [] for title in (_USED, _OWN, *_HEADINGS.values(), _OTHER, _CITED)}
     for name, rows, meaning, value in _walk(names, _find_sample(office, paper), "", ""):
         heading = _USED if name in used else headings.get(name.partition(".")[0], _OTHER)

@@ -16,7 +16,7 @@ def anchor_rewordings(before: Package, case: Case) -> Case:
     """Return a changed case in which each counted change is anchored where it stood before."""
     if not _has_counted(case) or before.faults:
         return case
-    anchors = {}
+    anchors: dict[str, str] = {}
     for paper in before.produced.values():
         if paper.key not in before.issued:
             anchors |= _find_anchors(before, paper, case)
@@ -37,7 +37,7 @@ def _find_anchors(before: Package, paper: Production, case: Case) -> dict[str, s
     wording = read_wording(before.bound.papers.build_graph(), paper) if rows else None
     if not rows or wording is None:
         return {}
-    anchors = {}
+    anchors: dict[str, str] = {}
     for number, row in enumerate(rows, 1):
         change = Rewording(row.get("semula") or "", row.get("menjadi"), row.get("ke"), row.get("jangkar"))
         if change.is_counted and change in wording.anchors:

@@ -17,7 +17,7 @@ from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse, is_known
-from pbj_rules.documents.fields.names import GROUPS, PACKAGE, package_name
+from pbj_rules.documents.fields.names import GROUPS, PACKAGE, USUAL, package_name
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.revisions import Revised, Reviser
 from pbj_rules.documents.fields.typed_papers import Before, TypedPapers
@@ -213,7 +213,7 @@ class PaperNode(Node):
                 context[name] = self.read_printed(name)
                 for key in ("nomor", "tanggal"):  # now, as numbers are taken in order
                     context[name].get(key)
-            elif name in (PACKAGE, GROUPS):
+            elif name in (PACKAGE, GROUPS, USUAL):
                 context[name] = self.read(name)
         return context
 
@@ -297,6 +297,8 @@ class PaperNode(Node):
             return [self._enclose(earlier) for earlier in self._list_earlier(reader)]
         if name in graph.fields.shared:
             return graph.read_amended(name, reader)
+        if name == USUAL and name not in graph.fields.citable:
+            return Sparse(self.usual)
         if name == GROUPS:
             return [Sparse(self.read(group.name) or {}) for group in graph.fields.papers[self.paper].groups]
         if name == PACKAGE and name not in graph.fields.citable:  # lazy, so that a paper is bound only to what it reads

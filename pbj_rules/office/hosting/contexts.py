@@ -10,7 +10,7 @@ from pbj_rules.documents.fields.conclusions import Walk
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse
 from pbj_rules.documents.fields.meanings import Meaning, columns_of
-from pbj_rules.documents.fields.names import GROUPS
+from pbj_rules.documents.fields.names import GROUPS, USUAL
 from pbj_rules.documents.fields.records import Concluded
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.parties import blank_winner
@@ -24,7 +24,7 @@ _Spelling = Callable[[Blank], Missing]
 
 _WINNER: Final = "pemenang"  # the variable, and the stage from which it holds
 # These mean something only on a paper.
-_OF_PAPERS: Final = ("nomor", "tanggal", "judul", "penetap", "pasal", "dasar_setelan", "dasar_syarat", GROUPS)
+_OF_PAPERS: Final = ("nomor", "tanggal", "judul", "penetap", "pasal", "dasar_setelan", "dasar_syarat", GROUPS, USUAL)
 
 
 class _Nobody(dict[str, Any]):
