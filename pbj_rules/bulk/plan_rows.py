@@ -177,7 +177,7 @@ class PlanJudge:
     @cached_property
     def _facts(self) -> Mapping[str, Fact]:
         laws = in_force(self.engine.regulations, date.max)
-        return (self.engine.regulations[laws[0]] if laws else self.engine.regulation).fakta
+        return (self.engine.regulations[laws.top] if laws else self.engine.regulation).fakta
 
     @cached_property
     def _kinds(self) -> Mapping[str, str]:

@@ -45,7 +45,7 @@ def report_of(counts: Counts, task: Task) -> Report:
     """What was counted of the lines of a task."""
     engine = task.office.engine
     laws = in_force(engine.regulations, date.max)  # the first knows what any of them decides
-    names = ShortNames(engine.regulations[laws[0]] if laws else engine.regulation, task.office.templates.fields.words)
+    names = ShortNames(engine.regulations[laws.top] if laws else engine.regulation, task.office.templates.fields.words)
     titles = {
         one.id: one.judul for of in (names.regulation, engine.regulation) for row in of.rows() for one in row.keputusan
     }

@@ -204,7 +204,7 @@ def _find_law(keys: Mapping[str, Any]) -> Any:
     if named != IN_FORCE:
         return named
     day, wrong = read_shape(Day(), Node(keys.get("tanggal")), None)
-    return named if wrong else in_force(shipped_regulations(), day)[0]
+    return named if wrong else in_force(shipped_regulations(), day).top
 
 
 def _find_line(path: Path, key: str, name: str) -> int | None:

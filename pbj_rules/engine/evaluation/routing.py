@@ -28,7 +28,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     referral, start = _find_referral(case, own), own.sop.get(case.sop)
     if referral is None and start is not None and _find_procedure(case, own) is None:
         return ruling
-    is_beneath = own.id in in_force(regulations, case.tanggal)[-1:]
+    is_beneath = own.id == in_force(regulations, case.tanggal).base
     if is_beneath:
         ruling = law_in_force(case, regulations, own)
     law = ruling.regulation

@@ -46,7 +46,7 @@ def _compare(old: Library, new: Library, day: date) -> Iterator[Amendment]:
     own = amendments(before, after)
     yield from own
     foreign = (_list_foreign(before) | _list_foreign(after)) - {(one.jenis, one.id) for one in own}
-    for law in in_force(new, day if day > date.min else date.max)[:1] if foreign else ():
+    if foreign and (law := in_force(new, day if day > date.min else date.max).top):
         changes = amendments(old[law], new[law])
         yield from (evolve(one, sop=None, baris=()) for one in changes if (one.jenis, one.id) in foreign)
 

@@ -46,14 +46,14 @@ def law_in_force(case: Case, regulations: Mapping[str, Regulation], default: Reg
     Before any national law this is the regulation that all of it lies on; where none is known, the ``default``.
     """
     names = in_force(regulations, case.tanggal)
-    base = regulations[names[-1]] if names else default
+    base = regulations[names.base] if names else default
     warnings = list_lapses(base, case.tanggal)
     if names and case.sop in default.sop and default.id not in in_force(regulations, date.max):
         warnings.append(Notice("aturan-kantor-tak-dipakai", describe_discarded(default), LAW))
-    if not names[:-1]:
+    if not names.layers:
         text = f"pada hari kasus belum ada hukum nasional yang dimuat; `{base.id}` saja yang memutuskan"
         warnings.append(Notice("hukum-tak-berlaku", text, LAW))
-    for law in (regulations[name] for name in names[:-1]):  # each is built when it is its turn
+    for law in (regulations[name] for name in names.layers):  # each is built when it is its turn
         kept = [_kept_from(law, day, point) for point, day in _dates(law, case) if day and day < law.berlaku_sejak]
         if not kept:
             awaited = (point.peralihan for point, day in _dates(law, case) if day is None)

@@ -79,7 +79,8 @@ class Starts:
         if self.is_given and (others := ", ".join(map(str, sorted(unstated - {self.day.year})))):
             account.note(f"Tanpa kolom Tahun Anggaran, paket yang mulai pada {others} masuk anggaran tahun itu.")
         regulations = self.office.engine.regulations
-        laws = Counter(law for days in reasons.values() for day in days for law in in_force(regulations, day)[:-1][:1])
+        laws = Counter(in_force(regulations, day).newest_layer for days in reasons.values() for day in days)
+        del laws[""]
         if named := ", ".join(f"{_cite(law)} ({angka(count)} paket)" for law, count in laws.items()):
             account.note(f"Tanggal mulai memilih hukum nasionalnya: {named}.")
 
@@ -90,7 +91,8 @@ def _cite(law: str) -> str:
 
 def _has_law(office: Office, day: date) -> bool:
     """Before the first national law most methods have no procedure, so the package could not be opened."""
-    then, ever = (in_force(office.engine.regulations, one)[:-1] for one in (day, date.max))
+    then = in_force(office.engine.regulations, day).layers
+    ever = in_force(office.engine.regulations, date.max).layers
     return day.year in _YEARS and (bool(then) or not ever)
 
 
