@@ -6,10 +6,11 @@ at after the row that leads to them.
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
-from attrs import evolve, field
+from attrs import Factory, define, evolve
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.memory import Memory, memory_of
@@ -20,9 +21,37 @@ from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Perbedaan, Result
-from pbj_rules.runtime.records import frozen
 
 __all__ = ["differences"]
+
+
+class _Visit(NamedTuple):
+    """A visit of the case to a row of its own law. ``decided``: the outcomes there, by decision."""
+
+    row: Row
+    number: int
+    decided: Mapping[str, str]
+
+
+class _Verdict(NamedTuple):
+    """What the other law decides at one of its rows. ``branch``: None if it cannot decide."""
+
+    row: Row
+    decision: Decision
+    branch: Branch | None
+
+    @property
+    def value(self) -> str:
+        return self.branch.nilai if self.branch else ""
+
+
+class _Difference(NamedTuple):
+    """``decision``: None for a whole row. ``other_value``: None if the other law has abolished it."""
+
+    decision: Decision | None
+    row_id: str
+    other_value: str | None
+    article: Article
 
 
 def differences(case: Case, result: Result, own: Regulation, other: Program) -> Iterator[Perbedaan]:
@@ -30,81 +59,177 @@ def differences(case: Case, result: Result, own: Regulation, other: Program) -> 
 
     Numbers that the case set for itself are no part of the other law.
     """
-    reading = _Reading(own, other, memory_of(evolve(case, parameter={}), other.regulation))
-    decisions = list(result.keputusan)
-    visits: Counter[str] = Counter()
-    for name in result.jalur:
-        visits[name] += 1
-        made: dict[str, str] = {}
-        while decisions and decisions[0].baris == name and decisions[0].id not in made:
-            decision = decisions.pop(0)
-            made[decision.id] = decision.nilai
-        yield from reading.visited(own.row(name), visits[name], made)
+    memory = memory_of(evolve(case, parameter={}), other.regulation)
+    replay = _Replay(own, other, memory)
+    for visit in _list_visits(result, own):
+        found = _list_abolished(visit, other)
+        for verdict in replay.decide_rows(visit):
+            found += _compare_verdict(verdict, visit)
+        for difference in found:
+            yield _describe(difference, visit, other.regulation)
 
 
-@frozen
-class _Reading:
-    """The other law beside a case's own. ``decided``: every decision so far; ``followed``: the new rows looked at."""
+def _list_visits(result: Result, own: Regulation) -> Iterator[_Visit]:
+    """Yield each row of a result's path with the decisions made there."""
+    decisions = deque(result.keputusan)
+    counts: Counter[str] = Counter()
+    for row_id in result.jalur:
+        counts[row_id] += 1
+        decided: dict[str, str] = {}
+        # A decision that comes again belongs to the next visit to the same row.
+        while decisions and decisions[0].baris == row_id and decisions[0].id not in decided:
+            decision = decisions.popleft()
+            decided[decision.id] = decision.nilai
+        yield _Visit(own.row(row_id), counts[row_id], decided)
+
+
+def _list_abolished(visit: _Visit, other: Program) -> list[_Difference]:
+    """Return the decisions of a visit that the other law has taken out, else the whole row if that is gone."""
+    law = other.regulation
+    missing: list[Decision | None] = [*_list_missing_decisions(visit, other)]
+    if not missing and law.find_row(visit.row.id) is None:
+        missing = [None]
+    abolished = []
+    for decision in missing:
+        decision_id = decision.id if decision else ""
+        point = law.ditiadakan.get(decision_id) or law.ditiadakan.get(visit.row.id)
+        if point is not None:
+            abolished.append(_Difference(decision, visit.row.id, None, point.menurut[0]))
+    return abolished
+
+
+def _list_missing_decisions(visit: _Visit, other: Program) -> Iterator[Decision]:
+    """Yield the decisions made at a visit that the other law does not have at that row."""
+    other_row = other.regulation.find_row(visit.row.id)
+    kept = {decision.id for decision in other_row.keputusan} if other_row else set()
+    for decision in visit.row.keputusan:
+        if decision.id in visit.decided and decision.id not in kept and not _has_moved(decision, other):
+            yield decision
+
+
+def _has_moved(decision: Decision, other: Program) -> bool:
+    """Return whether an occasional decision stands at another row of the other law."""
+    return decision.is_occasional and any(moved.id == decision.id for moved in other.decision_at.values())
+
+
+def _compare_verdict(verdict: _Verdict, visit: _Visit) -> list[_Difference]:
+    """Return the difference between the other law's verdict and the case's own outcome, if there is one to tell."""
+    own_value = visit.decided.get(verdict.decision.id)
+    if verdict.value == own_value:
+        return []
+    if own_value is None and (_is_awaited(verdict.decision, visit.row) or _is_unrecorded(verdict)):
+        return []
+    article = _find_article(verdict)
+    if article is None:
+        return []
+    return [_Difference(verdict.decision, verdict.row.id, verdict.value, article)]
+
+
+def _is_awaited(decision: Decision, own_row: Row) -> bool:
+    """Return whether the case's own row must make this decision too."""
+    return any(own.id == decision.id and not own.is_occasional for own in own_row.keputusan)
+
+
+def _is_unrecorded(verdict: _Verdict) -> bool:
+    """Return whether an occasional decision did not arise, so that a result would not list it."""
+    is_recorded = verdict.branch is not None and verdict.branch.dicatat
+    return verdict.decision.is_occasional and not is_recorded
+
+
+def _find_article(verdict: _Verdict) -> Article | None:
+    """Return the article that a verdict rests on; None where the other law leaves it to the regulation beneath."""
+    if verdict.branch is not None and verdict.branch.citation.sumber is not None:
+        return verdict.branch.citation.sumber.article(verdict.branch.citation.kutipan)
+    for branch in verdict.decision.cabang:
+        if branch.citation.sumber is not None:
+            return branch.citation.sumber.menurut[0]
+    return None
+
+
+def _describe(difference: _Difference, visit: _Visit, law: Regulation) -> Perbedaan:
+    """Return a difference as a result reports it."""
+    decision = difference.decision
+    return Perbedaan(
+        decision.id if decision else None,
+        decision.judul if decision else None,
+        difference.row_id,
+        visit.number,
+        visit.decided.get(decision.id) if decision else None,
+        law.nama,
+        difference.article.pasal,
+        difference.article.kutipan,
+        nilai_berlaku=difference.other_value,
+    )
+
+
+@define
+class _Replay:
+    """Makes the other law's decisions along the case's own path.
+
+    Attributes:
+        decided: Every outcome so far: the case's own, else the other law's.
+        ruled_out: The questions that an earlier branch has made moot.
+        followed: The rows that were gone on to, each with the number of the visit.
+    """
 
     own: Regulation
     other: Program
     memory: Memory
-    decided: dict[str, str] = field(factory=dict)
-    followed: set[tuple[str, int]] = field(factory=set)
-    ruled_out: set[str] = field(factory=set)
+    decided: dict[str, str] = Factory(dict)
+    ruled_out: set[str] = Factory(set)
+    followed: set[tuple[str, int]] = Factory(set)
 
-    def visited(self, row: Row, visit: int, made: Mapping[str, str]) -> Iterator[Perbedaan]:
-        """What differs at a visited row, where these decisions were made, and at the new rows that it leads to."""
-        law = self.other.regulation
-        asked = [decision.id for decision in row.keputusan if not decision.is_occasional]
-        there = law.find_row(row.id)
-        kept = [decision.id for decision in there.keputusan] if there is not None else []
-        gone: list[Decision | None] = [one for one in row.keputusan if one.id in made and one.id not in kept]
-        moved = {decision.id for decision in self.other.decision_at.values()} if gone else ()
-        gone = [decision for decision in gone if decision and not (decision.is_occasional and decision.id in moved)]
-        for one in gone or ([None] if there is None else []):
-            name = one.id if one is not None else ""
-            if (point := law.ditiadakan.get(name) or law.ditiadakan.get(row.id)) is not None:
-                yield self.told(one, row.id, visit, made.get(name), None, point.menurut[0])
-        walked = [sop.id for sop in self.other.sops]  # an office may call others
-        while there is not None:
-            following = there.lanjut.baris if there.lanjut is not None else ""
-            for decision in there.keputusan if there.sop in walked else ():
-                branch = self.decide(decision, visit)
-                value, following = (branch.nilai, branch.lanjut) if branch is not None else ("", "")
-                before = made.get(decision.id)
-                awaited = decision.id in asked and before is None  # the case itself has not decided it yet
-                article = _article(decision, branch)
-                is_silent = decision.is_occasional and before is None and not (branch and branch.dicatat)
-                if value != before and not awaited and not is_silent and article is not None:
-                    yield self.told(decision, there.id, visit, before, value, article)
-                if before or value:
-                    self.decided[decision.id] = before or value
-            is_new = self.own.find_row(following) is None and (following, visit) not in self.followed
-            self.followed.add((following, visit))
-            there = law.find_row(following) if is_new else None
+    def decide_rows(self, visit: _Visit) -> Iterator[_Verdict]:
+        """Yield the verdicts at a visited row, then at the rows after it that only the other law has."""
+        row = self.other.regulation.find_row(visit.row.id)
+        while row is not None:
+            verdicts = self._decide_row(row, visit)
+            yield from verdicts
+            row = self._go_on(_find_following(row, verdicts), visit.number)
 
-    def decide(self, decision: Decision, visit: int) -> Branch | None:
-        """Return the branch that holds. What an earlier branch ruled out counts as answered with no."""
-        answers = dict(self.memory.answers)
-        for name in self.ruled_out:
-            answers[name] = (*answers.get(name, ()), *[False] * visit)
-        memory = evolve(self.memory, answers=answers) if self.ruled_out else self.memory
-        branch = PlainEvaluator().decide(self.other, memory, decision, visit, self.decided)
-        self.ruled_out.update(branch.meniadakan if branch else ())
-        return branch
+    def _decide_row(self, row: Row, visit: _Visit) -> list[_Verdict]:
+        if not any(sop.id == row.sop for sop in self.other.sops):  # an office may call other SOPs
+            return []
+        verdicts = []
+        for decision in row.keputusan:
+            memory = _deny(self.memory, self.ruled_out, visit.number)
+            branch = PlainEvaluator().decide(self.other, memory, decision, visit.number, self.decided)
+            verdict = _Verdict(row, decision, branch)
+            self._record(verdict, visit)
+            verdicts.append(verdict)
+        return verdicts
 
-    def told(
-        self, decision: Decision | None, row: str, visit: int, here: str | None, there: str | None, article: Article
-    ) -> Perbedaan:
-        name, title = (decision.id, decision.judul) if decision is not None else (None, None)
-        law = self.other.regulation.nama
-        return Perbedaan(name, title, row, visit, here, law, article.pasal, article.kutipan, nilai_berlaku=there)
+    def _record(self, verdict: _Verdict, visit: _Visit) -> None:
+        """Keep what later decisions need to know of a verdict. The case's own outcome goes before it."""
+        if verdict.branch is not None:
+            self.ruled_out.update(verdict.branch.meniadakan)
+        outcome = visit.decided.get(verdict.decision.id) or verdict.value
+        if outcome:
+            self.decided[verdict.decision.id] = outcome
+
+    def _go_on(self, row_id: str, visit_number: int) -> Row | None:
+        """Return a following row if only the other law has it, once for each visit."""
+        was_followed = (row_id, visit_number) in self.followed
+        self.followed.add((row_id, visit_number))
+        if was_followed or self.own.find_row(row_id) is not None:
+            return None
+        return self.other.regulation.find_row(row_id)
 
 
-def _article(decision: Decision, branch: Branch | None) -> Article | None:
-    """The words of the law that a decision rests on; None where that law leaves it to the regulation beneath."""
-    if branch is not None and branch.citation.sumber is not None:
-        return branch.citation.sumber.article(branch.citation.kutipan)
-    points = (one.citation.sumber for one in decision.cabang)
-    return next((point.menurut[0] for point in points if point is not None), None)
+def _find_following(row: Row, verdicts: list[_Verdict]) -> str:
+    """Return the id of the row after this one: by its last decision, else by its own arrow. Empty if unknown."""
+    if verdicts:
+        branch = verdicts[-1].branch
+        return branch.lanjut if branch else ""
+    return row.lanjut.baris if row.lanjut else ""
+
+
+def _deny(memory: Memory, questions: set[str], visit_number: int) -> Memory:
+    """Return a memory in which these questions are answered with no, up to this visit."""
+    if not questions:
+        return memory
+    answers = dict(memory.answers)
+    for question in questions:
+        given = answers.get(question, ())
+        answers[question] = (*given, *[False] * visit_number)
+    return evolve(memory, answers=answers)

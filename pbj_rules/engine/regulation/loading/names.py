@@ -1,0 +1,163 @@
+"""The first reading of rule files: the names that they declare, which conditions and references may then use."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from attrs import evolve, frozen
+
+from pbj_rules.engine.language.parser import Vocabulary
+from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type
+from pbj_rules.engine.regulation.amending.case_fields import declare_case_fields
+from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.files import FILES, SOP_FILE, Files
+from pbj_rules.engine.regulation.known import Known
+from pbj_rules.engine.regulation.loading.overlays import RuleFiles
+from pbj_rules.engine.regulation.loading.sources import read_value
+from pbj_rules.engine.regulation.tables import Sop
+from pbj_rules.errors import Problem
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.runtime.resources import DEFAULT_REGULATION, HEAD_NAME
+
+__all__ = ["Declarations", "add_missing_parts", "collect_names", "read_declarations", "read_part"]
+
+_BRANCH_VALUE: Final = re.compile(r"(.+)\.cabang\[[0-9]+\]\.nilai")
+
+
+@frozen
+class Declarations:
+    """What rule files declare.
+
+    Attributes:
+        parts: The files of the vocabulary, with the case's own fields declared in them.
+        entries: What those declare, by kind (`fakta`, `parameter` and so on) and id.
+        tables: The SOPs, whose conditions are not read yet.
+    """
+
+    parts: Files
+    entries: dict[str, Any]
+    tables: Sequence[Sop]
+
+
+class _Outcome(NamedTuple):
+    decision: str
+    value: str
+
+
+def read_declarations(written: Files, base: Path, problems: list[Problem]) -> Declarations:
+    """Read every file for its shape and its names. ``base``: the regulation's folder."""
+    files = add_missing_parts(declare_case_fields(written, base), base)
+    if not files.tables:
+        problems.append(_describe_missing_tables(base))
+    entries: dict[str, Any] = {}
+    for name in FILES:
+        entries |= read_part(name, files, problems)
+    tables = [read_value(SOP_FILE, table, problems) for table in files.tables]
+    return Declarations(files, entries, tables)
+
+
+def _describe_missing_tables(base: Path) -> Problem:
+    remedy = f"bila folder ini hanya memuat bedanya, tulis `dasar: {DEFAULT_REGULATION}` dalam {HEAD_NAME}"
+    return Problem("peraturan tanpa tabel SOP", str(base), expected="satu berkas setiap SOP", remedy=remedy)
+
+
+def add_missing_parts(files: Files, base: Path) -> Files:
+    """Let each absent file of the vocabulary count as an empty one: most regulations can do without some."""
+    empty = {name: Node({}, file=str(base / f"{name}.yaml")) for name in FILES}
+    return evolve(files, parts={**empty, **files.parts})
+
+
+def read_part(name: str, files: Files, problems: list[Problem], known: Known | None = None) -> dict[str, Any]:
+    """Return the entries of one file of the vocabulary, by kind; none if it does not have its shape."""
+    return read_value(FILES[name], files.parts[name], problems, known) or {}
+
+
+def collect_names(declarations: Declarations, rules: RuleFiles) -> Known:
+    """Return every name that the second reading may meet."""
+    entries = declarations.entries
+    labels = _list_row_labels(declarations.tables)
+    foreign = _list_foreign_outcomes(rules)
+    symbols = _list_value_symbols(entries) | _list_decision_symbols(declarations.tables, foreign)
+    columns = {collection.id: collection.kolom for collection in entries["koleksi"].values()}
+    known = Known(
+        {**entries, "SOP": labels, "pengecualian": rules.sources.overrides},
+        Vocabulary(symbols, columns),
+        labels,
+        _list_anomalies_by_row(entries),
+        rules.gone,
+    )
+    return evolve(known, settings=rules.settings.in_force)
+
+
+def _list_row_labels(tables: Iterable[Sop]) -> dict[str, set[str]]:
+    """Return the labels of each SOP's rows."""
+    labels: dict[str, set[str]] = {}
+    for table in tables:
+        labels.setdefault(table.id, set()).update(table.baris)
+    return labels
+
+
+def _list_anomalies_by_row(entries: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
+    anomalies: dict[str, tuple[str, ...]] = {}
+    for anomaly in entries["anomali"].values():
+        for row in anomaly.baris:
+            anomalies[row] = (*anomalies.get(row, ()), anomaly.id)
+    return anomalies
+
+
+def _list_value_symbols(entries: Mapping[str, Any]) -> dict[str, Symbol]:
+    """Return the facts and parameters as conditions name them."""
+    symbols = {fact.id: fact.symbol for fact in entries["fakta"].values()}
+    for parameter in entries["parameter"].values():
+        symbols[parameter.id] = Symbol(parameter.id, Source.PARAMETER, parameter.type, parameter.judul)
+    return symbols
+
+
+def _list_decision_symbols(tables: Iterable[Sop], foreign: Sequence[_Outcome]) -> dict[str, Symbol]:
+    """Return the decisions as conditions name them, each with its outcomes here and under other laws."""
+    symbols = {}
+    for decision in _list_decisions(tables):
+        values = [branch.nilai for branch in decision.cabang]
+        values += [outcome.value for outcome in foreign if outcome.decision == decision.id]
+        choices = Type(Kind.CHOICE, tuple(dict.fromkeys(values)))
+        name = f"keputusan.{decision.id}"
+        symbols[name] = Symbol(name, Source.DECISION, choices, decision.judul)
+    return symbols
+
+
+def _list_decisions(tables: Iterable[Sop]) -> Iterator[Decision]:
+    for table in tables:
+        for row in table.baris.values():
+            yield from row.keputusan
+
+
+def _list_foreign_outcomes(rules: RuleFiles) -> list[_Outcome]:
+    """Return the outcomes of any law that an office's conditions name: its rules lie over every law."""
+    words = _list_condition_words(rules.written)
+    if not words:
+        return []
+    named = []
+    for law in rules.sources.list_other_rules():
+        for outcome in _list_outcomes(law.plain(), words):
+            if outcome.decision in words:
+                named.append(outcome)
+    return named
+
+
+def _list_condition_words(files: Iterable[Node]) -> set[str]:
+    """Return the words of the texts that mention a decision."""
+    conditions = [text for file in files for text in file.texts() if "keputusan." in text]
+    return set(re.findall(r"[\w-]+", " ".join(conditions)))
+
+
+def _list_outcomes(law: Any, values: set[str]) -> Iterator[_Outcome]:
+    """Yield the branches in a law's files that have one of these values."""
+    for place, value in values_at_places(law):
+        branch = _BRANCH_VALUE.fullmatch(place)
+        if branch and value in values:
+            decision_place = branch[1]
+            yield _Outcome(value_at(law, f"{decision_place}.id"), value)

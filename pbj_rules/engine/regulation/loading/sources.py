@@ -1,0 +1,107 @@
+"""The folders that a regulation is read from, and the problems found in them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from attrs import Factory, define, evolve, frozen
+
+from pbj_rules.engine.regulation.amending.folders import read_folder
+from pbj_rules.engine.regulation.citations import Override
+from pbj_rules.engine.regulation.known import Known
+from pbj_rules.engine.regulation.setting_errors import renumber_path
+from pbj_rules.engine.regulation.settings import Settings
+from pbj_rules.errors import Problem, RuleError
+from pbj_rules.inputs import Node
+from pbj_rules.inputs.shapes import INVALID, Shape, read_shape
+from pbj_rules.runtime.resources import LAYER_NAME, is_file
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.regulation.layers import Layers
+
+__all__ = ["ProblemLog", "Sources", "find_sources", "read_value"]
+
+
+@frozen
+class Sources:
+    """Where a regulation comes from.
+
+    Attributes:
+        base: The folder of the whole regulation at the bottom.
+        layers: The national law over it, if any.
+        over: An office's folders, which lie over both.
+        day: Dated changes apply up to and including it.
+    """
+
+    base: Path
+    layers: Layers | None
+    over: tuple[Path, ...]
+    day: date
+
+    @property
+    def overrides(self) -> dict[str, Override]:
+        """The points in which the national law departs from the base, by id."""
+        if self.layers is None:
+            return {}
+        return {name: point.override for name, point in self.layers.standing.items()}
+
+    def list_other_rules(self) -> Iterator[Node]:
+        """Yield the base regulation, and what each layer beside it changes."""
+        from pbj_rules.engine.regulation.layers import list_layer_changes
+
+        files = read_folder(self.base, [])
+        undated = Settings(self.day, tuple, []).split(files)
+        yield undated.merge()
+        yield from list_layer_changes(self.base)
+
+
+def find_sources(directory: Path, over: tuple[Path, ...], day: date) -> Sources:
+    """Return the sources of the whole regulation in a folder, or of the layer in it."""
+    if not is_file(directory / LAYER_NAME):
+        return Sources(directory, None, over, day)
+    from pbj_rules.engine.regulation.layers import read_layers  # most programs never choose a layer
+
+    layers = read_layers(directory)
+    return Sources(layers.base, layers, over, day)
+
+
+@define
+class ProblemLog:
+    """The ``problems`` found so far. ``written``: the overlaid files as written, by which their paths are numbered."""
+
+    sources: Sources
+    problems: list[Problem] = Factory(list)
+    written: tuple[Node, ...] = ()
+
+    def raise_if_any(self) -> None:
+        """Raise RuleError with all problems, if there are any."""
+        if self.problems:
+            raise RuleError(self.list_problems())
+
+    def list_problems(self) -> tuple[Problem, ...]:
+        """Return each problem once, as its author needs it."""
+        worded = []
+        for problem in self.problems:
+            located = renumber_path(problem, self.written)
+            worded.append(_name_law(located, self.sources))
+        return tuple(dict.fromkeys(worded))
+
+
+def _name_law(problem: Problem, sources: Sources) -> Problem:
+    """Add the law to a problem in an office's file: its rules lie over every law, and may be wrong under one only."""
+    if sources.layers is None or sources.layers.top is None:
+        return problem
+    file = Path(problem.file or "")
+    if not any(file.is_relative_to(folder) for folder in sources.over):
+        return problem
+    return evolve(problem, message=f"menurut `{sources.layers.top.id}`, {problem.message}")
+
+
+def read_value(shape: Shape, node: Node, problems: list[Problem], known: Known | None = None) -> Any:
+    """Return the value of a file, or None where it does not have its shape. Its faults are added to ``problems``."""
+    value, faults = read_shape(shape, node, node.file, known)
+    problems.extend(faults)
+    return None if value is INVALID else value
