@@ -1,0 +1,87 @@
+"""The days that the papers of a case give its rows."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator
+from datetime import date
+
+from pbj_rules.documents.schedule.planning.model import Visit
+from pbj_rules.documents.schedule.planning.timing import lasts_a_contract
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.regulation.deadlines import Edge
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Dokumen, Result
+from pbj_rules.inputs.places import value_at
+
+__all__ = ["collect_paper_days", "find_dating_row", "papers_of", "read_day"]
+
+
+def papers_of(result: Result) -> Iterator[tuple[Dokumen, int]]:
+    """Yield each paper that rows make, with its number among those of its kind, but no copy of one made here."""
+    walked_sops = {_get_sop(row) for row in result.jalur}
+    counts: Counter[str] = Counter()
+    for paper in result.dokumen:
+        is_copy = paper.salinan_dari is not None and _get_sop(paper.salinan_dari) in walked_sops
+        if not is_copy:
+            counts[paper.id] += 1
+            yield paper, counts[paper.id]
+
+
+def _get_sop(row_id: str) -> str:
+    return row_id.partition("/")[0]
+
+
+def find_dating_row(paper: Dokumen, regulation: Regulation, rows: Container[str]) -> tuple[str, int]:
+    """Return the row and visit whose date a paper bears: its own, unless the rules name another of ``rows``."""
+    moment = regulation.hari_naskah.get(f"{paper.id}.tanggal")
+    named_row = _find_first(moment.names, rows) if moment else None
+    return named_row or paper.baris, paper.kunjungan
+
+
+def _find_first(candidates: Iterable[str], rows: Container[str]) -> str | None:
+    return next((row for row in candidates if row in rows), None)
+
+
+def read_day(case: Case, field: str, number: int) -> date | None:
+    """Return the date typed in a field, such as `kontrak.selesai`, of the ``number``th paper of its kind."""
+    paper, _, key = field.partition(".")
+    value = value_at(case.isian, f"{paper}[{number}].{key}")
+    return value if isinstance(value, date) else None
+
+
+def collect_paper_days(
+    case: Case, result: Result, regulation: Regulation, planned_rows: Container[str]
+) -> dict[Visit, list[date]]:
+    """Return the days of each visit: the dates of its papers, and the starts and ends that papers state for it."""
+    days: dict[Visit, list[date]] = {}
+    dated = _list_paper_dates(case, result, regulation, planned_rows)
+    stated = _list_stated_edges(case, result, regulation)
+    for visit, day in (*dated, *stated):
+        days.setdefault(visit, []).append(day)
+    return days
+
+
+def _list_paper_dates(
+    case: Case, result: Result, regulation: Regulation, planned_rows: Container[str]
+) -> Iterator[tuple[Visit, date]]:
+    """Yield the typed date of each original paper, with the visit that it dates."""
+    for paper, number in papers_of(result):
+        if paper.salinan_dari is not None:
+            continue
+        day = read_day(case, f"{paper.id}.tanggal", number)
+        if day is not None:
+            yield find_dating_row(paper, regulation, planned_rows), day
+
+
+def _list_stated_edges(case: Case, result: Result, regulation: Regulation) -> Iterator[tuple[Visit, date]]:
+    """Yield each first or last day that a paper states for a row. A contract's own days are only a promise."""
+    visits = Counter(result.jalur)
+    for field, moment in regulation.hari_naskah.items():
+        row = _find_first(moment.names, visits)
+        if row is None or moment.edge not in (Edge.FIRST, Edge.LAST) or lasts_a_contract(regulation, row):
+            continue
+        for number in range(1, visits[row] + 1):
+            day = read_day(case, field, number)
+            if day is not None:
+                yield (row, number), day

@@ -1,0 +1,149 @@
+"""Chooses the days of one row: as its papers record them, else as stated, else by its time within its bounds."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import NamedTuple
+
+from attrs import evolve
+
+from pbj_rules.documents.schedule.planning.counting import DayCounter
+from pbj_rules.documents.schedule.planning.model import ONE_DAY, UNSTATED, Days, Span
+from pbj_rules.documents.schedule.planning.periods import Bounds
+from pbj_rules.documents.schedule.planning.statements import Statement
+from pbj_rules.documents.schedule.planning.timing import Time
+from pbj_rules.documents.schedule.stages import Tenggat, UjungLain
+from pbj_rules.engine.regulation.calendar import Calendar
+
+__all__ = ["Placement", "Slot", "place_row", "propose_days"]
+
+
+class Slot(NamedTuple):
+    """Where a row lies if nothing is stated: after ``since``, for its ``time``, within its ``bounds``."""
+
+    counter: DayCounter
+    since: date | None
+    time: Time
+    bounds: Bounds
+
+    @property
+    def calendar(self) -> Calendar:
+        return self.counter.terms.calendar
+
+    def count_days(self, first: date | None = None) -> Days:
+        """Return the days of the row's own time, from a given first day or else from its usual one."""
+        since = self.since if first is None else first - ONE_DAY
+        return self.counter.count(since, self.time)
+
+
+class Placement(NamedTuple):
+    """The ``days`` of a row. ``other_ends``: by another count. ``missed``: a minimum that its stated end breaks."""
+
+    days: Days
+    other_ends: tuple[UjungLain, ...] = ()
+    missed: Tenggat | None = None
+
+
+def propose_days(slot: Slot) -> Days:
+    """Return the days of a row about which nothing is stated."""
+    return _keep_bounds(slot.count_days(), slot)
+
+
+def place_row(slot: Slot, statement: Statement) -> Placement:
+    """Return the days of a row, given what the case says about it."""
+    if statement.held is not None:
+        placement = Placement(_follow_held(slot, statement, statement.held))
+    elif statement.is_recorded:
+        placement = Placement(_follow_statement(slot, statement))
+    else:
+        own_days = slot.count_days(statement.work_start)
+        placement = Placement(_keep_bounds(own_days, slot), _list_other_ends(slot, own_days.last))
+    return _apply_minimum(placement, slot.bounds.minimum, statement)
+
+
+def _keep_bounds(days: Days, slot: Slot) -> Days:
+    """Lengthen a row to its earliest end, then shorten it to its latest."""
+    if days.first is None or days.last is None:
+        return days
+    wanted_end = max([days.last, *slot.bounds.earliest_ends])
+    if slot.bounds.ends_on_working_day:
+        wanted_end = slot.calendar.open_from(wanted_end)
+    end = min([wanted_end, *slot.bounds.latest_ends])
+    while end < wanted_end and slot.calendar.closed(end):  # an office does not wait for a day on which it is closed
+        end -= ONE_DAY
+    return Days(min(days.first, end), end)
+
+
+def _list_other_ends(slot: Slot, end: date | None) -> tuple[UjungLain, ...]:
+    """Return the other day on which a row can be said to end, where the text does not say what it counts."""
+    word = slot.time.word
+    if word is None or word.lain is None:
+        return ()
+    other_time = evolve(slot.time, word=evolve(word, hitungan=word.lain))
+    other_end = slot.counter.count(slot.since, other_time).last
+    if other_end is None or other_end == end:
+        return ()
+    reason = f"dihitung dalam {word.lain.replace('-', ' ')}"
+    return (UjungLain(selesai=other_end, sebab=reason, anomali=word.citation.anomali),)
+
+
+def _follow_statement(slot: Slot, statement: Statement) -> Days:
+    """Return the days of a row that has dated papers or stated days."""
+    if statement.papers and slot.time.opens:
+        return _follow_opening_paper(slot, min(statement.papers), statement.span)
+    own_days = slot.count_days(statement.span.first or statement.work_start)
+    if statement.papers:
+        return _follow_papers(own_days, statement, slot.calendar)
+    return _follow_span(own_days, statement.span)
+
+
+def _follow_opening_paper(slot: Slot, opening: date, span: Span) -> Days:
+    """Return the days of a row whose time runs from its paper, as an announcement's does. A stated end stands."""
+    days = slot.count_days(opening)
+    if span.last is not None and span.last >= opening:
+        return Days(days.first, span.last)
+    return days
+
+
+def _follow_papers(own_days: Days, statement: Statement, calendar: Calendar) -> Days:
+    """Return the days of a row that ends with its last paper, and begins with its first one at the latest."""
+    end = max(statement.papers)
+    stated_end = statement.span.last
+    # A paper bears the last working day of a stage that ends on a day off.
+    if stated_end is not None and end < stated_end < calendar.open_from(end + ONE_DAY):
+        end = stated_end
+    start = statement.span.first or own_days.first or end
+    return Days(min(start, *statement.papers), end)
+
+
+def _follow_span(own_days: Days, span: Span) -> Days:
+    """Return a stated span, with an open side filled from the row's own days. A row of one day stays one."""
+    if span == UNSTATED:
+        return own_days
+    if own_days.first == own_days.last:
+        own_days = Days()
+    end = span.last or max(filter(None, (span.first, own_days.last)))
+    start = span.first or own_days.first or end
+    return Days(min(start, end), end)
+
+
+def _follow_held(slot: Slot, statement: Statement, held: Span) -> Days:
+    """Return the days that fitting chose. A row with a stated end is widened to hold its papers."""
+    days = _follow_span(slot.count_days(held.first), held)
+    must_hold_papers = statement.papers and statement.span.last is not None and not slot.time.opens
+    if not must_hold_papers or days.first is None or days.last is None:
+        return days
+    return Days(min(days.first, *statement.papers), max(days.last, *statement.papers))
+
+
+def _apply_minimum(placement: Placement, minimum: Tenggat | None, statement: Statement) -> Placement:
+    """Report a stated end before the legal minimum, and lengthen a row of which only the start is stated."""
+    first, last = placement.days
+    if minimum is None or last is None or last >= minimum.selesai:
+        return placement
+    if statement.span.last is not None:
+        return placement._replace(missed=minimum)
+    has_only_start = statement.span.first is not None and not statement.papers and statement.held is None
+    if has_only_start:
+        return placement._replace(days=Days(first, minimum.selesai))
+    return placement
