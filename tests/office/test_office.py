@@ -57,7 +57,7 @@ def narrow_check(monkeypatch: pytest.MonkeyPatch) -> None:
         return read(path, *rest) if is_affected else ReadTemplate([])
 
     monkeypatch.setattr(linting, "_read", read_affected)
-    monkeypatch.setattr("pbj_rules.cli.check._rule_problems", lambda *_: [])
+    monkeypatch.setattr("pbj_rules.audit.checking.rules._find_rule_problems", lambda *_: [])
 
 
 def write(file: Path, text: str) -> None:

@@ -492,7 +492,9 @@ def test_checking_tells_of_a_wrong_declaration_once(
     problem = refused("hps", "{dari: rincian, kolom: jumlah}", "{dari: rincan, kolom: jumlah}")
     monkeypatch.setattr(TemplateFolder, "fields", property(lambda _: read_fields(tmp_path)))
     assert check_templates(SHIPPED) == [problem]
-    monkeypatch.setattr("pbj_rules.cli.check._rule_problems", lambda *_: [])  # the shipped rules are not at issue
+    monkeypatch.setattr(
+        "pbj_rules.audit.checking.rules._find_rule_problems", lambda *_: []
+    )  # the shipped rules are not at issue
     assert main(["check"]) == 2
     assert capsys.readouterr().err.splitlines() == [str(problem), "1 kesalahan."]
 

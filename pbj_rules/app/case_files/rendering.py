@@ -1,0 +1,85 @@
+"""Makes the papers of case files: drafts, or final papers with their numbers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, NamedTuple
+
+from attrs import evolve
+
+from pbj_rules.app.case_files.layout import Layout
+from pbj_rules.app.case_files.orders import CaseFile
+from pbj_rules.documents import Paper
+from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.model import Office
+
+if TYPE_CHECKING:
+    from pbj_rules.office.issuing.gate import Request
+    from pbj_rules.office.store import Numbering
+
+__all__ = ["CasePapers", "make_papers"]
+
+
+class CasePapers(NamedTuple):
+    """The ``papers`` of a case. ``source``: the case as they show it, which is its stored package if it has one."""
+
+    source: CaseView
+    papers: tuple[Paper, ...]
+
+
+def make_papers(
+    office: Office, cases: Sequence[CaseFile], layout: Layout, numbers: Numbering | None
+) -> list[CasePapers]:
+    """Render the ordered papers of each case. With ``numbers``, issue them."""
+    if numbers is None:
+        return [CasePapers(case.prepared, case.prepared.render(layout.order.only)) for case in cases]
+    numbers = evolve(numbers, who=layout.order.who)
+    request = _build_request(office, layout)
+    return [_issue_case(office, case, request, numbers) for case in cases]
+
+
+def _build_request(office: Office, layout: Layout) -> Request:
+    from pbj_rules.office.issuing.consent import Caller, Consent
+    from pbj_rules.office.issuing.gate import Request
+
+    consent = Consent(Caller.PROGRAM, reason=layout.order.reason)
+    return Request(layout.order.only, consent, office.now().date(), originals=layout.originals)
+
+
+def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbering) -> CasePapers:
+    """Issue a case's papers. If a package of its name is stored, they are issued as that package's."""
+    from pbj_rules.office.issuing.gate import issue
+    from pbj_rules.office.store import Kept
+
+    kept = Kept(numbers.connection)
+    stored = kept.cases.find(case.prepared.typed.kasus)
+    try:
+        if stored is None:
+            source = _read_before_issue(case)
+        else:
+            from pbj_rules.app.issuing.service import open_for_command
+
+            package, authorize = open_for_command(office, kept, stored, numbers.who, request.consent.reason)
+            source = package.bound
+            request = evolve(request, authorize=authorize)
+        papers = issue(case.prepared, numbers, request)
+    except InputError as error:
+        reraise_outage(error)
+        file = case.path if stored else None
+        raise InputError(_word_for_command(problem, file) for problem in error.problems) from None
+    return CasePapers(source, tuple(papers.values()))
+
+
+def _read_before_issue(case: CaseFile) -> CaseView:
+    """Return the case whose result is reported. One with issued papers is read later, to follow new corrections."""
+    if case.prepared.read_issued().binding is None:
+        return case.prepared.refresh()
+    return case.prepared
+
+
+def _word_for_command(problem: Problem, file: str | None) -> Problem:
+    """Return a problem that names the command's flag instead of a program's argument, and at least this file."""
+    remedy = problem.remedy and re.sub("`alasan_terbit`.*", "--alasan-terbit", problem.remedy)
+    return evolve(problem, file=problem.file or file, remedy=remedy)

@@ -1,0 +1,117 @@
+"""The steps from prepared cases to files on the disk."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, suppress
+from typing import TYPE_CHECKING, NamedTuple, TypeAlias
+
+from pbj_rules.app.case_files import notes
+from pbj_rules.app.case_files.layout import Layout, plan_layout
+from pbj_rules.app.case_files.orders import CaseFile, Order
+from pbj_rules.app.case_files.packing import (
+    CaseFolder,
+    convert_papers,
+    list_pdf_files,
+    pack_files,
+    place_papers,
+    report_result,
+)
+from pbj_rules.app.case_files.rendering import CasePapers, make_papers
+from pbj_rules.documents import Paper, find_soffice, write_papers
+from pbj_rules.engine.result import Result
+from pbj_rules.office.model import Office
+
+if TYPE_CHECKING:
+    from pbj_rules.office.store import Numbering
+
+__all__ = ["Written", "write_cases"]
+
+Tell: TypeAlias = Callable[[Iterable[str]], None]
+
+
+class Written(NamedTuple):
+    """The ``results`` of the cases, with the names of their files, and the ``notes`` for whoever ordered them."""
+
+    results: list[Result]
+    notes: list[str]
+
+
+class _RollbackError(Exception):
+    """Leaves a numbering without keeping it."""
+
+
+def write_cases(office: Office, cases: Sequence[CaseFile], order: Order, tell: Tell) -> Written:
+    """Write the papers of the cases. All are rendered before the first is written, so one fault stops them all.
+
+    ``tell`` takes the lines that must be read before the files are there. Raises InputError.
+    """
+    if order.with_pdf:
+        find_soffice()  # its absence is said before any work
+    layout = plan_layout(order, cases)
+    trial_pdfs = _convert_trial(office, cases, layout)
+    with _open_numbering(office, cases, order) as numbers:
+        folders = place_papers(make_papers(office, cases, layout, numbers), layout)
+        papers = _list_papers(folders)
+        tell(notes.describe_examples(papers))
+        pdfs = _make_pdfs(papers, trial_pdfs, numbers if office.keeps_numbers else None, tell) if order.with_pdf else []
+        results = [report_result(folder, order) for folder in folders]
+        files = pack_files([*papers, *pdfs], folders, results, layout)
+        replaced = _count_replaced(files, layout)
+        write_papers(files, order.out, when_staged=numbers.keep if numbers else None)
+    return Written(results, list(_list_notes(papers, files, replaced, layout)))
+
+
+def _open_numbering(
+    office: Office, cases: Sequence[CaseFile], order: Order
+) -> AbstractContextManager[Numbering | None]:
+    """Provide the numbers of final papers; None for drafts."""
+    names = [case.prepared.typed.kasus for case in cases]
+    return office.numbering(final=order.is_final, cases=names)
+
+
+def _list_papers(cases: Iterable[CasePapers | CaseFolder]) -> list[Paper]:
+    return [paper for case in cases for paper in case.papers]
+
+
+def _convert_trial(office: Office, cases: Sequence[CaseFile], layout: Layout) -> dict[bytes, bytes]:
+    """Return the PDFs of numbered papers from an issue that is rolled back.
+
+    LibreOffice then runs under no lock, and its failure costs no number.
+    """
+    order = layout.order
+    if not (order.with_pdf and order.is_final and office.keeps_numbers):
+        return {}
+    with suppress(_RollbackError), _open_numbering(office, cases, order) as numbers:
+        made = make_papers(office, cases, layout, numbers)
+        raise _RollbackError
+    return convert_papers(_list_papers(made))
+
+
+def _make_pdfs(
+    papers: Sequence[Paper], trial_pdfs: Mapping[bytes, bytes], numbers: Numbering | None, tell: Tell
+) -> list[Paper]:
+    """Return each paper's PDF. If someone took a number since the trial, commit first and convert what changed."""
+    unconverted = [paper for paper in papers if paper.content not in trial_pdfs]
+    if unconverted and numbers:
+        numbers.keep()
+        tell([notes.ISSUED_BEFORE_PDF])
+    return list_pdf_files(papers, {**trial_pdfs, **convert_papers(unconverted)})
+
+
+def _count_replaced(files: Iterable[Paper], layout: Layout) -> int:
+    """Return how many new files have the name of one that is in the folder."""
+    paths = [os.path.join(layout.order.out, file.name) for file in files if not layout.is_adopted(file)]
+    return sum(map(os.path.isfile, paths))
+
+
+def _list_notes(papers: Sequence[Paper], files: Sequence[Paper], replaced: int, layout: Layout) -> Iterator[str]:
+    """Yield what is said after the ``files`` were written. ``papers``: the Word files among or within them."""
+    yield from notes.describe_replaced(replaced, layout.order.out)
+    yield from notes.describe_adopted(sum(map(layout.is_adopted, papers)))
+    yield from notes.describe_kept(files)
+    yield from notes.list_remarks(papers)
+    yield from notes.describe_skipped_checks(papers)
+    if layout.order.is_final:
+        yield from notes.describe_proposals(papers)

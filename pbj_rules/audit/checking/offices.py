@@ -1,0 +1,188 @@
+"""The steps of checking an office, or a folder of rules. Each step adds what it finds to one report."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from datetime import date
+from pathlib import Path
+from typing import Final
+
+from pbj_rules.audit.checking import rules
+from pbj_rules.audit.checking.reports import Report
+from pbj_rules.audit.checking.templates import find_unused_templates, list_adjustments
+from pbj_rules.audit.proofs.author_warnings import list_author_warnings
+from pbj_rules.audit.proofs.rule_effects import find_rule_effects
+from pbj_rules.documents import check_templates
+from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.documents.lint.linting import list_unused_fields
+from pbj_rules.documents.lint.outcome_checks import check_premises, find_added_outcomes, find_undeclared
+from pbj_rules.engine.regulation.in_force import IN_FORCE, describe_discarded
+from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
+from pbj_rules.office.checking.idle_settings import list_idle_settings
+from pbj_rules.office.checking.own_templates import list_template_warnings
+from pbj_rules.office.model import Office
+from pbj_rules.runtime.resources import BLOCKS, rules_directory, templates_directory
+
+__all__ = ["check_office", "check_rule_folder"]
+
+# An editor added its own ending to a file that was meant to apply. Other unread files may be notes or backups.
+_MISSAVED: Final = re.compile(r"\.ya?ml\.(txt|rtf|docx?|odt)$", re.IGNORECASE)
+_LAW: Final = re.compile(r"^menurut `[^`]+`, ")
+
+
+def check_office(office: Office) -> Report:
+    """Check an office's rules, templates and profile, with the shipped ones beneath."""
+    report = Report()
+    folders = _list_rule_folders(office, report)
+    _check_rules(office, folders, report)
+    _check_unread_files(office, report)
+    try:
+        _check_papers(office, report, has_all_laws=len(report.regulations) == len(folders))
+    except RuleError:  # reported with the rules; without them, only the form of the field files can be checked
+        with collect_problems(report.problems):
+            _ = TemplateFolder(templates_directory(), office.folder).fields
+    except InputError as error:
+        report.problems += error.problems
+    _excuse_replaced_papers(office, report)
+    report.problems = _drop_repeats(report.problems)
+    return report
+
+
+def check_rule_folder(folder: Path, office: Office) -> Report:
+    """Check a regulation or a layer by itself, against the office's papers. Raises RuleError if it cannot be loaded."""
+    regulation = load_regulation(folder)
+    report = Report()
+    with collect_problems(report.problems):
+        report.problems += rules.check_regulation(office, regulation, (folder,))
+        report.warnings += map(str, list_author_warnings(regulation, folder))
+        is_shipped = folder.resolve().parent == rules_directory().resolve()
+        if is_shipped:
+            report.problems += find_undeclared([regulation], office.templates.fields)
+        else:
+            report.warnings += map(str, find_added_outcomes([regulation], office.templates.fields))
+        report.regulations.append(regulation)
+    return report
+
+
+def _list_rule_folders(office: Office, report: Report) -> rules.Folders:
+    """Return the folders of each regulation; none, with the problem reported, if not even their ids can be read."""
+    try:
+        return dict(zip(office.library, office.regulations, strict=True))
+    except RuleError as error:
+        report.problems += error.problems
+        return {}
+
+
+def _check_rules(office: Office, folders: rules.Folders, report: Report) -> None:
+    """Check the rules under each law. Dated versions and doubts follow only if those hold."""
+    if folders and office.rules is not None:
+        with collect_problems(report.problems):
+            report.problems += rules.find_taken_labels(office)
+    for name, sources in folders.items():
+        _check_law(office, name, sources, report)
+    if not report.problems:
+        with collect_problems(report.problems):
+            report.problems += rules.check_dated_versions(office, folders)
+            report.warnings += rules.list_conflicts(office)
+            report.warnings += rules.list_doubts(office)
+    if office.rules is not None:
+        report.warnings += rules.list_namesakes(report.regulations)
+
+
+def _check_law(office: Office, name: str, folders: tuple[Path, ...], report: Report) -> None:
+    """Check one regulation, and add it to the report if it can be loaded and run."""
+    try:
+        regulation = office.library[name]
+        report.problems += rules.check_regulation(office, regulation, folders)
+    except RuleError as error:
+        report.problems += error.problems
+    else:
+        report.regulations.append(regulation)
+
+
+def _check_unread_files(office: Office, report: Report) -> None:
+    """Report the files among the office's rules that are not read. One that was meant to apply is a problem."""
+    for unread in office.unread_rules:
+        if _MISSAVED.search(unread.file or ""):
+            report.problems.append(unread)
+        else:
+            report.warnings.append(str(unread))
+
+
+def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None:
+    """Check templates and profile, then both against the newest rules. Raises InputError where one cannot be read.
+
+    Without all laws, the papers and decisions of a broken one would seem not to exist.
+    """
+    report.problems += check_templates(office.templates)
+    if office.folder is not None:
+        own_files = [*office.templates.own_files.values(), office.folder / BLOCKS]
+        report.adjustments += list_adjustments(own_files)
+    report.warnings += _check_chosen_law(office)
+
+    newest = office.library.on(date.max)
+    report.regulations = [newest[regulation.id] for regulation in report.regulations]
+    if has_all_laws:
+        report.problems += find_unused_templates(office, report.regulations)
+    if not report.problems:
+        _check_effects(office, report)
+    if has_all_laws:
+        _check_outcomes(office, report)
+
+
+def _check_chosen_law(office: Office) -> list[str]:
+    """Return a warning if the profile chooses a law that ignores the office's own whole regulation."""
+    profile = office.profile
+    if office.stands_alone and profile.regulasi == IN_FORCE:
+        return [f"profil.yaml: {describe_discarded(office.engine.regulation)}"]
+    return []
+
+
+def _check_effects(office: Office, report: Report) -> None:
+    """Report what the office's rules change, and its fields, settings and templates that miss their aim."""
+    effects = find_rule_effects(office.library, office.profile)
+    report.effects += effects.changes
+    report.warnings += map(str, effects.doubts)
+    report.warnings += list_unused_fields(office.templates)
+    report.warnings += list_idle_settings(office.profile)
+    if not office.stands_alone:
+        report.warnings += list_template_warnings(office.profile)
+
+
+def _check_outcomes(office: Office, report: Report) -> None:
+    """Report outcomes that papers do not provide for: as problems of the shipped files, as warnings for an office."""
+    regulations = report.regulations
+    if office.folder is None:
+        undeclared = find_undeclared(regulations, office.templates.fields)
+        report.problems += [*undeclared, *check_premises(regulations, office.templates)]
+    else:
+        added = find_added_outcomes(regulations, office.templates.fields)
+        report.warnings += map(str, [*added, *check_premises(regulations, office.templates)])
+
+
+def _excuse_replaced_papers(office: Office, report: Report) -> None:
+    """If an own paper takes a shipped paper's name, warn of that instead of the shipped files that it breaks."""
+    try:
+        replaced = set(office.templates.fields.replaced) - SHIPPED.fields.on_request
+    except InputError:  # reported with the templates
+        return
+    if replaced:
+        report.problems = [problem for problem in report.problems if not _is_shipped(problem)]
+        remedy = "Ganti namanya bila kantor ini juga memakai peraturan pengadaan."
+        report.warnings.append(f"naskah kantor menggantikan naskah bawaan {', '.join(sorted(replaced))}. {remedy}")
+
+
+def _is_shipped(problem: Problem) -> bool:
+    file = Path(problem.file or "")
+    return file.is_relative_to(rules_directory()) or file.is_relative_to(templates_directory())
+
+
+def _drop_repeats(problems: Iterable[Problem]) -> list[Problem]:
+    """Keep the first of the problems that differ only in their law or their advice. Several steps read each file."""
+    first: dict[tuple[object, ...], Problem] = {}
+    for problem in problems:
+        message = _LAW.sub("", problem.message)
+        first.setdefault((problem.file, problem.line, problem.path, message), problem)
+    return list(first.values())

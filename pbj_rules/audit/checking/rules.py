@@ -1,0 +1,126 @@
+"""Checks the rules of an office under each law, or a folder of rules by itself."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from pathlib import Path
+from string import ascii_lowercase
+from typing import TypeAlias
+
+from pbj_rules.audit.proofs.author_warnings import list_author_warnings
+from pbj_rules.engine.analysis.office_conflicts import find_office_conflicts
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.quotes import quote_problems
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.errors import Problem
+from pbj_rules.office.model import Office
+
+__all__ = [
+    "Folders",
+    "check_dated_versions",
+    "check_regulation",
+    "find_taken_labels",
+    "list_conflicts",
+    "list_doubts",
+    "list_namesakes",
+]
+
+Folders: TypeAlias = Mapping[str, tuple[Path, ...]]  # what each regulation is read from, by its id
+
+
+def check_regulation(office: Office, regulation: Regulation, folders: tuple[Path, ...]) -> Iterator[Problem]:
+    """Yield the faults in a regulation's quotations. Raises PbjError if its SOPs or its checks cannot be run."""
+    yield from _find_rule_problems(regulation, *folders)
+    office.checks(regulation).prepare()
+
+
+def _find_rule_problems(regulation: Regulation, *folders: Path) -> list[Problem]:
+    """Compile every SOP, and return what is wrong with the quotations from these folders."""
+    engine = Engine(regulation)
+    for sop in regulation.sop:
+        engine.evaluator.prepare(engine.program(sop))
+    return quote_problems(regulation, *folders)
+
+
+def check_dated_versions(office: Office, folders: Folders) -> Iterator[Problem]:
+    """Check each regulation again for every period that a dated change begins."""
+    for start, name in office.library.list_versions():
+        regulation = office.library.on(start)[name]
+        if regulation.sejak is not None:
+            yield from check_regulation(office, regulation, folders[name])
+
+
+def find_taken_labels(office: Office) -> Iterator[Problem]:
+    """Yield a problem for each new row whose label national law uses too: it would change that row there."""
+    shipped = office.library.national.on(date.max)
+    if office.stands_alone:
+        return
+    base_id = next(iter(office.library))
+    base = shipped[base_id]
+    for row in office.library.on(date.max)[base_id].rows():
+        is_inserted = row.sop in base.sop and base.find_row(row.id) is None
+        if not is_inserted:
+            continue
+        taken = _list_labels(shipped.values(), row.sop)
+        if row.label in taken:
+            yield _describe_taken_label(row, taken)
+
+
+def _list_labels(laws: Iterable[Regulation], sop: str) -> set[str]:
+    """Return the labels that any of these laws gives the rows of a SOP."""
+    labels: set[str] = set()
+    for law in laws:
+        if sop in law.sop:
+            labels.update(law.sop[sop].baris)
+    return labels
+
+
+def _describe_taken_label(row: Row, taken: set[str]) -> Problem:
+    """Return the problem of a row's label, with a free one from the end of the alphabet as its remedy."""
+    number = row.label.rstrip(ascii_lowercase)
+    candidates = [number + letter for letter in reversed(ascii_lowercase)]
+    free = next(label for label in candidates if label not in taken)
+    message = f"label `{row.label}` sudah dipakai hukum nasional untuk baris lain dalam SOP ini"
+    return Problem(message, row.file, row.line, f"baris {row.id}", remedy=f"pakai label lain, mis. `{free}`")
+
+
+def list_conflicts(office: Office) -> Iterator[str]:
+    """Yield a warning for each of the office's settings that differs from national law."""
+    for conflict in find_office_conflicts(office.library):
+        setting = conflict.setelan
+        yield f"{setting.file}:{setting.line}: `{setting.id}` berbeda dari hukum nasional. {conflict}"
+
+
+def list_doubts(office: Office) -> list[str]:
+    """Return each doubt about the office's rules once, with an example under the first law that gives cause for it."""
+    folder = office.rules or office.regulations[0][0]
+    doubts: dict[tuple[str, str], str] = {}
+    for start, name in office.library.list_versions():
+        regulation = office.library.on(start)[name]
+        for doubt in list_author_warnings(regulation, folder):
+            doubts.setdefault((doubt.path, doubt.message), str(doubt))
+    return list(doubts.values())
+
+
+def list_namesakes(regulations: Iterable[Regulation]) -> list[str]:
+    """Return one warning for each word that is both a name and a choice. A condition reads it as the choice."""
+    warnings = []
+    for regulation in regulations:
+        names = regulation.fakta.keys() | regulation.parameter.keys()
+        for fact, word in _list_choices(regulation):
+            if word in names:
+                warnings.append(
+                    f"`{word}` adalah nama sekaligus pilihan `{fact}`; `{fact} = {word}` membaca pilihannya."
+                )
+    return list(dict.fromkeys(warnings))
+
+
+def _list_choices(regulation: Regulation) -> Iterator[tuple[str, str]]:
+    """Yield the id of each fact that is a choice, with each of its words."""
+    for name, fact in regulation.fakta.items():
+        if fact.tipe is Kind.CHOICE:
+            for word in fact.nilai:
+                yield name, word
