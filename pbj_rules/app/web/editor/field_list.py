@@ -13,7 +13,8 @@ from pbj_rules.app.editor.filling import Filling, OvertakenError
 from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.web.access import Asking, Requested, desk_of
-from pbj_rules.app.web.editor.stage import STALE, render_stage
+from pbj_rules.app.web.editor.stage_feedback import STALE
+from pbj_rules.app.web.editor.stage_page import Feedback, render_stage
 from pbj_rules.app.web.forms import SentTexts
 from pbj_rules.app.web.rendering import describe_problem
 from pbj_rules.app.workflow.drafts import find_name
@@ -55,4 +56,4 @@ def save_fields(request: Request, who: Asking, number: int, paper: str, form: Se
     package = desk.package(number)
     package.require_paper(paper)
     screen = StageScreen(desk, package, [paper], next(iter(texts), ""))
-    return render_stage(request, screen, 422, salah=errors, diketik=texts)
+    return render_stage(request, screen, Feedback(status=422, salah=errors, diketik=texts))
