@@ -15,9 +15,9 @@ from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.importing.bill_checks import compute_amount
 from pbj_rules.office.importing.bill_columns import map_places
 from pbj_rules.office.importing.incoming import AGENCY, Fault, Record
+from pbj_rules.office.importing.item_values import compute_amount
 from pbj_rules.office.importing.matching import Arrival, read_update
 from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target
 from pbj_rules.values.formatting import rupiah

@@ -1,1 +1,6 @@
-"""Tables from elsewhere, read as they are written and brought to their places in a case file."""
+"""Turns uploaded and pasted tables into rows of a case file.
+
+`headings` chooses the table and its columns, and `incoming` reads its rows. For a bill of quantities, `bill_reader`
+lists the steps: `bill_rows` classifies the rows, `subtotals` and `file_totals` let the file's own totals judge that
+reading, and `bill_checks` and `bill_taxes` word the doubts. `package_rows` reads a list of packages.
+"""

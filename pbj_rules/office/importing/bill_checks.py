@@ -5,22 +5,25 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
-from typing import Any, Final
+from typing import Final, NamedTuple
 
 from pbj_rules.documents.tables.account import FileTotal
 from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.vocabulary import mentions
-from pbj_rules.office.importing.bill_columns import locate_roles
+from pbj_rules.office.importing.bill_columns import list_rivals, locate_roles
+from pbj_rules.office.importing.bill_taxes import check_tax, find_tax
 from pbj_rules.office.importing.file_totals import adds_up
+from pbj_rules.office.importing.item_values import BillColumns, compute_amount, multiply
 from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals import Line, Stated, Sums, is_near
+from pbj_rules.office.importing.subtotals import Line, Stated, Sums
+from pbj_rules.office.importing.subtotals.rounding import measure_gap
 from pbj_rules.values.formatting import rupiah
-from pbj_rules.values.money import Money, round_money
-from pbj_rules.values.quantities import quantity_amount
+from pbj_rules.values.money import Money
 
 __all__ = [
     "check_closing",
+    "check_columns",
     "check_discounts",
     "check_left_out",
     "check_overhead",
@@ -35,72 +38,125 @@ __all__ = [
 
 _EXAMPLES: Final = 5
 _SMALL_TOTAL: Final = 1_000
-_TAX_BASE: Final = re.compile(r"(?i)\W*(?:dpp|dasar)")
-_EXEMPT: Final = re.compile(r"(?i)bebas|nihil|tidak (?:di)?(?:pungut|kena)|ditanggung|(?<![0-9.,])0 ?%")
 _SCALE: Final = re.compile(r"(?i)\b(?:dalam|dlm|satuan|rp)\W*(?:rp\W*)?(?:ribu|juta|mil[iy]ar|000\b)")
 
 
-def multiply(values: Mapping[str, object], places: Mapping[Role, str]) -> tuple[Decimal, Money] | None:
-    """A row's volume, and its volume times its price; None if either is missing."""
-    volume, price = (values.get(places.get(role, "")) for role in (Role.QUANTITY, Role.PRICE))
-    if isinstance(volume, str):
-        volume = quantity_amount(volume)
-    if not (isinstance(volume, int | Decimal) and isinstance(price, int | Decimal)):
-        return None
-    return Decimal(volume), round_money(Decimal(volume * price))
+class _Priced(NamedTuple):
+    """An ``item`` with a volume and a price, their ``product``, and the amount that is ``written``, if any."""
 
-
-def compute_amount(values: Mapping[str, Any], places: Mapping[Role, str]) -> Money:
-    """Return the amount that a paper shows for a row: the written one, else its volume times its price."""
-    product = multiply(values, places)
-    amount: Money = values.get(places.get(Role.AMOUNT, ""), product[1] if product else 0)
-    return amount
+    item: Line
+    volume: Decimal
+    product: Money
+    written: Money | None
 
 
 def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool, agrees: bool) -> Iterator[str]:
     """Whether volume times price gives each amount. ``taxed``: amounts include a tax. ``agrees``: they add up."""
-    wrong: list[tuple[Line, Money]] = []
-    zeros, checked = [], 0
-    blanks: list[Line] = []
-    for item in sums.items:
-        written = item.record.values.get(places.get(Role.AMOUNT, ""))
-        if (found := multiply(item.record.values, places)) is None:
-            continue
-        if written is None:
-            blanks += [item] if found[1] else []
-            continue
-        volume, result = found
-        if result and not written:
-            zeros.append(item)
-            continue
-        checked += 1
-        # A printed price may be rounded to the rupiah.
-        if abs(result - written) > abs(volume) / 2 + 1 and not (taxed and result < written):
-            wrong.append((item, result))
-    empty = [item for item in sums.items if not (item.amount or item.record.problems)]
-    if not places.keys() >= {Role.QUANTITY, Role.PRICE}:
-        empty = []
-    elif agrees:  # a written 0 is a price
-        empty = [item for item in empty if item.record.values.get(places[Role.PRICE]) != 0]
+    priced = list(_list_priced(sums.items, places))
+    checked = [row for row in priced if not _lacks_amount(row)]
+    wrong = [row for row in checked if _is_miscalculated(row, taxed=taxed)]
+    empty = _list_empty(sums.items, places, agrees=agrees)
     if wrong:
-        item, result = wrong[0]
-        gap = rupiah(sum(abs(Decimal(one.amount - right)) for one, right in wrong))
-        yield (
-            f"Volume kali harga satuan tidak sama dengan jumlahnya di baris {_name([one for one, _ in wrong])}, "
-            f"mis. {rupiah(result)} tertulis {rupiah(item.amount)}; selisihnya {gap}. "
-            "Yang diambil adalah angka yang tertulis; periksa angka, satuan uang, dan pilihan kolomnya."
-        )
+        yield _describe_miscalculated(wrong)
     elif checked and not empty:
-        yield f"Volume kali harga satuan cocok dengan jumlahnya di {checked} baris."
-    doubt = "; periksa apakah butir itu memang dibayar" if checked and not agrees else ""
-    if zeros:
-        yield f"Jumlah harga 0 di baris {_name(zeros)} dihitung ulang dari volume dan harga satuan{doubt}."
-    if blanks and doubt:
-        yield f"Jumlah harga yang kosong di baris {_name(blanks)} dihitung dari volume dan harga satuan{doubt}."
-    if unread := [item for item in sums.items if item.record.problems]:
-        yield f"Baris {_name(unread)} tidak terbaca utuh dan belum ikut dijumlahkan; periksa selnya."
+        yield f"Volume kali harga satuan cocok dengan jumlahnya di {len(checked)} baris."
+    yield from _describe_recomputed(priced, is_doubted=bool(checked) and not agrees)
+    yield from _describe_unread(sums.items)
     if empty:
         yield f"Jumlah harga baris {_name(empty)} kosong atau 0; periksa volume dan harga satuannya."
+
+
+def _list_priced(items: Sequence[Line], places: Mapping[Role, str]) -> Iterator[_Priced]:
+    for item in items:
+        multiplied = multiply(item.record.values, places)
+        if multiplied is not None:
+            volume, product = multiplied
+            yield _Priced(item, volume, product, item.record.values.get(places.get(Role.AMOUNT, "")))
+
+
+def _lacks_amount(row: _Priced) -> bool:
+    """Return whether a row's amount is empty, or 0 although its volume and price give more."""
+    return row.written is None or (row.written == 0 and row.product != 0)
+
+
+def _is_miscalculated(row: _Priced, *, taxed: bool) -> bool:
+    """Return whether a written amount is not volume times price. With a tax in it, it may be higher."""
+    excess = (row.written or 0) - row.product
+    if taxed and excess > 0:
+        return False
+    return abs(excess) > abs(row.volume) / 2 + 1  # a printed price may be rounded to the rupiah
+
+
+def _list_empty(items: Sequence[Line], places: Mapping[Role, str], *, agrees: bool) -> list[Line]:
+    """Return the readable items that cost nothing, in a table of volumes and prices."""
+    if Role.QUANTITY not in places or Role.PRICE not in places:
+        return []
+    empty = [item for item in items if not item.amount and not item.record.problems]
+    if agrees:  # then a written 0 is a price
+        return [item for item in empty if item.record.values.get(places[Role.PRICE]) != 0]
+    return empty
+
+
+def _describe_miscalculated(rows: Sequence[_Priced]) -> str:
+    example = rows[0]
+    gap = sum(measure_gap(row.item.amount, row.product) for row in rows)
+    return (
+        f"Volume kali harga satuan tidak sama dengan jumlahnya di baris {_name([row.item for row in rows])}, "
+        f"mis. {rupiah(example.product)} tertulis {rupiah(example.item.amount)}; selisihnya {rupiah(gap)}. "
+        "Yang diambil adalah angka yang tertulis; periksa angka, satuan uang, dan pilihan kolomnya."
+    )
+
+
+def _describe_recomputed(rows: Sequence[_Priced], *, is_doubted: bool) -> Iterator[str]:
+    """Name the rows whose amount was 0 and is computed. Empty ones are named only if they may not be charged."""
+    doubt = "; periksa apakah butir itu memang dibayar" if is_doubted else ""
+    zeros = [row.item for row in rows if row.product and row.written == 0]
+    blanks = [row.item for row in rows if row.product and row.written is None]
+    if zeros:
+        yield f"Jumlah harga 0 di baris {_name(zeros)} dihitung ulang dari volume dan harga satuan{doubt}."
+    if blanks and is_doubted:
+        yield f"Jumlah harga yang kosong di baris {_name(blanks)} dihitung dari volume dan harga satuan{doubt}."
+
+
+def _describe_unread(items: Sequence[Line]) -> Iterator[str]:
+    unread = [item for item in items if item.record.problems]
+    if unread:
+        yield f"Baris {_name(unread)} tidak terbaca utuh dan belum ikut dijumlahkan; periksa selnya."
+
+
+def check_columns(columns: BillColumns, sums: Sums) -> Iterator[str]:
+    """Whether other columns than the chosen ones may hold the amounts, and whether the descriptions were found."""
+    table = columns.table
+    if rivals := _list_rival_columns(columns):
+        yield (
+            f"Jumlah harga diambil dari kolom {_name_columns(table, [locate_roles(table)[Role.AMOUNT]])}, tetapi "
+            f"kolom {_name_columns(table, rivals)} memuat jumlah lain; periksa mana yang berlaku."
+        )
+    if table.header.rows and Role.DESCRIPTION not in locate_roles(table):
+        yield "Kolom uraian tidak ditemukan, jadi baris jumlah tidak dikenali; periksa pilihan kolomnya."
+    unused = _list_unused_figures(columns)
+    if unused and columns.product is None and not sums.agrees:
+        named = _name_columns(table, unused)
+        yield f"Angka di kolom {named} tidak dipakai; periksa apakah itu volume, harga, pajak, atau jumlah."
+
+
+def _list_rival_columns(columns: BillColumns) -> list[int]:
+    if columns.product is None:
+        return []
+    rivals = list_rivals(columns.figures, columns.products, columns.product)
+    units = locate_roles(columns.table).get(Role.UNIT)  # `M2` holds a figure
+    return [column for column in rivals if column != units]
+
+
+def _list_unused_figures(columns: BillColumns) -> list[int]:
+    """Return the columns of figures that have no field. A first one without a heading only numbers the rows."""
+    table = columns.table
+    unused = [column for column in columns.figures.columns if not table.fields[column]]
+    return [column for column in unused if column > 0 or table.headings[column]]
+
+
+def _name_columns(table: Table, columns: Sequence[int]) -> str:
+    return ", ".join(f"“{table.headings[column]:.40}” (ke-{column + 1})" for column in columns)
 
 
 def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *, is_alone: bool) -> Iterator[str]:
@@ -108,20 +164,35 @@ def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *
 
     ``is_alone``: no other table is read, so that `Account.gap` will speak of a missed grand total.
     """
-    is_own = total is not None and total.sheet == table.sheet.name
     if sums.difference:
-        is_said = is_alone and is_own and sums.missed and sums.difference.startswith(f"Baris {sums.missed.line} ")
-        yield from () if is_said else (sums.difference,)
+        is_said_by_gap = is_alone and _is_about_own_total(sums, total, table)
+        if not is_said_by_gap:
+            yield sums.difference
     elif total is not None:
         if adds_up(total, net):
             yield f"Butirnya cocok dengan jumlah yang tertulis di {total.locate([table.sheet.name])}."
     elif sums.in_parts:
         yield "Butirnya cocok dengan jumlah tiap bagian; jumlah seluruhnya tidak tertulis."
-    elif sums.items and Role.DESCRIPTION in (roles := locate_roles(table)) and len(roles) > 1:
-        is_checked = roles.keys() >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}
-        yield "Tabel tidak menyebut jumlah seluruhnya" + (
-            "." if is_checked else ", jadi tidak ada yang dapat dicocokkan."
-        )
+    elif sums.items:
+        yield from _describe_missing_total(table)
+
+
+def _is_about_own_total(sums: Sums, total: FileTotal | None, table: Table) -> bool:
+    """Return whether the difference is that from the table's own grand total, which is the file's."""
+    if total is None or total.sheet != table.sheet.name or sums.missed is None:
+        return False
+    return sums.difference.startswith(f"Baris {sums.missed.line} ")
+
+
+def _describe_missing_total(table: Table) -> Iterator[str]:
+    """Say that a table of descriptions and figures has no total, and whether anything else could be checked."""
+    roles = locate_roles(table).keys()
+    if Role.DESCRIPTION not in roles or len(roles) == 1:
+        return
+    if roles >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}:
+        yield "Tabel tidak menyebut jumlah seluruhnya."
+    else:
+        yield "Tabel tidak menyebut jumlah seluruhnya, jadi tidak ada yang dapat dicocokkan."
 
 
 def check_closing(sums: Sums, stated: Sequence[Stated]) -> Iterator[str]:
@@ -137,13 +208,13 @@ def check_closing(sums: Sums, stated: Sequence[Stated]) -> Iterator[str]:
 
 def check_left_out(lines: Sequence[Line], hidden: Container[int], places: Mapping[Role, str]) -> Iterator[str]:
     """A visible row with a volume looks needed, so the file may be wrong. ``lines``: those that are not charged."""
-    quantity, price = places.get(Role.QUANTITY), places.get(Role.PRICE)
-    needed = [
-        line for line in lines if line.volume and quantity in line.record.cells and line.record.line not in hidden
-    ]
-    if forgotten := [line for line in needed if price not in line.record.values]:
+    visible = [line for line in lines if line.record.line not in hidden]
+    needed = [line for line in visible if line.volume and places.get(Role.QUANTITY) in line.record.cells]
+    forgotten = [line for line in needed if places.get(Role.PRICE) not in line.record.values]
+    priced = [line for line in needed if line.amount]
+    if forgotten:
         yield f"Harga satuan baris {_name(forgotten)} kosong, jadi baris itu tidak diambil; periksa apakah terlupa."
-    if priced := [line for line in needed if line.amount]:
+    if priced:
         worth = rupiah(sum(line.amount for line in priced))
         yield (
             f"Baris {_name(priced)} mempunyai volume dan harga senilai {worth}, tetapi berkas tidak menghitungnya, "
@@ -160,53 +231,6 @@ def check_overhead(sums: Sums) -> Iterator[str]:
                 f"Baris {item.record.line} (“{item.label:.40}”) diambil sebagai butir; periksa, dan bila itu "
                 f"keuntungan atau biaya tidak langsung, {remedy}."
             )
-
-
-def check_tax(
-    table: Table, sums: Sums, stated: Sequence[Stated], remarks: Sequence[str], *, taxed: bool
-) -> Iterator[str]:
-    """Whether the bill and the paper agree on tax being in the prices. ``remarks``: its titles and notes."""
-    roles = locate_roles(table)
-    at = roles.get(Role.PRICE, roles.get(Role.AMOUNT))
-    if at is None or (field := table.fields[at]) is None:
-        return
-    taxes = [one.amount for one in stated if one.is_tax and one.amount > 0]
-    last_tax = max(taxes[-2:], default=0)
-    slack = len(sums.items) + 1
-    # Either the tax rows split the total into base and tax, or they add to it.
-    is_split = any(abs(Decimal(one.amount + tax - sums.total)) <= slack for one in stated[-4:] for tax in taxes[-2:])
-    is_added = taxed or (bool(last_tax) and not is_split)
-    headings = [table.headings[roles[role]] for role in (Role.PRICE, Role.AMOUNT) if role in roles and not taxed]
-    labels = [one.label for one in stated if abs(Decimal(one.amount - sums.total)) <= slack]
-    said = next(filter(includes_tax, (*headings, *(() if is_added else (*labels, *remarks)))), "")
-    if includes_tax(field.title):
-        if is_added and not said:
-            yield f"Tabel menambahkan pajak di luar harganya, padahal yang diminta {field.title}; periksa harganya."
-    elif said or (is_split and not any(one.amount > sums.total + slack for one in stated)):
-        source = f"“{said:.60}”" if said else "menurut baris pajaknya"
-        yield (
-            f"Harga dalam tabel sudah termasuk PPN ({source}), padahal naskah menghitung PPN sendiri; "
-            "periksa, dan pakai harga sebelum PPN supaya pajaknya tidak terhitung dua kali."
-        )
-
-
-def find_tax(sums: Sums, stated: Sequence[Stated], cuts: Sequence[Stated], net: Money) -> tuple[Money, Money] | None:
-    """The sum on which a bill charges PPN, and that PPN; None if it states none, or if its sums are wrong."""
-    rows = [one for one in stated if one.is_tax and not _TAX_BASE.match(one.label)]
-    rows = [one for one in rows if one.line and one.amount] or rows  # line 0 stands for a tax column
-    if not rows or sums.difference or not net:
-        return None
-    base, slack = net - sum(cut.amount for cut in cuts if cut.line < rows[-1].line), len(sums.items) + 1
-    totals = [one.amount for one in stated if not one.is_tax]
-    *others, last = (abs(Decimal(one.amount)) for one in rows)
-    if not (last or any(others)):  # it may be a formula without a value
-        is_meant = any(_EXEMPT.search(one.label) for one in rows) or any(
-            is_near(one, base, slack) for one in totals[-1:]
-        )
-        return (base, 0) if is_meant else None
-    is_whole = is_near(last, sum(others), slack) and not any(is_near(one, base + 2 * last, slack) for one in totals)
-    is_whole = is_whole or any(is_near(one, base + last, slack) for one in totals)
-    return base, round_money(last if is_whole else last + sum(others))
 
 
 def check_discounts(cuts: Sequence[Stated], taken: Sequence[Stated]) -> Iterator[str]:

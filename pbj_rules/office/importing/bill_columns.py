@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import chain, count, islice, repeat
-from typing import Final
+from itertools import chain, islice, repeat
+from typing import Final, NamedTuple
 
 from attrs import evolve
 
@@ -14,6 +14,7 @@ from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.rows import is_figure, is_ordinal
 from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.office.importing.products import Figures, Product, includes_tax, mentions_tax
+from pbj_rules.values.money import Money
 
 __all__ = [
     "find_product",
@@ -21,9 +22,11 @@ __all__ = [
     "is_volume_proved",
     "join_split_cells",
     "list_rivals",
+    "list_roles",
     "locate_roles",
     "map_places",
     "names_units",
+    "read_amount",
 ]
 
 _SAMPLE_ROWS: Final = 100
@@ -31,9 +34,29 @@ _UNIT_LENGTH: Final = 12
 _SIGNS: Final = frozenset("xX*\u00d7=@")
 
 
+class _Headed(NamedTuple):
+    """What the words say: the ``roles`` that the headings name, and whether the paper wants prices with tax."""
+
+    roles: Sequence[Role | None]
+    wants_tax: bool
+
+
+class _Span(NamedTuple):
+    """The columns from ``start`` up to ``end`` that one merged heading of a ``role`` covers."""
+
+    start: int
+    end: int
+    role: Role
+
+
+def list_roles(fields: Iterable[Field | None]) -> list[tuple[Role, int]]:
+    """Return each role among these fields with its column. Several columns may have the same."""
+    return [(field.role, column) for column, field in enumerate(fields) if field and field.role]
+
+
 def locate_roles(table: Table) -> dict[Role, int]:
     """The position of each column that has a role."""
-    return {field.role: at for at, field in enumerate(table.fields) if field and field.role}
+    return dict(list_roles(table.fields))
 
 
 def map_places(fields: Iterable[Field | None]) -> dict[Role, str]:
@@ -41,36 +64,73 @@ def map_places(fields: Iterable[Field | None]) -> dict[Role, str]:
     return {field.role: field.place for field in fields if field and field.role}
 
 
+def read_amount(table: Table, column: int, cell: Cell) -> Money:
+    """Return a cell's value as a column of the table would read it; 0 if it cannot."""
+    field = table.fields[column]
+    row = Row(0, (*[None] * column, cell))
+    amount: Money = table.converter.convert(row).values.get(field.place if field else "") or 0
+    return amount
+
+
 def fit_columns(table: Table, columns: Sequence[Field], layout: Layout) -> Table:
     """The table with the volume, price and amount that multiply out; unchanged if no columns do."""
     by_role = {column.role: column for column in columns}
     if not by_role.keys() >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}:
         return table
-    wants_tax, wide = includes_tax(by_role[Role.PRICE].title), _widen(table)
-    named = _name_roles(wide, layout)
-    best = _choose_product(Figures.from_table(join_split_cells(wide)), named, wants_tax) if wide is not table else None
-    last = len(table.headings) - 1
-    # A first factor of 1 proves nothing, so the volume may begin after the last heading.
-    if best and (best.factors[0] == last or best.factors[0] > last > max(best.prices[0], best.amount)):
+    wide = _widen(table)
+    headed = _Headed(_name_roles(wide, layout), wants_tax=includes_tax(by_role[Role.PRICE].title))
+    product = None if wide is table else _choose_product(wide, headed)
+    if product is not None and _needs_extra_columns(product, len(table.headings)):
         table = wide
-    elif (best := _choose_product(Figures.from_table(join_split_cells(table)), named, wants_tax)) is None:
+    else:
+        product = _choose_product(table, headed)
+    if product is None:
         return table
-    chosen = {best.factors[0]: Role.QUANTITY, best.prices[0]: Role.PRICE, best.amount: Role.AMOUNT}
-    beside = best.factors[0] + 1
-    if names_units(table, beside) and (named[beside] is Role.UNIT or not (Role.UNIT in named or table.fields[beside])):
+    chosen = _assign_roles(table, product, headed)
+    fields = _release_fields(table, product, set(chosen.values()))
+    for column, role in chosen.items():
+        fields[column] = by_role.get(role)
+    return table.with_fields(fields)
+
+
+def _needs_extra_columns(product: Product, width: int) -> bool:
+    """Return whether a product's volume stands under or after the last of ``width`` headings."""
+    last = width - 1
+    volume = product.factors[0]
+    # A first factor of 1 proves nothing, so the volume may begin after the last heading.
+    return volume == last or volume > last > max(product.prices[0], product.amount)
+
+
+def _assign_roles(table: Table, product: Product, headed: _Headed) -> dict[int, Role]:
+    """Return the roles that a product gives columns. Short words beside its volume are the unit, unless headed else."""
+    chosen = {product.factors[0]: Role.QUANTITY, product.prices[0]: Role.PRICE, product.amount: Role.AMOUNT}
+    beside = product.factors[0] + 1
+    if not names_units(table, beside):
+        return chosen
+    is_free = Role.UNIT not in headed.roles and not table.fields[beside]
+    if is_free or headed.roles[beside] is Role.UNIT:
         chosen[beside] = Role.UNIT
-    kept = [
-        None if field and field.role and (field.role in chosen.values() or at in best.columns) else field
-        for at, field in enumerate(table.fields)
-    ]
-    return table.with_fields(by_role.get(chosen[at]) if at in chosen else field for at, field in enumerate(kept))
+    return chosen
+
+
+def _release_fields(table: Table, product: Product, roles: set[Role]) -> list[Field | None]:
+    """Return a table's fields, without those that have one of these roles, or any role in a column of the product."""
+    fields = list(table.fields)
+    for role, column in list_roles(table.fields):
+        if role in roles or column in product.columns:
+            fields[column] = None
+    return fields
 
 
 def find_product(products: Sequence[Product], roles: Mapping[Role, int]) -> Product | None:
     """The product that proves the chosen columns. It may need others beside them: more factors, or a tax."""
-    wanted = roles.get(Role.QUANTITY), roles.get(Role.PRICE), roles.get(Role.AMOUNT)
-    fitting = [one for one in products if wanted[0] in one.factors and wanted[1:] == (one.prices[0], one.amount)]
-    return max(fitting, key=lambda one: (one.hits, one.exact, -len(one.columns)), default=None)
+    fitting = [product for product in products if _uses_columns(product, roles)]
+    return max(fitting, key=lambda product: (product.hits, product.exact, -len(product.columns)), default=None)
+
+
+def _uses_columns(product: Product, roles: Mapping[Role, int]) -> bool:
+    has_volume = roles.get(Role.QUANTITY) in product.factors
+    return has_volume and roles.get(Role.PRICE) == product.prices[0] and roles.get(Role.AMOUNT) == product.amount
 
 
 def is_volume_proved(table: Table) -> bool:
@@ -81,57 +141,107 @@ def is_volume_proved(table: Table) -> bool:
 
 def list_rivals(figures: Figures, products: Sequence[Product], chosen: Product) -> list[int]:
     """The columns that hold other amounts for the same rows, which no tax or sum of parts explains."""
-    taxed = {one.amount for one in products if one.tax is not None}
-    others = [one for one in products if one.amount not in chosen.columns and one.prices[0] not in chosen.factors]
-    parts = [one for one in others if figures.is_part(one, chosen, products) or set(one.prices) < set(chosen.prices)]
-    explained = {at for one in parts for at in one.columns} | taxed | chosen.columns
+    others = [product for product in products if _is_apart(product, chosen)]
+    amounts = _list_other_amounts(figures, others, chosen)
+    prices = {column for product in products for column in product.prices} - amounts
+    explained = chosen.columns | prices | _list_taxed_amounts(figures, products, chosen)
+    for product in others:
+        if _is_part(product, chosen, figures, products):
+            explained |= product.columns
+    unexplained = [column for column in figures.columns if column not in explained]
+    return [column for column in unexplained if _differs(figures, column, chosen.amount, is_amount=column in amounts)]
+
+
+def _is_apart(product: Product, chosen: Product) -> bool:
+    """Return whether a product has an amount of its own, and does not take the chosen volume for a price."""
+    return product.amount not in chosen.columns and product.prices[0] not in chosen.factors
+
+
+def _list_other_amounts(figures: Figures, products: Sequence[Product], chosen: Product) -> set[int]:
+    """Return the amounts of these products that are large enough to be money, and no copy of the chosen price."""
     least = figures.find_median(chosen.amount) / 100
-    amounts = {one.amount for one in others if figures.find_median(one.amount) > least}
-    amounts = {at for at in amounts if not figures.is_same(at, chosen.prices[0])}
-    prices = {at for one in products for at in one.prices} - amounts
-    return [
-        at
-        for at in figures.columns
-        if at not in explained | prices
-        and not (mentions_tax(figures.headings[at]) and not includes_tax(figures.headings[chosen.amount]))
-        and not figures.is_same(at, chosen.amount)
-        and (at in amounts or figures.is_near(at, chosen.amount))
-    ]
+    large = {product.amount for product in products if figures.find_median(product.amount) > least}
+    return {column for column in large if not figures.is_same(column, chosen.prices[0])}
+
+
+def _list_taxed_amounts(figures: Figures, products: Sequence[Product], chosen: Product) -> set[int]:
+    """Return the columns that hold a tax, or amounts with a tax that the chosen ones lack."""
+    taxed = {product.amount for product in products if product.tax is not None}
+    if includes_tax(figures.headings[chosen.amount]):
+        return taxed
+    return taxed | {column for column in figures.columns if mentions_tax(figures.headings[column])}
+
+
+def _is_part(product: Product, whole: Product, figures: Figures, products: Sequence[Product]) -> bool:
+    """Return whether a product gives a part of another's amount, or uses only some parts of its price."""
+    return figures.is_part(product, whole, products) or set(product.prices) < set(whole.prices)
+
+
+def _differs(figures: Figures, column: int, amount: int, *, is_amount: bool) -> bool:
+    """Return whether a column is another version of the amounts. ``is_amount``: a product gives it."""
+    return not figures.is_same(column, amount) and (is_amount or figures.is_near(column, amount))
 
 
 def names_units(table: Table, column: int) -> bool:
     """Whether a column holds short words, as units are."""
+    if column >= len(table.headings):
+        return False
     rows = islice((row for row in table.sheet.rows() if row.line > table.line), _SAMPLE_ROWS)
     cells = [cell for row in rows for cell in row.cells[column : column + 1] if not is_blank(cell)]
-    texts = [cell_text(cell) for cell in cells if not is_figure(cell)]
-    units = [text for text in texts if len(text) <= _UNIT_LENGTH and text not in _SIGNS and not is_unit(text)]
-    return column < len(table.headings) and 2 * len(units) > len(cells)
+    return 2 * sum(map(_may_be_unit, cells)) > len(cells)
+
+
+def _may_be_unit(cell: Cell) -> bool:
+    """Return whether a cell is a short word, and no sign of arithmetic or of a currency."""
+    text = cell_text(cell)
+    return not is_figure(cell) and len(text) <= _UNIT_LENGTH and text not in _SIGNS and not is_unit(text)
 
 
 def join_split_cells(table: Table) -> Table:
     """A merged heading may cover several columns: an indented description, or `Rp` apart from its amount."""
     if not table.header.rows:
         return table
-    width = len(table.headings)
-    blank = {at for at in range(width) if not table.headings[at] and not table.fields[at]} | {width}
-    spans = [
-        (at, end, field.role)
-        for at, field in enumerate(table.fields)
-        if field and field.role and (end := next(one for one in count(at + 1) if one not in blank)) > at + 1
-    ]
-
-    def join(row: Row) -> Row:
-        cells: list[Cell] = [*row.cells, *[None] * (width + 1 - len(row.cells))]
-        for start, end, role in spans if any(map(is_figure, cells)) else ():
-            parts = [cell for cell in cells[start:end] if not is_blank(cell) and not is_unit(cell_text(cell))]
-            if role is Role.DESCRIPTION and len(parts) > 1 and end <= width:
-                parts = [" ".join(map(cell_text, parts[1:] if is_ordinal(parts[0]) else parts))]
-            if len(parts) < 2 and (end <= width or is_unit(cell_text(cells[start]))):
-                cells[start:end] = [*parts, *[None] * (end - start - len(parts))]
-        return row._replace(cells=trim_cells(cells))
-
-    rows = tuple(map(join, table.sheet.rows()))
+    spans = _list_spans(table)
+    rows = tuple(_join_row(row, spans, len(table.headings)) for row in table.sheet.rows())
     return evolve(table, sheet=evolve(table.sheet, rows=rows.__iter__))
+
+
+def _list_spans(table: Table) -> list[_Span]:
+    """Return each column that has a role with the unheaded ones after it. The last also covers one past the table."""
+    width = len(table.headings)
+    unheaded = {column for column in range(width) if not table.headings[column] and not table.fields[column]}
+    unheaded.add(width)
+    spans = []
+    for role, start in list_roles(table.fields):
+        end = start + 1
+        while end in unheaded:
+            end += 1
+        if end > start + 1:
+            spans.append(_Span(start, end, role))
+    return spans
+
+
+def _join_row(row: Row, spans: Sequence[_Span], width: int) -> Row:
+    """Return a row that has figures with the value of each span in its first column; any other row as it is."""
+    cells: list[Cell] = [*row.cells, *[None] * (width + 1 - len(row.cells))]
+    if spans and any(map(is_figure, cells)):
+        for span in spans:
+            cells[span.start : span.end] = _join_cells(cells[span.start : span.end], span, width)
+    return row._replace(cells=trim_cells(cells))
+
+
+def _join_cells(cells: list[Cell], span: _Span, width: int) -> list[Cell]:
+    """Return the cells of a span with their one value first; as they are if they hold several."""
+    is_inside = span.end <= width
+    if not is_inside and not is_unit(cell_text(cells[0])):  # only `Rp` pushes an amount out of the table
+        return cells
+    parts = [cell for cell in cells if not is_blank(cell) and not is_unit(cell_text(cell))]
+    if len(parts) > 1 and span.role is Role.DESCRIPTION and is_inside:
+        words = parts[1:] if is_ordinal(parts[0]) else parts
+        parts = [" ".join(map(cell_text, words))]
+    if len(parts) > 1:
+        return cells
+    return [*parts, *[None] * (len(cells) - len(parts))]
 
 
 def _widen(table: Table) -> Table:
@@ -151,24 +261,44 @@ def _name_roles(table: Table, layout: Layout) -> list[Role | None]:
     return [field.role if field else None for field in fields]
 
 
-def _choose_product(figures: Figures, named: Sequence[Role | None], wants_tax: bool) -> Product | None:
-    def rank_factors(one: Product) -> tuple[float, ...]:
-        agreement = (named[one.factors[0]] is Role.QUANTITY) + (named[one.prices[0]] is Role.PRICE)
-        price_is_larger = figures.find_median(one.prices[0]) > max(map(figures.find_median, one.factors))
-        spread = max(one.columns) - min(one.columns)
-        return one.hits, agreement, price_is_larger, one.exact, -len(one.columns), -spread
+def _choose_product(table: Table, headed: _Headed) -> Product | None:
+    """Return the likeliest product of a table: the best factors for each column of amounts, then the best amounts."""
+    figures = Figures.from_table(join_split_cells(table))
+    ranking = _Ranking(figures, figures.find_products(), headed)
+    finalists = []
+    for amount in {product.amount for product in ranking.products}:
+        candidates = [product for product in ranking.products if product.amount == amount]
+        finalists.append(max(candidates, key=ranking.rank_factors))
+    return max(finalists, key=lambda product: ranking.rank_amount(product, finalists), default=None)
 
-    def rank_amounts(one: Product) -> tuple[float, ...]:
-        is_part = any(figures.is_part(one, whole, products) or set(one.prices) < set(whole.prices) for whole in best)
-        suits_tax = includes_tax(figures.headings[one.prices[0]]) == wants_tax
+
+class _Ranking(NamedTuple):
+    """Ranks the ``products`` that hold among a table's ``figures``. A rank lists reasons, the weightiest first."""
+
+    figures: Figures
+    products: Sequence[Product]
+    headed: _Headed
+
+    def rank_factors(self, product: Product) -> tuple[float, ...]:
+        """Rank a product among those that give the same amounts."""
+        largest_factor = max(map(self.figures.find_median, product.factors))
+        price_is_larger = self.figures.find_median(product.prices[0]) > largest_factor
+        spread = max(product.columns) - min(product.columns)
+        headings = self._count_headed_factors(product)
+        return product.hits, headings, price_is_larger, product.exact, -len(product.columns), -spread
+
+    def rank_amount(self, product: Product, finalists: Sequence[Product]) -> tuple[float, ...]:
+        """Rank a product among the best ones for each column of amounts."""
         # The factors of a volume multiply out too, and a volume of 1 does so in several directions.
-        is_money = 100 * figures.find_median(one.amount) > max(figures.find_median(other.amount) for other in best)
-        agreement = rank_factors(one)[1] + (named[one.amount] is Role.AMOUNT)
-        return is_money, 2 * one.exact > one.hits, not is_part, suits_tax, one.tax is None, agreement, one.amount
+        largest = max(self.figures.find_median(finalist.amount) for finalist in finalists)
+        is_money = 100 * self.figures.find_median(product.amount) > largest
+        is_exact = 2 * product.exact > product.hits
+        is_whole = not any(_is_part(product, whole, self.figures, self.products) for whole in finalists)
+        suits_tax = includes_tax(self.figures.headings[product.prices[0]]) == self.headed.wants_tax
+        headings = self._count_headed_factors(product) + (self.headed.roles[product.amount] is Role.AMOUNT)
+        return is_money, is_exact, is_whole, suits_tax, product.tax is None, headings, product.amount
 
-    products = figures.find_products()
-    best = [
-        max((one for one in products if one.amount == amount), key=rank_factors)
-        for amount in {one.amount for one in products}
-    ]
-    return max(best, key=rank_amounts, default=None)
+    def _count_headed_factors(self, product: Product) -> int:
+        """Return how many of a product's volume and price have the heading for that."""
+        roles = self.headed.roles
+        return (roles[product.factors[0]] is Role.QUANTITY) + (roles[product.prices[0]] is Role.PRICE)

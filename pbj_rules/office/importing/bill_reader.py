@@ -1,62 +1,40 @@
-"""Reads the items of a bill, with the result of its checks."""
+"""The steps of reading a bill: prove its columns, classify its rows, let its totals judge them, and say the doubts."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
 from math import inf
-from typing import Any, Final
+from typing import Final, NamedTuple
 
 from attrs import evolve, frozen
 
 from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import BadCell, Doubt, Row, cell_text
-from pbj_rules.documents.tables.layout import Field, Role
+from pbj_rules.documents.tables.cells import Doubt, cell_text
+from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import HIDDEN_ROWS, Record, Table
-from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
-from pbj_rules.documents.tables.vocabulary import is_blank, matches
-from pbj_rules.office.importing.bill_checks import (
-    check_closing,
-    check_discounts,
-    check_left_out,
-    check_overhead,
-    check_rows,
-    check_scale,
-    check_tax,
-    check_total,
-    compute_amount,
-    find_tax,
-    multiply,
-)
-from pbj_rules.office.importing.bill_columns import (
-    find_product,
-    join_split_cells,
-    list_rivals,
-    locate_roles,
-    map_places,
-    names_units,
-)
+from pbj_rules.documents.tables.rows import SECTION, is_section_number
+from pbj_rules.office.importing import bill_checks
+from pbj_rules.office.importing.bill_columns import locate_roles, map_places
+from pbj_rules.office.importing.bill_rows import BillRows, Skips, classify_rows, read_row_numbers
+from pbj_rules.office.importing.bill_taxes import check_tax, find_tax
 from pbj_rules.office.importing.descriptions import Label, join_descriptions
-from pbj_rules.office.importing.discounts import find_discounts
-from pbj_rules.office.importing.file_totals import adds_up, find_total, find_uncharged, list_unpriced
-from pbj_rules.office.importing.products import Figures, Product, read_number
+from pbj_rules.office.importing.file_totals import adds_up, find_total, find_uncharged, list_hidden, list_unpriced
+from pbj_rules.office.importing.item_values import (
+    BillColumns,
+    complete_lump_sum,
+    merge_helpers,
+    prove_columns,
+    store_item,
+)
 from pbj_rules.office.importing.sections import find_sections
 from pbj_rules.office.importing.subtotals import Line, Stated, Sums, find_items
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
-from pbj_rules.values.numbers import format_number
-from pbj_rules.values.parse import parse_value
-from pbj_rules.values.quantities import quantity_amount, quantity_unit
 
 __all__ = ["Bill", "read_as_items", "read_bill"]
 
-_ZERO: Final = Decimal(0)
-_FACTOR: Final = "_faktor"
-_PRICE_PART: Final = "_harga"
 _ANALYSIS_ROWS: Final = 15  # a printed page of a long bill has more
-_LUMP_SUM: Final = re.compile(r"(?i)(?:1(?:[.,]0+)? ?)?(?:l[./]?s\.?|lump? ?sum|paket|pkt)")
-_CODE: Final = re.compile(r"[0-9]+(?:\.[0-9]+)+\.?")
 
 
 @frozen
@@ -82,32 +60,57 @@ class Bill:
     tax: tuple[Money, Money] | None
 
 
-@frozen
-class _Rows:
-    """A table's rows, told apart. ``lines``: those that may be items, each ``stored`` as values and an amount.
+@frozen(kw_only=True)
+class _Charges:
+    """Which of a bill's possible items it charges.
 
-    ``untaxed``: tax rows without an amount. ``taxed``: the amounts include a tax column's.
+    Attributes:
+        sums: The items, compared with the totals.
+        unpriced: The rows whose amount is empty or 0.
+        left_out: Those of them that the file does not count, with their ``doubts`` by line.
+        switched_off: The hidden rows, if none of them is an item.
+        reasons: Why each row that is neither an item nor left out is skipped, by line.
+        notes: What a person must know about the rows so far.
     """
 
-    lines: Sequence[Line]
-    stored: Mapping[int, tuple[dict[str, Any], Money]]
-    stated: Sequence[Stated]
-    untaxed: Sequence[Stated]
-    cuts: Sequence[Stated]
-    numbers: Mapping[int, str]
-    skipped: Mapping[int, Row]
-    taxed: bool
+    sums: Sums
+    unpriced: Sequence[Line]
+    left_out: Sequence[Line]
+    doubts: Mapping[int, Doubt]
+    switched_off: set[int]
+    reasons: Mapping[int, str]
+    notes: Sequence[str]
 
 
-class _Skips(Account):
-    """Holds back the skipped rows, some of which turn out to be part of a description."""
+class _Items(NamedTuple):
+    """The ``records`` to store, their ``sections`` by line, and the lines that were ``joined`` into descriptions."""
 
-    def __init__(self) -> None:
-        super().__init__()
-        self.by_line: dict[int, str] = {}
+    records: list[Record]
+    sections: dict[int, tuple[str, ...]]
+    joined: set[int]
 
-    def skip(self, line: int, reason: str, sheet: str = "") -> None:  # noqa: ARG002
-        self.by_line[line] = reason
+
+class _Totals(NamedTuple):
+    """The ``net`` sum of the stored items, the file's ``stated`` total for them, their ``tax``, and doubts about it."""
+
+    net: Money
+    stated: FileTotal | None
+    tax: tuple[Money, Money] | None
+    tax_doubts: tuple[str, ...]
+
+    @property
+    def agree(self) -> bool:
+        return self.stated is not None and adds_up(self.stated, self.net)
+
+
+class _Reading(NamedTuple):
+    """What each step of `read_bill` has found."""
+
+    columns: BillColumns
+    rows: BillRows
+    charges: _Charges
+    items: _Items
+    totals: _Totals
 
 
 def read_bill(table: Table, account: Account, *, one_of_several: bool = False, takes_discount: bool = False) -> Bill:
@@ -115,295 +118,202 @@ def read_bill(table: Table, account: Account, *, one_of_several: bool = False, t
 
     ``takes_discount``: the paper has a field for a discount before tax.
     """
-    roles, skips = locate_roles(table), _Skips()
-    numbers = {row.line: _find_number(row, roles) for row in table.sheet.rows()}
-    hidden = {row.line for row in table.sheet.rows() if row.hidden}
-    table = join_split_cells(table)
-    figures = Figures.from_table(table)
-    products = figures.find_products()
-    product = find_product(products, roles)
-    if product:
-        table = _add_helpers(table, product)
-        account.unused = [heading for heading in account.unused if heading in table.unused]
+    columns = prove_columns(table)
+    rows = classify_rows(columns, read_row_numbers(table))
+    charges = _judge_rows(columns.table, rows)
+    items = _describe_items(columns.table, rows, charges)
+    totals = _settle_totals(columns, rows, charges.sums)
+    reading = _Reading(columns, rows, charges, items, totals)
+    bill = _build_bill(reading)
+
+    _record_rows(reading, account, takes_discount=takes_discount)
+    notes = _list_notes(reading, bill, is_alone=not one_of_several, takes_discount=takes_discount)
+    prefix = f"Lembar “{table.sheet.name}”: " if one_of_several else ""
+    for note in notes:
+        account.note(prefix + note)
+    return bill
+
+
+def _judge_rows(table: Table, rows: BillRows) -> _Charges:
+    """Let the bill's totals decide which rows it does not count, and which only add up others."""
     places = map_places(table.fields)
-    rows = _read_rows(table, numbers, products, product, skips)
-
-    is_described = Role.DESCRIPTION in places
-    unpriced = list_unpriced(rows.lines, places, hidden) if is_described else []
-    doubts = find_uncharged(table, rows.lines, unpriced, rows.stated, rows.cuts)
-    charged = [line for line in rows.lines if line.record.line not in doubts]
-    left_out = [line for line in rows.lines if line.record.line in doubts]
-    sums = find_items(charged, rows.stated, skips, rows.cuts) if is_described else Sums(charged, None, False)
-    switched_off = hidden if hidden.isdisjoint(item.record.line for item in sums.items) else set()
-    if switched_off:
-        skips.notes = [note for note in skips.notes if note != HIDDEN_ROWS]
-
-    records, sections = _describe_items(table, rows, sums.items, left_out, switched_off, skips)
-    for line, reason in sorted(skips.by_line.items()):
-        account.skip(line, reason, table.sheet.name)
-
-    counted = {row.line for row in rows.stated}
-    others = [row for line, row in rows.skipped.items() if line not in counted]
-    remarks = [" ".join(filter(None, map(cell_text, row.cells))) for row in others]
-    total = _sum_stored(sums.items, rows)
-    tax_doubts = tuple(check_tax(table, sums, rows.stated, remarks, taxed=rows.taxed))
-    tax = None if tax_doubts else find_tax(sums, [*rows.stated, *rows.untaxed], rows.cuts, total)
-    stated = _choose_total(table, sums, rows, total)
-    if stated and stated.sheet == table.sheet.name:
-        stated = stated._replace(ppn=tax, doubts=tax_doubts)
-    elif stated and adds_up(stated, total) and not (tax or tax_doubts):
-        tax, tax_doubts = stated.ppn, stated.doubts
-
-    first_tax = min((row.line for row in rows.stated if row.is_tax and row.line), default=inf)
-    taken_cuts = [cut for cut in rows.cuts if takes_discount and cut.line < first_tax and not rows.taxed]
-    account.discounts |= {(table.sheet.name, cut.line): cut.amount for cut in taken_cuts}
-    agrees = sums.agrees or (stated is not None and adds_up(stated, total))
-    notes = [
-        *skips.notes,
-        *_check_columns(table, figures, products, product, sums),
-        *check_rows(sums, places, taxed=rows.taxed, agrees=agrees),
-        *check_closing(sums, rows.stated),
-        *check_left_out(left_out, hidden, places),
-        *check_total(table, sums, stated, total, is_alone=not one_of_several),
-        *(check_overhead(sums) if takes_discount else ()),
-        *check_discounts(rows.cuts, taken_cuts),
-        *tax_doubts,
-        *check_scale(table, sums, remarks),
-    ]
-    heading = table.header.rows[0].cells if table.header.rows else None
-    first = min((record.line for record in records), default=0)
-    tables = 1 + sum(row.cells == heading for line, row in rows.skipped.items() if line > first)
-    repeats = tables > 1 and len(sums.items) < tables * _ANALYSIS_ROWS and not (stated and adds_up(stated, total))
-    if repeats:
-        notes.append("Ada beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB.")
-    for note in (*notes, *([f"Jumlah semua butir {rupiah(total)}."] if total else ())):
-        account.note(f"Lembar “{table.sheet.name}”: {note}" if one_of_several else note)
-
-    with_unpriced = total + _sum_stored(left_out, rows)
-    both = with_unpriced, with_unpriced - _sum_stored(unpriced, rows)
-    return Bill(records, doubts, sums.items, total, both, stated, rows.stated, sections, repeats, tax)
+    hidden = list_hidden(table)
+    skips = Skips()
+    if Role.DESCRIPTION in places:
+        unpriced = list_unpriced(rows.lines, places, hidden)
+        doubts = find_uncharged(table, rows.lines, unpriced, rows.stated, rows.cuts)
+        charged = [line for line in rows.lines if line.record.line not in doubts]
+        sums = find_items(charged, rows.stated, skips, rows.cuts)
+    else:  # without descriptions, totals cannot be told from items
+        unpriced = []
+        doubts = {}
+        sums = Sums(rows.lines, whole=None, in_parts=False)
+    has_hidden_item = any(item.record.line in hidden for item in sums.items)
+    return _Charges(
+        sums=sums,
+        unpriced=unpriced,
+        left_out=[line for line in rows.lines if line.record.line in doubts],
+        doubts=doubts,
+        switched_off=set() if has_hidden_item else hidden,
+        reasons={**rows.reasons, **skips.by_line},
+        notes=[*rows.notes, *skips.notes],
+    )
 
 
-def _read_rows(
-    table: Table, numbers: Mapping[int, str], products: Sequence[Product], product: Product | None, skips: _Skips
-) -> _Rows:
-    places = map_places(table.fields)
-    records = (_excuse_lost_amount(_merge_helpers(row, table), places, skips) for row in table.records(skips))
-    lines = [Line.from_record(_complete_lump_sum(record, table), places, numbers[record.line]) for record in records]
-    skipped = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
-    closing = list(filter(None, (_read_stated(table, row) for row in skipped.values() if row.line > table.line)))
-    untaxed = [row for row in closing if not row.amount]
-    stated = [row for row in closing if row.amount]
-    lines, cuts, reduced = find_discounts(table, lines, stated)
-    stated = sorted((*stated, *reduced))
-    skips.by_line |= {cut.line: "diskon" for cut in cuts} | {row.line: TOTAL for row in reduced}
-    taxed = product is not None and product.tax is not None
-    stored = {line.record.line: _store(line, places, taxed=taxed) for line in lines}
-    if taxed:  # the totals may be with or without the tax
-        net = sum(stored[line.record.line][1] - line.amount for line in lines if not line.bare)
-        stated.insert(0, Stated(0, net, is_tax=True))
-        skips.note("Jumlah harga diambil tanpa pajak yang ditambahkan oleh kolom pajak.")
-    elif product and (gross := next((other for other in products if _adds_tax(other, product)), None)):
-        gross_cells = (
-            cell for row in table.sheet.rows() if row.line in stored for cell in row.cells[gross.amount :][:1]
-        )
-        added = sum(map(read_number, gross_cells)) - float(sum(line.amount for line in lines))
-        stated.insert(0, Stated(0, round(added), is_tax=True))
-    return _Rows(lines, stored, stated, untaxed, cuts, numbers, skipped, taxed)
-
-
-def _describe_items(
-    table: Table, rows: _Rows, taken: Sequence[Line], left_out: Sequence[Line], switched_off: set[int], skips: _Skips
-) -> tuple[list[Record], dict[int, tuple[str, ...]]]:
-    """Return the rows as they are stored, with their whole descriptions, and the titles above each by line."""
-    places = map_places(table.fields)
-    items = {item.record.line: item for item in sorted((*taken, *left_out), key=lambda item: item.record.line)}
-    texts, used = join_descriptions(_list_labels(table, items, rows, skips.by_line))
+def _describe_items(table: Table, rows: BillRows, charges: _Charges) -> _Items:
+    """Complete the items, and the rows that were left out, with their whole descriptions and their sections."""
+    lines = sorted([*charges.sums.items, *charges.left_out], key=lambda line: line.record.line)
+    description = map_places(table.fields).get(Role.DESCRIPTION)
+    if description is None:
+        return _Items([_store_record(line, rows, {}) for line in lines], {}, set())
+    texts, joined = join_descriptions(_list_labels(table, lines, rows, charges.reasons))
     records = []
-    for line, item in items.items():
-        described = {places[Role.DESCRIPTION]: texts[line]} if texts.get(line) else {}
-        records.append(evolve(item.record, values=rows.stored[line][0] | described))
-    if Role.DESCRIPTION not in places:
-        return records, {}
-    reasons = dict(skips.by_line)
-    for item in left_out:  # the heading of a section may carry a volume, such as `1 unit`
-        if is_section_number(item.number) and places.get(Role.PRICE) not in item.record.values:
-            reasons[item.record.line] = SECTION
-    sections = find_sections(table, rows.numbers, items.keys() - reasons, reasons, used, switched_off)
-    skips.by_line |= dict.fromkeys(used, "digabungkan ke uraian butirnya")
-    return records, sections
+    for line in lines:
+        text = texts[line.record.line]
+        records.append(_store_record(line, rows, {description: text} if text else {}))
+    reasons = {**charges.reasons, **_find_headings(table, charges.left_out)}
+    item_lines = texts.keys() - reasons
+    sections = find_sections(table, rows.numbers, item_lines, reasons, joined, charges.switched_off)
+    return _Items(records, sections, joined)
 
 
-def _sum_stored(lines: Sequence[Line], rows: _Rows) -> Money:
-    return sum(rows.stored[line.record.line][1] for line in lines if not line.record.problems)
+def _store_record(line: Line, rows: BillRows, changes: Mapping[str, str]) -> Record:
+    return evolve(line.record, values={**rows.stored[line.record.line].values, **changes})
 
 
-def _list_labels(table: Table, items: Mapping[int, Line], rows: _Rows, reasons: Mapping[int, str]) -> list[Label]:
-    column = locate_roles(table).get(Role.DESCRIPTION)
-    labels = [Label(line, item.number, item.label, True) for line, item in items.items()]
+def _list_labels(table: Table, items: Sequence[Line], rows: BillRows, reasons: Mapping[int, str]) -> list[Label]:
+    """Return the number and words of each row below the headings, from the top down."""
+    column = locate_roles(table)[Role.DESCRIPTION]
+    labels = [Label(item.record.line, item.number, item.label, is_item=True) for item in items]
     for line, reason in reasons.items():
+        if line <= table.line:
+            continue
         text = ""
-        if column is not None and reason == SECTION and line in rows.skipped:
+        if reason == SECTION and line in rows.skipped:
             text = "".join(map(cell_text, rows.skipped[line].cells[column : column + 1]))
-        if line > table.line:
-            labels.append(Label(line, rows.numbers[line] if text else "", text, False))
+        labels.append(Label(line, rows.numbers[line] if text else "", text, is_item=False))
     return sorted(labels)
 
 
-def _choose_total(table: Table, sums: Sums, rows: _Rows, stored: Money) -> FileTotal | None:
-    """Return the file's total for a table: the one that another table states for it, else its own."""
+def _find_headings(table: Table, left_out: Sequence[Line]) -> dict[int, str]:
+    """Return the uncharged rows that head a section. Such a heading may carry a volume, such as `1 unit`."""
+    price = map_places(table.fields).get(Role.PRICE)
+    headings = [line for line in left_out if is_section_number(line.number) and price not in line.record.values]
+    return {line.record.line: SECTION for line in headings}
+
+
+def _settle_totals(columns: BillColumns, rows: BillRows, sums: Sums) -> _Totals:
+    """Find the file's total for the items, and their tax. A summary on another sheet may state both."""
+    table = columns.table
+    net = rows.add_stored(sums.items)
+    tax_doubts = tuple(check_tax(table, sums, rows.stated, rows.list_remarks(), taxed=columns.is_taxed))
+    tax = None if tax_doubts else find_tax(sums, [*rows.stated, *rows.empty_taxes], rows.cuts, net)
+    stated = _choose_total(columns, rows, sums, net)
+    if stated is None:
+        return _Totals(net, None, tax, tax_doubts)
+    if stated.sheet == table.sheet.name:
+        return _Totals(net, stated._replace(ppn=tax, doubts=tax_doubts), tax, tax_doubts)
+    is_silent_on_tax = tax is None and not tax_doubts
+    if is_silent_on_tax and adds_up(stated, net):
+        return _Totals(net, stated, stated.ppn, stated.doubts)
+    return _Totals(net, stated, tax, tax_doubts)
+
+
+def _choose_total(columns: BillColumns, rows: BillRows, sums: Sums, net: Money) -> FileTotal | None:
+    """Return the total that another table states for this one, else its own, adjusted to the stored ``net`` sum."""
+    table = columns.table
     total = table.total or find_total(table.sheet.name, sums, rows.stated, rows.cuts)
     if total is None:
         return None
-    unstored = sums.total - stored
-    if rows.taxed and not table.total:
+    unstored = sums.total - net
+    if columns.is_taxed and not table.total:
         return total._replace(tax=total.tax + unstored)
     # A paper without a column of amounts multiplies rounded prices; `check_rows` reports more than that.
-    return total._replace(slack=max(total.slack, len(sums.items) + 1) + abs(Decimal(unstored)))
+    return total._replace(slack=max(total.slack, sums.slack) + abs(Decimal(unstored)))
+
+
+def _build_bill(reading: _Reading) -> Bill:
+    rows, charges, totals = reading.rows, reading.charges, reading.totals
+    with_unpriced = totals.net + rows.add_stored(charges.left_out)
+    without_unpriced = with_unpriced - rows.add_stored(charges.unpriced)
+    return Bill(
+        records=reading.items.records,
+        doubts=charges.doubts,
+        items=charges.sums.items,
+        total=totals.net,
+        sums=(with_unpriced, without_unpriced),
+        stated=totals.stated,
+        closing=rows.stated,
+        sections=reading.items.sections,
+        repeats=_is_many_small_tables(reading),
+        tax=totals.tax,
+    )
+
+
+def _is_many_small_tables(reading: _Reading) -> bool:
+    """Return whether the headings return every few items, and no total covers them all."""
+    header_rows = reading.columns.table.header.rows
+    if not header_rows or reading.totals.agree:
+        return False
+    first_item = min((record.line for record in reading.items.records), default=0)
+    later_rows = [row for row in reading.rows.skipped.values() if row.line > first_item]
+    tables = 1 + sum(row.cells == header_rows[0].cells for row in later_rows)
+    return tables > 1 and len(reading.charges.sums.items) < tables * _ANALYSIS_ROWS
+
+
+def _record_rows(reading: _Reading, account: Account, *, takes_discount: bool) -> None:
+    """Record the columns that turned out to be used, the skipped rows, and the discounts that the paper takes."""
+    table = reading.columns.table
+    if reading.columns.product is not None:
+        account.unused = [heading for heading in account.unused if heading in table.unused]
+    joined = dict.fromkeys(reading.items.joined, "digabungkan ke uraian butirnya")
+    for line, reason in sorted({**reading.charges.reasons, **joined}.items()):
+        account.skip(line, reason, table.sheet.name)
+    if takes_discount:
+        account.discounts |= {(table.sheet.name, cut.line): cut.amount for cut in _list_cuts_before_tax(reading)}
+
+
+def _list_cuts_before_tax(reading: _Reading) -> list[Stated]:
+    """Return the discounts above the first tax row; none if the amounts hold a tax already."""
+    if reading.columns.is_taxed:
+        return []
+    first_tax = min((row.line for row in reading.rows.stated if row.is_tax and row.line), default=inf)
+    return [cut for cut in reading.rows.cuts if cut.line < first_tax]
+
+
+def _list_notes(reading: _Reading, bill: Bill, *, is_alone: bool, takes_discount: bool) -> Iterator[str]:
+    """Yield what a person is told about a bill: how it was read, what agrees, and what to check."""
+    columns, rows, charges, _, totals = reading
+    table = columns.table
+    sums = charges.sums
+    places = map_places(table.fields)
+    for note in charges.notes:
+        if not (note == HIDDEN_ROWS and charges.switched_off):
+            yield note
+    yield from bill_checks.check_columns(columns, sums)
+    yield from bill_checks.check_rows(sums, places, taxed=columns.is_taxed, agrees=sums.agrees or totals.agree)
+    yield from bill_checks.check_closing(sums, rows.stated)
+    yield from bill_checks.check_left_out(charges.left_out, list_hidden(table), places)
+    yield from bill_checks.check_total(table, sums, totals.stated, totals.net, is_alone=is_alone)
+    if takes_discount:
+        yield from bill_checks.check_overhead(sums)
+    yield from bill_checks.check_discounts(rows.cuts, _list_cuts_before_tax(reading) if takes_discount else [])
+    yield from totals.tax_doubts
+    yield from bill_checks.check_scale(table, sums, rows.list_remarks())
+    if bill.repeats:
+        yield "Ada beberapa tabel tanpa jumlah bersama; periksa apakah ini analisis harga, bukan RAB."
+    if totals.net:
+        yield f"Jumlah semua butir {rupiah(totals.net)}."
 
 
 def read_as_items(table: Table, lines: Container[int]) -> list[Record]:
     """Read some rows as items, whatever they look like."""
-    table = join_split_cells(table)
-    if product := find_product(Figures.from_table(table).find_products(), locate_roles(table)):
-        table = _add_helpers(table, product)
+    table = prove_columns(table).table
     places = map_places(table.fields)
     items = []
-    for row in (one for one in table.sheet.rows() if one.line in lines):
-        record = _complete_lump_sum(_merge_helpers(table.converter.convert(row), table), table)
-        values, _ = _store(Line.from_record(record, places, ""), places, taxed=False)
-        items.append(evolve(record, values=values))
+    for row in table.sheet.rows():
+        if row.line in lines:
+            record = merge_helpers(table.converter.convert(row), table)
+            record = complete_lump_sum(record, table)
+            items.append(evolve(record, values=store_item(record, places, taxed=False).values))
     return items
-
-
-def _adds_tax(gross: Product, net: Product) -> bool:
-    return gross.tax is not None and (gross.factors, gross.prices) == (net.factors, net.prices)
-
-
-def _check_columns(
-    table: Table, figures: Figures, products: Sequence[Product], product: Product | None, sums: Sums
-) -> Iterator[str]:
-    def name(columns: Sequence[int]) -> str:
-        return ", ".join(f"“{table.headings[at]:.40}” (ke-{at + 1})" for at in columns)
-
-    units = locate_roles(table).get(Role.UNIT)  # `M2` holds a figure
-    if product and (rivals := [at for at in list_rivals(figures, products, product) if at != units]):
-        yield (
-            f"Jumlah harga diambil dari kolom {name([product.amount])}, tetapi kolom {name(rivals)} memuat jumlah "
-            "lain; periksa mana yang berlaku."
-        )
-    if table.header.rows and Role.DESCRIPTION not in locate_roles(table):
-        yield "Kolom uraian tidak ditemukan, jadi baris jumlah tidak dikenali; periksa pilihan kolomnya."
-    unused = [at for at in figures.columns if not table.fields[at] and (at or table.headings[at])]
-    if product is None and unused and not sums.agrees:
-        yield f"Angka di kolom {name(unused)} tidak dipakai; periksa apakah itu volume, harga, pajak, atau jumlah."
-
-
-def _add_helpers(table: Table, product: Product) -> Table:
-    """Give fields to the other factors of the volume with their units, and to the other parts of the price."""
-    fields = list(table.fields)
-    kind = next(one.kind for one in fields if one and one.role is Role.QUANTITY)
-    for at in product.prices[1:]:
-        fields[at] = Field(f"{_PRICE_PART}{at}", "rupiah")
-    for at in product.factors if len(product.factors) > 1 else ():
-        field = fields[at]
-        fields[at] = field if field and field.role is Role.QUANTITY else Field(f"{_FACTOR}{at}", kind)
-        if names_units(table, at + 1) and not fields[at + 1]:
-            fields[at + 1] = Field(f"{_FACTOR}{at + 1}")
-    return table.with_fields(fields)
-
-
-def _merge_helpers(record: Record, table: Table) -> Record:
-    """Write a volume of several cells as `2 org x 3 bln`, and add up a price of several."""
-    values = dict(record.values)
-    fields = [field for field in table.fields if field]
-    by_role = {field.role: field for field in fields}
-    if parts := [values.pop(one.place) for one in fields if one.place.startswith(_PRICE_PART) and one.place in values]:
-        price = by_role[Role.PRICE].place
-        values[price] = values.get(price, 0) + sum(parts)
-    if any(field.place.startswith(_FACTOR) for field in fields):
-        quantity = by_role[Role.QUANTITY]
-        factors: list[Any] = []
-        for before, field in zip([None, *table.fields], table.fields, strict=False):
-            if field is None or field.place not in values:
-                continue
-            if field is quantity or (field.place.startswith(_FACTOR) and field.kind == quantity.kind):
-                factors.append(values.pop(field.place))
-            elif field.place.startswith(_FACTOR) or (field.role is Role.UNIT and field.place.startswith("_")):
-                unit = values.pop(field.place)
-                is_beside = before is not None and before.place in record.values
-                is_of_all = field.role is Role.UNIT and factors and not quantity_unit(str(factors[-1]))
-                if (is_beside or is_of_all) and factors and quantity.kind == "ukuran":
-                    factors[-1] = f"{factors[-1]} {unit}"
-        if factors:
-            text = " x ".join(map(str, factors))
-            values[quantity.place] = (
-                text if quantity.kind == "ukuran" else format_number(quantity_amount(text) or _ZERO)
-            )
-    return evolve(record, values=values)
-
-
-def _read_stated(table: Table, row: Row) -> Stated | None:
-    """The amount of a total or tax row: in the column of amounts, else wherever its last figure stands."""
-    labels = [cell for cell in row.cells if isinstance(cell, str) and not is_figure(cell)]
-    labels = [re.sub(r"^(?:[IVX]{1,5}|[A-Z])[.)] ", "", label) for label in labels]
-    is_tax = any(matches("pajak", label) for label in labels)
-    roles = locate_roles(table)
-    column = roles.get(Role.AMOUNT, roles.get(Role.PRICE))
-    if column is None or not (is_tax or any(matches("jumlah", label) for label in labels)):
-        return None
-    cells = (*(row.cells[column : column + 1] if Role.AMOUNT in roles else ()), *reversed(row.cells[1:]))
-    cell = next((one for one in cells if read_number(one) and "%" not in cell_text(one)), None)
-    field = table.fields[column]
-    amount = table.converter.convert(Row(row.line, (*[None] * column, cell))).values.get(field.place if field else "")
-    return Stated(row.line, amount or 0, " ".join(labels), is_tax) if amount or (is_tax and cell is None) else None
-
-
-def _complete_lump_sum(record: Record, table: Table) -> Record:
-    """A lump sum is one unit at its amount."""
-    fields = {field.role: field for field in table.fields if field}
-    quantity, unit, price, amount = (
-        fields[role].place if role in fields else "" for role in (Role.QUANTITY, Role.UNIT, Role.PRICE, Role.AMOUNT)
-    )
-    values = dict(record.values)
-    volume = " ".join(str(values[place]) for place in (quantity, unit) if place in values)
-    cost = values.get(price) or values.get(amount)
-    if not (quantity and price and cost and _LUMP_SUM.fullmatch(volume)) or record.problems:
-        return record
-    if not volume.startswith("1"):
-        kind = fields[Role.QUANTITY].kind
-        values[quantity] = (
-            f"1 {volume}" if quantity in values and kind == "ukuran" else values.get(quantity) or parse_value(kind, "1")
-        )
-    return evolve(record, values=values | {price: cost})
-
-
-def _store(line: Line, places: Mapping[Role, str], *, taxed: bool) -> tuple[dict[str, Any], Money]:
-    """A row's values for its paper, and the amount that the paper will show."""
-    values = {place: value for place, value in line.record.values.items() if not place.startswith("_")}
-    quantity, unit, amount = (places.get(role, "") for role in (Role.QUANTITY, Role.UNIT, Role.AMOUNT))
-    name = line.record.values.get(unit) if unit.startswith("_") else None
-    if name and quantity in values and quantity_unit(values[quantity]) != name:
-        values[quantity] = f"{values[quantity]} {name}"
-    # Some programs store 0 for every formula.
-    if (taxed and multiply(values, places)) or not values.get(amount):
-        values.pop(amount, None)
-    return values, compute_amount(values, places)
-
-
-def _excuse_lost_amount(record: Record, places: Mapping[Role, str], account: Account) -> Record:
-    """A formula without a stored value costs nothing where the paper multiplies quantity and price itself."""
-    amount = places.get(Role.AMOUNT, "")
-    computable = all(places.get(role) in record.values for role in (Role.QUANTITY, Role.PRICE))
-    if not computable or not isinstance(record.cells.get(amount), BadCell):
-        return record
-    account.note("Jumlah harga yang rumusnya tidak mempunyai nilai dihitung dari volume dan harga satuan.")
-    return evolve(record, problems=tuple(one for one in record.problems if one.path != amount))
-
-
-def _find_number(row: Row, roles: Mapping[Role, int]) -> str:
-    at = next((at for at, cell in enumerate(row.cells) if not is_blank(cell)), None)
-    if at is None or (at in roles.values() and at != roles.get(Role.DESCRIPTION)):
-        return ""
-    number = cell_text(row.cells[at]).replace(",", ".").partition(" ")[0]
-    return number.strip("().") if is_ordinal(number) or _CODE.fullmatch(number) else ""

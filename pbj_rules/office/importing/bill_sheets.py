@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from itertools import islice, permutations
 from typing import Final, NamedTuple
 
@@ -131,28 +132,39 @@ def _is_analysis(candidate: _Candidate, candidates: Sequence[_Candidate]) -> boo
 
 
 def _attach_total(candidate: _Candidate, candidates: Sequence[_Candidate]) -> _Candidate:
-    total = _find_outer_total(candidate, [other for other in candidates if other.bill.stated], candidates)
-    return candidate if total is None else _Candidate.from_table(evolve(candidate.table, total=total))
+    """Read a table again with the total that another one states for it, if any does."""
+    judge = next(_list_judges(candidate, candidates), None)
+    if judge is None:
+        return candidate
+    return _Candidate.from_table(evolve(candidate.table, total=judge.offer_total()))
 
 
-def _find_outer_total(
-    candidate: _Candidate, totalled: Sequence[_Candidate], candidates: Sequence[_Candidate]
-) -> FileTotal | None:
-    """Return the total that another table states for this one, unless its own total is the file's."""
-    others = [other for other in totalled if other is not candidate]
+def _list_judges(candidate: _Candidate, candidates: Sequence[_Candidate]) -> Iterator[_Candidate]:
+    """Yield the other tables whose total stands for this one, the surest first."""
+    others = [other for other in candidates if other.bill.stated and other is not candidate]
     # A schedule repeats the summary, with more columns and no tax.
     others.sort(key=lambda other: (other.bill.tax is None, len(other.table.unused)))
     summaries = [other for other in others if other.may_sum_up(candidate)]
-    agreeing = [other for other in summaries if candidate.gives(other.offer_total())]
-    holding = [other for other in summaries if other.outline.holds(candidate.outline) and other not in agreeing]
-    closing = [other for other in others if _closes_sheet(other, candidate, candidates)]
-    outdated = [other for other in summaries if other.outline.sums_up(candidate.outline)]
-    if candidate.bill.stated and not candidate.outline.is_measured:
-        agreeing = [other for other in agreeing if other in outdated]  # two summaries prove nothing of each other
-    if candidate.gives(candidate.bill.stated) and candidate.bill.tax:
-        agreeing = []
-    judges = [*holding, *closing, *agreeing, *(() if candidate.bill.stated else outdated)]
-    return judges[0].offer_total() if judges else None
+    yield from filter(partial(_holds_as_part, detail=candidate), summaries)
+    yield from filter(partial(_closes_sheet, part=candidate, candidates=candidates), others)
+    yield from filter(partial(_confirms, detail=candidate), summaries)
+    if not candidate.bill.stated:  # then even an outdated summary is better than none
+        yield from (summary for summary in summaries if summary.outline.sums_up(candidate.outline))
+
+
+def _holds_as_part(summary: _Candidate, detail: _Candidate) -> bool:
+    """Return whether a table is one row or group of a summary, and not the whole of it."""
+    return summary.outline.holds(detail.outline) and not detail.gives(summary.offer_total())
+
+
+def _confirms(summary: _Candidate, detail: _Candidate) -> bool:
+    """Return whether a summary's total is that of a table, which has no complete closing of its own."""
+    is_closed = detail.gives(detail.bill.stated) and detail.bill.tax
+    if is_closed or not detail.gives(summary.offer_total()):
+        return False
+    is_summary_too = detail.bill.stated and not detail.outline.is_measured
+    # Two summaries prove nothing of each other.
+    return not is_summary_too or summary.outline.sums_up(detail.outline)
 
 
 def _closes_sheet(last: _Candidate, part: _Candidate, candidates: Sequence[_Candidate]) -> bool:
@@ -166,18 +178,35 @@ def _closes_sheet(last: _Candidate, part: _Candidate, candidates: Sequence[_Cand
 
 
 def _rank(candidate: _Candidate, candidates: Sequence[_Candidate], analyses: Collection[str]) -> _Rank:
+    """Return what speaks for a table being the bill. ``analyses``: the names of the price analyses."""
     others = [other for other in candidates if other is not candidate and other.name not in analyses]
-    outline, total = candidate.outline, candidate.bill.total
-    details = [other for other in others if _is_priced(other.table) and outline.holds(other.outline)]
-    # Where no one table details most of a summary, only the summary gives the file's total.
-    is_spread = len(details) > 1 or any(2 * detail.bill.total < total for detail in details)
-    is_whole = is_spread and candidate.gives(candidate.bill.stated)
-    is_bill = total > 0 and (is_whole or _is_priced(candidate.table)) and candidate.name not in analyses
-    is_copy = not is_whole and any(_is_copy(candidate, other) for other in others)
-    is_largest = all(candidate.claim >= other.claim for other in others if not _is_copy(other, candidate))
-    is_proved = candidate.gives(candidate.bill.stated) and (is_largest or _is_confirmed(candidate, others))
-    places = len(candidate.table.header.places)
-    return _Rank(is_bill, candidate.name not in analyses, not is_copy, is_proved, candidate.claim, places)
+    is_whole = _is_only_whole(candidate, others)
+    is_no_analysis = candidate.name not in analyses
+    has_costs = candidate.bill.total > 0 and (is_whole or _is_priced(candidate.table))
+    return _Rank(
+        is_bill=has_costs and is_no_analysis,
+        is_no_analysis=is_no_analysis,
+        is_no_copy=is_whole or not any(_is_copy(candidate, other) for other in others),
+        adds_up=_gives_file_total(candidate, others),
+        claim=candidate.claim,
+        places=len(candidate.table.header.places),
+    )
+
+
+def _is_only_whole(summary: _Candidate, others: Sequence[_Candidate]) -> bool:
+    """Return whether a summary adds up, and no one table details most of it: then only it gives the file's total."""
+    details = [other for other in others if _is_priced(other.table) and summary.outline.holds(other.outline)]
+    is_spread = len(details) > 1 or any(2 * detail.bill.total < summary.bill.total for detail in details)
+    return is_spread and summary.gives(summary.bill.stated)
+
+
+def _gives_file_total(candidate: _Candidate, others: Sequence[_Candidate]) -> bool:
+    """Return whether a table gives its stated total, and that is the largest or one that a summary confirms."""
+    if not candidate.gives(candidate.bill.stated):
+        return False
+    rivals = [other for other in others if not _is_copy(other, candidate)]
+    is_largest = all(candidate.claim >= rival.claim for rival in rivals)
+    return is_largest or _is_confirmed(candidate, others)
 
 
 def _is_confirmed(candidate: _Candidate, others: Sequence[_Candidate]) -> bool:
@@ -204,23 +233,22 @@ def _note_rivals(candidates: Sequence[_Candidate], ranks: Mapping[str, _Rank], a
     chosen, *others = candidates
     is_confirmed = _is_confirmed(chosen, others)
     analysed = {name_sheet(name) for name, rank in ranks.items() if not rank.is_no_analysis} - {name_sheet(chosen.name)}
-    rivals = []
-    for other in others:
-        rank = ranks[other.name]
-        if not rank.is_no_analysis or name_sheet(other.name) in analysed:
-            continue
-        if _is_copy(other, chosen):
-            is_rival = not (is_confirmed or other.outline.has_total_of(chosen.outline))
-        elif is_confirmed:
-            is_rival = rank.is_bill and other.gives(other.bill.stated)
-        else:  # a table without volumes counts only if it holds more than the chosen one
-            is_rival = rank.is_bill or other.bill.total > chosen.bill.total + _ROUNDING
-        if is_rival:
-            rivals.append(other)
+    costs = [other for other in others if ranks[other.name].is_no_analysis and name_sheet(other.name) not in analysed]
+    rivals = [other for other in costs if _is_rival(other, ranks[other.name], chosen, is_confirmed=is_confirmed)]
     if rivals:
         named = (chosen, *rivals[:_EXAMPLES])
         sheets = ", ".join(f"“{candidate.name}” {rupiah(candidate.bill.total)}" for candidate in named)
         account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
+
+
+def _is_rival(other: _Candidate, rank: _Rank, chosen: _Candidate, *, is_confirmed: bool) -> bool:
+    """Return whether another table may be the bill too. ``is_confirmed``: a summary bears out the chosen one."""
+    if _is_copy(other, chosen):
+        return not is_confirmed and not other.outline.has_total_of(chosen.outline)
+    if is_confirmed:
+        return rank.is_bill and other.gives(other.bill.stated)
+    # A table without volumes counts only if it holds more than the chosen one.
+    return rank.is_bill or other.bill.total > chosen.bill.total + _ROUNDING
 
 
 def _is_priced(table: Table) -> bool:

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from itertools import combinations
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.tables.cells import Row, cell_text
+from attrs import Factory, define
+
+from pbj_rules.documents.tables.cells import cell_text
 from pbj_rules.documents.tables.layout import Role
 from pbj_rules.documents.tables.reader import Table
-from pbj_rules.office.importing.bill_columns import locate_roles, map_places
+from pbj_rules.office.importing.bill_columns import locate_roles, map_places, read_amount
 from pbj_rules.office.importing.subtotals import Line, Stated, is_near
 from pbj_rules.values.money import Money
 
@@ -20,6 +22,7 @@ _MAX_RUN: Final = 4  # rows above a total whose signs are tried
 _NAME: Final = re.compile(
     r"(?i)\W*(?:(?:diskon|disc(?:ount)?|rabat|korting)\b|potongan(?: harga\b|\W*(?:[0-9.,]+ ?%|$)))"
 )
+_UNMEASURED: Final = re.compile(r"(?i)1? ?(?:ls|paket)?|.*%")
 _NEGATIVE: Final = re.compile(r"(?i)(?:rp\.? ?)?(?:\((.+)\)|[-\u2212] ?(.+))")
 
 
@@ -31,79 +34,182 @@ class Discounts(NamedTuple):
     totals: list[Stated]
 
 
-def find_discounts(table: Table, lines: Sequence[Line], stated: Sequence[Stated]) -> Discounts:
-    places = map_places(table.fields)
-    loose = {one.record.line for one in lines if one.label and _is_loose(one, places)}
-    cuts = {one.record.line: cut for one in lines if one.record.line in loose and (cut := _read_negative(table, one))}
-    named = {one.record.line for one in lines if one.record.line in loose and _NAME.match(one.label)}
-    is_priced = len(loose) < len(lines)
-    # A lump sum without an amount may be unused. That a total lacks it does not make it a discount.
-    amount = places.get(Role.AMOUNT)
-    loose -= {line.record.line for line in lines if amount and not line.record.values.get(amount)} - named - cuts.keys()
-    totals: list[Stated] = []
-    run: list[Line] = []
+class _Hints(NamedTuple):
+    """What the rows say by themselves, by line.
+
+    Attributes:
+        negative: The size of each amount that is written with a minus or in brackets.
+        named: The rows that are called a discount.
+        possible: The rows that a total may turn out to subtract.
+        has_volumes: Whether any row has a measured volume.
+    """
+
+    negative: Mapping[int, Money]
+    named: Collection[int]
+    possible: Collection[int]
+    has_volumes: bool
+
+    def marks(self, line: Line) -> bool:
+        """Return whether a row is a discount by its name or its sign."""
+        return line.record.line in self.named or line.record.line in self.negative
+
+
+@define
+class _Tally:
+    """A bill, added up from the top down to some row.
+
+    Attributes:
+        cuts: The discounts so far, by line.
+        net: The sum of the rows, less those discounts.
+        section_start: That sum at the last total.
+        tax: The last tax row.
+        run: The last few rows, while each of them may be a discount.
+        added: The lines that a total has added, whatever they are called.
+        totals: The rows that looked like items, but are totals.
+    """
+
+    cuts: dict[int, Money]
     net: Money = 0
-    starts: list[Money] = [0]  # a total counts from the top, or from the total before it
+    section_start: Money = 0
     tax: Money = 0
-    rows: list[Line | Stated] = [*lines, *(one for one in stated if one.line)]
-    for row in sorted(rows, key=lambda one: one.line if isinstance(one, Stated) else one.record.line):
-        if isinstance(row, Stated) and row.is_tax:
-            tax = row.amount
-            continue
-        if isinstance(row, Stated):
-            found = _find_subtracted(row.amount, run, [net - start for start in starts], tax, cuts)
-            if found == []:
-                named -= {one.record.line for one in run}  # the total adds them
+    run: list[Line] = Factory(list)
+    added: set[int] = Factory(set)
+    totals: list[Stated] = Factory(list)
+
+    def add_item(self, line: Line, *, may_be_discount: bool) -> None:
+        if line.record.line in self.cuts:
+            self.net -= self.cuts[line.record.line]
         else:
-            # Among lump sums, one may equal the difference of others by chance.
-            is_marked = any(one.record.line in named or one.record.line in cuts for one in run)
-            may_close = row.bare and (is_marked or (is_priced and not any(one.number for one in (*run, row))))
-            found = _find_subtracted(row.amount, run, [net], tax, cuts) if may_close else None
-            if not found and not (found == [] and cuts and not row.number):
-                net += -cuts[row.record.line] if row.record.line in cuts else row.amount
-                run = [*run, row][-_MAX_RUN:] if row.record.line in loose else []
-                continue
-            totals.append(Stated(row.record.line, row.amount, row.label))
-        for one in found or ():
-            cuts[one.record.line] = one.amount
-            net -= 2 * one.amount
-        run, starts = [], [0, net]
-    cuts |= {one.record.line: one.amount for one in lines if one.record.line in named and one.amount}
-    gone = {*cuts, *(one.line for one in totals)}
-    return Discounts(
-        [one for one in lines if one.record.line not in gone],
-        [Stated(one.record.line, cuts[one.record.line], one.label) for one in lines if one.record.line in cuts],
-        totals,
-    )
+            self.net += line.amount
+        self.run = [*self.run, line][-_MAX_RUN:] if may_be_discount else []
+
+    def close_section(self, subtracted: Sequence[Line]) -> None:
+        """Begin anew below a total, which has shown these rows to be discounts."""
+        for line in subtracted:
+            self.cuts[line.record.line] = line.amount
+            self.net -= 2 * line.amount  # it was added before
+        self.run = []
+        self.section_start = self.net
 
 
-def _find_subtracted(
-    total: Money, run: Sequence[Line], sums: Sequence[Money], tax: Money, known: Mapping[int, Money]
-) -> list[Line] | None:
-    """The fewest rows of ``run`` that a total subtracts though ``sums`` added them; None if no choice gives it."""
-    unsigned = [one for one in run if one.amount and one.record.line not in known]
+def find_discounts(table: Table, lines: Sequence[Line], stated: Sequence[Stated]) -> Discounts:
+    """Separate the discounts from the other rows. ``stated``: the table's totals and taxes."""
+    hints = _read_hints(table, lines)
+    tally = _add_up(lines, stated, hints)
+    total_lines = {total.line for total in tally.totals}
+    others = []
+    cuts = []
+    for line in lines:
+        amount = _find_cut(line, hints, tally)
+        if amount:
+            cuts.append(Stated(line.record.line, amount, line.label))
+        elif line.record.line not in total_lines:
+            others.append(line)
+    return Discounts(others, cuts, tally.totals)
+
+
+def _find_cut(line: Line, hints: _Hints, tally: _Tally) -> Money:
+    """Return what a row subtracts, else 0. One that is called a discount is one, unless a total has added it."""
+    number = line.record.line
+    if number in hints.named and number not in tally.added and line.amount:
+        return line.amount
+    return tally.cuts.get(number, 0)
+
+
+def _read_hints(table: Table, lines: Sequence[Line]) -> _Hints:
+    """Find the rows without a measured volume, and those among them that are signed or named as discounts."""
+    places = map_places(table.fields)
+    unmeasured = [line for line in lines if line.label and _is_unmeasured(line, places)]
+    negative = {}
+    named = set()
+    charged = set()
+    for line in unmeasured:
+        if size := _read_negative(table, line):
+            negative[line.record.line] = size
+        if _NAME.match(line.label):
+            named.add(line.record.line)
+        # A lump sum without an amount may be unused. That a total lacks it does not make it a discount.
+        if Role.AMOUNT not in places or line.record.values.get(places[Role.AMOUNT]):
+            charged.add(line.record.line)
+    return _Hints(negative, named, {*negative, *named, *charged}, has_volumes=len(unmeasured) < len(lines))
+
+
+def _add_up(lines: Sequence[Line], stated: Sequence[Stated], hints: _Hints) -> _Tally:
+    """Add up the rows from the top, and let each total tell which of the rows just above it it subtracts."""
+    tally = _Tally(cuts=dict(hints.negative))
+    rows: list[Line | Stated] = [*lines, *(row for row in stated if row.line)]
+    for row in sorted(rows, key=_get_line):
+        if isinstance(row, Line):
+            _take_line(tally, row, hints)
+        elif row.is_tax:
+            tally.tax = row.amount
+        else:
+            _take_total(tally, row)
+    return tally
+
+
+def _get_line(row: Line | Stated) -> int:
+    return row.line if isinstance(row, Stated) else row.record.line
+
+
+def _take_total(tally: _Tally, total: Stated) -> None:
+    """Close a section at a total, which counts from the top or from the total before it."""
+    subtracted = _find_subtracted(total.amount, tally, [tally.net, tally.net - tally.section_start])
+    subtracts_nothing = subtracted == []
+    if subtracts_nothing:
+        tally.added.update(line.record.line for line in tally.run)
+    tally.close_section(subtracted or ())
+
+
+def _take_line(tally: _Tally, line: Line, hints: _Hints) -> None:
+    """Add a row as an item, unless it states what the discounts above it leave."""
+    subtracted = _find_subtracted(line.amount, tally, [tally.net]) if _may_be_total(line, tally.run, hints) else None
+    follows_known_discounts = subtracted == [] and bool(tally.cuts) and not line.number
+    if subtracted or follows_known_discounts:
+        tally.totals.append(Stated(line.record.line, line.amount, line.label))
+        tally.close_section(subtracted or ())
+    else:
+        tally.add_item(line, may_be_discount=line.record.line in hints.possible)
+
+
+def _may_be_total(line: Line, run: Sequence[Line], hints: _Hints) -> bool:
+    """Return whether a row may close the ``run`` above it. Among lump sums, one may equal a difference by chance."""
+    if not line.bare:
+        return False
+    if any(map(hints.marks, run)):
+        return True
+    is_numbered = any(row.number for row in (*run, line))
+    return hints.has_volumes and not is_numbered
+
+
+def _find_subtracted(total: Money, tally: _Tally, sums: Sequence[Money]) -> list[Line] | None:
+    """Return the fewest rows of the run that a total subtracts, though ``sums`` added them; None if no choice fits."""
+    unsigned = [line for line in tally.run if line.amount and line.record.line not in tally.cuts]
+    expected = [*sums, *(amount + tally.tax for amount in sums)]
     for size in range(len(unsigned) + 1):
         for chosen in combinations(unsigned, size):
-            less = 2 * sum(one.amount for one in chosen)
-            if any(is_near(total, one - less + added, 1) for one in sums for added in (0, tax)):
+            correction = 2 * sum(line.amount for line in chosen)
+            if any(is_near(total, amount - correction, 1) for amount in expected):
                 return list(chosen)
     return None
 
 
-def _is_loose(line: Line, places: Mapping[Role, str]) -> bool:
-    """Whether a row has no measured volume, as a lump sum or a percentage has none."""
-    volume, unit = (cell_text(line.record.cells.get(places.get(role, ""))) for role in (Role.QUANTITY, Role.UNIT))
-    return re.fullmatch(r"(?i)1? ?(?:ls|paket)?|.*%", f"{volume} {unit}".strip()) is not None
+def _is_unmeasured(line: Line, places: Mapping[Role, str]) -> bool:
+    """Return whether a row has no measured volume, as a lump sum or a percentage has none."""
+    volume = cell_text(line.record.cells.get(places.get(Role.QUANTITY, "")))
+    unit = cell_text(line.record.cells.get(places.get(Role.UNIT, "")))
+    return _UNMEASURED.fullmatch(f"{volume} {unit}".strip()) is not None
 
 
 def _read_negative(table: Table, line: Line) -> Money:
-    """The size of an amount that is written with a minus or in brackets, else 0."""
+    """Return the size of an amount or price that is written with a minus or in brackets, else 0."""
+    if not line.record.problems:  # a negative amount is refused when its row is read
+        return 0
     roles = locate_roles(table)
-    for column in (roles[role] for role in (Role.AMOUNT, Role.PRICE) if role in roles and line.record.problems):
-        place = field.place if (field := table.fields[column]) else ""
-        cell = line.record.cells.get(place)
+    places = map_places(table.fields)
+    for role in (Role.AMOUNT, Role.PRICE):
+        cell = line.record.cells.get(places.get(role, ""))
         if written := _NEGATIVE.fullmatch(cell_text(cell)):
             size = -cell if isinstance(cell, int | float) else written[1] or written[2]
-            amount: Money = table.converter.convert(Row(0, (*[None] * column, size))).values.get(place, 0)
-            return amount
+            return read_amount(table, roles[role], size)
     return 0

@@ -20,10 +20,12 @@ from pbj_rules.office.importing.subtotals import (
     is_rounded,
     list_taxes,
 )
+from pbj_rules.office.importing.subtotals.rounding import measure_gap
 from pbj_rules.values.money import Money
 
-__all__ = ["adds_up", "describe_gap", "find_total", "find_uncharged", "list_unpriced"]
+__all__ = ["adds_up", "describe_gap", "find_total", "find_uncharged", "list_hidden", "list_unpriced"]
 
+_NO_TOTAL: Final = Decimal("Infinity")  # the gap where no total judges
 _UNCHARGED: Final = "jumlah harganya kosong atau 0"
 _PROVED: Final = Doubt(f"{_UNCHARGED}, dan jumlah dalam berkas tidak menghitungnya", is_proved=True)
 
@@ -34,11 +36,17 @@ def find_total(sheet: str, sums: Sums, stated: Sequence[Stated], cuts: Sequence[
     if row is None:
         return None
     discount = sum(cut.amount for cut in cuts if cut.line < row.line)
-    # A total below its items can only hold the taxes above it.
-    is_below = any(item.record.line < row.line for item in sums.items)
-    taxes = list_taxes(tax for tax in stated if tax.line < row.line or sums.whole or not is_below)
-    tax = min(taxes, key=lambda tax: abs(Decimal(sums.total - discount + tax - row.amount)))
-    return FileTotal(sheet, row.line, row.amount, tax, discount, len(sums.items) + 1, "bulat" in row.label.lower())
+    taxes = _list_possible_taxes(row, sums, stated)
+    tax = min(taxes, key=lambda tax: measure_gap(sums.total - discount + tax, row.amount))
+    return FileTotal(sheet, row.line, row.amount, tax, discount, sums.slack, is_rounded="bulat" in row.label.lower())
+
+
+def _list_possible_taxes(total: Stated, sums: Sums, stated: Sequence[Stated]) -> list[Money]:
+    """Return the taxes that a grand total may hold. A missed one below its items holds only those above it."""
+    is_below_items = any(item.record.line < total.line for item in sums.items)
+    if sums.whole is None and is_below_items:
+        return list_taxes(row for row in stated if row.line < total.line)
+    return list_taxes(stated)
 
 
 def adds_up(total: FileTotal, net: Money) -> bool:
@@ -58,52 +66,73 @@ def describe_gap(total: FileTotal, net: Money, sheets: Collection[str]) -> str:
 
 def list_unpriced(lines: Sequence[Line], places: Mapping[Role, str], hidden: Collection[int]) -> list[Line]:
     """Return the rows whose amount is empty or 0, in a table whose other rows have one."""
-    amount, price = places.get(Role.AMOUNT, ""), places.get(Role.PRICE, "")
-    if not any(line.record.values.get(amount) and not line.bare for line in lines):
+    amount = places.get(Role.AMOUNT, "")
+    has_amounts = any(line.record.values.get(amount) and not line.bare for line in lines)
+    if not has_amounts:
         return []
-    unpriced = []
-    for line in lines:
-        record = line.record
-        is_lost = isinstance(record.cells.get(amount), BadCell) or any(
-            problem.path in ("", amount) for problem in record.problems
-        )
-        is_free = record.values.get(price) == 0 and line.volume and record.line not in hidden
-        if not (record.values.get(amount) or is_lost or is_free):
-            unpriced.append(line)
-    return unpriced
+    empty = [line for line in lines if not line.record.values.get(amount)]
+    return [line for line in empty if not _is_unreadable(line, amount) and not _is_free(line, places, hidden)]
+
+
+def _is_unreadable(line: Line, place: str) -> bool:
+    """Return whether a cell, or its whole row, could not be read."""
+    if isinstance(line.record.cells.get(place), BadCell):
+        return True
+    return any(problem.path in ("", place) for problem in line.record.problems)
+
+
+def _is_free(line: Line, places: Mapping[Role, str], hidden: Collection[int]) -> bool:
+    """Return whether a visible row has a volume and a written price of 0."""
+    price = line.record.values.get(places.get(Role.PRICE, ""))
+    return price == 0 and bool(line.volume) and line.record.line not in hidden
 
 
 def find_uncharged(
     table: Table, lines: Sequence[Line], unpriced: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]
 ) -> dict[int, Doubt]:
     """Return why to leave out rows, by line. The bill is tried only with and without its ``unpriced`` rows."""
-    hidden = {row.line for row in table.sheet.rows() if row.hidden}
-    numbers = {line.record.line for line in unpriced}
-    last_total = max((row.line for row in stated), default=0)
-    if table.total is None and lines and lines[0].record.line < last_total:
-        # A total between the items is a subtotal, and says nothing of the visible rows below it.
-        numbers -= {line.record.line for line in unpriced if line.amount and line.record.line > last_total} - hidden
-    if not numbers:
+    hidden = list_hidden(table)
+    suspects = {line.record.line for line in unpriced} - _list_unjudged(table, lines, stated, hidden)
+    if not suspects:
         return {}
-    charged = [line for line in lines if line.record.line not in numbers]
-    with_them, without = (_measure_gap(table, rows, stated, cuts) for rows in (lines, charged))
-    if with_them is None and without is None:  # nothing judges, but nobody hides a row that is meant
-        return dict.fromkeys(numbers & hidden, Doubt(f"disembunyikan, dan {_UNCHARGED}"))
-    if with_them is None or (without is not None and without <= with_them):
-        return dict.fromkeys(numbers, Doubt(_UNCHARGED) if without else _PROVED)
-    # The total counts the rows that have a volume and a price. The others add nothing.
-    empty = {line.record.line for line in unpriced if not line.amount and not line.record.problems}
-    return {} if with_them else dict.fromkeys(empty, _PROVED)
+    others = [line for line in lines if line.record.line not in suspects]
+    gap_with = _measure_miss(table, lines, stated, cuts)
+    gap_without = _measure_miss(table, others, stated, cuts)
+    if gap_with == gap_without == _NO_TOTAL:  # nothing judges, but nobody hides a row that is meant
+        return dict.fromkeys(suspects & hidden, Doubt(f"disembunyikan, dan {_UNCHARGED}"))
+    if gap_without == 0:
+        return dict.fromkeys(suspects, _PROVED)
+    if gap_without <= gap_with:
+        return dict.fromkeys(suspects, Doubt(_UNCHARGED))
+    if gap_with == 0:  # the total counts the rows that have a volume and a price; the others add nothing
+        return dict.fromkeys(_list_worthless(unpriced), _PROVED)
+    return {}
 
 
-def _measure_gap(
-    table: Table, lines: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]
-) -> Decimal | None:
-    """Return 0 if the rows give the file's total or all its subtotals, else how far they miss; None without a total."""
+def list_hidden(table: Table) -> set[int]:
+    """Return the lines of a table's hidden rows."""
+    return {row.line for row in table.sheet.rows() if row.hidden}
+
+
+def _list_unjudged(table: Table, lines: Sequence[Line], stated: Sequence[Stated], hidden: set[int]) -> set[int]:
+    """Return the visible rows with a cost below the last total, if that is a subtotal: it says nothing of them."""
+    last_total = max((row.line for row in stated), default=0)
+    is_subtotal = table.total is None and bool(lines) and lines[0].record.line < last_total
+    if not is_subtotal:
+        return set()
+    return {line.record.line for line in lines if line.amount and line.record.line > last_total} - hidden
+
+
+def _list_worthless(lines: Sequence[Line]) -> set[int]:
+    return {line.record.line for line in lines if not line.amount and not line.record.problems}
+
+
+def _measure_miss(table: Table, lines: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> Decimal:
+    """Return by how much these rows miss the file's total; 0 if they give it or all its subtotals."""
     sums = find_items(lines, stated, Account(), cuts)
-    own = find_total(table.sheet.name, sums, stated, cuts)
-    totals = [total for total in (table.total, own) if total]
+    own_total = find_total(table.sheet.name, sums, stated, cuts)
+    totals = list(filter(None, (table.total, own_total)))
     if sums.agrees or any(adds_up(total, sums.total) for total in totals):
         return Decimal(0)
-    gaps = [abs(Decimal(total.amount + total.discount - total.tax - sums.total)) for total in totals]
-    return min(gaps, default=None)
+    gaps = [measure_gap(total.amount, sums.total - total.discount + total.tax) for total in totals]
+    return min(gaps, default=_NO_TOTAL)

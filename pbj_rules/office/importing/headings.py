@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from attrs import evolve, frozen
 
@@ -17,7 +17,7 @@ from pbj_rules.documents.tables.shared_columns import can_share
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
 from pbj_rules.engine.case.writer import case_text
-from pbj_rules.office.importing.bill_columns import fit_columns, is_volume_proved
+from pbj_rules.office.importing.bill_columns import fit_columns, is_volume_proved, list_roles
 from pbj_rules.office.importing.bill_sheets import find_unnamed_bills, rank_sheets
 from pbj_rules.office.importing.bills import (
     SECTION_PLACE,
@@ -95,48 +95,92 @@ class Headings:
 
     def _complete(self, table: Table, layout: Layout, aliases: Mapping[str, str]) -> Table:
         """The tables of papers have no standard headings, so a free field may go to a similar heading."""
-        fields = list(table.fields)
-        if self.target.is_bill:
-            named = (layout.find_field(text) for text in table.headings)
-            fields = [
-                one or (other if other and other.role else None) for one, other in zip(fields, named, strict=True)
-            ]
-            fields = correct_fields(table.headings, fields, self.target.columns)
-        for at, heading in enumerate(table.headings):
-            if not (fields[at] or find_alias(aliases, heading) or matches("nomor_urut", heading)):
-                # `Harga Satuan Upah` is only a part of the price: the figures of a bill are never guessed.
-                free = [
-                    one
-                    for one in self.target.columns
-                    if one not in fields and one.place not in dict(table.header.doubts)
-                ]
-                guessable = [field for field in free if field.role in (None, Role.DESCRIPTION)]
-                if self.target.is_bill:  # `Bobot Pekerjaan` is like `bagian pekerjaan`, but names no section
-                    guessable = [field for field in guessable if field.place != SECTION_PLACE]
-                fields[at] = _find_similar(heading, guessable)
-        table = fit_columns(table.with_fields(fields), self.target.columns, layout)
-        unknown = [at for at, heading in enumerate(table.headings) if heading and not find_alias(aliases, heading)]
-        return prefer_details(self._share_sequels(guess_description(table, self.target.columns, unknown), layout))
+        columns = self.target.columns
+        fields = _name_bill_fields(table, layout, columns) if self.target.is_bill else list(table.fields)
+        unaliased = [column for column, heading in enumerate(table.headings) if not find_alias(aliases, heading)]
+        for column in unaliased:
+            heading = table.headings[column]
+            if not fields[column] and not matches("nomor_urut", heading):
+                fields[column] = _find_similar(heading, self._list_guessable(table, fields))
+        table = fit_columns(table.with_fields(fields), columns, layout)
+        table = guess_description(table, columns, [column for column in unaliased if table.headings[column]])
+        table = self._share_sequels(table, layout)
+        return prefer_details(table)
+
+    def _list_guessable(self, table: Table, fields: Sequence[Field | None]) -> list[Field]:
+        """Return the target's fields that no column has yet, and that a similar heading may take."""
+        barred = set(dict(table.header.doubts))
+        if self.target.is_bill:  # `Bobot Pekerjaan` is like `bagian pekerjaan`, but names no section
+            barred.add(SECTION_PLACE)
+        free = [field for field in self.target.columns if field not in fields and field.place not in barred]
+        # `Harga Satuan Upah` is only a part of the price: the figures of a bill are never guessed.
+        return [field for field in free if field.role in (None, Role.DESCRIPTION)]
 
     def _share_sequels(self, table: Table, layout: Layout) -> Table:
         """`Vol 2` beside `Vol`, and `Sub Uraian` beside `Uraian`, add to it. So does what the office chose before."""
-        own = read_alias_file(self.folder / ALIAS_FILE).get(self.target.place, {}) if self.folder else {}
-        names, fields = list(map(normalize_heading, table.headings)), list(table.fields)
-        sequels: dict[int, Field] = {}
-        for at, name in enumerate(names):
-            first = _SEQUEL.sub("", name)
-            field = layout.find_field(first) if first != name and first in names else None
-            if field and field.role and can_share(field):
-                sequels |= {names.index(first): field, at: field}
-            elif fields[at] is None and table.headings[at] in own:
-                fields[at] = layout.find_field(table.headings[at])
-        if is_volume_proved(table) or not any(one.role is Role.QUANTITY for one in sequels.values()):
-            sequels = {at: one for at, one in sequels.items() if one.role is Role.DESCRIPTION}
-        roles = {one.role for one in sequels.values()}
-        if any(one and one.role in roles - {Role.UNIT} and at not in sequels for at, one in enumerate(fields)):
+        sequels = _find_sequels(table, layout)
+        fields = self._add_remembered(table, layout, skipped={sequel.column for sequel in sequels})
+        shared = _select_sequels(table, sequels)
+        roles = {field.role for field in shared.values()}
+        rivals = {role for role, column in list_roles(fields) if column not in shared}
+        if (roles & rivals) - {Role.UNIT}:
             return table  # another column has the whole value
-        kept = [None if one and one.role in roles else one for one in fields]
-        return table.share_fields([sequels.get(at, one) for at, one in enumerate(kept)])
+        for role, column in list_roles(fields):
+            if role in roles:
+                fields[column] = None
+        return table.share_fields([shared.get(column, field) for column, field in enumerate(fields)])
+
+    def _add_remembered(self, table: Table, layout: Layout, skipped: Container[int]) -> list[Field | None]:
+        """Return a table's fields, with the office's earlier choice for each free column that is not ``skipped``."""
+        remembered = read_alias_file(self.folder / ALIAS_FILE).get(self.target.place, {}) if self.folder else {}
+        fields = list(table.fields)
+        for column, heading in enumerate(table.headings):
+            if fields[column] is None and heading in remembered and column not in skipped:
+                fields[column] = layout.find_field(heading)
+        return fields
+
+
+class _Sequel(NamedTuple):
+    """A ``column`` that continues the ``first`` one of a ``field``."""
+
+    first: int
+    column: int
+    field: Field
+
+
+def _name_bill_fields(table: Table, layout: Layout, columns: Sequence[Field]) -> list[Field | None]:
+    """Return a bill's fields, also for the headings that name a role which another column has."""
+    fields = list(table.fields)
+    for column, heading in enumerate(table.headings):
+        named = layout.find_field(heading)
+        if not fields[column] and named and named.role:
+            fields[column] = named
+    return correct_fields(table.headings, fields, columns)
+
+
+def _find_sequels(table: Table, layout: Layout) -> list[_Sequel]:
+    """Return the columns that are headed like another one, with `Sub` before it or a number after it."""
+    names = [normalize_heading(heading) for heading in table.headings]
+    sequels = []
+    for column, name in enumerate(names):
+        first_name = _SEQUEL.sub("", name)
+        if first_name == name or first_name not in names:
+            continue
+        field = layout.find_field(first_name)
+        if field and field.role and can_share(field):
+            sequels.append(_Sequel(names.index(first_name), column, field))
+    return sequels
+
+
+def _select_sequels(table: Table, sequels: Sequence[_Sequel]) -> dict[int, Field]:
+    """Return the columns that share a field. Volumes and units do so only if one volume does not give the amounts."""
+    has_volumes = any(sequel.field.role is Role.QUANTITY for sequel in sequels)
+    shares_figures = has_volumes and not is_volume_proved(table)
+    shared = {}
+    for sequel in sequels:
+        if shares_figures or sequel.field.role is Role.DESCRIPTION:
+            shared[sequel.first] = shared[sequel.column] = sequel.field
+    return shared
 
 
 def list_places(table: Table) -> tuple[str, ...]:

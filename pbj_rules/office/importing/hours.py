@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from datetime import timedelta
-from typing import Any
+from datetime import date, timedelta
+from typing import Any, NamedTuple
 
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Row
@@ -18,15 +18,30 @@ from pbj_rules.values.dates import find_time, parse_clock
 from pbj_rules.values.zones import ZONES, Clock
 
 
+class _Moment(NamedTuple):
+    """An ``hour`` as a paper writes it, and the ``day`` that it falls on, if that is known."""
+
+    day: date | None
+    hour: str
+
+
 def omit_hour_columns(columns: list[Field], rows: Iterable[Row]) -> list[Field]:
     """Return the columns for cells without headings. Two dates with hours are SPSE's, which adds no column of ours."""
     dates = {column.place for column in columns if column.kind == "tanggal"}
-    timed = (str(cell) for row in rows for cell in row.cells if find_time(cell))
-    if len(dates) < 2 or not any(re.search(r"\b[0-9]{4}\b", cell) for cell in timed):
+    if len(dates) < 2 or not _has_timed_date(rows):
         return columns
-    hours = {"waktu", *(f"jam_{place}" for place in dates)}
-    last = max(number for number, column in enumerate(columns) if column.place in dates)
-    return [columns[0], *(column for column in columns[1 : last + 1] if column.place not in hours)]
+    hours = {"waktu", *map(_name_hour_place, dates)}
+    last_date = max(position for position, column in enumerate(columns) if column.place in dates)
+    return [columns[0], *(column for column in columns[1 : last_date + 1] if column.place not in hours)]
+
+
+def _has_timed_date(rows: Iterable[Row]) -> bool:
+    """Return whether any cell holds both an hour and a year."""
+    return any(find_time(cell) and re.search(r"\b[0-9]{4}\b", str(cell)) for row in rows for cell in row.cells)
+
+
+def _name_hour_place(date_place: str) -> str:
+    return f"jam_{date_place}"
 
 
 def add_hours(target: Target, table: Table, row: Record, account: Account) -> dict[str, Any]:
@@ -35,30 +50,73 @@ def add_hours(target: Target, table: Table, row: Record, account: Account) -> di
     An hour without a place is reported.
     """
     values = dict(row.values)
-    titles = {column.place: column.title for column in target.columns}
     hours = {}
-    for place in (column.place for column in target.columns if column.kind == "tanggal"):
-        sibling = f"jam_{place}"
-        beside = _read_clock(parse_clock(str(values.get(sibling, ""))), table, sibling)
-        within = _read_clock(find_time(row.cells.get(place)), table, place) if place in values else None
-        if within and sibling in values and str(within) != str(beside):
-            account.note(f"Jam dalam kolom {titles[place]} tidak dipakai.")
-            within = None
-        if beside and beside.offset is not None:
-            values[sibling] = _convert_hour(beside, values, place, target.zone, account)
-        elif within and (within.offset is not None or sibling not in values):
-            hours[place] = _convert_hour(within, values, place, target.zone, account)
-            if within.offset is not None and target.zone and sibling not in titles:
-                hours[place] += f" {target.zone}"  # only beside its own column does a paper print the zone
-    if "waktu" in titles and "waktu" not in values and "selesai" in hours:
-        opens, closes = hours.pop("mulai", ""), hours.pop("selesai")
-        values["waktu"] = f"mulai {opens}, sampai {closes}" if opens else f"sampai {closes}"
-    for place, hour in hours.items():
-        if f"jam_{place}" in titles:
-            values[f"jam_{place}"] = hour
+    for column in target.columns:
+        clock = _choose_clock(column, table, row, account) if column.kind == "tanggal" else None
+        if clock is None:
+            continue
+        moment = _convert_hour(clock, values.get(column.place), target.zone, account)
+        if moment.day is not None:
+            values[column.place] = moment.day
+        if _has_zoned_column(column, table, row):
+            values[_name_hour_place(column.place)] = moment.hour
         else:
-            account.note(f"Jam dalam kolom {titles[place]} tidak dipakai.")
-    return values
+            hours[column.place] = moment.hour + _name_missing_zone(clock, column, target)
+    return values | _place_hours(hours, target, row, account)
+
+
+def _choose_clock(column: Field, table: Table, row: Record, account: Account) -> Clock | None:
+    """Return the hour of a date that must be moved or converted: from the date's cell, or from its hour column."""
+    hour_place = _name_hour_place(column.place)
+    within = None
+    if column.place in row.values:
+        within = _read_clock(find_time(row.cells.get(column.place)), table, column.place)
+    if hour_place not in row.values:
+        return within
+    beside = _read_hour_column(column, table, row)
+    if within and str(within) != str(beside):
+        account.note(f"Jam dalam kolom {column.title} tidak dipakai.")
+        within = None
+    # An hour that has its own column already is touched only for its zone.
+    return next((clock for clock in (beside, within) if clock and clock.offset is not None), None)
+
+
+def _read_hour_column(column: Field, table: Table, row: Record) -> Clock | None:
+    """Return the hour that a row gives a date in a column of its own."""
+    hour_place = _name_hour_place(column.place)
+    return _read_clock(parse_clock(str(row.values.get(hour_place, ""))), table, hour_place)
+
+
+def _has_zoned_column(column: Field, table: Table, row: Record) -> bool:
+    beside = _read_hour_column(column, table, row)
+    return beside is not None and beside.offset is not None
+
+
+def _name_missing_zone(clock: Clock, column: Field, target: Target) -> str:
+    """Return the zone to write after a converted hour. Only beside its own column does a paper print the zone."""
+    has_own_column = any(other.place == _name_hour_place(column.place) for other in target.columns)
+    if clock.offset is None or not target.zone or has_own_column:
+        return ""
+    return f" {target.zone}"
+
+
+def _place_hours(hours: Mapping[str, str], target: Target, row: Record, account: Account) -> dict[str, str]:
+    """Return the hours of dates under the places that the target has for them: `waktu`, or a column each."""
+    titles = {column.place: column.title for column in target.columns}
+    unplaced = dict(hours)
+    placed = {}
+    if "waktu" in titles and "waktu" not in row.values and "selesai" in hours:
+        placed["waktu"] = _describe_span(unplaced.pop("mulai", ""), unplaced.pop("selesai"))
+    for date_place, hour in unplaced.items():
+        if _name_hour_place(date_place) in titles:
+            placed[_name_hour_place(date_place)] = hour
+        else:
+            account.note(f"Jam dalam kolom {titles[date_place]} tidak dipakai.")
+    return placed
+
+
+def _describe_span(opens: str, closes: str) -> str:
+    return f"mulai {opens}, sampai {closes}" if opens else f"sampai {closes}"
 
 
 def _read_clock(clock: Clock | None, table: Table, place: str) -> Clock | None:
@@ -70,20 +128,19 @@ def _read_clock(clock: Clock | None, table: Table, place: str) -> Clock | None:
     return clock._replace(offset=named[0].utcoffset(None)) if named else clock
 
 
-def _convert_hour(clock: Clock, values: dict[str, Any], place: str, zone: str, account: Account) -> str:
-    """Return an hour in a zone, and move the date at ``place`` with it. If that cannot be done, keep its own zone."""
+def _convert_hour(clock: Clock, day: date | None, zone: str, account: Account) -> _Moment:
+    """Return an hour and its day in a zone. If that cannot be done, the hour keeps and names its own zone."""
     if clock.offset is None or (zone and clock.offset == ZONES[zone].utcoffset(None)):
-        return str(clock)
-    written = _name_zone(clock.offset)
-    if zone and place in values:
+        return _Moment(day, str(clock))
+    written_zone = _name_zone(clock.offset)
+    if zone and day is not None:
         with suppress(ParseError, OverflowError):
-            moment = clock.build_moment(values[place]).astimezone(ZONES[zone])
-            values[place] = moment.date()
-            account.note(f"Jam dalam {written} diubah ke {zone}, bersama tanggalnya.")
-            return f"{moment:%H.%M}"
+            moment = clock.build_moment(day).astimezone(ZONES[zone])
+            account.note(f"Jam dalam {written_zone} diubah ke {zone}, bersama tanggalnya.")
+            return _Moment(moment.date(), f"{moment:%H.%M}")
     cause = "tanggal atau zonanya tidak terbaca" if zone else "zona waktu kantor belum diisi"
-    account.note(f"Jam dalam {written} tidak diubah, karena {cause}; periksa jam dan tanggalnya.")
-    return f"{clock} {written}"
+    account.note(f"Jam dalam {written_zone} tidak diubah, karena {cause}; periksa jam dan tanggalnya.")
+    return _Moment(day, f"{clock} {written_zone}")
 
 
 def _name_zone(offset: timedelta) -> str:

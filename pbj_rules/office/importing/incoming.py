@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from itertools import islice, takewhile
-from operator import attrgetter
-from typing import Any, Final, TypeAlias
+from typing import Any, Final, NamedTuple
 
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.fields.declared import MAX_ROWS as MAX_PAPER_ROWS
 from pbj_rules.documents.tables import reader
-from pbj_rules.documents.tables.account import Account, RowKey
-from pbj_rules.documents.tables.cells import Doubt, Limits, Sheet, cell_text
+from pbj_rules.documents.tables.account import Account, FileTotal, RowKey
+from pbj_rules.documents.tables.cells import Limits, Sheet, cell_text
 from pbj_rules.documents.tables.conversion import restore_code
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.rows import UNUSED_CELLS
@@ -23,24 +21,14 @@ from pbj_rules.documents.tables.vocabulary import matches
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.importing.bill_checks import compute_amount
 from pbj_rules.office.importing.bill_columns import map_places
-from pbj_rules.office.importing.bill_reader import read_as_items
-from pbj_rules.office.importing.bills import SECTION_PLACE, add_section, describe_sections, read_bills
-from pbj_rules.office.importing.exports import (
-    RECORDED,
-    START,
-    TENDER,
-    adjust_bidder,
-    adjust_package,
-    excuse_mixed_kind,
-    is_cancelled,
-)
+from pbj_rules.office.importing.exports import RECORDED, START, TENDER, adjust_bidder, adjust_package, is_cancelled
 from pbj_rules.office.importing.file_totals import describe_gap
 from pbj_rules.office.importing.hours import add_hours
-from pbj_rules.office.importing.package_rows import read_package_rows
-from pbj_rules.office.importing.row_doubts import find_doubt, list_remark_columns
+from pbj_rules.office.importing.item_values import compute_amount
+from pbj_rules.office.importing.package_rows.lines import AGENCY
 from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
+from pbj_rules.office.importing.ticks import MAX_ROWS, DataRow, apply_ticks, guess_rows
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
 from pbj_rules.values.arithmetic import use_own_arithmetic
@@ -59,9 +47,6 @@ __all__ = [
     "validate_rows",
 ]
 
-AGENCY: Final = "perangkat_daerah"
-MAX_ROWS: Final = 50_000
-_UNTICKED: Final = "tidak dicentang"
 _SPARE_ROWS: Final = 1_000  # for titles, sections and totals
 _LIMITS: Final = Limits(columns=100, unpacked=250_000_000)
 _HEAD: Final = ("kasus", "sop", "regulasi", "tanggal")
@@ -115,6 +100,14 @@ class Incoming:
     faults: tuple[Fault, ...]
 
 
+class _Adjusted(NamedTuple):
+    """A ``row`` with the ``values`` that a case keeps of it. ``objection``: why it is skipped unless it is ticked."""
+
+    row: DataRow
+    values: dict[str, Any]
+    objection: str = ""
+
+
 def row_limit(target: Target) -> int:
     """The most data rows that a table for this target may have."""
     return MAX_PAPER_ROWS if target.in_paper else MAX_ROWS
@@ -146,127 +139,115 @@ def read_rows(
 
     Raises InputError if there are too many, or if a column is in doubt. ``how``: the route's way to choose one.
     """
-    if questions := [question for table in tables for question in table.list_questions(how)]:
+    questions = [question for table in tables for question in table.list_questions(how)]
+    if questions:
         raise InputError(questions)
-    tables, answers = [table.join_shared() for table in tables], answers or Answers()
-    for table in tables:
-        account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
-        Limits(rows=row_limit(target)).check_size(sum(1 for _ in table.sheet.rows()) - _SPARE_ROWS, 0)
-    read = _apply_ticks(target, tables, _read_tables(target, tables, account), account, answers.ticks)
-    Limits(rows=row_limit(target)).check_size(len(read), 0)
+    answers = answers or Answers()
+    tables = [_admit_table(table, target, account) for table in tables]
+    guessed = guess_rows(target, tables, account)
+    rows = apply_ticks(target, tables, guessed, account, answers.ticks)
+    Limits(rows=row_limit(target)).check_size(len(rows), 0)
     if account.total and target.is_bill:
-        places = map_places(target.columns)
-        net = sum(compute_amount(row.values, places) for _, row in read if not row.problems)
-        account.gap = describe_gap(account.total, net, [table.sheet.name for table in tables])
-    tenders = {restore_code(row.values[TENDER]) for _, row in read if TENDER in row.values}
-    titled = {table.sheet.name: _read_title_year(table, account) for table in tables if target.place == PACKAGES_PLACE}
-    records = []
-    for table, row in read:
-        values, reason, is_ticked = row.values, "", answers.ticks.get((row.sheet, row.line), False)
-        if target.place == PACKAGES_PLACE:
-            values, reason = adjust_package(values, methods=target.methods)
-            values = values and titled[row.sheet] | values
-            values = {AGENCY: answers.agency} | values if values and answers.agency else values
-        elif target.place == BIDDERS_PLACE:
-            values = adjust_bidder(add_hours(target, table, row, account))
-            reason = _check_tender(row, tender, len(tenders))
-        else:
-            values = add_hours(target, table, row, account)
-        if (reason and not is_ticked) or not (values or row.problems):
-            account.skip(row.line, reason or UNUSED_CELLS, row.sheet)
-            continue
-        if row.values.get("penawaran.harga") == 0:
-            account.note("Harga 0 dibaca sebagai tidak menawar.")
-        faults = tuple(Fault(row.line, table.get_heading(wrong.path), wrong, row.sheet) for wrong in row.problems)
-        value = written_value(with_values({}, values))
-        start = str(row.values.get(START, ""))
-        days = filter(None, map(row.values.get, RECORDED))
-        recorded = str(min(days, key=lambda one: isinstance(one, str), default=""))  # the first readable one
-        records.append(Record(row.line, value, row.sheet, faults, is_cancelled(row.values), start, is_ticked, recorded))
-    if target.methods and (unknown := _list_unknown_methods(records)):
-        account.note(f"Metode yang tidak dikenal: {', '.join(unknown)[:300]}. Pilih metodenya di halaman tiap paket.")
-    if cancelled := sum(record.cancelled for record in records):
-        account.note(f"{cancelled} baris berstatus gagal atau batal; masing-masing menjadi paket sendiri.")
-    return records
+        account.gap = _describe_missed_total(account.total, rows, target, tables)
 
-
-_Read: TypeAlias = tuple[Table, reader.Record]
-
-
-def _read_tables(target: Target, tables: Sequence[Table], account: Account) -> list[tuple[_Read, Doubt | None]]:
-    """Return the rows that the guesses take for data, each with its doubt."""
     if target.place == PACKAGES_PLACE:
-        packages = [((table, row), doubt) for table in tables for row, doubt in _read_packages(table, account)]
-        if len(tables) > 1:  # each sheet's total is a subtotal
-            account.total = None
-        return packages
-    doubts: dict[RowKey, Doubt | None] = {}
-    for table in tables:
-        remarks = list_remark_columns(table)
-        doubts |= {(table.sheet.name, row.line): find_doubt(row, table, remarks) for row in table.sheet.rows()}
-    if not target.is_bill:
-        read = [(table, row) for table in tables for row in table.records(account)]
-        return [((table, row), doubts.get((row.sheet, row.line))) for table, row in read]
-    has_sections = any(column.place == SECTION_PLACE for column in target.columns)
-    items = []
-    for table, bill in read_bills(tables, account, target.tax, takes_discount=target.takes_discount):
-        if has_sections and SECTION_PLACE not in table.header.places and (note := describe_sections(bill)):
-            account.note(note)
-        for record in bill.records:
-            doubt = bill.doubts.get(record.line) or doubts.get((record.sheet, record.line))
-            items.append(((table, add_section(record, bill) if has_sections else record), doubt))
-    return items
-
-
-def _apply_ticks(
-    target: Target,
-    tables: Sequence[Table],
-    read: Sequence[tuple[_Read, Doubt | None]],
-    account: Account,
-    ticks: Mapping[RowKey, bool],
-) -> list[_Read]:
-    """Return the ticked rows. They follow the guesses, so that one tick never changes another row."""
-    taken, known = [], set(account.discounts)
-    is_changed = False
-    for (table, row), doubt in read:
-        known.add(key := (row.sheet, row.line))
-        proof = doubt.reason if doubt and doubt.is_proved else ""
-        if doubt and not proof:
-            account.doubt(row.line, doubt.reason, row.sheet)
-        is_ticked = ticks.get(key, doubt is None or doubt.is_taken)
-        is_changed = is_changed or is_ticked == bool(proof)
-        if is_ticked:
-            taken.append((table, row))
-        else:
-            account.skip(row.line, proof or (_UNTICKED if key in ticks else "diragukan"), row.sheet)
-    added = {key for key, is_ticked in ticks.items() if is_ticked and key not in known}
-    if added or is_changed:  # the sum of a bill was that of other rows
-        account.notes = [note for note in account.notes if "Jumlah semua butir" not in note and "cocok" not in note]
-        if account.discounts or any("RAB menyebut PPN" in note for note in account.notes):
-            account.note("Diskon dan PPN dalam RAB dihitung dari semua barisnya; periksa apakah masih benar.")
-    for key in [key for key in account.discounts if not ticks.get(key, True)]:
-        del account.discounts[key]
-        account.notes = [note for note in account.notes if not (f"Baris {key[1]} (" in note and "diskon" in note)]
-    if added:
-        account.take_back(added)
-        taken += ((table, row) for table in tables for row in _read_added(target, table, added, read))
-    order = [table.sheet.name for table in tables]
-    return sorted(taken, key=lambda one: (order.index(one[1].sheet), one[1].line)) if added else taken
-
-
-def _read_added(
-    target: Target, table: Table, added: Collection[RowKey], read: Sequence[tuple[_Read, Doubt | None]]
-) -> list[reader.Record]:
-    """Read the rows that a person ticked although they did not look like data."""
-    lines = {line for sheet, line in added if sheet == table.sheet.name and line > table.line}
-    if target.is_bill:
-        return read_as_items(table, lines)
-    records = [table.converter.convert(row) for row in table.sheet.rows() if row.line in lines]
-    others = [row for (_, row), _ in read if row.sheet == table.sheet.name and AGENCY in row.values]
-    for at, record in enumerate(records if others else ()):  # its agency is that of the rows that it heads
-        following = others[min(bisect_left(others, record.line, key=attrgetter("line")), len(others) - 1)]
-        records[at] = evolve(record, values={AGENCY: following.values[AGENCY], **record.values})
+        adjusted = _adjust_packages(rows, target, _read_package_defaults(tables, answers.agency, account))
+    elif target.place == BIDDERS_PLACE:
+        adjusted = _adjust_bidders(rows, target, tender, account)
+    else:
+        adjusted = (_Adjusted(row, add_hours(target, row.table, row.record, account)) for row in rows)
+    records = _take_records(adjusted, answers.ticks, account)
+    _note_packages(records, target, account)
     return records
+
+
+def _admit_table(table: Table, target: Target, account: Account) -> Table:
+    """Return a table with its shared columns joined, and record its unused ones. Raises InputError if too long."""
+    table = table.join_shared()
+    account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
+    row_count = sum(1 for _ in table.sheet.rows())
+    Limits(rows=row_limit(target)).check_size(row_count - _SPARE_ROWS, 0)
+    return table
+
+
+def _describe_missed_total(total: FileTotal, rows: Sequence[DataRow], target: Target, tables: Sequence[Table]) -> str:
+    """Say that the ticked items of a bill miss the file's total; empty if they give it."""
+    places = map_places(target.columns)
+    net = sum(compute_amount(row.record.values, places) for row in rows if not row.record.problems)
+    return describe_gap(total, net, [table.sheet.name for table in tables])
+
+
+def _read_package_defaults(tables: Sequence[Table], agency: str, account: Account) -> dict[str, dict[str, Any]]:
+    """Return, by sheet, what its packages get unless they say otherwise: a given agency, and the title's year."""
+    given = {AGENCY: agency} if agency else {}
+    return {table.sheet.name: given | _read_title_year(table, account) for table in tables}
+
+
+def _adjust_packages(
+    rows: Sequence[DataRow], target: Target, defaults: Mapping[str, dict[str, Any]]
+) -> Iterator[_Adjusted]:
+    """Yield packages without their helper columns, and with the ``defaults`` of their sheet unless they are empty."""
+    for row in rows:
+        values, objection = adjust_package(row.record.values, methods=target.methods)
+        if values:
+            values = defaults[row.record.sheet] | values
+        yield _Adjusted(row, values, objection)
+
+
+def _adjust_bidders(rows: Sequence[DataRow], target: Target, tender: str, account: Account) -> Iterator[_Adjusted]:
+    """Yield bidders without their helper columns, with an objection to those of another tender."""
+    codes = {restore_code(row.record.values[TENDER]) for row in rows if TENDER in row.record.values}
+    for row in rows:
+        values = add_hours(target, row.table, row.record, account)
+        yield _Adjusted(row, adjust_bidder(values), _check_tender(row.record, tender, len(codes)))
+
+
+def _take_records(rows: Iterator[_Adjusted], ticks: Mapping[RowKey, bool], account: Account) -> list[Record]:
+    """Return the rows as records. Empty ones are recorded as skipped, and so are unticked ones with an objection."""
+    records = []
+    for row, values, objection in rows:
+        is_ticked = ticks.get(row.key, False)
+        is_empty = not values and not row.record.problems
+        if is_empty or (objection and not is_ticked):
+            account.skip(row.record.line, objection or UNUSED_CELLS, row.record.sheet)
+            continue
+        if row.record.values.get("penawaran.harga") == 0:
+            account.note("Harga 0 dibaca sebagai tidak menawar.")
+        records.append(_build_record(row, values, is_ticked=is_ticked))
+    return records
+
+
+def _build_record(row: DataRow, values: Mapping[str, Any], *, is_ticked: bool) -> Record:
+    """Return a row as a case file holds it, with its faults and what its helper columns say."""
+    read = row.record
+    faults = [Fault(read.line, row.table.get_heading(problem.path), problem, read.sheet) for problem in read.problems]
+    return Record(
+        row=read.line,
+        value=written_value(with_values({}, values)),
+        sheet=read.sheet,
+        faults=tuple(faults),
+        cancelled=is_cancelled(read.values),
+        when=str(read.values.get(START, "")),
+        is_ticked=is_ticked,
+        recorded=_find_recorded_day(read.values),
+    )
+
+
+def _find_recorded_day(values: Mapping[str, Any]) -> str:
+    """Return the first of SPSE's dates that could be read, else the first one as it was written."""
+    filled = list(filter(None, map(values.get, RECORDED)))
+    readable = [day for day in filled if not isinstance(day, str)]
+    return str(next(iter(readable or filled), ""))
+
+
+def _note_packages(records: Sequence[Record], target: Target, account: Account) -> None:
+    """Note the methods that are not known, and the tenders that failed."""
+    unknown = _list_unknown_methods(records) if target.methods else []
+    if unknown:
+        account.note(f"Metode yang tidak dikenal: {', '.join(unknown)[:300]}. Pilih metodenya di halaman tiap paket.")
+    cancelled = sum(record.cancelled for record in records)
+    if cancelled:
+        account.note(f"{cancelled} baris berstatus gagal atau batal; masing-masing menjadi paket sendiri.")
 
 
 def validate_rows(
@@ -291,16 +272,6 @@ def validate_rows(
 
 def _list_unknown_methods(records: Sequence[Record]) -> list[str]:
     return sorted({one.value.get("metode_pemilihan", "") for one in records if "metode" not in one.value} - {""})
-
-
-def _read_packages(table: Table, account: Account) -> Iterator[tuple[reader.Record, Doubt | None]]:
-    for note in table.converter.notes:
-        account.note(note)
-    for row in read_package_rows(table, table.converter, account, window=MAX_ROWS):
-        record = table.converter.convert(row)
-        if (excused := excuse_mixed_kind(record, table.fields)) is not record:
-            account.note("Paket berjenis campuran diambil tanpa jenis, begitu pula swakelola. Pilih di halamannya.")
-        yield excused, row.doubt
 
 
 def _read_title_year(table: Table, account: Account) -> dict[str, Any]:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import product
+from enum import Enum, auto
 from math import prod
 from statistics import median
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.documents.tables.cells import BadCell, Cell, cell_text
 from pbj_rules.documents.tables.layout import Role
@@ -26,6 +26,7 @@ _MAX_FACTORS: Final = 4
 _MAX_PRICE_PARTS: Final = 3
 _TOLERANCE: Final = 0.005  # printed volumes are rounded; the exact check follows once the columns are chosen
 _SHARE_SLACK: Final = 0.2  # a wrong product still holds in rows whose volume is 1
+_SPARE_MISSES: Final = 4  # more misses than hits by this many end the test of a product
 _SCALES: Final = (1, 1e3, 1e-3, 1e6, 1e-6)  # a column in thousands, or `1.500` with a decimal point
 _TAX: Final = r"(?:ppn|pajak|vat|tax)\b"
 _INCLUDED: Final = re.compile(
@@ -67,28 +68,20 @@ class Figures:
 
     @classmethod
     def from_table(cls, table: Table) -> Figures:
-        usable = [
-            at
-            for at, (heading, field) in enumerate(zip(table.headings, table.fields, strict=True))
-            if not matches("nomor_urut", heading) and not (field and field.role is Role.DESCRIPTION)
-        ]
-        body = [row.cells for row in table.sheet.rows() if row.line > table.line and not row.problem]
-        body = [cells for cells in body if sum(is_figure(cells[at]) for at in usable if at < len(cells)) > 1]
-        rows = [
-            {at: number for at in usable if at < len(cells) and (number := read_number(cells[at]))}
-            for cells in body[:: len(body) // _SAMPLE_ROWS + 1]
-        ]
-        rows = [row for row in rows if len(row) < 3 or any(number != at + 1 for at, number in row.items())]
-        columns = [at for at in usable if any(at in row for row in rows)]
+        usable = _list_usable_columns(table)
+        rows = _sample_rows(table, usable)
+        columns = [column for column in usable if any(column in row for row in rows)]
         return cls(table.headings, rows, columns[:_MAX_COLUMNS])
 
     def find_products(self) -> list[Product]:
         """The products that hold in most of their rows, the best proved first."""
-        found = [one for candidate in self._list_candidates() if (one := self._test(candidate))]
-        most = max((one.hits for one in found), default=0)
-        found = [one for one in found if 2 * one.hits >= most]
-        least = max((one.share for one in found if one.hits == most), default=0) - _SHARE_SLACK
-        return sorted((one for one in found if one.share >= least), key=lambda one: (-one.hits, -one.exact))
+        proved = list(filter(None, map(self._test, self._list_candidates())))
+        if not proved:
+            return []
+        best = max(proved, key=lambda product: (product.hits, product.share))
+        frequent = [product for product in proved if 2 * product.hits >= best.hits]
+        steady = [product for product in frequent if product.share >= best.share - _SHARE_SLACK]
+        return sorted(steady, key=lambda product: (-product.hits, -product.exact))
 
     def find_median(self, column: int) -> float:
         return median([row[column] for row in self.rows if column in row] or [0])
@@ -109,36 +102,109 @@ class Figures:
         return len(parts) > 1 and part.amount in parts and 2 * sum(adds_up) > len(rows)
 
     def _list_candidates(self) -> Iterator[Product]:
-        taxes = [at for at in self.columns if mentions_tax(self.headings[at])]
-        for amount in self.columns:
-            others = [at for at in self.columns if at != amount]
-            for prices in _list_runs(others, _MAX_PRICE_PARTS):
-                rest = [at for at in others if at not in prices]
-                for factors, tax in product(_list_runs(rest, _MAX_FACTORS if len(prices) == 1 else 1), (None, *taxes)):
-                    if tax is None or (tax in rest and tax not in factors):
-                        yield Product(factors, prices, amount, tax)
+        """Yield every product worth testing, without a tax and with each column that is headed as one."""
+        taxes = [column for column in self.columns if mentions_tax(self.headings[column])]
+        for untaxed in _list_products(self.columns):
+            yield untaxed
+            for tax in taxes:
+                if tax not in untaxed.columns:
+                    yield Product(untaxed.factors, untaxed.prices, untaxed.amount, tax)
 
-    def _test(self, one: Product) -> Product | None:
-        hits = exact = misses = 0
-        used: set[int] = set()
+    def _test(self, candidate: Product) -> Product | None:
+        """Return a product with its counts, if it holds in half of its rows and needs each of its columns."""
+        hits: list[_Row] = []
+        misses = 0
+        exact = 0
         for row in self.rows:
-            factors, price = [row[at] for at in one.factors if at in row], sum(row.get(at, 0) for at in one.prices)
-            if not (factors and price and one.amount in row):
-                continue
-            volume, amount = prod(factors), row[one.amount]
-            net, tax = volume * price, 0 if one.tax is None else row.get(one.tax, 0)
-            results = (net + tax, net + volume * tax, net * (1 + tax / 100), net * (1 + tax)) if tax else (net,)
-            if any(_is_close(result * scale, amount) for scale in _SCALES for result in results):
-                hits, exact = hits + 1, exact + any(abs(result - amount) <= volume / 2 + 1 for result in results)
-                used.update(row)
-            elif (misses := misses + 1) > hits + 4:
-                return None
-        holds = hits >= max(misses, 1) and used >= one.columns
-        return (
-            Product(one.factors, one.prices, one.amount, one.tax, hits, exact, hits / (hits + misses))
-            if holds
-            else None
-        )
+            fit = _test_row(candidate, row)
+            if fit is _Fit.MISS:
+                misses += 1
+                if misses > len(hits) + _SPARE_MISSES:
+                    return None
+            elif fit is not _Fit.UNTESTED:
+                hits.append(row)
+                exact += fit is _Fit.EXACT
+        if len(hits) < max(misses, 1) or not candidate.columns <= set().union(*hits):
+            return None
+        return evolve(candidate, hits=len(hits), exact=exact, share=len(hits) / (len(hits) + misses))
+
+
+class _Fit(Enum):
+    """How a product holds in one row."""
+
+    UNTESTED = auto()
+    MISS = auto()
+    CLOSE = auto()
+    EXACT = auto()
+
+
+def _list_usable_columns(table: Table) -> list[int]:
+    """Return the columns that may hold figures: all but the running number and the description."""
+    usable = []
+    for column, (heading, field) in enumerate(zip(table.headings, table.fields, strict=True)):
+        is_description = field is not None and field.role is Role.DESCRIPTION
+        if not is_description and not matches("nomor_urut", heading):
+            usable.append(column)
+    return usable
+
+
+def _sample_rows(table: Table, columns: Sequence[int]) -> list[_Row]:
+    """Return the numbers of some rows that have several figures, evenly spread over the table."""
+    body = [row.cells for row in table.sheet.rows() if row.line > table.line and not row.problem]
+    with_figures = [cells for cells in body if _count_figures(cells, columns) > 1]
+    step = len(with_figures) // _SAMPLE_ROWS + 1
+    sample = [_read_numbers(cells, columns) for cells in with_figures[::step]]
+    return [row for row in sample if not _numbers_the_columns(row)]
+
+
+def _count_figures(cells: Sequence[Cell], columns: Sequence[int]) -> int:
+    return sum(is_figure(cells[column]) for column in columns if column < len(cells))
+
+
+def _read_numbers(cells: Sequence[Cell], columns: Sequence[int]) -> _Row:
+    """Return the numbers other than 0 in these columns."""
+    numbers = {column: read_number(cells[column]) for column in columns if column < len(cells)}
+    return {column: number for column, number in numbers.items() if number}
+
+
+def _numbers_the_columns(row: _Row) -> bool:
+    """Return whether a row only counts the columns, as many tables do below their headings."""
+    return len(row) >= 3 and all(number == column + 1 for column, number in row.items())
+
+
+def _list_products(columns: Sequence[int]) -> Iterator[Product]:
+    """Yield each way to take an amount, neighbouring prices and neighbouring factors from these columns."""
+    for amount in columns:
+        others = [column for column in columns if column != amount]
+        for prices in _list_runs(others, _MAX_PRICE_PARTS):
+            rest = [column for column in others if column not in prices]
+            most_factors = _MAX_FACTORS if len(prices) == 1 else 1
+            for factors in _list_runs(rest, most_factors):
+                yield Product(factors, prices, amount)
+
+
+def _test_row(candidate: Product, row: _Row) -> _Fit:
+    """Return how well a row's volume times its price, with its tax if any, gives its amount."""
+    factors = [row[column] for column in candidate.factors if column in row]
+    price = sum(row.get(column, 0) for column in candidate.prices)
+    if not (factors and price and candidate.amount in row):
+        return _Fit.UNTESTED
+    volume = prod(factors)
+    amount = row[candidate.amount]
+    tax = 0 if candidate.tax is None else row.get(candidate.tax, 0)
+    results = _list_results(volume, price, tax)
+    if not any(_is_close(result * scale, amount) for scale in _SCALES for result in results):
+        return _Fit.MISS
+    is_exact = any(abs(result - amount) <= volume / 2 + 1 for result in results)  # a price may be rounded
+    return _Fit.EXACT if is_exact else _Fit.CLOSE
+
+
+def _list_results(volume: float, price: float, tax: float) -> tuple[float, ...]:
+    """Return what a row may cost. Its tax may be an amount, an amount per unit, a percentage or a fraction."""
+    net = volume * price
+    if not tax:
+        return (net,)
+    return net + tax, net + volume * tax, net * (1 + tax / 100), net * (1 + tax)
 
 
 def read_number(cell: Cell) -> float:
