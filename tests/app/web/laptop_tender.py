@@ -81,31 +81,65 @@ VALUES = {
 }
 
 
-class TenderClerk(Clerk):
-    """Also takes what the page offers: proposed answers, a column at once, pasting."""
+class FactClerk(Clerk):
+    """Answers by the fact's name, from `ANSWERS`. A lone question that is not there keeps its proposed answer."""
 
-    def answer_questions(self):
+    def answer_until(self, stop="", **answers):
+        """Answer the questions before the one about ``stop``. ``answers`` replace the usual ones."""
         page = self.page
         page.goto(self.package_url)
         while (form := page.locator('form[action$="/jawaban"]')).count():
             fact = form.locator('[name="fakta"]').input_value()
-            assert fact not in self.entered
+            if fact == stop:
+                return
             if form.locator("[data-sumber]").count():
                 self.follow(form.locator("[data-sumber]"))
                 self.fill_paper()
                 page.goto(self.package_url)
                 expect(page.locator("[data-sumber]")).to_have_count(0)
                 continue
-            answer, button = ANSWERS.get(fact), form.locator("button.utama")
-            if answer in ("ya", "tidak"):
-                button = form.locator(f'button[value="{answer}" i]')
-            if answer in ("ya", "tidak", None):
-                self.entered.append(fact)
-            elif form.locator(".pilihan").count():
-                self.enter(form.locator(f'input[value="{answer}"]'), fact, True)
+            if page.locator(".serentak").count():
+                self._answer_together(form, ANSWERS | answers)
             else:
-                self.enter(form.locator('[name="nilai"]'), fact, answer)
-            self.follow(button)
+                self._answer_alone(form, fact, (ANSWERS | answers).get(fact))
+            expect(page.locator(".tanya").get_by_role("alert")).to_have_count(0)
+            if "/tahap" in page.url:  # a sitting's questions lead to its form
+                page.goto(self.package_url)
+
+    def _answer_together(self, form, answers):
+        """Answer the questions of the present sitting, and leave the later ones in their fold."""
+        for group in form.locator("fieldset[data-fakta]:visible").all():
+            fact = group.get_attribute("data-fakta")
+            self.enter(group.locator(f'input[value="{answers[fact]}"]'), fact, True)
+        self.follow(form.get_by_role("button", name="Simpan"))
+
+    def _answer_alone(self, form, fact, answer):
+        button = form.locator("button.utama")
+        if answer in ("ya", "tidak"):
+            button = form.locator(f'button[value="{answer}" i]')
+        if answer in ("ya", "tidak", None):
+            self.entered.append(fact)
+        elif form.locator(".pilihan").count():
+            self.enter(form.locator(f'input[value="{answer}"]'), fact, True)
+        else:
+            self.enter(form.locator('[name="nilai"]'), fact, answer)
+        self.follow(button)
+
+
+class TenderClerk(FactClerk):
+    """Also takes what the page offers: a column at once, pasting."""
+
+    def answer_questions(self):
+        self.answer_until()
+
+    def _answer_alone(self, form, fact, answer):
+        assert fact not in self.entered
+        super()._answer_alone(form, fact, answer)
+
+    def _answer_together(self, form, answers):
+        for group in form.locator("fieldset[data-fakta]:visible").all():
+            assert group.get_attribute("data-fakta") not in self.entered
+        super()._answer_together(form, answers)
 
     def fill_paper(self):
         page = self.page

@@ -13,7 +13,7 @@ from pbj_rules import Desk
 from pbj_rules.office.setup import create_blank_office
 from tests.app.web import laptop_tender as tender
 from tests.app.web.application import KEY
-from tests.app.web.clerk import KIND, Clerk
+from tests.app.web.clerk import KIND
 from tests.app.web.controls import unfold
 from tests.app.web.new_office import UNIT, set_up_office
 from tests.app.web.pages import list_places
@@ -24,7 +24,7 @@ from tests.app.web.viewports import photograph
 pytestmark = pytest.mark.needs("Chromium")
 
 PACKAGE = {"Nama paket": "Pagar Puskesmas", "Perangkat daerah": UNIT, "Pagu": "850 juta"}
-ANSWERS = tender.ANSWERS | {
+ANSWERS = {
     "penyedia_terdekat": "kabupaten-kota",
     "jumlah_penawaran_perpanjangan": "0",
     "penawaran_ulang": "tidak",
@@ -130,29 +130,9 @@ SPK_VALUES = {
 }
 
 
-class SiteClerk(Clerk):
+class SiteClerk(tender.FactClerk):
     def answer_until(self, stop="", **answers):
-        page = self.page
-        page.goto(self.package_url)
-        while (form := page.locator('form[action$="/jawaban"]')).count():
-            expect(form.get_by_role("alert")).to_have_count(0)
-            if (fact := form.locator('[name="fakta"]').input_value()) == stop:
-                return
-            if form.locator("[data-sumber]").count():
-                self.follow(form.locator("[data-sumber]"))
-                self.fill_paper()
-                page.goto(self.package_url)
-                expect(page.locator("[data-sumber]")).to_have_count(0)
-                continue
-            answer, button = (ANSWERS | answers).get(fact), form.locator("button.utama")
-            self.entered.append(fact)
-            if answer in ("ya", "tidak"):
-                button = form.locator(f'button[value="{answer}" i]')
-            elif answer and form.locator(".pilihan").count():
-                form.locator(f'input[value="{answer}"]').check()
-            elif answer:
-                form.locator('[name="nilai"]').fill(answer)
-            self.follow(button)
+        super().answer_until(stop, **(ANSWERS | answers))
 
     def fill_paper(self):
         super().fill_paper()
