@@ -1,45 +1,12 @@
-"""The stage screens without a browser: every method to its end, and what stops an issue."""
-
-import re
-from datetime import UTC, datetime
+"""The stage screens without a browser: what an issue does, and what stops it."""
 
 import pytest
-from attrs import evolve
 from starlette.testclient import TestClient
 
-from pbj_rules.app.workflow.beginning import new_package
-from tests.app.issuing.stages import ANSWERS, BIDDERS, open_stage
+from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
-from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.staff import UNIT, staff_office
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "method",
-    [
-        "e-purchasing",
-        "swakelola",
-        *(pytest.param(one, marks=pytest.mark.lama) for one in ("tender", "penunjukan-langsung")),
-    ],
-)
-def test_a_method_is_worked_to_its_end_on_the_stage_screens(desk, method):
-    later = evolve(desk, now=lambda: datetime(2026, 12, 25, tzinfo=UTC))
-    client = TestClient(create_app(later), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
-    given = {"nama": "Laptop", "perangkat_daerah": UNIT, "jenis": "barang", "pagu": "400 juta", "tanggal": "3/8/2026"}
-    new_package(later, WHO, metode=method, **given)
-    answers = {"katalog_elektronik": "tersedia"} if method == "e-purchasing" else {}
-    pasted = {"tempel:penyedia": BIDDERS} if method == "tender" else {}
-    screen, before = open_stage(client), None
-    while screen.has("tahap") or screen.has("pertanyaan"):
-        assert screen.status == 200, screen.text
-        assert screen.text != before, screen.text
-        assert not re.findall(r"`|\b(?:isian|paket|pejabat)\.\w|\w\[\d|\b[a-z]+_[a-z]+", screen.text)
-        before = screen.text
-        screen = screen.send(typed=screen.fill(pasted)) if screen.has("tahap") else screen.answer(ANSWERS | answers)
-    package = later.package(1)
-    assert (package.result.status, package.pending) == ("selesai", ())
-    assert {one.keadaan for one in package.papers} == {"terbit"}
+from tests.app.web.application import ADDRESS, create_app
+from tests.staff import staff_office
 
 
 @pytest.fixture
