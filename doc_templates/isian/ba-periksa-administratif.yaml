@@ -23,3 +23,15 @@ turunan:
       dengan: {lalu: sebelumnya.ba_periksa_administratif.hasil_tahap}
       turunan:
         uraian: {pakai: {yang_ada: [lalu.uraian]}}
+  butir_diperbaiki: {saring: {dari: sebelumnya.perbaikan_administrasi.perbaikan, kolom: dokumen, ada: true}} # bukan dari templat kantor yang senama
+  banyak_diperbaiki: {banyak: {dari: butir_diperbaiki}}
+  perbaikan:
+    tabel:
+      baris:
+        - bila: {banyak_diperbaiki: {ada: ya, di_atas: 0}, sebelumnya.perbaikan_administrasi.nomor: {ada: ya}}
+          maka: "{sebelumnya.perbaikan_administrasi.nomor}"
+  perbaikan_tanggal: # bukan bagi surat lain yang nomornya diketik
+    tabel:
+      baris:
+        - bila: {perbaikan: {ada: ya, seperti: sebelumnya.perbaikan_administrasi.nomor}, sebelumnya.perbaikan_administrasi.tanggal: {ada: ya}}
+          maka: "{sebelumnya.perbaikan_administrasi.tanggal}"

@@ -20,13 +20,25 @@ turunan:
   tanpa_nomor: {tabel: {baris: [{bila: {pemilih: [pejabat-pengadaan, ppk, pokja]}, maka: "-"}, {bila: {satu_lembar: ya}, maka: "-"}]}}
   lembar: {baris: {isi: [{hari: "{tanggal}", oleh: "{pemilih}"}]}}
   lembar_metode: {saring: {dari: lembar, kolom: oleh, ada: true}}
+  nomor_rancangan: # `bentuk` tidak ada pada templat kantor yang hanya senama
+    tabel:
+      baris:
+        - bila: {sebelumnya.rancangan_kontrak.bentuk: {ada: ya}, sebelumnya.rancangan_kontrak.nomor: {ada: ya}}
+          maka: "{sebelumnya.rancangan_kontrak.nomor}"
+        - {maka: "{tanpa_nomor}"}
+  tanggal_rancangan:
+    tabel:
+      baris:
+        - bila: {sebelumnya.rancangan_kontrak.bentuk: {ada: ya}, sebelumnya.rancangan_kontrak.nomor: {ada: ya}}
+          maka: "{sebelumnya.rancangan_kontrak.tanggal}"
+        - {maka: "{sebelumnya.hps.tanggal}"}
   ditetapkan:
     baris:
       isi:
         - {dokumen: "{spesifikasi}", nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.1"}
         - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.2",
            kewajiban: "{keputusan.kewajiban_hps}"}
-        - {dokumen: Rancangan kontrak, nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.3"}
+        - {dokumen: Rancangan kontrak, nomor: "{nomor_rancangan}", tanggal: "{tanggal_rancangan}", bagian: "{naskah_ke}.3"}
   berkewajiban: {setiap: {dari: ditetapkan, turunan: {kewajiban: {kalimat: {bunyi: wajib}}}}} # daftar milik kantor boleh tanpa kolom ini
   diperlukan: {saring: {dari: berkewajiban, kolom: kewajiban, selain: [tidak-wajib]}}
   isi_bundel:
@@ -39,3 +51,4 @@ turunan:
         tanggal: {pakai: {yang_ada: [lalu.tanggal, baku.tanggal, lembar_metode.hari]}}
         keterangan: {menurut: {nilai: baku.bagian, isi: {"2.1": Bagian I, "2.2": Bagian II, "2.3": Bagian III}}} # hanya dalam bundelnya
   sebutan_metode: {sertakan: metode-rencana}
+  penetapan_ppk: {sertakan: keputusan-ppk}

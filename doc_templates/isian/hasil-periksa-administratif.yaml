@@ -26,3 +26,15 @@ turunan:
       turunan:
         tahap: {pakai: {yang_ada: [lalu.tahap]}}
         dokumen: {pakai: {yang_ada: [lalu.dokumen]}}
+  butir_diperbaiki: {saring: {dari: sebelumnya.perbaikan_administrasi.perbaikan, kolom: dokumen, ada: true}} # bukan dari templat kantor yang senama
+  banyak_diperbaiki: {banyak: {dari: butir_diperbaiki}}
+  perbaikan: # pemeriksaan pertama mendahului setiap perbaikan, juga yang sehari dengannya
+    tabel:
+      baris:
+        - bila: {naskah_ke: {di_atas: 1}, banyak_diperbaiki: {ada: ya, di_atas: 0}, sebelumnya.perbaikan_administrasi.nomor: {ada: ya}}
+          maka: "{sebelumnya.perbaikan_administrasi.nomor}"
+  perbaikan_tanggal: # bukan bagi surat lain yang nomornya diketik
+    tabel:
+      baris:
+        - bila: {perbaikan: {ada: ya, seperti: sebelumnya.perbaikan_administrasi.nomor}, sebelumnya.perbaikan_administrasi.tanggal: {ada: ya}}
+          maka: "{sebelumnya.perbaikan_administrasi.tanggal}"

@@ -33,3 +33,4 @@ turunan:
   termin: {setiap: {dari: termin, turunan: {jumlah: {judul: jumlah tahap, hitung: {tambah: [nilai], kali: [persen], bagi: [100]}}}}}
   tahun_selesai: {tahun: {dari: selesai}}
   tahun_kontrak: {sertakan: tahun-kontrak}
+  penetapan_ppk: {sertakan: keputusan-ppk}

@@ -16,3 +16,12 @@ turunan:
   syarat: {sertakan: perjanjian}
   # Jaminan pemeliharaan baru ada pada serah terima, dan tidak boleh mengubah kontrak yang sudah ditandatangani.
   jaminan_kontrak: {judul: jaminan, saring: {dari: kontrak.jaminan, kolom: jenis, selain: [pemeliharaan]}}
+  penetapan_ppk: {sertakan: keputusan-ppk}
+  keputusan_penandatangan: # PPK yang menandatangani tanpa keputusan tersendiri
+    judul: keputusan penetapan PPK yang menandatangani kontrak
+    tabel:
+      baris:
+        - bila: {keputusan_ppk: {ada: ya}, pejabat_penandatangan_kontrak.nip: {seperti: ppk.nip}, pejabat_penandatangan_kontrak.sk: {ada: tidak}}
+          maka: "{keputusan_ppk}"
+        - bila: {keputusan_ppk: {ada: ya}, pejabat_penandatangan_kontrak.nip: {seperti: ppk.nip}, pejabat_penandatangan_kontrak.sk: {seperti: ppk.sk}}
+          maka: "{keputusan_ppk}"

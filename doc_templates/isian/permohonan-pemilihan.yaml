@@ -15,3 +15,4 @@ isian:
       dokumen: {judul: dokumen, tipe: teks}
 turunan:
   sebutan_metode: {sertakan: metode-rencana}
+  penetapan_ppk: {sertakan: keputusan-ppk}

@@ -1,12 +1,14 @@
 # Isian naskah sk-ppk: lihat ../isian.yaml untuk arti kuncinya.
-# Naskah lain mengutipnya dari `pejabat.ppk.sk`, karena satu keputusan berlaku bagi semua paket PPK itu.
+# Naskah berikut dalam kasus ini mengutipnya (bagian/keputusan-ppk.yaml). Paket lain mengutip `pejabat.ppk.sk`.
 
 atas_permintaan: ya
 kop: perangkat-daerah
 isian:
+  nip_ditetapkan: {judul: NIP pejabat yang ditetapkan, tipe: nip} # naskah berikut mencocokkannya dengan PPK-nya
   sertifikat: {judul: nomor sertifikat PPK, tipe: teks, wajib: false}
   beban_biaya: {judul: pembebanan biaya, tipe: teks}
 turunan:
   diktum: {sertakan: diktum-tambahan}
   beban_biaya: {pakai: {yang_ada: [sumber_dana]}}
   sebutan_perpres: {sertakan: perpres}
+  nip_ditetapkan: {pakai: {yang_ada: [ppk.nip]}}
