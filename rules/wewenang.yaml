@@ -160,7 +160,7 @@ rahasia:
     tempat: [penyedia.penawaran]
     diulang_di: [isian.kontrak.barang.harga_satuan, isian.kontrak.nilai, isian.kontrak.nilai_sebelum_ppn, isian.kontrak.ppn]
     naskah: [bahp, ba-penetapan-pemenang, ba-hasil-langsung]
-    terbuka_setelah: [pengumuman-pemenang, sppbj, kontrak] # pengumuman memuat harga dan hasil evaluasinya
+    terbuka_setelah: [pengumuman-pemenang, sppbj, kontrak, surat-pesanan] # pengumuman memuat harga dan hasil evaluasinya
   evaluasi:
     nama: catatan evaluasi dan negosiasi
     peran: [ppk, pa-kpa, pokja, pejabat-pengadaan, hukum, auditor]
