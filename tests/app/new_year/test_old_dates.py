@@ -1,0 +1,56 @@
+"""A January date that is typed with the old year lies far behind its series."""
+
+import pytest
+
+from tests.app.direct_contracts import build_purchase
+from tests.app.packages_in_work import WHO
+from tests.app.web.workflow.purchases import FIRST, Screen, list_issued, row
+
+pytestmark = pytest.mark.slow
+
+DOUBT = "jauh sebelum naskah terakhir dalam deretnya"
+
+
+def issue_order(desk, day):
+    """Issue a purchase's order as a program does, and return its warnings."""
+    package = desk.begin(build_purchase(day), WHO)
+    paper = desk.issue(package.id, WHO, "nota-pesanan")
+    return " ".join(warning.pesan for warning in paper.peringatan)
+
+
+def submit_purchase(program, day):
+    screen = Screen(program).fill(FIRST | {"tempelan": "", "tanggal": day} | row("Kertas", "1 dus", "250.000"))
+    return screen.send("terbit")
+
+
+def test_a_program_is_warned_and_not_stopped(desk):
+    issue_order(desk, "2026-12-28")
+    assert f"{DOUBT} (28 Desember 2026)" in issue_order(desk, "2026-01-06")
+
+
+def test_the_first_paper_of_a_series_may_be_old(desk):
+    assert DOUBT not in issue_order(desk, "2026-01-06")
+
+
+def test_late_december_stays_quiet_after_januarys_first_paper(desk):
+    issue_order(desk, "2027-01-05")
+    assert DOUBT not in issue_order(desk, "2026-12-29")
+
+
+def test_the_new_years_series_counts_too(desk):
+    issue_order(desk, "2027-01-05")
+    assert DOUBT in issue_order(desk, "2026-01-06")
+
+
+def test_a_clerk_confirms_it_first(desk, program):
+    issue_order(desk, "2026-12-28")
+    screen = submit_purchase(program, "6/1/2026")
+    assert DOUBT in screen.text
+    assert len(desk.packages()) == 1
+    number = screen.issue({"pasti.2026-01-06": "Memang belanja tahun lalu"})
+    assert len(list_issued(desk, number)) == 3
+
+
+def test_a_clerk_is_not_asked_about_late_december(desk, program):
+    issue_order(desk, "2027-01-05")
+    assert "naskah terbit" in submit_purchase(program, "29/12/2026").text
