@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -48,6 +49,21 @@ def test_a_person_is_told_what_was_written(tmp_path: Path, capsys: pytest.Captur
     said = capsys.readouterr().out
     assert "buku-aturan.docx" in said
     assert f"{count_totals()['recorded anomalies']} anomali" in said
+
+
+@pytest.mark.needs("LibreOffice", "Poppler")
+def test_the_pages_are_those_of_the_pdf(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main([*RULEBOOK, *SMALL, "--out", str(tmp_path), "--json"]) == 0
+    figures = json.loads(capsys.readouterr().out)
+    text = subprocess.run(["pdftotext", tmp_path / "lampiran.pdf", "-"], check=True, capture_output=True).stdout
+    assert figures["halaman_lampiran"] == text.count(b"\f")
+    assert figures["halaman_tabel"] <= figures["halaman_lampiran"]
+
+
+@pytest.mark.usefixtures("without_libreoffice")
+def test_without_a_pdf_the_count_says_what_it_covers(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main([*RULEBOOK, *SMALL, "--out", str(tmp_path)]) == 0
+    assert "Tabel dan keterangan Lampiran" in capsys.readouterr().out
 
 
 @pytest.mark.usefixtures("without_libreoffice")

@@ -7,13 +7,24 @@ from attrs import evolve
 from lxml import etree
 
 from pbj_rules import Office
+from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.covering_samples import SAMPLES
+from tests.documents.cases import COVERING, full_case
 from tests.documents.reading_word import W, parts_of, whole_text
 from tests.yaml_files import load_yaml
 
 pytestmark = pytest.mark.slow
 
 POST = "Kepala Bidang Sarana"
+CAPACITIES = SHIPPED.definitions.roles.capacities
+SIGNER = "Pejabat Penandatangan Kontrak"  # the PPK's capacity in the papers of a contract
+POSTS = {
+    "ppk": POST,
+    "pejabat_pengadaan": "Analis Kebijakan Muda",
+    "pptk": "Kepala Seksi Alat",
+    "bendahara": "Pengelola Keuangan Dinas",
+    "pjphp_pphp": "Penata Laporan Dinas",
+}
 WORKS = "spk-lengkap-konstruksi-diulang"
 
 
@@ -25,6 +36,14 @@ def read(case, name):
     prepared = Office.open().prepare(case)
     paper = prepared.render([name])[0]
     return whole_text(paper.content)
+
+
+def list_cases():
+    """Yield the complete cases, then the samples, for the papers that only those make."""
+    for name in COVERING:
+        yield full_case(name)
+    for name in SAMPLES:
+        yield load_sample(name)
 
 
 def appoint(case, role, post):
@@ -57,6 +76,28 @@ def test_a_signer_with_a_real_post_states_the_capacity_once(sample, name, role, 
     assert f"{POST} selaku {capacity}" in text
     assert not re.search(rf"^{POST},$", text, re.MULTILINE)
     assert not re.search(r"selaku [\w/ ]+ selaku", text)
+
+
+def test_every_template_prints_its_signers_capacities_once():
+    office = Office.open()
+    walked = set()
+    for case in list_cases():
+        for role, post in POSTS.items():
+            appoint(case, role, post)
+        prepared = office.prepare(case)
+        kinds = {production.id for production in prepared.productions} - walked
+        for paper in prepared.render(sorted(kinds)) if kinds else ():
+            text = whole_text(paper.content)
+            for role, post in POSTS.items():
+                capacity = CAPACITIES[role][0]
+                assert f"{capacity} selaku" not in text, paper.id
+                assert not re.search(rf"^(Yth\. )?{post},$|^Yth\. {post}$|selaku {post}", text, re.MULTILINE), paper.id
+                if post in text:
+                    assert capacity in text or (role == "ppk" and SIGNER in text), paper.id
+        walked |= kinds
+        if walked == SHIPPED.files.keys():
+            break
+    assert walked == SHIPPED.files.keys()
 
 
 def test_a_post_that_names_the_role_stands_alone():
