@@ -121,6 +121,9 @@ LATER |= {("ba-hasil-langsung", "ba-klarifikasi-negosiasi")}
 LATER |= {("rancangan-kontrak", "kontrak"), ("cek-anggaran", "kontrak")}
 # The plan is approved before any report; the order of the flow dates the approval of a report.
 LATER |= {("persetujuan-kinerja", "laporan-kinerja")}
+# Existing cases type these two as papers from outside, whose dates must not become errors.
+LATER |= {("persetujuan-spek-rab", "laporan-reviu-spek-rab")}
+LATER |= {("keputusan-ppk-perubahan", "usulan-perubahan"), ("keputusan-ppk-perubahan", "dok-pemilihan")}
 
 
 def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:
