@@ -18,8 +18,9 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.outcomes.clerk import UNIT, Clerk
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.plans import Plan
-from tests.app.web.outcomes.stories import PERBUP, ClerkStory
+from tests.app.web.outcomes.stories import NOW, PERBUP, ClerkStory
 from tests.app.web.outcomes.tab import StuckError, Tab
+from tests.together.office import customise
 
 _MOST_TASKS = 90
 _OFFICE = {
@@ -99,6 +100,13 @@ def set_up_office(folder: Path, law: str) -> WalkedOffice:
         membership = {"kelompok": "Pokja 1", "jabatan": title, "sertifikat": f"SERT-{number}"}
         tab.open("/kantor/pejabat").press("Simpan", _describe_person(number) | membership)
     return WalkedOffice(desk, client, _copy_store(desk))
+
+
+def set_up_customised_office(folder: Path, law: str) -> WalkedOffice:
+    """Do `set_up_office`, and then make all of the manual's customisations."""
+    office = set_up_office(folder, law)
+    customise(folder, listed_on=NOW.date().isoformat())
+    return office
 
 
 def _describe_person(number: int) -> dict[str, str]:

@@ -8,7 +8,7 @@ import pytest
 from tests import trials
 from tests.app.web.clock import fix_clock
 from tests.app.web.outcomes.conditions import check_end, check_papers, read_papers
-from tests.app.web.outcomes.offices import set_up_office
+from tests.app.web.outcomes.offices import set_up_customised_office, set_up_office
 from tests.app.web.outcomes.plans import choose_plans, drop_cause, find_plan, list_declared, list_plans
 from tests.app.web.outcomes.reports import describe_failure, write_walk
 from tests.app.web.outcomes.stories import NOW, PROCEDURES
@@ -22,6 +22,17 @@ IN_CI = (
     "national-pengadaan-langsung-barang-150jt-hasil_penawaran:tidak-sepakat.",
     "national-e-purchasing-barang-150jt-anggaran_tersedia:tidak.",
     "national-penunjukan-langsung-barang-2000jt-kriteria_penunjukan:tidak-ada.",
+    "national-tender-cepat-barang-2000jt-sebab_gagal_tender_cepat:tidak-ada-yang-lulus.",
+    "national-swakelola-konstruksi-150jt-usual.",
+)
+# The walks that are repeated in an office with every customisation. CI takes the first.
+CUSTOMISED = (
+    "national-penunjukan-langsung-barang-2000jt-kriteria_penunjukan:tidak-ada.",
+    "perbup-tender-barang-2000jt-usual.",
+    "perbup-registrasi-penyedia-usual.",
+    "national-tender-barang-2000jt-sebab_gagal:tidak-ada-yang-lulus.",
+    "national-pengadaan-langsung-barang-150jt-hasil_penawaran:tidak-sepakat.",
+    "national-e-purchasing-barang-150jt-anggaran_tersedia:tidak.",
     "national-tender-cepat-barang-2000jt-sebab_gagal_tender_cepat:tidak-ada-yang-lulus.",
     "national-swakelola-konstruksi-150jt-usual.",
 )
@@ -43,17 +54,14 @@ def open_office(tmp_path_factory):
     """A function that returns the office under a law."""
 
     @cache
-    def open_under(law):
-        return set_up_office(tmp_path_factory.mktemp("walks") / "kantor", law)
+    def open_under(law, set_up=set_up_office):
+        return set_up(tmp_path_factory.mktemp("walks") / "kantor", law)
 
     with fix_clock(NOW):
         yield open_under
 
 
-@pytest.mark.parametrize("name", list_walks())
-def test_the_walk_finishes_as_offered(open_office, name):
-    plan = find_plan(name)
-    office = open_office(plan.procedure.law)
+def check_walk(plan, office):
     notebook = office.take_walk(plan)
     papers = read_papers(office.desk)
     faults = notebook.faults or check_end(plan, office.desk)
@@ -61,6 +69,18 @@ def test_the_walk_finishes_as_offered(open_office, name):
     write_walk(plan, notebook, faults, papers)
     if faults:
         pytest.fail(describe_failure(plan, notebook, faults), pytrace=False)
+
+
+@pytest.mark.parametrize("name", list_walks())
+def test_the_walk_finishes_as_offered(open_office, name):
+    plan = find_plan(name)
+    check_walk(plan, open_office(plan.procedure.law))
+
+
+@pytest.mark.parametrize("name", trials.subset(CUSTOMISED, slice(1)))
+def test_the_walk_finishes_in_a_customised_office(open_office, name):
+    plan = find_plan(name)
+    check_walk(plan, open_office(plan.procedure.law, set_up_customised_office))
 
 
 @pytest.mark.parametrize("law", sorted({procedure.law for procedure in PROCEDURES}))

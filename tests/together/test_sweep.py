@@ -1,0 +1,132 @@
+"""What works alone works together: three properties of an office that has every customisation."""
+
+import json
+import shutil
+from functools import cache
+from itertools import product
+
+import pytest
+
+from pbj_rules import with_values
+from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
+from pbj_rules.runtime.resources import samples_directory
+from tests.together import ways
+from tests.together.observations import drop_warnings, excuse
+from tests.together.office import choose_docxtpl, customise
+from tests.trials import subset
+from tests.yaml_files import load_yaml
+
+pytestmark = pytest.mark.slow
+
+FAILED_TENDER = "mulai/kuorum-gagal"
+REFUSED_FIRM = "mulai/daftar-hitam-ditolak"
+AUDIT = "mulai/audit-30-hari"
+PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"
+SAMPLES = [
+    FAILED_TENDER,
+    "mulai/pemenang-oleh-pa",
+    REFUSED_FIRM,
+    AUDIT,
+    "proses-utama/tender-jadwal-spse",
+    "proses-utama/seleksi-yang-diketik",
+    "tender-cepat/tender-cepat-lengkap",
+    "pengadaan-langsung/spk-lengkap-barang",
+    "penunjukan-langsung/penunjukan-lengkap-hak-paten",
+    "e-purchasing/katalog-lengkap-berjaminan",
+    PURCHASE,
+    "swakelola/swakelola-tipe-iv-lengkap",
+]
+# To save time, only short cases meet docxtpl, or are issued singly by other ways than Desk.
+MOST_PAPERS_FOR_DOCXTPL = 9
+SHORTEST = [REFUSED_FIRM, AUDIT, PURCHASE]
+
+SINGLY = [
+    *product(SAMPLES, [ways.issue_singly_by_desk]),
+    *product(SHORTEST, [ways.issue_singly_by_library, ways.issue_singly_by_host]),
+]
+SINGLY_IN_CI = [
+    (FAILED_TENDER, ways.issue_singly_by_desk),
+    (AUDIT, ways.issue_singly_by_library),
+    (AUDIT, ways.issue_singly_by_host),
+]
+WITH_WARNING_CODES = [ways.issue_by_host, ways.issue_by_desk]
+ROUTES = [*WITH_WARNING_CODES, ways.issue_by_http, ways.issue_by_command]
+
+# With an imported blacklist its checks can run. Example values concern no real office.
+OF_THE_OFFICE = "warnings .*: (tak-terperiksa .*daftar-hitam.*|nilai-contoh)"
+# A restored office doubts its numbers, issuing confirms proposals, and the evaluation confirms results.
+OF_EARLIER_PAPERS = "warnings .*: (nomor|usulan)|warnings (?!ba-evaluasi:).*: hasil-peserta"
+
+
+def load_case(sample):
+    case = load_yaml((samples_directory() / f"{sample}.yaml").read_bytes())
+    case = json.loads(json.dumps(case, default=str))
+    if sample == FAILED_TENDER:  # the program proposes its schedule
+        return with_values(case, {"isian.jadwal-pemilihan": None})
+    return case
+
+
+@pytest.fixture(scope="module")
+def original(tmp_path_factory):
+    """The customised office, which stays without a store."""
+    folder = tmp_path_factory.mktemp("together") / "kantor"
+    write_office(folder)
+    customise(folder)
+    return folder
+
+
+@pytest.fixture
+def folder(original, same_path):
+    return shutil.copytree(original, same_path / "kantor")
+
+
+@pytest.fixture(scope="module")
+def issued_together(original):
+    """A function that observes a sample as the library issues it in the customised office."""
+    folder = shutil.copytree(original, original.with_name("serentak"))
+
+    @cache
+    def issue(sample):
+        return ways.issue_by_library(folder, load_case(sample))
+
+    return issue
+
+
+@pytest.mark.lama
+def test_the_office_passes_its_check(folder):
+    assert main(["check", "--kantor", str(folder)]) == 0
+
+
+@pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER, AUDIT]))
+def test_customisations_change_neither_decisions_nor_text(sample, issued_together, folder):
+    case = load_case(sample)
+    plain = folder.with_name("polos")
+    write_office(plain)
+    expected = excuse(ways.issue_by_library(plain, case), OF_THE_OFFICE)
+    assert excuse(issued_together(sample), OF_THE_OFFICE) == expected
+    paper_count = sum(label.startswith("text") for label in expected)
+    if paper_count <= MOST_PAPERS_FOR_DOCXTPL:
+        choose_docxtpl(folder)
+        assert excuse(ways.issue_by_library(folder, case), OF_THE_OFFICE) == expected
+
+
+@pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER]))
+def test_drafts_read_as_the_issued_papers(sample, issued_together, folder):
+    drafts = ways.render_drafts(folder, load_case(sample))
+    assert drop_warnings(drafts) == drop_warnings(issued_together(sample))
+
+
+@pytest.mark.parametrize(("sample", "issue"), subset(SINGLY, SINGLY_IN_CI))
+def test_papers_issued_singly_read_as_those_issued_together(sample, issue, issued_together, folder):
+    singly = issue(folder, load_case(sample))
+    assert singly.pop("afterwards") == []
+    assert excuse(singly, OF_EARLIER_PAPERS) == excuse(issued_together(sample), OF_EARLIER_PAPERS)
+
+
+@pytest.mark.parametrize(("sample", "issue"), subset(product(SAMPLES, ROUTES), product([AUDIT], ROUTES)))
+def test_every_route_agrees_with_the_library(sample, issue, issued_together, folder):
+    expected = issued_together(sample)
+    if issue not in WITH_WARNING_CODES:
+        expected = drop_warnings(expected)
+    assert issue(folder, load_case(sample)) == expected
