@@ -263,7 +263,7 @@ def test_everything_wrong_with_all_files_is_told_at_once(rules: Path) -> None:
 def test_wrong_shapes_in_several_files_are_told_at_once(rules: Path) -> None:
     spoil(rules, REPORT, "kegiatan: Pokja", "kegiatn: Pokja")
     spoil(rules, "fakta.yaml", "tipe: ya-tidak", "tipe: ya")
-    (rules / "peran.yaml").unlink()
+    spoil(rules, "peran.yaml", "nama:", "nma:")
     assert {Path(problem.file or "").name for problem in refusal(rules)} == {REPORT, "fakta.yaml", "peran.yaml"}
 
 
