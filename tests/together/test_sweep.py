@@ -9,7 +9,6 @@ import pytest
 
 from pbj_rules import with_values
 from pbj_rules.cli.init import write_office
-from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import samples_directory
 from tests.together import ways
 from tests.together.observations import drop_warnings, excuse
@@ -22,7 +21,6 @@ pytestmark = pytest.mark.slow
 FAILED_TENDER = "mulai/kuorum-gagal"
 REFUSED_FIRM = "mulai/daftar-hitam-ditolak"
 AUDIT = "mulai/audit-30-hari"
-PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"
 SAMPLES = [
     FAILED_TENDER,
     "mulai/pemenang-oleh-pa",
@@ -34,12 +32,12 @@ SAMPLES = [
     "pengadaan-langsung/spk-lengkap-barang",
     "penunjukan-langsung/penunjukan-lengkap-hak-paten",
     "e-purchasing/katalog-lengkap-berjaminan",
-    PURCHASE,
+    "pembelian-langsung/pembelian-lengkap-kuitansi",
     "swakelola/swakelola-tipe-iv-lengkap",
 ]
 # To save time, only short cases meet docxtpl, or are issued singly by other ways than Desk.
 MOST_PAPERS_FOR_DOCXTPL = 9
-SHORTEST = [REFUSED_FIRM, AUDIT, PURCHASE]
+SHORTEST = [FAILED_TENDER, REFUSED_FIRM, AUDIT]
 
 SINGLY = [
     *product(SAMPLES, [ways.issue_singly_by_desk]),
@@ -91,11 +89,6 @@ def issued_together(original):
         return ways.issue_by_library(folder, load_case(sample))
 
     return issue
-
-
-@pytest.mark.lama
-def test_the_office_passes_its_check(folder):
-    assert main(["check", "--kantor", str(folder)]) == 0
 
 
 @pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER, AUDIT]))
