@@ -21,6 +21,11 @@ ANOMALIES: Final = TupleOf(Named("anomali", ANOMALY))
 OVERRIDE: Final = Named("pengecualian", ID, lambda known, name: known.names["pengecualian"][name])
 
 
+def name_own_file(name: str) -> str:
+    """Return what a rule of an undated file cites if it quotes nothing."""
+    return f"Aturan dalam {name}"
+
+
 class Basis(enum.StrEnum):
     """What a conclusion rests on (contract: ``dasar``)."""
 

@@ -8,7 +8,7 @@ from collections.abc import Container, Iterable, Iterator, Sequence
 from difflib import SequenceMatcher
 from pathlib import Path
 
-from pbj_rules.engine.regulation.citations import Citation
+from pbj_rules.engine.regulation.citations import Citation, name_own_file
 from pbj_rules.engine.regulation.files import TEXT_NAME
 from pbj_rules.engine.regulation.grounds import ground_problems
 from pbj_rules.engine.regulation.laws import text_in
@@ -43,7 +43,8 @@ def quote_problems(regulation: Regulation, directory: Path, *over: Path) -> list
             _name_source(file, folders) + (", atau dari `menurut:` pokoknya" if law else ""),
         )
         for quote, law, file, line, place in _quotations(regulation, folders)
-        if not any(normal_text(quote) in there for there in (text, *law))
+        if quote != name_own_file(Path(file or "").name)
+        and not any(normal_text(quote) in there for there in (text, *law))
     ]
     return [*unfounded, *ground_problems(regulation), *find_missing_texts(regulation, directory)]
 

@@ -8,7 +8,7 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.engine.regulation.citations import AmendingAct, Basis, Setting
+from pbj_rules.engine.regulation.citations import AmendingAct, Basis, Setting, name_own_file
 from pbj_rules.engine.regulation.differences import RULES, entries_in
 from pbj_rules.engine.regulation.files import FILES, Files
 from pbj_rules.engine.regulation.overlaying import NAMING
@@ -36,7 +36,7 @@ def list_entries(node: Node, fields: Mapping[str, Field] = RULES, trail: Trail =
 
 def cite_own_file(files: Files, name: str) -> Files:
     """Return the rules of an undated file with a citation for each that has none, as an amendment's get one."""
-    heading = AmendingAct(file=name, sejak=date.min, dasar_hukum=f"Aturan dalam {name}")
+    heading = AmendingAct(file=name, sejak=date.min, dasar_hukum=name_own_file(name))
     return _edit_files(files, AmendedEntries(heading, files, {}).add_citations)
 
 
