@@ -9,6 +9,7 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.templates.rewording import Rewording
 from pbj_rules.engine.case.model import Case
 from pbj_rules.inputs.paper_entries import get_entries, list_entries
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.checking.lost_rewordings import read_wording
 
 
@@ -21,6 +22,21 @@ def anchor_rewordings(before: Package, case: Case) -> Case:
         if paper.key not in before.issued:
             anchors |= _find_anchors(before, paper, case)
     return write_places(case, anchors) if anchors else case
+
+
+def keep_anchors(before: Package, undone: Case) -> Case:
+    """Return an undone case with the anchors that the undone save had added, as those were nobody's act."""
+    if not _has_counted(undone):
+        return undone
+    anchors = {}
+    for paper, given in undone.isian.items():
+        for number, entries in enumerate(list_entries(given), 1):
+            saved = get_entries(before.typed.isian.get(paper), number).get(REWORDINGS) or ()
+            place = f"{PaperKey(paper, number).place}.{REWORDINGS}"
+            for position, (row, saved_row) in enumerate(zip(entries.get(REWORDINGS) or (), saved, strict=False), 1):
+                if saved_row.get("jangkar") and not row.get("jangkar"):
+                    anchors[f"{place}[{position}].jangkar"] = saved_row["jangkar"]
+    return write_places(undone, anchors) if anchors else undone
 
 
 def _has_counted(case: Case) -> bool:
