@@ -203,5 +203,6 @@ pihak:
   - penyedia.nama
   - penyedia.wakil.nama
   - pejabat.*.nama
+  - isian.surat-pesanan.pelaksana
   - "*.rekening.nomor"
   - "*.rekening_baru.nomor"

@@ -22,6 +22,7 @@ UNIT = "Dinas Rekaan"
 PACKAGE = 1
 _HOME = f"/paket/{PACKAGE}"
 _TOP_TASK = "*[contains(concat(' ', @class, ' '), ' berikut ')][contains(@class, 'tugas-')]"
+_BUYER = "isian.surat-pesanan.pelaksana"
 _MOST_SENDS = 12  # of one form
 _MOST_IDLE_SENDS = 2
 
@@ -153,6 +154,9 @@ class Clerk:
         for _ in range(_MOST_SENDS):
             alert = self.tab.read(ALERT)
             if self.tab.has_element("periksa"):
+                if link := self._find_wrong_buyer():
+                    self.tab.open(link)
+                    continue
                 self._issue_papers(papers)
                 return
             if self.tab.status == 422:
@@ -172,6 +176,11 @@ class Clerk:
             self.tab.press("Periksa", typed)
         message = self.tab.read(ALERT) or self.tab.read("*[@role='status']")
         raise StuckError(f"the form never leads to its check page: {message}")
+
+    def _find_wrong_buyer(self) -> str:
+        """Return the check page's link that changes who orders, if it proposes somebody else than the story."""
+        links = self.tab.find_visible(f"*[@id='usulan']//a[contains(@href, 'p={_BUYER}')]/@href")
+        return links[0] if links and self._recall(_BUYER) else ""
 
     def _write_excuses(self, demand: str) -> dict[str, str]:
         """An excuse fails the walk, which goes on so that its later papers can be read."""
