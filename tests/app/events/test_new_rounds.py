@@ -77,6 +77,18 @@ def test_a_repeated_tender_leaves_the_failed_schedule_behind(desk):
     assert failure in text
 
 
+def test_a_repeated_tender_keeps_the_number_of_the_cited_approval(desk):
+    about = {"nama": "Pagar", "jenis": "barang", "metode": "tender", "pagu": 850_000_000, "hps": 800_000_000}
+    facts = {"perlu_asistensi": False, "spek_rab_disetujui": True, "perlu_pendampingan": False}
+    facts |= {"dokumen_lengkap": True, "metode_kualifikasi": "pascakualifikasi", "perubahan_dokumen": []}
+    facts |= {"jumlah_penawaran": 0, "jumlah_penawaran_perpanjangan": 0}
+    approval = {"persetujuan-spek-rab": {"nomor": "800/12/2020"}}
+    case = {"kasus": "pagar", "sop": "proses-utama", "tanggal": "2020-06-02", "paket": about}
+    package = desk.begin(case | {"fakta": facts, "isian": approval}, WHO)
+    restarted = desk.rounds.start(package.id, WHO, "tender-ulang")
+    assert restarted.stored.file["isian"].get("persetujuan-spek-rab") == {"nomor": "800/12/2020"}
+
+
 def test_the_periodic_report_names_a_failed_round(desk):
     package = StoredPackage.begin(desk, load_sample("mulai/kuorum-gagal"))
     desk.rounds.start(package.id, WHO, "tender-ulang")
