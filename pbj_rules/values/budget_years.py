@@ -20,7 +20,8 @@ _BUDGETS: Final = r"APB[DN](?:-P)?|RKA|DPA|RUP\)?|DAU|DBH|DAK(?: (?:Non[ -]?)?Fi
 _YEAR: Final = re.compile(rf"(?i)(\b(?:Tahun Anggaran|T\.?A\.?|(?:{_BUDGETS})(?: Tahun)?)[ :]+)(20[0-9]{{2}})\b")
 # A regulation's number and year come first, so that the group takes only the other years.
 _SOURCE_YEAR: Final = re.compile(
-    r"(?i)(?<![0-9])[0-9]{1,3}(?: Tahun |/(?:[\w.]+/)*)[0-9]{4}\b|(?<![0-9])(?<![0-9]\.)(20[0-9]{2})(?!\.?[0-9])"
+    r"(?i)\b(?:Tahap|Termin|Triwulan|TW|Semester) [0-9]+"  # the number of an instalment is no regulation's
+    r"(?= Tahun)|(?<![0-9])[0-9]{1,3}(?: Tahun |/(?:[\w.]+/)*)[0-9]{4}\b|(?<![0-9])(?<![0-9]\.)(20[0-9]{2})(?!\.?[0-9])"
 )
 
 
