@@ -108,4 +108,4 @@ def _render_index(session: Session, package: Package, **values: Any) -> bytes:
         sebut=str if package.faults else partial(places.called, package),
         bunyi=partial(format_value, ""),
     )
-    return text.encode()
+    return package.home.templates.definitions.cite_as_amended(text).encode()
