@@ -44,6 +44,7 @@ isian:
   selesai_baru: {judul: tanggal selesai setelah adendum, tipe: tanggal, utama: true}
   tanpa_denda_sampai: {judul: hari terakhir tanpa denda keterlambatan, tipe: tanggal}
   jaminan_baru: {judul: jaminan pelaksanaan berlaku sampai, tipe: tanggal}
+  jaminan_tersisa: {judul: nilai jaminan pelaksanaan yang masih dipegang, tipe: rupiah, wajib: false}
   rekening_baru:
     judul: rekening penyedia yang baru
     tipe: kelompok
@@ -61,6 +62,9 @@ isian:
       jabatan: {judul: jabatan wakil baru, tipe: teks}
   alamat_baru: {judul: alamat penyedia yang baru, tipe: teks, wajib: false}
 turunan:
+  # Adendum tidak membaca surat jaminan: surat pada hari yang sama akan mendahuluinya, padahal surat itu membaca kontrak menurut adendum.
+  surat_penyangkal: {baris: {isi: [{nomor_jaminan: tidak dibaca}]}}
+  pegangan: {sertakan: jaminan-dipegang}
   ganti_rekening:
     tabel:
       baris:
@@ -219,10 +223,11 @@ turunan:
   hari_tanpa_denda: {hitung: {tambah: [tambahan_hari], kurang: [pengurangan_hari], kali: [bebas_denda]}}
   tanpa_denda_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
   tanpa_denda_sampai: {tanggal: {sesudah: tanpa_denda_semula, hari: hari_tanpa_denda}}
-  jaminan_pelaksanaan: {saring: {dari: kontrak.jaminan, kolom: jenis, sama: [pelaksanaan]}}
-  jaminan_awal: {ambil: {dari: jaminan_pelaksanaan, kolom: selesai}}
+  jaminan_pelaksanaan: {saring: {dari: jaminan_tercatat, kolom: jenis, sama: [pelaksanaan]}}
+  jaminan_awal: {ambil: {dari: baris_pelaksanaan, kolom: selesai}}
   berjaminan: {saring: {dari: sebelumnya.adendum_kontrak, kolom: jaminan_baru, ada: true}} # kontrak boleh tanpa jaminan
-  jaminan_semula: {pakai: {yang_ada: [berjaminan.jaminan_baru, jaminan_awal]}}
+  jaminan_lebih_lama: {tabel: {baris: [{bila: {jaminan_awal: {ada: ya, sejak: berjaminan.jaminan_baru}}, maka: "{jaminan_awal}"}]}}
+  jaminan_semula: {pakai: {yang_ada: [jaminan_lebih_lama, berjaminan.jaminan_baru, jaminan_awal]}}
   jaminan_baru: {tanggal: {sesudah: jaminan_semula, hari: tambahan_hari}}
   # Bila perpanjangannya diketik sebagai jaminan tersendiri, setiap jaminan tetap menyebut masanya sendiri.
   banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}
@@ -286,13 +291,16 @@ turunan:
         jumlah_semula: {judul: jumlah termin semula, hitung: {tambah: [nilai_semula], kali: [persen], bagi: [100]}}
         jumlah_baru: {judul: jumlah termin setelah adendum, hitung: {tambah: [nilai_baru], kali: [persen], bagi: [100]}}
   retensi_baru: {judul: retensi setelah adendum, hitung: {tambah: [nilai_baru], kali: [kontrak.retensi_persen], bagi: [100]}}
-  nilai_jaminan_awal: {ambil: {dari: jaminan_pelaksanaan, kolom: nilai, ke: 1}}
+  nilai_dipegang: {jumlah: {dari: pelaksanaan_dipegang, kolom: nilai}}
+  nilai_jaminan_awal: {tabel: {baris: [{bila: {nilai_dipegang: {ada: ya, di_atas: 0}}, maka: "{nilai_dipegang}"}]}}
   jaminan_terdahulu: # dihitung di bawah; nol hanya bila di sana kosong
     setiap: {dari: sebelumnya.adendum_kontrak, turunan: {nilai_jaminan_baru: {pakai: {yang_ada: [0]}}}}
   nilai_jaminan_semula: # bila diketahui; tidak ditanyakan
     judul: nilai jaminan pelaksanaan semula
     tabel:
       baris:
+        - {bila: {jaminan_tersisa: {ada: ya}}, maka: "{jaminan_tersisa}"}
+        - {bila: {nilai_jaminan_awal: {ada: ya, di_atas: jaminan_terdahulu.nilai_jaminan_baru}}, maka: "{nilai_jaminan_awal}"}
         - {bila: {jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: 0}}, maka: "{jaminan_terdahulu.nilai_jaminan_baru}"}
         - {bila: {nilai_jaminan_awal: {ada: ya}}, maka: "{nilai_jaminan_awal}"}
         - {bila: {sebelumnya.sppbj.jaminan_nilai: {ada: ya, di_atas: 0}}, maka: "{sebelumnya.sppbj.jaminan_nilai}"}
@@ -314,3 +322,6 @@ turunan:
   nilai_jaminan_baru:
     judul: nilai jaminan pelaksanaan setelah adendum
     tabel: {baris: [{bila: {nasib_jaminan: ditambah}, maka: "{jaminan_sebanding}"}, {maka: "{nilai_jaminan_semula}"}]}
+  isian_dipagari: {kalimat: {bunyi: nilai jaminan pelaksanaan yang masih dipegang}}
+  jenis_dipagari: # dibaca pemeriksaan: jaminan yang jumlahnya disebut tanpa diketik
+    tabel: {baris: [{bila: {jaminan_tersisa: {ada: tidak}, nilai_jaminan_semula: {ada: ya}}, maka: pelaksanaan}]}

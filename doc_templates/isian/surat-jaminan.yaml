@@ -23,6 +23,7 @@ isian:
   mulai: {judul: jaminan berlaku mulai, tipe: tanggal}
   selesai: {judul: jaminan berlaku sampai, tipe: tanggal}
 turunan:
+  keadaan: {sertakan: keadaan-kontrak}
   ketentuan: {sertakan: ketentuan-kontrak}
   pemutusan: {saring: {dari: sebelumnya.pemutusan_kontrak, kolom: tahap, sama: [pemutusan]}}
   prestasi: {ambil: {dari: pemutusan, kolom: prestasi}}
@@ -37,16 +38,19 @@ turunan:
         - {bila: {jenis: {ada: ya, sama: [pemeliharaan, jaminan pemeliharaan]}}, maka: pemeliharaan}
         - {bila: {jenis: {ada: ya, sama: [sanggah banding, jaminan sanggah banding]}}, maka: sanggah banding}
   urutan: {pakai: {yang_ada: [jaminan_ke, naskah_ke]}}
-  jenis_seurutan: {ambil: {dari: kontrak.jaminan, kolom: jenis, ke: urutan}}
-  nomor_seurutan: {ambil: {dari: kontrak.jaminan, kolom: nomor, ke: urutan}}
-  senomor: {saring: {dari: kontrak.jaminan, kolom: nomor, seperti: nomor_jaminan}}
-  sejenis: {saring: {dari: kontrak.jaminan, kolom: jenis, seperti: jenis_diketik}}
+  jenis_seurutan: {ambil: {dari: riwayat_jaminan, kolom: jenis, ke: urutan}}
+  nomor_seurutan: {ambil: {dari: riwayat_jaminan, kolom: nomor, ke: urutan}}
+  senomor: {saring: {dari: riwayat_jaminan, kolom: nomor, seperti: nomor_jaminan}}
+  sejenis: {saring: {dari: riwayat_jaminan, kolom: jenis, seperti: jenis_diketik}}
+  sejenis_dipegang: {saring: {dari: jaminan_dipegang, kolom: jenis, seperti: jenis_diketik}}
+  banyak_dipegang: {banyak: {dari: sejenis_dipegang}}
   dipilih_menurut:
     tabel:
       baris:
         - {bila: {jaminan_ke: {ada: ya}}, maka: urutan}
         - {bila: {nomor_seurutan: {seperti: nomor_jaminan}}, maka: urutan}
         - {bila: {senomor.nomor: {ada: ya}}, maka: nomor}
+        - {bila: {sebab_pencairan: {ada: ya}, banyak_dipegang: {di_atas: 0}}, maka: yang dipegang}
         - {bila: {jenis_seurutan: {seperti: jenis_diketik}}, maka: urutan}
         - {bila: {sejenis.jenis: {ada: ya}}, maka: jenis}
         # Jaminan yang tidak tercatat tidak boleh memakai data jaminan lain.
@@ -54,7 +58,7 @@ turunan:
         - maka: urutan
   jaminan_dicocokkan:
     setiap:
-      dari: kontrak.jaminan
+      dari: riwayat_jaminan
       turunan:
         cocok:
           tabel:
@@ -62,8 +66,9 @@ turunan:
               - {bila: {dipilih_menurut: urutan}, maka: 1}
               - {bila: {dipilih_menurut: nomor, nomor: {seperti: nomor_jaminan}}, maka: 1}
               - {bila: {dipilih_menurut: jenis, jenis: {seperti: jenis_diketik}}, maka: 1}
+              - {bila: {dipilih_menurut: yang dipegang, jenis: {seperti: jenis_diketik}, nasib: dipegang}, maka: 1}
   calon: {saring: {dari: jaminan_dicocokkan, kolom: cocok, ada: true}}
-  banyak_jaminan: {banyak: {dari: kontrak.jaminan}}
+  banyak_jaminan: {banyak: {dari: riwayat_jaminan}}
   banyak_senomor: {banyak: {dari: senomor}}
   banyak_sejenis: {banyak: {dari: sejenis}}
   calon_diduga: {tabel: {baris: [{bila: {dipilih_menurut: urutan}, maka: "{urutan}"}, {maka: 1}]}}
@@ -77,6 +82,7 @@ turunan:
           menduga: {jaminan_ke: salah satu dari jaminan senomor}
         - {bila: {sebab_pencairan: {ada: tidak}}, maka: "{calon_diduga}"}
         - {bila: {senomor.nomor: {ada: ya}}, maka: "{calon_diduga}"}
+        - {bila: {dipilih_menurut: yang dipegang, banyak_dipegang: 1}, maka: 1}
         - {bila: {banyak_sejenis: {di_atas: 1}}, maka: "{calon_diduga}", menduga: {nomor_jaminan: salah satu dari jaminan sejenis}}
         - {bila: {banyak_jaminan: {di_atas: 1}}, maka: "{calon_diduga}", menduga: {jenis: menurut urutan surat}}
         # Jaminan uang muka dapat diketik pada berita acaranya saja.
@@ -134,6 +140,9 @@ turunan:
   dicairkan_terdahulu: {jumlah: {dari: pencairan_terdahulu, kolom: dituntut}}
   dicairkan_sampai_kini: {hitung: {tambah: [dicairkan_terdahulu, dicairkan]}} # jaminan pelaksanaan saja; dibandingkan dengan surat pemutusan
   dicairkan_sebagian: {tabel: {baris: [{bila: {nilai_pencairan: {bukan: nilai}}, maka: 1}, {maka: 0}]}}
+
+  mencairkan: # untuk daftar pekerjaan
+    tabel: {baris: [{bila: {sebab_pencairan: {ada: ya}, jenis: {ada: ya, kata: [pelaksanaan]}}, maka: pelaksanaan}]}
 
   # Jaminan dari masa pemilihan tidak diatur kontrak.
   hukum_umum: {kalimat: {bunyi: "Pasal 30 ayat (4) {perpres}"}}
