@@ -45,7 +45,6 @@ bawaan: # berlaku di setiap paket selama tidak diketik lain; halaman penyiapan k
   isian.surat-pesanan.pelaksana: Pesanan katalog dibuat pejabat yang berwenang menurut nilainya.
 
 ditawarkan: # tetap dugaan meskipun berasal dari lazim.yaml, dan tidak wajib dijawab meskipun sebuah tabel `menduga`-nya
-  - penyedia.perorangan
   - penyedia.pembuktian.dokumen
   - isian.penetapan-metode.*
   - isian.*.pukul

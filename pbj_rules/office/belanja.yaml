@@ -14,7 +14,7 @@ bagian:
     - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko, petunjuk: "Wajib, kecuali status PPh-nya tanpa NPWP"}
     - {tempat: "penyedia[1].pkp", judul: "Apakah toko ini Pengusaha Kena Pajak (PKP)?"}
     - {tempat: "penyedia[1].status_pph", judul: Status PPh toko, petunjuk: Pilih bila toko tanpa NPWP atau punya surat keterangan}
-    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", petunjuk: "Wajib untuk jasa, kecuali dari PT, CV, atau koperasi",
+    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", petunjuk: Wajib untuk jasa,
        jarang_untuk: [barang]}
     - {tempat: isian.kuitansi.pph_persen, judul: "Tarif PPh dalam persen, menurut bendahara", petunjuk: Wajib untuk jasa dari perorangan; selain itu dihitung sendiri,
        jarang_untuk: [barang]}

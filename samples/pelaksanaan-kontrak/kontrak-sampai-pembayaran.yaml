@@ -47,6 +47,7 @@ penyedia:
     wakil: {nama: Nama Wakil Dua Puluh, jabatan: Direktur}
     penawaran: {nomor: 21/CDP/IV/2020, tanggal: 2020-04-16, harga: 396000000, peringkat: 1}
     pkp: true
+    perorangan: false
 
 fakta:
   hasil_disetujui: ya

@@ -31,6 +31,7 @@ penyedia:
     alamat: Jalan Contoh Nomor 45, Paringin
     wakil: {nama: Nama Wakil Riset, jabatan: Direktur}
     pkp: ya
+    perorangan: tidak
     penawaran: {nomor: "09/PNW/2026", tanggal: 2026-10-12, harga: 44000000, harga_negosiasi: 43290000}
 isian:
   jadwal: {}

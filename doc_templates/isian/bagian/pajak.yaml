@@ -156,7 +156,10 @@ turunan:
   bentuk_penyedia:
     tabel:
       baris:
-        - bila: {pemenang.perorangan: {ada: tidak}, pemenang.nama: {kata: [PT, CV, Firma, Koperasi, Yayasan, Perum, Perumda]}}
+        # Nama hanya memberi dugaan: “S.Pt.” pun cocok. Di lokapasar kantor tidak memotong PPh, jadi itu tidak ditanyakan.
+        - bila: {pemenang.perorangan: {ada: tidak}, pemenang.nama: {kata: &badan [PT, CV, Firma, Koperasi, Yayasan, Perum, Perumda]}, oleh_lokapasar: {ada: ya, sama: [1]}}
+          maka: badan
+        - bila: {pemenang.perorangan: {ada: tidak}, pemenang.nama: {kata: *badan}}
           maka: badan
           menduga: {pemenang.perorangan: tidak}
         - {bila: {pemenang.perorangan: ya}, maka: perorangan}

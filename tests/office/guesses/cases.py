@@ -16,6 +16,7 @@ FIRM = {
     "npwp": "00.222.333.4-735.000",
     "alamat": "Jalan Contoh 1",
     "pkp": True,
+    "perorangan": False,
     "wakil": {"nama": "Wakil Contoh", "jabatan": "Direktur"},
 }
 OTHER_SHOP = {

@@ -36,6 +36,7 @@ PENALTY_BASE = "isian.kontrak.denda_dari"
 CHANGED = "isian.adendum-kontrak.perubahan[1].mengubah"
 DELIVERED = "isian.bast-pembelian.rincian[1].setara"
 INSPECTED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].setara"
+PERSON = "penyedia[1].perorangan"
 PKP = "penyedia[1].pkp"
 TAXES = (660_000, 90_000)
 NO_TAXES = (0, 0)
@@ -129,6 +130,8 @@ HOTEL = {
     "isian.belanja": None,
     "isian.nota-pesanan.rincian[1].uraian": "Paket rapat sehari di Contoh Resort",
 }
+EXPERT = {"penyedia[1].nama": "Ahli Contoh, S.Pt.", PERSON: None}
+SERVICE = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa"}
 ONE_BILLED_LESS = [{}, {"bruto": 10_545_000}]
 QUESTIONS = {
     "method that denies the catalogue": ask_collector("Pengadaan Langsung (non-katalog)", NO_TAXES, "bendahara", TAXES),
@@ -154,6 +157,16 @@ QUESTIONS = {
         inspect_cabinets("80 pintu"), "ba-pembayaran", read_gross, 111_000_000, INSPECTED, 40, 88_800_000
     ),
     "supplier of unknown status": Question(works({PKP: None}), "spk", states_ppn, True, PKP, "tidak", False),
+    "degree that reads like a company": Question(
+        purchase(EXPERT | SERVICE),
+        "kuitansi",
+        read_taxes,
+        (660_000, 120_000),
+        PERSON,
+        "ya",
+        (660_000, 150_000),
+        {"isian.kuitansi.pph_persen": "2,5"},
+    ),
     "hotel without its kind": Question(
         purchase(HOTEL), "kuitansi", read_taxes, (660_000, 120_000), KIND, "hotel", (0, 133_200)
     ),
@@ -215,6 +228,19 @@ PLAIN = {
     "ordinary receipt": (purchase(), "kuitansi", read_taxes, TAXES),
     "usual name of the method": (name_method("Pengadaan Langsung"), "kuitansi", read_taxes, TAXES),
     "own method, paid directly": (name_method("Pengadaan Langsung (non-katalog)", "LS"), "kuitansi", read_taxes, TAXES),
+    "goods from a person": (purchase(EXPERT), "kuitansi", read_taxes, TAXES),
+    "rent from a person": (
+        purchase(EXPERT | SERVICE | {KIND: "sewa kendaraan atau alat"}),
+        "kuitansi",
+        read_taxes,
+        (660_000, 120_000),
+    ),
+    "service through a marketplace": (
+        purchase(EXPERT | SERVICE | {COLLECTOR: "lokapasar", "isian.kuitansi.cara_pembayaran": "UP"}),
+        "kuitansi",
+        read_taxes,
+        NO_TAXES,
+    ),
     "laptop order": (order(), "ba-pembayaran", read_gross, 33_300_000),
     "works without instalments": (works(), "spk", read_retention, "retensi 5%"),
     "works in one instalment": (works(instalments(("Pekerjaan selesai", 100))), "spk", read_retention, "retensi 5%"),

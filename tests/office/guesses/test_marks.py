@@ -10,7 +10,7 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.pages import words_of
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.covering_samples import COVERING, FILLED, SAMPLES
-from tests.office.guesses.cases import ACCOUNT, WHO, load_sample, order, purchase
+from tests.office.guesses.cases import ACCOUNT, KIND, WHO, load_sample, order, purchase
 from tests.office.guesses.reading import COPIED, UNCHOSEN
 from tests.trials import subset
 
@@ -75,3 +75,13 @@ def test_set_up_lists_the_defaults(tmp_path):
     assert "Uang muka tidak diberikan." in words
     for sentence in load_defaults().values():
         assert sentence in words
+
+
+def test_a_supplier_of_services_is_asked_once_whether_it_is_a_person(desk, client):
+    service = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa", "tempelan": ""} | row(
+        "Servis AC", "1 paket", "3.330.000"
+    )
+    Screen(client).fill(FIRST | service | {"penyedia[1].perorangan": "tidak"}).issue()
+    number = Screen(client).fill(FIRST | service | {"paket.nama": "Servis lagi"}).issue()
+    assert len(desk.list_issued(number)) == 3
+    assert desk.package(number).typed.penyedia[0]["perorangan"] is False

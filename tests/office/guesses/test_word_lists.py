@@ -18,7 +18,7 @@ NAMES = collect_word_lists()
 # Every payment reads these dozens of lists, so each is flipped only in the first case that reads it.
 FLIPPED_ONCE = ("teks:", "sumber_dana:")
 GUESSING = ("method that denies the catalogue", "last instalment of maintenance works", "penalty that matches no word")
-SERVICE = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa"}
+SERVICE = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa", "penyedia[1].perorangan": None}
 RENT = SERVICE | {
     "isian.nota-pesanan.rincian[1].uraian": "Sewa tenda",
     "isian.belanja.penanda_tangan": "PPK dan bendahara",
