@@ -99,11 +99,11 @@ def test_an_answer_after_the_payment_reopens_it_only_if_the_bond_is_disowned(sto
     ("state", "returned", "printed", "doubts"),
     [
         (CONFIRMED, None, "Rp5.000.000", []),
-        (DISOWNED, None, "Rp5.000.000", [DOUBT]),
+        (DISOWNED, None, "", [DOUBT]),
         (CASHED, None, "Rp5.000.000", [DOUBT]),
-        (CASHED, 5_000_000, "Rp5.000.000", [DOUBT]),
+        (CASHED, 5_000_000, "Rp5.000.000", []),
         (CASHED, 0, "", []),
-        (CASHED, 2_000_000, "Rp2.000.000", [DOUBT]),
+        (CASHED, 2_000_000, "Rp2.000.000", []),
         (CASHED | {"nilai_pencairan": 3_000_000}, 2_000_000, "Rp2.000.000", []),
         (CONFIRMED, 6_000_000, "Rp6.000.000", [DOUBT]),
     ],
@@ -172,7 +172,8 @@ def test_a_termination_doubts_an_advance_whose_bond_has_ended(story, day, doubts
 def test_a_disowned_bond_is_not_cashed_silently(story):
     story.record("surat-jaminan", "2026-07-07", jenis="Jaminan Pelaksanaan", **DISOWNED)
     assert issue(story, terminate(story))[1] == [DOUBT]
-    assert issue(story, story.add("surat-jaminan", "2026-08-31", jenis="pelaksanaan", **CASHED))[1] == [DOUBT]
+    claim = story.add("surat-jaminan", "2026-08-31", jenis="pelaksanaan", **CASHED)
+    assert issue(story, claim)[1] == [DOUBT, DOUBT]  # it is disowned, and the termination cashes nothing
 
 
 @pytest.mark.parametrize(("advance", "doubts"), [("none", [DOUBT]), ("draft", [UNPAID]), ("issued", [])])

@@ -808,6 +808,9 @@
   pokok: lebih dari yang disebut surat pemutusan
   salah: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[2].pencairan': 100000000, 'isian.surat-jaminan': [{tanggal: 2020-10-01, sebab_pencairan: lalai, nilai_pencairan: 100002000}]}}
   boleh: {kasus: kontrak-diputus, ubah: {'isian.pemutusan-kontrak[2].pencairan': 100000000, 'isian.surat-jaminan': [{tanggal: 2020-10-01, sebab_pencairan: lalai, nilai_pencairan: 100000000}]}, karena: sama}
+- pemeriksaan: pembayaran-perlu-dipastikan
+  salah: {kasus: jalan, ubah: {isian.bast-akhir.nilai_dikembalikan: 100000000, 'isian.ba-pembayaran[3].retensi_dibayarkan': 139755000}}
+  boleh: {kasus: jalan, ubah: {isian.bast-akhir.nilai_dikembalikan: 100000000}, karena: hanya yang dikembalikan yang dibayar}
 - pemeriksaan: pemutusan-tanpa-pencairan-jaminan
   salah: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan], ubah: {'isian.pemutusan-kontrak[2].pencairan': 0}, karena: dinyatakan tidak ada}

@@ -11,12 +11,14 @@ import docx
 import pytest
 
 from pbj_rules import InputError
+from tests.documents.fields.bond_histories import draw_history
 from tests.documents.fields.payments import PAYMENTS, list_findings, prepare, read
 from tests.documents.reading_word import whole_text
 from tests.trials import sizes
 
 FIRST, SECOND, ONLY = "isian.ba-pembayaran[1].", "isian.ba-pembayaran[2].", "isian.ba-pembayaran."
 BOND = "isian.kontrak.jaminan[1]."
+FENCES = ("jaminan-perlu-dipastikan", "pembayaran-perlu-dipastikan")
 
 
 def issue(prepared, paper="ba-pembayaran"):
@@ -357,10 +359,36 @@ def check_missed_fine(drawn, seed):
     assert {"pembayaran-tanpa-denda", "terlambat-tanpa-denda"} & set(list_findings(drawn.prepare(others))), seed
 
 
+def is_questioned(paper):
+    """Return whether a paper asks about a bond, or has its amount checked."""
+    for warning in paper.peringatan:
+        if warning.kode == "belum-dipilih" and warning.tempat[0].startswith("isian.kontrak.jaminan"):
+            return True
+        if warning.pemeriksaan in FENCES and warning.tempat[0].startswith(f"isian.{paper.id}"):
+            return True
+    return False
+
+
+def check_bond_history(seed):
+    """Each paper agrees with the plain account, or asks. After one that differs, the two accounts have parted."""
+    history = draw_history(random.Random(seed))
+    prepared = prepare("02a", history.changes)
+    for statement in history.statements:
+        (paper,) = prepared.render([statement.paper])
+        found = re.search(rf"(?m){statement.label}\s+Rp([0-9.]+)", whole_text(paper.content))
+        printed = int(found[1].replace(".", "")) if found else 0
+        assert not (statement.is_ordinary and is_questioned(paper)), (seed, statement)
+        if printed != statement.amount:
+            assert statement.may_differ, (seed, statement, printed)
+            assert is_questioned(paper), (seed, statement, printed)
+            return
+
+
 @pytest.mark.slow
 @sizes("seeds", range(12), range(12, 400))
 def test_random_contracts_add_up(seeds):
     for seed in seeds:
+        check_bond_history(seed)
         rng = random.Random(seed)
         drawn = draw_contract(rng)
         prepared = drawn.prepare(drawn.events)

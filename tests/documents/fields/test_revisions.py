@@ -198,7 +198,6 @@ ADVANCE = {"kontrak.jaminan[1].jenis": "uang muka"}
         ({"ba-pemeriksaan-hasil.hasil_periksa[1].volume_kontrak": "1.200 m³"}, "masih menyebut"),
         ({"bast-pertama.nilai_retensi": 138_435_000}, "Rp139.755.000"),
         (ADVANCE | {"kontrak.jaminan[1].selesai": date(2020, 10, 7)}, "berakhir 17 Oktober"),
-        (ADVANCE | {"kontrak.uang_muka_persen": 5, "ba-uang-muka.tanggal": date(2020, 7, 1)}, "Rp139.755.000"),
     ],
 )
 def test_a_typed_value_that_does_not_fit_the_addenda_is_questioned(road, changes, message):
@@ -228,3 +227,10 @@ def test_a_misspelt_name_in_the_declaration_is_refused(road, folder):
     (folder / "isian.yaml").write_text("bersama: {kontrak: {diubah: {ganti: {nilai: nilai_bru}}}}")
     with pytest.raises(InputError, match="`nilai_bru` tidak dikenal"):
         Office.open(folder).render(road)
+
+
+def test_an_advance_that_an_addendum_raised_needs_a_larger_bond(road):
+    changes = ADVANCE | {"kontrak.uang_muka_persen": 5, "ba-uang-muka.tanggal": date(2020, 7, 1)}
+    case = with_values(road, {f"isian.{place}": value for place, value in changes.items()})
+    (message,) = [finding.pesan for finding in OFFICE.check(case) if finding.id == "uang-muka-tanpa-jaminan"]
+    assert "Rp139.755.000" in message
