@@ -5,6 +5,7 @@ from typing import Any
 
 from attrs import frozen
 
+from tests.app.workflow.money import bond
 from tests.office.guesses.cases import (
     KIND,
     MONTH,
@@ -101,6 +102,17 @@ def states_ppn(content):
     return "termasuk Pajak Pertambahan Nilai" in read_words(content)
 
 
+def add_second_bond():
+    """Return an SPK whose addendum follows a bond of Rp5,550,000, and then one of Rp6,000,000."""
+    first = bond("pelaksanaan", 5_550_000, "2026-09-07")
+    second = bond("pelaksanaan", 6_000_000, "2026-09-14") | {"nomor": "J-kedua"}
+    return goods(addendum("2026-09-21", nilai_baru=99_900_000) | {"isian.kontrak.jaminan": [first, second]})
+
+
+def read_bond(content):
+    return read_money(content, "Nilai jaminan pelaksanaan tetap")
+
+
 def read_handover(content):
     return read_words(content).partition("Pada hari ini")[2].split()[0].strip(",")
 
@@ -166,6 +178,15 @@ QUESTIONS = {
         "ya",
         (660_000, 150_000),
         {"isian.kuitansi.pph_persen": "2,5"},
+    ),
+    "second bond of a kind": Question(
+        add_second_bond(),
+        "adendum-kontrak",
+        read_bond,
+        11_550_000,
+        "isian.kontrak.jaminan[2].sifat",
+        "pengganti",
+        6_000_000,
     ),
     "hotel without its kind": Question(
         purchase(HOTEL), "kuitansi", read_taxes, (660_000, 120_000), KIND, "hotel", (0, 133_200)
