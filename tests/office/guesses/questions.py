@@ -24,6 +24,7 @@ from tests.office.guesses.cases import (
 from tests.office.guesses.reading import (
     read_account,
     read_gross,
+    read_money,
     read_penalty,
     read_receipt,
     read_retention,
