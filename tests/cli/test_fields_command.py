@@ -159,3 +159,9 @@ def test_an_unknown_paper_is_named_with_the_nearest_one(capsys: pytest.CaptureFi
 def test_a_choice_is_listed_with_its_values(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["fields", "adendum-kontrak"]) == 0
     assert "pemberian kesempatan" in capsys.readouterr().out.partition("Pilihan `sebab`: ")[2]
+
+
+def test_entries_that_only_formulas_read_are_listed(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["fields", "surat-jaminan", "--json"]) == 0
+    places = {field["isi"] for field in json.loads(capsys.readouterr().out)["isian"]}
+    assert {"isian.surat-jaminan.jaminan_ke", "isian.surat-jaminan.uang_muka_dilunasi"} <= places

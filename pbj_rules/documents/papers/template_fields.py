@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from operator import attrgetter
+
 from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.meanings import value_at
@@ -43,10 +45,24 @@ def list_fields(paper: str, profile: Profile) -> tuple[TemplateField, ...]:
         remedy = nearest(paper, templates.files)
         raise InputError.of(f"templat naskah `{paper}` tidak dikenal", remedy=remedy, kode="nilai-tidak-dikenal")
     fields = []
-    for field in fields_of(paper, templates):
+    printed = fields_of(paper, templates)
+    for field in sorted((*printed, *_list_unread(paper, templates, printed)), key=attrgetter("nama")):
         is_usual = field.asal == CASE and profile.usual_at(field.isi)
         fields.append(evolve(field, asal=f"{CASE} atau {HABIT}") if is_usual else field)
     return tuple(fields)
+
+
+def _list_unread(paper: str, templates: TemplateFolder, printed: tuple[TemplateField, ...]) -> list[TemplateField]:
+    """Return the paper's own single entries that its template does not read, such as those that only formulas do."""
+    names = known_names(templates.fields, paper)
+    listed = {field.nama for field in printed}
+    unread = []
+    for entry in templates.fields.entries_of(paper):
+        value = value_at(names, entry.name)
+        if value is not None and entry.name not in listed and entry.kind not in ("daftar", "kelompok"):
+            field = TemplateField(entry.name, entry.kind, value.origin, value.key, False, value.title)
+            unread.append(evolve(field, pilihan=value.choices))
+    return unread
 
 
 def fields_of(paper: str, templates: TemplateFolder) -> tuple[TemplateField, ...]:
