@@ -278,6 +278,22 @@ def test_forfeited_retention_is_not_paid(desk, typed, paid, marks):
     assert (works.pay("2025-02-05", retensi_dibayarkan=typed).total, works.marks) == (paid, marks)
 
 
+@pytest.mark.parametrize(
+    ("terms", "task"), [({}, "Pembayaran retensi"), (retain_last(95), "Pembayaran termin retensi")]
+)
+@pytest.mark.parametrize("returned", [0, 30_000_000])
+def test_only_the_retention_that_is_returned_is_left_to_pay(desk, terms, task, returned):
+    works = begin_works(desk, **terms)
+    works.hand_over()
+    works.pay("2024-08-02")
+    assert works.list_tasks()[task] == RETENTION
+    works.hand_over_finally(nilai_dikembalikan=returned)
+    assert works.list_tasks().get(task, 0) == returned
+    if returned:
+        works.pay("2025-02-05", bruto=returned if terms else None, tahun_beban=2025)
+    assert task not in works.list_tasks()
+
+
 def test_both_handovers_name_a_retention_instalment(desk):
     works = begin_works(desk, **retain_last(95))
     works.hand_over()
@@ -344,6 +360,13 @@ def test_a_late_termination_pays_the_work_less_the_fine(desk):
     works.add("perhitungan-denda", "2024-08-22")
     payment = works.pay("2024-08-26")
     assert (payment.total, payment.fine, works.marks) == (372_960_000, 16_000_000, set())
+
+
+def test_a_copy_of_an_order_leaves_the_draft_of_its_advance_behind(desk):
+    order = desk.begin(load_yaml(SAMPLES["katalog-lengkap-berjaminan"].read_text("utf-8")), WHO)
+    advance = {"permohonan": "2/UK", "rencana": [{"uraian": "Bahan", "jumlah": 1_000_000}]}
+    desk.fill(order.id, WHO, {"isian.kontrak.uang_muka_persen": 30, "isian.ba-uang-muka": advance})
+    assert "ba-uang-muka" not in desk.copy(order.id, WHO, "salinan").stored.file["isian"]
 
 
 # ======== dates that are missing or wrong
