@@ -188,11 +188,13 @@ class _Replay:
             row = self._go_on(_find_following(row, verdicts), visit.number)
 
     def _decide_row(self, row: Row, visit: _Visit) -> list[_Verdict]:
-        if not any(sop.id == row.sop for sop in self.other.sops):  # an office may call other SOPs
+        """Make a row's decisions in order. Each is recorded at once, as it may rule out questions of the next."""
+        is_walked = any(sop.id == row.sop for sop in self.other.sops)
+        if not is_walked:  # an office's rules may call SOPs that the other law does not
             return []
         verdicts = []
         for decision in row.keputusan:
-            memory = _deny(self.memory, self.ruled_out, visit.number)
+            memory = _answer_no(self.memory, self.ruled_out, visit.number)
             branch = PlainEvaluator().decide(self.other, memory, decision, visit.number, self.decided)
             verdict = _Verdict(row, decision, branch)
             self._record(verdict, visit)
@@ -224,7 +226,7 @@ def _find_following(row: Row, verdicts: list[_Verdict]) -> str:
     return row.lanjut.baris if row.lanjut else ""
 
 
-def _deny(memory: Memory, questions: set[str], visit_number: int) -> Memory:
+def _answer_no(memory: Memory, questions: set[str], visit_number: int) -> Memory:
     """Return a memory in which these questions are answered with no, up to this visit."""
     if not questions:
         return memory

@@ -28,19 +28,42 @@ def find_title_agency(table: Table, has_column: bool, account: Account) -> str:
 
     One without a label may be a letterhead, so it gives way to a column of agencies.
     """
-    first = table.header.rows[0].line if table.header.rows else 0
-    rows = takewhile(lambda row: row.line < first, table.sheet.rows()) if first > 1 else ()
-    titles = [title for row in rows for title in _list_titles(row)]
+    titles = _list_titles_above(table)
     where = f"lembar “{table.sheet.name}”" if table.sheet.name else "tabel ini"
-    labelled = [_CODE.sub("", one.partition(":")[2]) for one in titles if ":" in one and is_agency(one)]
-    if names := [name for name in labelled if re.search(r"[^\W\d_]{2}", name)]:
-        if matches("semua_perangkat_daerah", names[-1]):
-            return ""
-        account.note(f"Perangkat daerah {where} diambil dari judulnya: {names[-1]}.")  # the last is the narrowest
-        return names[-1]
+    labelled = _list_labelled(titles)
+    if labelled:
+        return _take_labelled(labelled[-1], where, account)  # the last is the narrowest
     if has_column:
         return ""
-    names = _list_unlabelled(titles) or _list_unlabelled([table.sheet.name])
+    unlabelled = _list_unlabelled(titles) or _list_unlabelled([table.sheet.name])
+    return _take_unlabelled(unlabelled, where, account)
+
+
+def _list_titles_above(table: Table) -> list[str]:
+    """Return the lines of text above a table's headings."""
+    if not table.header.rows:
+        return []
+    rows = takewhile(lambda row: row.line < table.header.rows[0].line, table.sheet.rows())
+    return [title for row in rows for title in _list_titles(row)]
+
+
+def _list_labelled(titles: list[str]) -> list[str]:
+    """Return the agencies in titles such as `SKPD: 1.06.01 - Dinas Contoh`, without their codes."""
+    values = [title.partition(":")[2] for title in titles if ":" in title and is_agency(title)]
+    names = [_CODE.sub("", value) for value in values]
+    return [name for name in names if re.search(r"[^\W\d_]{2}", name)]
+
+
+def _take_labelled(name: str, where: str, account: Account) -> str:
+    """Return a labelled agency and note it, unless the label's value means all agencies."""
+    if matches("semua_perangkat_daerah", name):
+        return ""
+    account.note(f"Perangkat daerah {where} diambil dari judulnya: {name}.")
+    return name
+
+
+def _take_unlabelled(names: list[str], where: str, account: Account) -> str:
+    """Return the agency that a title mentions, with a doubt. If it mentions several, say so and take none."""
     if len(names) == 1:
         account.note(f"Perangkat daerah {where} diambil dari judulnya: {names[0]}; periksa apakah itu benar.")
         return names[0]

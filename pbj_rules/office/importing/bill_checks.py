@@ -84,7 +84,7 @@ def _is_miscalculated(row: _Priced, *, taxed: bool) -> bool:
     excess = (row.written or 0) - row.product
     if taxed and excess > 0:
         return False
-    return abs(excess) > abs(row.volume) / 2 + 1  # a printed price may be rounded to the rupiah
+    return abs(Decimal(excess)) > abs(row.volume) / 2 + 1  # a printed price may be rounded to the rupiah
 
 
 def _list_empty(items: Sequence[Line], places: Mapping[Role, str], *, agrees: bool) -> list[Line]:

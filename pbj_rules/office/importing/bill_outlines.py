@@ -64,14 +64,13 @@ class Outline:
         is_shorter = len(self.items) < len(detail.items) or (detail.is_measured and not self.is_measured)
         if not (is_shorter and self.items):
             return False
-        amounts, is_equal = detail.subtotals | {round(detail.total)}, self.has_total_of(detail)
+        is_equal = self.has_total_of(detail)
         # A summary may count houses or wells. Other measured items equal a subtotal by chance.
         trusts_amounts = is_equal or not self.is_measured
-        found = 0
-        for item in self.items:
-            if normalize_heading(item.label) in detail.titles or (trusts_amounts and _has_amount(amounts, item.amount)):
-                found += 1
-        return 2 * found > len(self.items) or (found > 0 and is_equal and not self.is_measured)
+        amounts = detail.subtotals | {round(detail.total)} if trusts_amounts else frozenset()
+        found = sum(_names_section(item, detail.titles, amounts) for item in self.items)
+        is_plain_summary = is_equal and not self.is_measured
+        return 2 * found > len(self.items) or (is_plain_summary and found > 0)
 
     def repeats(self, other: Outline) -> bool:
         """Return whether most of these items are named in another table too."""
@@ -82,6 +81,11 @@ class Outline:
         """Return whether these totals are a bill's unit prices, as a price analysis's are. A few are so by chance."""
         prices = bill.prices
         return 2 * len(self.subtotals & prices) > min(len(self.subtotals), len(prices))
+
+
+def _names_section(item: Line, titles: Collection[str], amounts: Collection[int]) -> bool:
+    """Return whether an item has one of the titles, or one of the amounts, of another table's sections."""
+    return normalize_heading(item.label) in titles or _has_amount(amounts, item.amount)
 
 
 def _has_amount(amounts: Collection[int], amount: Money) -> bool:

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.account import Account, FileTotal
 from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Role
 from pbj_rules.documents.tables.reader import Record, Table
@@ -83,13 +83,23 @@ def correct_fields(
     by_role = {column.role: column for column in columns}
     fields = list(found)
     roles = [field.role if field else None for field in fields]
-    for at, heading in enumerate(headings):
-        before_price = not {Role.PRICE, Role.UNIT}.isdisjoint(roles[at + 1 :])
-        if Role.QUANTITY not in roles and matches("volume", heading) and before_price:
-            roles[at], fields[at] = Role.QUANTITY, by_role.get(Role.QUANTITY)
-        elif Role.UNIT not in roles and not heading and at and roles[at - 1] is Role.QUANTITY:
-            roles[at], fields[at] = Role.UNIT, by_role.get(Role.UNIT)
+    for column, heading in enumerate(headings):
+        role = _guess_role(heading, column, roles)
+        if role is not None:
+            roles[column] = role
+            fields[column] = by_role.get(role)
     return fields
+
+
+def _guess_role(heading: str, column: int, roles: Sequence[Role | None]) -> Role | None:
+    """Return a missing role that a column has by its place: `Jumlah` before the price is the volume."""
+    is_before_price = Role.PRICE in roles[column + 1 :] or Role.UNIT in roles[column + 1 :]
+    if Role.QUANTITY not in roles and is_before_price and matches("volume", heading):
+        return Role.QUANTITY
+    follows_volume = column > 0 and roles[column - 1] is Role.QUANTITY
+    if Role.UNIT not in roles and follows_volume and not heading:
+        return Role.UNIT
+    return None
 
 
 def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[int]) -> Table:
@@ -98,31 +108,46 @@ def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[
     if description is None or description in table.fields or len(table.header.places) < 2:
         return table
     rows = list(islice(table.rows(Account()), _SAMPLE_ROWS))
-    for at in unknown:
-        cells = [cell for row in rows for cell in row.cells[at : at + 1] if cell]
-        words = [cell for cell in cells if not is_figure(cell) and re.search("[A-Za-z]{4}", cell_text(cell))]
-        if table.fields[at] is None and 2 * len(words) >= len(rows) > 0:
-            return table.with_fields([*table.fields[:at], description, *table.fields[at + 1 :]])
+    for column in unknown:
+        if table.fields[column] is None and _holds_words(rows, column):
+            fields = list(table.fields)
+            fields[column] = description
+            return table.with_fields(fields)
     return table
+
+
+def _holds_words(rows: Sequence[Row], column: int) -> bool:
+    """Return whether at least half of these rows have a word in a column."""
+    cells = [row.cells[column] for row in rows if column < len(row.cells)]
+    words = [cell for cell in cells if not is_figure(cell) and re.search("[A-Za-z]{4}", cell_text(cell))]
+    return bool(rows) and 2 * len(words) >= len(rows)
 
 
 def prefer_details(table: Table) -> Table:
     """Take the goods from `Detail Uraian` where `Uraian` repeats itself: beside it, or alone if it never changes."""
-    at = locate_roles(table).get(Role.DESCRIPTION)
-    unused = [column for column, field in enumerate(table.fields) if not field and column not in table.header.shared]
-    details = [column for column in unused if matches("kolom_rincian", table.headings[column])]
-    if at is None or not details or table.header.shared:
+    name_column = locate_roles(table).get(Role.DESCRIPTION)
+    detail_column = _find_detail_column(table)
+    if name_column is None or detail_column is None or table.header.shared:
         return table
     rows = [row for row, reason in table.classify(Account()) if reason in ("", SECTION)]
-    names = [_read_texts(row, at) for row in rows]
-    pairs = {_read_texts(row, at, details[0]) for row in rows}
-    if len(pairs) == len(set(names)) and len(rows) > 1:
-        return table  # the details tell no rows apart
+    pairs = {_read_texts(row, name_column, detail_column) for row in rows}
+    names = {name for name, _ in pairs}
     fields = list(table.fields)
-    fields[details[0]] = fields[at]
-    if len(set(names)) == 1 and len(rows) > 1 and all(detail for _, detail in pairs):
-        fields[at] = None
+    fields[detail_column] = fields[name_column]
+    if len(rows) > 1:
+        if len(pairs) == len(names):  # the details tell no rows apart
+            return table
+        if len(names) == 1 and all(detail for _, detail in pairs):
+            fields[name_column] = None
     return table.share_fields(fields)
+
+
+def _find_detail_column(table: Table) -> int | None:
+    """Return the first unused column that is headed as the details of the description."""
+    for column, field in enumerate(table.fields):
+        if not field and matches("kolom_rincian", table.headings[column]):
+            return column
+    return None
 
 
 def _read_texts(row: Row, *columns: int) -> tuple[str, ...]:
@@ -141,19 +166,25 @@ def read_bills(
         account.note(note)
     if rule and not overlaps and (note := _compare_tax([bill for _, bill in bills], rule)):
         account.note(note)
-    # Tables with totals of their own have no common one.
-    totals = [bill.stated for _, bill in bills]
-    if totals and totals[0] and len({total and (total.sheet, total.line) for total in totals}) == 1:
-        account.total = totals[0]._replace(slack=sum(total.slack for total in totals if total))
+    account.total = _find_common_total([bill for _, bill in bills]) or account.total
     return bills
+
+
+def _find_common_total(bills: Sequence[Bill]) -> FileTotal | None:
+    """Return the total that the file states for all these bills. Tables with totals of their own have none."""
+    totals = [bill.stated for bill in bills if bill.stated]
+    places = {(total.sheet, total.line) for total in totals}
+    if len(totals) < len(bills) or len(places) != 1:
+        return None
+    return totals[0]._replace(slack=sum(total.slack for total in totals))
 
 
 def _name_sites(bills: list[tuple[Table, Bill]]) -> list[tuple[Table, Bill]]:
     """Put each sheet's name above its sections if several sheets have the same section or item, as sites do."""
-    seen = Counter(
-        name for _, bill in bills for name in {bill.sections.get(item.record.line) or item.label for item in bill.items}
-    )
-    if max(seen.values(), default=0) < 2:
+    sheets_by_name: Counter[object] = Counter()
+    for _, bill in bills:
+        sheets_by_name.update({bill.sections.get(item.record.line) or item.label for item in bill.items})
+    if max(sheets_by_name.values(), default=0) < 2:
         return bills
     named = []
     for table, bill in bills:
@@ -179,9 +210,11 @@ def describe_sections(bill: Bill) -> str:
 def _compare_tax(bills: Sequence[Bill], rule: TaxRule) -> str:
     """The paper computes its own PPN, which must not silently replace the bill's."""
     taxed = [bill.tax for bill in bills if bill.tax]
-    base, tax = sum(one[0] for one in taxed), sum(one[1] for one in taxed)
+    base = sum(base for base, _ in taxed)
+    tax = sum(tax for _, tax in taxed)
     paper = rule(base) if taxed else None
-    if paper is None or is_near(tax, paper.amount, sum(len(bill.records) for bill in bills) + 1):
+    rounding_slack = sum(len(bill.records) for bill in bills) + 1
+    if paper is None or is_near(tax, paper.amount, rounding_slack):
         return ""
     return (
         f"RAB menyebut PPN {rupiah(tax)} dengan total {rupiah(base + tax)}, tetapi naskah akan memakai PPN "

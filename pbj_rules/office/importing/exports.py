@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final
 
@@ -105,32 +105,45 @@ def complete_portal_columns(
     `Total Nilai` is the pagu of a plan, but the value of an order. `Kode Paket` beside a RUP code is the order's.
     """
     places = {place.rpartition(".")[2] for place in table.header.places}
-    is_orders = "kode_tender" in places or any(matches("realisasi", heading) for heading in table.headings)
-    is_orders |= "kode_rup" in places and any(matches("kode_portal", heading) for heading in table.headings)
+    lacks_order_code = "kode_rup" in places and "kode_tender" not in places
+    is_orders = _lists_orders(table.headings, places)
     fields = list(table.fields)
-    for at, heading in enumerate(table.headings):
-        if fields[at] or find_alias(aliases, heading) is not None:
+    for column, heading in enumerate(table.headings):
+        if fields[column] or find_alias(aliases, heading) is not None:
             continue
-        if matches("kode_portal", heading) and "kode_rup" in places and "kode_tender" not in places:
-            fields[at] = find_field("kode_tender")
-        elif matches("nilai_portal", heading) and "pagu" not in places:
-            if is_orders:
-                account.note(f"Tabel ini daftar realisasi: kolom {heading} adalah nilai pesanan, bukan pagu.")
-            else:
-                fields[at] = find_field("pagu")
+        is_value = matches("nilai_portal", heading) and "pagu" not in places
+        if lacks_order_code and matches("kode_portal", heading):
+            fields[column] = find_field("kode_tender")
+        elif is_value and is_orders:
+            account.note(f"Tabel ini daftar realisasi: kolom {heading} adalah nilai pesanan, bukan pagu.")
+        elif is_value:
+            fields[column] = find_field("pagu")
     return table.with_fields(fields)
+
+
+def _lists_orders(headings: Sequence[str], places: set[str]) -> bool:
+    """Return whether a table lists what was bought rather than what is planned: by its words, or its orders' codes."""
+    if "kode_tender" in places or any(matches("realisasi", heading) for heading in headings):
+        return True
+    return "kode_rup" in places and any(matches("kode_portal", heading) for heading in headings)
 
 
 def excuse_mixed_kind(record: Record, fields: Iterable[Field | None], place: str = "jenis") -> Record:
     """A package of several known kinds, or with its type of swakelola in that column, is taken without a kind."""
-    if not any(problem.path == place for problem in record.problems):
+    other_problems = tuple(problem for problem in record.problems if problem.path != place)
+    if len(other_problems) == len(record.problems):
         return record
-    choices = next(field.choices for field in fields if field and field.place == place)
-    parts = [part for part in re.split("[;,]", str(record.cells[place])) if part.strip()]
+    kinds = next(field.choices for field in fields if field and field.place == place)
+    if _names_only_known(str(record.cells[place]), kinds):
+        return evolve(record, problems=other_problems)
+    return record
+
+
+def _names_only_known(text: str, kinds: Container[str]) -> bool:
+    """Return whether each part of a list is one of the kinds, or begins with a method that implies none."""
+    names = [normalize_heading(part) for part in re.split("[;,]", text) if part.strip()]
     methods = tuple(map(normalize_heading, get_implied_methods().values()))
-    if not parts or not all(name in choices or name.startswith(methods) for name in map(normalize_heading, parts)):
-        return record
-    return evolve(record, problems=tuple(problem for problem in record.problems if problem.path != place))
+    return bool(names) and all(name in kinds or name.startswith(methods) for name in names)
 
 
 def is_too_small(budget: Any, cell: object) -> bool:

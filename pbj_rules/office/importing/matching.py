@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import ChainMap
-from collections.abc import Callable, Container, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from attrs import field, frozen
@@ -47,6 +46,43 @@ class Identity(NamedTuple):
     keys: tuple[str, ...]
     scope: tuple[str, ...] = ()
     traits: tuple[str, ...] = ()
+
+    def is_name(self, level: int) -> bool:
+        """Return whether the key at this position is the name."""
+        return level == len(self.keys) - 1
+
+    def list_probes(self) -> Iterator[_Probe]:
+        """Yield each way to look for this row: by each code, and by its name with none, some or all of its traits."""
+        for level in range(len(self.keys)):
+            most_traits = len(self.traits) if self.is_name(level) else 0
+            for traits in range(most_traits + 1):
+                yield _Probe(level, traits)
+
+
+class _Probe(NamedTuple):
+    """A search by the key at position ``level``. A namesake must also share the first so many ``traits``."""
+
+    level: int
+    traits: int
+
+
+class _Attempt(NamedTuple):
+    """One search for the stored row of the record at a ``position``."""
+
+    probe: _Probe
+    position: int
+    record: Record
+    identity: Identity
+
+    @property
+    def priority(self) -> tuple[int, ...]:
+        """Stronger keys go first, then the most alike namesakes, then a repeated tender before the one that failed."""
+        return self.probe.level, -self.probe.traits, self.record.cancelled, self.position
+
+    @property
+    def is_guess(self) -> bool:
+        """Whether it finds namesakes that differ in some trait."""
+        return self.identity.is_name(self.probe.level) and self.probe.traits < len(self.identity.traits)
 
 
 def identify_package(package: Row, year: int) -> Identity:
@@ -97,56 +133,76 @@ def match_rows(
 
 
 def read_update(stored: Row, row: Row) -> dict[str, Any]:
-    """Return a row's values by place. The bare name of the stored method must not replace its fuller wording."""
+    """Return a row's values by place, without a method that only repeats the stored one.
+
+    A stored package has the id of its method in `metode`, and may word it more fully in `metode_pemilihan`. A table
+    that says just `Tender` must not replace `Tender pascakualifikasi satu file`.
+    """
     values = dict(values_at_places(row))
-    if _fold(row, "metode_pemilihan")[0].replace(" ", "-") == stored.get("metode"):
+    method_as_id = _fold_text(row.get("metode_pemilihan")).replace(" ", "-")
+    if method_as_id == stored.get("metode"):
         del values["metode_pemilihan"]
     return values
 
 
 def _drop_twins(records: Sequence[tuple[Record, Identity]], faults: list[Fault]) -> list[tuple[Record, Identity]]:
-    """Return the records that repeat no earlier one. A tick overrules an equal name, but never an equal code."""
-    seen, unique = _Index(), []
-    for at, (record, identity) in enumerate(records):
-        levels = range(len(identity.keys) - record.is_ticked)
-        twins = (seen.find(identity, level, len(identity.traits)) for level in levels)
-        twin = next((one for one in twins if one is not None), None)
+    """Return the records that repeat no earlier one. Each of the others is added to ``faults``."""
+    seen = _Index()
+    unique = []
+    for position, (record, identity) in enumerate(records):
+        twin = _find_twin(seen, record, identity)
         if twin is None:
-            seen.add(identity, at)
+            seen.add(identity, position)
             unique.append((record, identity))
         else:
-            faults.append(_duplicate(record, records[twin][0]))
+            first_record, _ = records[twin]
+            faults.append(_duplicate(record, first_record))
     return unique
+
+
+def _find_twin(seen: _Index, record: Record, identity: Identity) -> int | None:
+    """Return the position of an earlier row with the same code, or name and traits. A tick overrules only a name."""
+    for level in range(len(identity.keys)):
+        if identity.is_name(level) and record.is_ticked:
+            continue
+        for twin in seen.find(identity, _Probe(level, len(identity.traits))):
+            return twin
+    return None
 
 
 def _pair_rows(
     records: Sequence[tuple[Record, Identity]], stored: Sequence[Identity], faults: list[Fault]
 ) -> tuple[dict[int, Record], tuple[Record, ...]]:
-    """Return the record of each stored position that has one, and the new records."""
+    """Return the record of each stored position that has one, and the new records.
+
+    A record that fits several stored namesakes equally is added to ``faults``, or is new if it is ticked.
+    """
     known = _Index()
     for position, identity in enumerate(stored):
         known.add(identity, position)
-    # Stronger keys match first, and a repeated tender before the one that failed.
-    # Of namesakes, the most alike match first.
-    attempts = [
-        (level, -traits, record.cancelled, at)
-        for at, (record, one) in enumerate(records)
-        for level in range(len(one.keys))
-        for traits in (range(len(one.traits) + 1) if level == len(one.keys) - 1 else (0,))
-    ]
-    unpaired = {at: record for at, (record, _) in enumerate(records)}
+    unpaired = {position: record for position, (record, _) in enumerate(records)}
     pairs: dict[int, Record] = {}
-    for level, traits, _, at in sorted(attempts):
-        record, identity = records[at]
-        found = known.find(identity, level, -traits, pairs) if at in unpaired else None
+    for attempt in _list_attempts(records):
+        if attempt.position not in unpaired:
+            continue
+        candidates = known.find(attempt.identity, attempt.probe, taken=pairs)
+        found = next(candidates, None)
         if found is None:
             continue
-        is_guess = level == len(identity.keys) - 1 and -traits < len(identity.traits)
-        if not is_guess or known.find(identity, level, -traits, ChainMap({found: record}, pairs)) is None:
-            pairs[found] = unpaired.pop(at)
-        elif not record.is_ticked:
-            faults.append(_refuse_namesakes(unpaired.pop(at)))
+        is_ambiguous = attempt.is_guess and next(candidates, None) is not None
+        if not is_ambiguous:
+            pairs[found] = unpaired.pop(attempt.position)
+        elif not attempt.record.is_ticked:
+            faults.append(_refuse_namesakes(unpaired.pop(attempt.position)))
     return pairs, tuple(unpaired.values())
+
+
+def _list_attempts(records: Sequence[tuple[Record, Identity]]) -> list[_Attempt]:
+    """Return every search for every record, the surest first."""
+    attempts = []
+    for position, (record, identity) in enumerate(records):
+        attempts += [_Attempt(probe, position, record, identity) for probe in identity.list_probes()]
+    return sorted(attempts, key=lambda attempt: attempt.priority)
 
 
 class _Index:
@@ -156,28 +212,45 @@ class _Index:
         self.groups: dict[tuple[object, ...], dict[tuple[bool, ...], list[tuple[int, Identity]]]] = {}
 
     def add(self, identity: Identity, position: int) -> None:
-        for level, key in enumerate(identity.keys):
-            stronger = tuple(map(bool, identity.keys[:level]))
-            for traits in range(len(identity.traits) + 1 if level == len(identity.keys) - 1 else 1) if key else ():
-                group = self.groups.setdefault((level, key, *identity.traits[:traits]), {})
-                group.setdefault(stronger, []).append((position, identity))
+        """Enter a row under each of its keys that is not empty."""
+        for probe in identity.list_probes():
+            if identity.keys[probe.level]:
+                has_stronger_keys = tuple(map(bool, identity.keys[: probe.level]))
+                group = self.groups.setdefault(_make_key(identity, probe), {})
+                group.setdefault(has_stronger_keys, []).append((position, identity))
 
-    def find(self, identity: Identity, level: int, traits: int, taken: Container[int] = ()) -> int | None:
-        """``traits``: how many of them a namesake must share."""
-        scope, alike = (identity.scope, identity.traits[:traits]) if level == len(identity.keys) - 1 else ((), ())
-        for stronger, rows in self.groups.get((level, identity.keys[level], *alike), {}).items():
-            if any(map(all, zip(stronger, identity.keys, strict=False))):
+    def find(self, identity: Identity, probe: _Probe, taken: Container[int] = ()) -> Iterator[int]:
+        """Yield the positions of the rows that a search finds, except those that are ``taken``."""
+        by_name = identity.is_name(probe.level)
+        for has_stronger_keys, rows in self.groups.get(_make_key(identity, probe), {}).items():
+            # A stronger key that both rows have decides instead of this one.
+            if any(map(all, zip(has_stronger_keys, identity.keys, strict=False))):
                 continue
             for position, other in rows:
-                differs = any(a and b and a != b for a, b in zip(scope, other.scope, strict=False))
-                lacks_owner = bool(scope) and not scope[0] and bool(other.scope[0])
-                if not (differs or lacks_owner) and position not in taken:
-                    return position
-        return None
+                if position not in taken and (not by_name or _is_in_scope(identity.scope, other.scope)):
+                    yield position
+
+
+def _make_key(identity: Identity, probe: _Probe) -> tuple[object, ...]:
+    """Return what two rows must share for a search to find one by the other."""
+    traits = identity.traits[: probe.traits] if identity.is_name(probe.level) else ()
+    return probe.level, identity.keys[probe.level], *traits
+
+
+def _is_in_scope(scope: Sequence[str], other: Sequence[str]) -> bool:
+    """Return whether two namesakes agree wherever both say anything. One without an owner matches none that has one."""
+    lacks_owner = bool(scope) and not scope[0] and bool(other[0])
+    differs = any(own and theirs and own != theirs for own, theirs in zip(scope, other, strict=False))
+    return not lacks_owner and not differs
 
 
 def _fold(row: Row, *keys: str) -> tuple[str, ...]:
-    return tuple(" ".join(str(row.get(key) or "").casefold().split()) for key in keys)
+    return tuple(_fold_text(row.get(key)) for key in keys)
+
+
+def _fold_text(value: object) -> str:
+    """Return a value as a text in small letters and with single spaces."""
+    return " ".join(str(value or "").casefold().split())
 
 
 def _refuse_closed(record: Record, state: str) -> Fault:

@@ -7,6 +7,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
 from itertools import islice, takewhile
+from math import inf
 from typing import Final, NamedTuple
 
 from attrs import Factory, define
@@ -76,59 +77,128 @@ class Sums:
             head = ahead.popleft()
             ahead.extend(islice(stream, _WINDOW - len(ahead)))
             parts = _list_parts(head, ahead)
-            total = _add_parts(parts)
-            is_sum = total is not None and total == head.amount
-            if is_sum and head.has_details and not any(part.has_details for part in parts):
+            parts_sum = _add_parts(parts)
+            if parts_sum is None:
+                yield head
+            elif _is_itemized(head, parts, parts_sum):
                 for _ in parts:
-                    self.account.skip(ahead.popleft().row.line, "rincian paket di atasnya", self.sheet)
+                    self._skip(ahead.popleft(), "rincian paket di atasnya")
                 yield head
-            elif is_sum or (head.level and total is not None and head.amount is None and not head.has_details):
-                self.account.skip(head.row.line, "induk dari paket-paket di bawahnya", self.sheet)
-            elif head.level and total is not None and head.amount is not None:
-                yield head._replace(row=head.row._replace(problem=_ask_about_parent(head.amount, total)), amount=None)
+            elif _is_parent(head, parts_sum):
+                self._skip(head, "induk dari paket-paket di bawahnya")
             else:
-                yield head
+                yield _question_parent(head, parts_sum)
+
+    def _skip(self, package: Package, reason: str) -> None:
+        self.account.skip(package.row.line, reason, self.sheet)
 
     def check_totals(self, packages: Iterable[Package]) -> Iterator[Row]:
         """Pass the rows on, and question each total that is not the sum of a run of sections above or below it."""
-        running: Amount = 0
-        starts: deque[Amount] = deque([0], maxlen=_WINDOW)  # the running sum where a section began
-        doubts: dict[Amount, str] = {}  # by the running sum that would prove a total to stand above its rows
-        agency = ""
-        outer: list[Total] = []  # the totals above all packages, then those below the last one so far
-        above = None
-
-        def compare(before: float) -> None:
-            while self.totals and self.totals[0][0] < before:
-                line, stated = self.totals.popleft()
-                outer.append((line, stated))
-                if stated != running and running - stated not in starts and len(doubts) < _WINDOW:
-                    doubts[running + stated] = self._describe_gap(line, stated, _find_nearest(stated, running, starts))
-
+        tally = _Tally()
         for package in packages:
-            compare(package.row.line)
-            above = len(outer) if above is None else above
-            del outer[above:]
-            if package.opens or package.agency != agency:
-                starts.append(running)
-            agency = package.agency
-            running += package.amount or 0
-            doubts.pop(running, None)
+            for total in self._take_totals(before=package.row.line):
+                tally.add_total(total)
+            tally.add_package(package)
             yield package.row
-        compare(float("inf"))
-        whole = [total for total in outer if total[1] == running]
-        missed = [total for total in outer[above:] if _find_nearest(total[1], running, starts) == running]
-        if whole or missed:
-            self.account.total = FileTotal(self.sheet, *(whole or missed)[0])
-        for doubt in islice(doubts.values(), _MAX_NOTES):
-            self.account.note(doubt)
+        for total in self._take_totals(before=inf):
+            tally.add_total(total)
+        grand_total = tally.find_grand_total()
+        if grand_total is not None:
+            self.account.total = FileTotal(self.sheet, *grand_total)
+        for gap in islice(tally.gaps.values(), _MAX_NOTES):
+            self.account.note(self._describe_gap(gap))
 
-    def _describe_gap(self, line: int, stated: Amount, computed: Amount) -> str:
-        where = f"baris {line} lembar “{self.sheet}”" if self.sheet else f"baris {line}"
+    def _take_totals(self, before: float) -> Iterator[Total]:
+        """Yield, and forget, the totals that stand above a line."""
+        while self.totals:
+            line, _ = self.totals[0]
+            if line >= before:
+                return
+            yield self.totals.popleft()
+
+    def _describe_gap(self, gap: _Gap) -> str:
+        where = f"baris {gap.line} lembar “{self.sheet}”" if self.sheet else f"baris {gap.line}"
         return (
-            f"Jumlah di {where} tertulis {rupiah(stated)}, sedangkan pagu paket di atasnya {rupiah(computed)}; "
+            f"Jumlah di {where} tertulis {rupiah(gap.stated)}, sedangkan pagu paket di atasnya {rupiah(gap.computed)}; "
             "periksa apakah ada paket yang terlewat atau terhitung dua kali."
         )
+
+
+class _Gap(NamedTuple):
+    """A total that is ``stated`` at a ``line``, and the nearest sum that was ``computed`` from the rows above it."""
+
+    line: int
+    stated: Amount
+    computed: Amount
+
+
+@define
+class _Tally:
+    """A list of packages, added up from the top down to some row.
+
+    Attributes:
+        running: The sum of the packages so far.
+        starts: That sum where each section began.
+        gaps: The totals that no rows above them give, by the running sum at which the rows below them would.
+        leading: The totals above all packages.
+        trailing: The totals below the last package so far.
+    """
+
+    running: Amount = 0
+    starts: deque[Amount] = Factory(lambda: deque([0], maxlen=_WINDOW))
+    gaps: dict[Amount, _Gap] = Factory(dict)
+    leading: list[Total] = Factory(list)
+    trailing: list[Total] = Factory(list)
+    last_package: Package | None = None
+
+    def add_total(self, total: Total) -> None:
+        """Keep a total. Note a gap unless it sums all packages above it, or those since a section began."""
+        line, stated = total
+        self.trailing.append(total)
+        is_sum = stated == self.running or self.running - stated in self.starts
+        if not is_sum and len(self.gaps) < _WINDOW:
+            self.gaps[self.running + stated] = _Gap(line, stated, _find_nearest(stated, self.running, self.starts))
+
+    def add_package(self, package: Package) -> None:
+        """Add a package's amount. That may complete the rows below an earlier total, which then has no gap."""
+        if self.last_package is None:
+            self.leading = self.trailing
+        self.trailing = []
+        last_agency = self.last_package.agency if self.last_package else ""
+        if package.opens or package.agency != last_agency:
+            self.starts.append(self.running)
+        self.last_package = package
+        self.running += package.amount or 0
+        self.gaps.pop(self.running, None)
+
+    def find_grand_total(self) -> Total | None:
+        """Return a total above or below all packages that gives their sum, else one below them that is meant to."""
+        for line, stated in (*self.leading, *self.trailing):
+            if stated == self.running:
+                return line, stated
+        for line, stated in self.trailing:
+            if _find_nearest(stated, self.running, self.starts) == self.running:
+                return line, stated
+        return None
+
+
+def _is_itemized(head: Package, parts: Iterable[Package], parts_sum: Amount) -> bool:
+    """Return whether a row is the package, and the rows that add up to it only break down its amount."""
+    return head.amount == parts_sum and head.has_details and not any(part.has_details for part in parts)
+
+
+def _is_parent(head: Package, parts_sum: Amount) -> bool:
+    """Return whether a row only heads the packages below it: with their sum, or with just a number and a name."""
+    is_bare_heading = head.level > 0 and head.amount is None and not head.has_details
+    return head.amount == parts_sum or is_bare_heading
+
+
+def _question_parent(head: Package, parts_sum: Amount) -> Package:
+    """Return a row that does not equal its sub-numbered rows: with a question, if it is numbered and has an amount."""
+    if not head.level or head.amount is None:
+        return head
+    row = head.row._replace(problem=_ask_about_parent(head.amount, parts_sum))
+    return head._replace(row=row, amount=None)
 
 
 def _find_nearest(stated: Amount, running: Amount, starts: Iterable[Amount]) -> Amount:
@@ -138,18 +208,25 @@ def _find_nearest(stated: Amount, running: Amount, starts: Iterable[Amount]) -> 
 
 
 def _list_parts(head: Package, ahead: Iterable[Package]) -> list[Package]:
-    if head.row.problem or (head.has_details and not head.level):
+    """Return the rows right after a possible parent that are numbered deeper than it, within its section."""
+    is_plain_package = head.has_details and not head.level
+    if head.row.problem or is_plain_package:
         return []
-    return list(takewhile(lambda one: one.level > head.level and not one.opens, ahead))
+    return list(takewhile(lambda row: row.level > head.level and not row.opens, ahead))
 
 
 def _add_parts(parts: Iterable[Package]) -> Amount | None:
-    """The sum of the outermost amounts, if there are any."""
-    amounts, level = [], len(_LEVELS)
+    """Return the sum of some sub-numbered rows, or None if none has an amount. A row's own sub-rows do not count."""
+    amounts = []
+    counted_level = len(_LEVELS)  # deeper rows belong to the last row that was counted
     for part in parts:
-        if part.level <= level:
-            level = len(_LEVELS) if part.amount is None else part.level
-            amounts += [] if part.amount is None else [part.amount]
+        if part.level > counted_level:
+            continue
+        if part.amount is None:
+            counted_level = len(_LEVELS)
+        else:
+            counted_level = part.level
+            amounts.append(part.amount)
     return sum(amounts) if amounts else None
 
 

@@ -64,41 +64,62 @@ def mark_sums(packages: Iterable[Package], name: int, window: int, totals: Colle
     """
     stream = iter(packages)
     while part := list(islice(stream, window)):
-        named = _find_hierarchy(part, name, trusts_names=True)
-        kept = sum(package.amount or 0 for at, package in enumerate(part) if at not in named.headings)
-        is_proved = named.is_nested or any(amount == kept for _, amount in totals)
-        found = named if is_proved else _find_hierarchy(part, name, trusts_names=False)
-        taken = sum(package.amount or 0 for at, package in enumerate(part) if at not in found.headings)
-        is_counted = any(amount == taken for _, amount in totals)
-        for at, package in enumerate(part):
-            if at in found.headings:
-                yield package._replace(row=package.row._replace(doubt=Doubt(_SUM)), amount=None)
-            elif (at in found.others or at in named.headings) and not (is_counted or package.has_details):
-                yield package._replace(row=package.row._replace(doubt=Doubt(_SUM, is_taken=True)))
-            else:
-                yield package
+        yield from _mark_part(part, name, {amount for _, amount in totals})
+
+
+def _mark_part(packages: Sequence[Package], name: int, totals: Collection[Amount]) -> Iterator[Package]:
+    """Untick the headings among some packages. Doubt the other rows that equal a sum, unless a total counts them."""
+    by_names = _find_hierarchy(packages, name, trusts_names=True)
+    are_names_proved = by_names.is_nested or _add_without(packages, by_names.headings) in totals
+    hierarchy = by_names if are_names_proved else _find_hierarchy(packages, name, trusts_names=False)
+    is_counted = _add_without(packages, hierarchy.headings) in totals
+    suspects = set() if is_counted else hierarchy.others | by_names.headings
+    for position, package in enumerate(packages):
+        if position in hierarchy.headings:
+            yield _add_doubt(package, Doubt(_SUM))._replace(amount=None)
+        elif position in suspects and not package.has_details:
+            yield _add_doubt(package, Doubt(_SUM, is_taken=True))
+        else:
+            yield package
+
+
+def _add_without(packages: Sequence[Package], headings: Collection[int]) -> Amount:
+    return sum(package.amount or 0 for position, package in enumerate(packages) if position not in headings)
+
+
+def _add_doubt(package: Package, doubt: Doubt) -> Package:
+    return package._replace(row=package.row._replace(doubt=doubt))
 
 
 def _find_hierarchy(packages: Sequence[Package], name: int, *, trusts_names: bool) -> _Hierarchy:
-    headings, others, is_nested = set(), set(), False
+    """Find the rows that equal the rows below them. It goes from the bottom up, and a heading replaces its rows."""
+    headings = set()
+    others = set()
+    is_nested = False
     below: list[_Branch] = []  # the nearest last
-    for at, package in reversed(list(enumerate(packages))):
+    for position, package in reversed(list(enumerate(packages))):
         if not package.amount or package.row.doubt:
             continue
         parts = _find_parts(package.amount, below)
         if parts and _is_heading(package, parts, name, trusts_names=trusts_names):
-            headings.add(at)
-            counts = [part.parts for part in parts]
-            is_nested = is_nested or (min(counts) > 0 and max(counts) > 1)
+            headings.add(position)
+            is_nested = is_nested or _are_real_groups(parts)
             below[-len(parts) :] = [_Branch(package, package.amount, len(parts))]
             continue
         if len(parts) > 1 and not package.has_details:
-            others.add(at)
+            others.add(position)
         below.append(_Branch(package, package.amount, 0))
     return _Hierarchy(headings, others, is_nested)
 
 
+def _are_real_groups(branches: Sequence[_Branch]) -> bool:
+    """Return whether all of these are headings, and one of them adds up several rows."""
+    counts = [branch.parts for branch in branches]
+    return min(counts) > 0 and max(counts) > 1
+
+
 def _find_parts(amount: Amount, below: Sequence[_Branch]) -> list[_Branch]:
+    """Return the nearest branches that add up to exactly this amount; none if they do not."""
     total, parts = Decimal(0), []
     for branch in reversed(below):
         total += branch.amount
@@ -122,13 +143,22 @@ def _is_heading(package: Package, parts: Sequence[_Branch], name: int, *, trusts
 
 def _has_outer_code(row: Row, rows: Sequence[Row], name: int) -> bool:
     """Return whether a row's code begins those of the other rows, or it alone has one."""
-    for at in range(len(row.cells)):
-        code, codes = _read(row, at).rstrip("."), [_read(other, at) for other in rows]
-        if at != name and _CODE.fullmatch(code) and isinstance(row.cells[at], str | int):
-            is_prefix = all(other.startswith((f"{code}.", f"{code} ")) for other in codes)
-            if (is_prefix and at < name) or (is_prefix and "." in code) or (code.count(".") > 1 and not any(codes)):
-                return True
+    for column, cell in enumerate(row.cells):
+        code = _read(row, column).rstrip(".")
+        if column == name or not isinstance(cell, str | int) or not _CODE.fullmatch(code):
+            continue
+        codes_below = [_read(other, column) for other in rows]
+        if _heads_codes(code, codes_below, is_before_name=column < name):
+            return True
     return False
+
+
+def _heads_codes(code: str, codes_below: Sequence[str], *, is_before_name: bool) -> bool:
+    """Return whether `1.02` stands above `1.02.01` and the like, or a long code above rows without any."""
+    if not any(codes_below):
+        return code.count(".") > 1
+    is_prefix = all(below.startswith((f"{code}.", f"{code} ")) for below in codes_below)
+    return is_prefix and (is_before_name or "." in code)  # after the name, a plain figure is no code
 
 
 def _is_named_as_heading(package: Package, parts: Sequence[_Branch], name: int) -> bool:

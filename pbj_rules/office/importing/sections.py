@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping, Sequence
-from itertools import groupby, pairwise
+from itertools import pairwise
 from typing import Final, NamedTuple
 
 from pbj_rules.documents.tables.cells import Cell, cell_text
@@ -59,29 +59,57 @@ def find_sections(
 
 
 def _list_titles(entries: Sequence[_Entry], used: Collection[int]) -> dict[int, tuple[str, ...]]:
+    """Return the titles above each item. ``used``: the lines that went into descriptions, and so head no section."""
     sections = _walk_outline([entry for entry in entries if entry.line not in used])
-    if not any(sections.values()) and sum(entry.kind == TOTAL for entry in entries) > 2:
+    has_subtotals = sum(entry.kind == TOTAL for entry in entries) > 2
+    if has_subtotals and not any(sections.values()):
         # A parent of sub-items is a section too where the file gives it a subtotal.
-        outer = next((number_style(entry.number) for entry in entries if entry.line in used and entry.number), None)
-        kept = [entry for entry in entries if entry.line not in used or number_style(entry.number) == outer]
-        sections = _walk_outline(kept)
-    while len({titles[:1] for titles in sections.values()}) == 1 and all(titles[1:] for titles in sections.values()):
-        sections = {line: titles[1:] for line, titles in sections.items()}  # the name of the whole work
+        sections = _walk_outline(_keep_outer_parents(entries, used))
+    while _have_one_root(sections.values()):  # that is the name of the whole work
+        sections = {line: titles[1:] for line, titles in sections.items()}
     return sections
 
 
+def _keep_outer_parents(entries: Sequence[_Entry], used: Collection[int]) -> list[_Entry]:
+    """Return the entries without the ``used`` ones, except those that are numbered like the first numbered of them."""
+    styles = [number_style(entry.number) for entry in entries if entry.line in used and entry.number]
+    return [entry for entry in entries if entry.line not in used or number_style(entry.number) in styles[:1]]
+
+
+def _have_one_root(paths: Collection[tuple[str, ...]]) -> bool:
+    """Return whether all paths of titles begin with the same one, and go on below it."""
+    roots = {titles[:1] for titles in paths}
+    return len(roots) == 1 and all(len(titles) > 1 for titles in paths)
+
+
 def _read_entry(line: int, cells: Sequence[Cell], described: int, kind: str, number: str) -> _Entry:
-    """``cells``: those to the left of the figures. ``described``: the column of descriptions."""
-    words = {at: " ".join(cell.split()) for at, cell in enumerate(cells) if isinstance(cell, str) and _has_words(cell)}
-    is_labelled = any(cell_text(cell).startswith(":") for cell in cells)  # `Lokasi | : | Desa Contoh`
-    if kind not in (SECTION, UNUSED_CELLS, ABOVE_HEADINGS) or not words or is_labelled:
+    """Return a row with the title that it may give a section.
+
+    ``cells``: those to the left of the figures. ``described``: the column of descriptions.
+    """
+    title = _find_title(cells, described) if kind in (SECTION, UNUSED_CELLS, ABOVE_HEADINGS) else ""
+    if not title:
         return _Entry(line, kind, number, "")
-    title = words.get(described) or words[min(words)]
-    if lead := _LEADING_NUMBER.fullmatch(title):
-        number, title = lead.groups()
-    is_note = includes_tax(title) or matches("catatan", title.partition(":")[0]) or title[:1] in "-*("
-    is_named = bool(number) or (kind != ABOVE_HEADINGS and title[:1].isupper() and not is_figure(title))
-    return _Entry(line, kind, number, title.rstrip(": ") if is_named and not is_note else "")
+    if typed := _LEADING_NUMBER.fullmatch(title):
+        number, title = typed.groups()
+    looks_like_name = kind != ABOVE_HEADINGS and title[:1].isupper() and not is_figure(title)
+    if _is_note(title) or not (number or looks_like_name):
+        return _Entry(line, kind, number, "")
+    return _Entry(line, kind, number, title.rstrip(": "))
+
+
+def _find_title(cells: Sequence[Cell], described: int) -> str:
+    """Return the words in the column of descriptions, else the row's first words. A labelled value is no title."""
+    if any(cell_text(cell).startswith(":") for cell in cells):  # `Lokasi | : | Desa Contoh`
+        return ""
+    for cell in (*cells[described : described + 1], *cells):
+        if isinstance(cell, str) and _has_words(cell):
+            return " ".join(cell.split())
+    return ""
+
+
+def _is_note(text: str) -> bool:
+    return includes_tax(text) or matches("catatan", text.partition(":")[0]) or text[:1] in "-*("
 
 
 def _has_words(text: str) -> bool:
@@ -89,26 +117,35 @@ def _has_words(text: str) -> bool:
 
 
 def _walk_outline(entries: Sequence[_Entry]) -> dict[int, tuple[str, ...]]:
+    """Go down the rows, and return the titles of the sections that are open at each item."""
     sections: dict[int, tuple[str, ...]] = {}
     outline: list[_Entry] = []
-    runs = [list(run) for _, run in groupby(entries, key=lambda entry: entry.kind == _ITEM)]
-    for before, run in zip([[], *runs], runs, strict=False):
-        if run[0].kind != _ITEM:
+    rows_above: list[_Entry] = []  # since the last item
+    for entry in entries:
+        if entry.kind != _ITEM:
+            rows_above.append(entry)
             continue
-        headings = _select_headings(before, run[0], outline, follows_item=bool(sections))
-        is_closed = any(entry.kind == TOTAL for entry in before)
-        if headings:
-            is_numbered = all(heading.number for heading in (*outline[-1:], headings[0]))
-            if is_closed and is_numbered and _close_sections(outline, headings[0].number) == outline:
-                outline = outline[:-1]  # the total closed a section that is numbered in another way
-            outline = _open_sections(outline, headings)
-        elif is_closed and not _continues(run[0]):
-            outline = []
-        for item in run:
-            if item.number[:1].isupper():  # it is numbered like the sections, so it stands beside them
-                outline = _close_sections(outline, item.number)
-            sections[item.line] = tuple(heading.title for heading in outline)
+        headings = _select_headings(rows_above, entry, outline, follows_item=bool(sections))
+        follows_total = any(row.kind == TOTAL for row in rows_above)
+        if follows_total:
+            outline = _close_at_total(outline, headings, entry)
+        outline = _open_sections(outline, headings)
+        if entry.number[:1].isupper():  # it is numbered like the sections, so it stands beside them
+            outline = _close_sections(outline, entry.number)
+        sections[entry.line] = tuple(heading.title for heading in outline)
+        rows_above = []
     return sections
+
+
+def _close_at_total(outline: list[_Entry], headings: Sequence[_Entry], item: _Entry) -> list[_Entry]:
+    """Return the sections that stay open after a total, given the ``headings`` and the ``item`` that follow it."""
+    if not headings:
+        return outline if _continues(item) else []
+    are_numbered = all(heading.number for heading in (*outline[-1:], headings[0]))
+    closes_none = _close_sections(outline, headings[0].number) == outline
+    if are_numbered and closes_none:  # the total closed a section that is numbered in another way
+        return outline[:-1]
+    return outline
 
 
 def _continues(item: _Entry) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Sequence
 from itertools import pairwise
-from typing import Final
+from typing import Final, NamedTuple
 
 from attrs import evolve
 
@@ -62,23 +62,45 @@ def cut_at_summary(table: Table, bill: Bill) -> list[Table]:
 
 def _find_cut(bill: Bill, repeated: Sequence[int]) -> int | None:
     """Return the last line of the first table. Tables part at a total, or at ``repeated`` headings."""
-    lines = [item.record.line for item in bill.items if item.amount]
-    gaps: dict[int, int] = {}  # the cut, by the number of items above it
+    item_lines = [item.record.line for item in bill.items if item.amount]
+    gaps = _list_gaps(bill, repeated, item_lines)
+    taxes = [row.line for row in bill.closing if row.is_tax][:_TRIED_GAPS]
+    taxed = {bisect_left(item_lines, line) for line in taxes} & gaps.keys()
+    ordered = sorted(gaps)
+    tried = {*taxed, *ordered[:_TRIED_GAPS], *ordered[-_TRIED_GAPS:]}
+    cuts = [_try_cut(bill, gaps[count], is_taxed=count in taxed) for count in tried]
+    best = max(filter(None, cuts), default=None)
+    return best.line if best else None
+
+
+def _list_gaps(bill: Bill, repeated: Sequence[int], item_lines: Sequence[int]) -> dict[int, int]:
+    """Return each line between two items at which a table may end, by the number of items above it."""
+    gaps = {}
     for row in bill.closing:
-        gaps[bisect_left(lines, row.line)] = row.line
+        gaps[bisect_left(item_lines, row.line)] = row.line
     for line in reversed(repeated):
-        gaps[bisect_left(lines, line)] = line - 1
-    inner = sorted(count for count in gaps if 0 < count < len(lines))
-    taxed = [bisect_left(lines, row.line) for row in bill.closing if row.is_tax]
-    taxed = [count for count in taxed[:_TRIED_GAPS] if 0 < count < len(lines)]
-    found = []
-    for count in dict.fromkeys((*taxed, *inner[:_TRIED_GAPS], *inner[-_TRIED_GAPS:])):
-        above, below = Outline.from_bill(bill, until=gaps[count]), Outline.from_bill(bill, after=gaps[count])
-        is_equal = above.has_total_of(below)
-        is_closed = count in taxed and ((is_equal and not above.is_measured) or below.feeds(above))
-        if is_closed or above.sums_up(below) or below.sums_up(above):
-            found.append((is_equal, count in taxed, gaps[count]))
-    return max(found)[-1] if found else None
+        gaps[bisect_left(item_lines, line)] = line - 1
+    return {count: line for count, line in gaps.items() if 0 < count < len(item_lines)}
+
+
+class _Cut(NamedTuple):
+    """A ``line`` at which a table parts, after what speaks for it: both parts have one total; a tax row is there."""
+
+    has_equal_parts: bool
+    is_taxed: bool
+    line: int
+
+
+def _try_cut(bill: Bill, line: int, *, is_taxed: bool) -> _Cut | None:
+    """Return the cut at a line if one part sums up the other, or if a tax closes a summary or an analysed bill."""
+    above = Outline.from_bill(bill, until=line)
+    below = Outline.from_bill(bill, after=line)
+    has_equal_parts = above.has_total_of(below)
+    is_summary = has_equal_parts and not above.is_measured
+    is_closed = is_taxed and (is_summary or below.feeds(above))
+    if is_closed or above.sums_up(below) or below.sums_up(above):
+        return _Cut(has_equal_parts, is_taxed, line)
+    return None
 
 
 def _make_part(sheet: Sheet, rows: Sequence[Row]) -> Sheet:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from datetime import date
 from functools import lru_cache
-from typing import Final
+from itertools import chain
+from typing import Final, NamedTuple
 
 from attrs import frozen
 
@@ -25,6 +26,19 @@ from pbj_rules.values.parse import parse_value
 __all__ = ["Starts", "parse_start"]
 
 _YEARS: Final = range(2000, 2101)  # as for a budget year
+_UNTIL: Final = re.compile(r" (?:-|s[./]?d\.?|sampai|hingga) ", re.IGNORECASE)
+
+
+class _Start(NamedTuple):
+    """The first ``day`` that a row names, and the ``reason`` to take it.
+
+    ``is_period``: the row names only its month or year. ``has_import_day``: the import's own day lies in that.
+    """
+
+    day: date
+    reason: str
+    is_period: bool
+    has_import_day: bool
 
 
 def parse_start(office: Office, raw: date | str | None, today: date) -> date:
@@ -49,40 +63,64 @@ class Starts:
 
     def choose(self, record: Record) -> tuple[date, str]:
         """Return the day on which a row's package starts, and why."""
-        year = record.value.get("tahun_anggaran")
-        first, is_month = _parse_cell(record.when, year or self.day.year)
-        if first is None and not self.is_given and (recorded := _parse_cell(record.recorded, self.day.year)[0]):
-            first, reason, has_day = recorded, "menurut tanggalnya di SPSE", False
-        elif first is not None:
-            reason, has_day = "menurut waktu pemilihannya dalam tabel", is_month and first == self.day.replace(day=1)
-        else:
-            reason = "menurut tahun anggarannya" if year else "karena tabel tidak menyebut waktunya"
-            reason = "karena tanggalnya di SPSE tidak terbaca" if record.recorded and not self.is_given else reason
-            reason = "karena waktu pemilihannya tidak terbaca" if record.when else reason
-            first, has_day = date(year or self.day.year, 1, 1), year in (None, self.day.year)
-            is_month = True
-        if has_day:
-            return self.day, reason
-        if not _has_law(self.office, first):
+        start = self._read_start(record)
+        if start.has_import_day:
+            return self.day, start.reason
+        if not _has_law(self.office, start.day):
             return self.day, "karena hukum pada waktunya dalam tabel tidak dimuat"
-        return self.office.calendar.open_from(first) if is_month else first, reason
+        if start.is_period:
+            return self.office.calendar.open_from(start.day), start.reason
+        return start.day, start.reason
+
+    def _read_start(self, record: Record) -> _Start:
+        """Return what a row says of its start: its time of selection, else its date in SPSE, else its budget year."""
+        year = record.value.get("tahun_anggaran") or self.day.year
+        planned, is_month = _parse_cell(record.when, year)
+        if planned is not None:
+            has_import_day = is_month and planned == self.day.replace(day=1)
+            return _Start(planned, "menurut waktu pemilihannya dalam tabel", is_month, has_import_day)
+        recorded, _ = _parse_cell(record.recorded, self.day.year)
+        if recorded is not None and not self.is_given:
+            return _Start(recorded, "menurut tanggalnya di SPSE", is_period=False, has_import_day=False)
+        return _Start(
+            date(year, 1, 1), self._explain_year(record), is_period=True, has_import_day=year == self.day.year
+        )
+
+    def _explain_year(self, record: Record) -> str:
+        """Say why only a year is known of a row's start."""
+        if record.when:
+            return "karena waktu pemilihannya tidak terbaca"
+        if record.recorded and not self.is_given:
+            return "karena tanggalnya di SPSE tidak terbaca"
+        if record.value.get("tahun_anggaran"):
+            return "menurut tahun anggarannya"
+        return "karena tabel tidak menyebut waktunya"
 
     def explain(self, records: Sequence[Record], account: Account) -> None:
-        """Note when the new packages start, and why."""
-        reasons: dict[str, list[date]] = {}
+        """Note when the new packages start and why, and what follows for their budget years and their laws."""
+        days_by_reason: dict[str, list[date]] = {}
         for day, reason in map(self.choose, records):
-            reasons.setdefault(reason, []).append(day)
-        for reason, days in reasons.items():
+            days_by_reason.setdefault(reason, []).append(day)
+        for reason, days in days_by_reason.items():
             span = " s.d. ".join(map(tanggal_panjang, sorted({min(days), max(days)})))
             account.note(f"{angka(len(days))} paket baru dianggap mulai {span}, {reason}.")
-        unstated = {self.choose(one)[0].year for one in records if "tahun_anggaran" not in one.value}
-        if self.is_given and (others := ", ".join(map(str, sorted(unstated - {self.day.year})))):
-            account.note(f"Tanpa kolom Tahun Anggaran, paket yang mulai pada {others} masuk anggaran tahun itu.")
-        regulations = self.office.engine.regulations
-        laws = Counter(in_force(regulations, day).newest_layer for days in reasons.values() for day in days)
-        del laws[""]
-        if named := ", ".join(f"{_cite(law)} ({angka(count)} paket)" for law, count in laws.items()):
-            account.note(f"Tanggal mulai memilih hukum nasionalnya: {named}.")
+        self._note_other_years(records, account)
+        self._note_laws(chain.from_iterable(days_by_reason.values()), account)
+
+    def _note_other_years(self, records: Sequence[Record], account: Account) -> None:
+        """Note the packages without a budget year that start in another year than the one given."""
+        undated = [record for record in records if "tahun_anggaran" not in record.value]
+        other_years = {day.year for day, _ in map(self.choose, undated)} - {self.day.year}
+        if self.is_given and other_years:
+            named = ", ".join(map(str, sorted(other_years)))
+            account.note(f"Tanpa kolom Tahun Anggaran, paket yang mulai pada {named} masuk anggaran tahun itu.")
+
+    def _note_laws(self, starts: Iterable[date], account: Account) -> None:
+        """Note how many of these starts fall under each national law."""
+        laws = Counter(in_force(self.office.engine.regulations, day).newest_layer for day in starts)
+        named = [f"{_cite(law)} ({angka(count)} paket)" for law, count in laws.items() if law]
+        if named:
+            account.note(f"Tanggal mulai memilih hukum nasionalnya: {', '.join(named)}.")
 
 
 def _cite(law: str) -> str:
@@ -98,11 +136,23 @@ def _has_law(office: Office, day: date) -> bool:
 
 @lru_cache(maxsize=256)
 def _parse_cell(text: str, year: int) -> tuple[date | None, bool]:
-    """Return the first day of a date, a month or a range of them, and whether only the month is known."""
-    first, *rest = re.split(r" (?:-|s[./]?d\.?|sampai|hingga) ", text.strip(), flags=re.IGNORECASE)
-    year = next((int(found[0]) for one in rest if (found := re.search(r"\b20[0-9]{2}\b", one))), year)
-    forms = (first, f"1 {first}", f"1/{first}", f"{first}-01", f"1 {first} {year}")
-    for number, form in enumerate(forms if first else ()):
+    """Return the first day of a date, a month or a range of them, and whether only the month is known.
+
+    A month without a year takes that of the range's end, as in `Maret - Mei 2026`, else the given one.
+    """
+    start, *ends = _UNTIL.split(text.strip())
+    if not start:
+        return None, False
+    with suppress(ParseError):
+        return parse_date(start, FORM), False
+    end_year = re.search(r"\b20[0-9]{2}\b", " ".join(ends))
+    first_day = _parse_month(start, int(end_year[0]) if end_year else year)
+    return first_day, first_day is not None
+
+
+def _parse_month(text: str, year: int) -> date | None:
+    """Return the first day of a month written as `Maret 2026`, `03/2026`, `2026-03`, or `Maret` in the given year."""
+    for as_date in (f"1 {text}", f"1/{text}", f"{text}-01", f"1 {text} {year}"):
         with suppress(ParseError):
-            return parse_date(form, FORM), number > 0
-    return None, False
+            return parse_date(as_date, FORM)
+    return None

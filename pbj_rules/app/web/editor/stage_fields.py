@@ -86,7 +86,10 @@ def _list_changed(fields: Mapping[str, str], shown_texts: Mapping[str, str]) -> 
 def _list_confirmed_copies(
     fields: Mapping[str, str], shown_texts: Mapping[str, str], replaced_tables: Sequence[str]
 ) -> dict[str, str]:
-    """Return the copied values. Saving one unchanged confirms it, unless its whole table is being replaced."""
+    """Return the inputs that were copied from an earlier package, which the hidden field `disalin` lists.
+
+    They are saved even if unchanged, as that confirms them; but not in a table that is being replaced.
+    """
     replaced_rows = tuple(f"{table}[" for table in replaced_tables)
     confirmed = {}
     for place in fields.get("disalin", "").split():

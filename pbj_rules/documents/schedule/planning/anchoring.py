@@ -45,20 +45,28 @@ def complete_proposal(days: Days, progress: Progress) -> Proposal:
 
 
 def measure_anchor(terms: Terms, visit: RowVisit, statement: Statement, proposal: Proposal) -> Anchor | None:
-    """Compare what the case states of a row with the proposal: a bid, else a start or a paper, else an end."""
+    """Return by how many working days the proposal for a row is late for its first stated date, and if that fits.
+
+    That date is a bid's, else the row's start, else its paper's, else its end. None if the case states none of them.
+    """
     if statement.bid is not None:
         return _measure_bid(terms, statement.bid, proposal)
     papers = terms.paper_days.get(visit.key, [])
     start = _find_start(terms, visit, statement, papers)
     if start is not None:
         return _judge_lateness(terms, _count_late(terms, start, proposal.first), papers, proposal)
-    if papers:
+    if papers:  # papers of a single day date the end of their row
         return _judge_lateness(terms, _count_late(terms, papers[0], proposal.last), papers, proposal)
     if statement.span.last is not None:
-        # Another end only changes the length of its stage.
-        late = _count_late(terms, statement.span.last, proposal.last)
-        return Anchor(late, fits=proposal.first <= statement.span.last)
-    return _measure_contract(terms, visit, proposal) if visit.timing.is_contract else None
+        return _measure_end(terms, statement.span.last, proposal)
+    if visit.timing.is_contract:
+        return _measure_contract(terms, visit, proposal)
+    return None
+
+
+def _measure_end(terms: Terms, end: date, proposal: Proposal) -> Anchor:
+    """A stated end fits on any day from the proposed start on: it only changes the length of its stage."""
+    return Anchor(_count_late(terms, end, proposal.last), fits=proposal.first <= end)
 
 
 def _count_late(terms: Terms, stated: date, proposed: date) -> int:

@@ -44,17 +44,21 @@ _NO_BOUNDS: Final = Bounds()
 def count_periods(
     terms: Terms, progress: Progress, limits: Sequence[Deadline], row_start: date | None = None
 ) -> list[Period]:
-    """Lay these limits of a row on the calendar, where their start is known. ``row_start``: stated for the row."""
+    """Lay these limits of a row on the calendar, in order, since one may count from the end of another.
+
+    ``row_start``: the row's stated first day, if any. A minimum length of the row itself counts from there.
+    """
     periods = []
-    ends = dict(progress.ends) if limits else {}  # a period may count from the one before it
+    ends = dict(progress.ends)
     for limit in limits:
+        has_own_days = limit.batas is not Limit.BESIDE and limit.id not in terms.waived
         since = _find_latest(ends, limit.sejak) if limit.sejak else progress.before
-        if since is None or limit.batas is Limit.BESIDE or limit.id in terms.waived:
-            continue
-        stated = _find_stated_days(terms, progress, limit, since)
-        period = _count_period(terms, limit, _move_start(limit, since, stated, row_start), stated)
-        ends[limit.id] = period.tenggat.selesai
-        periods.append(period)
+        if has_own_days and since is not None:
+            stated = _find_stated_days(terms, progress, limit, since)
+            since = _move_start(limit, since, stated, row_start)
+            period = _count_period(terms, limit, since, stated)
+            ends[limit.id] = period.tenggat.selesai
+            periods.append(period)
     return periods
 
 

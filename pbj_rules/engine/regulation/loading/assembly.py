@@ -9,10 +9,9 @@ from typing import Any, Final
 
 from attrs import asdict
 
-from pbj_rules.engine.regulation.amending.bypasses import Bypass
 from pbj_rules.engine.regulation.loading.contents import Contents
 from pbj_rules.engine.regulation.loading.overlays import RuleFiles
-from pbj_rules.engine.regulation.model import Head, Regulation
+from pbj_rules.engine.regulation.model import Bypass, Head, Regulation
 from pbj_rules.inputs import Node
 from pbj_rules.runtime.lazy_mapping import LazyMapping
 
@@ -35,7 +34,7 @@ def build_regulation(head: Head, rules: RuleFiles, contents: Contents, *, is_sou
     layers = rules.sources.layers
     starts = sorted(rules.settings.starts)
     begun = [start for start in starts if start <= rules.sources.day]
-    lazy_entries = {kind: LazyMapping(contents.entries[kind]) for kind in _RARELY_READ}
+    lazy_entries: dict[str, Any] = {kind: LazyMapping(contents.entries[kind]) for kind in _RARELY_READ}
     return Regulation(
         **_identify(head, rules),
         versi=_compute_version(head, rules),
@@ -79,7 +78,7 @@ def _find_bypasses(rules: RuleFiles) -> tuple[Bypass, ...]:
 
 def _compute_version(head: Head, rules: RuleFiles) -> str:
     """Return one digest for all files that say the same, whatever their folder, line ends and comments."""
-    said = [
+    said: list[object] = [
         {key: getattr(head, key) for key in ("id", "judul", "berlaku_sejak", "berlaku_menurut")},
         _describe_national_law(head, rules),
         rules.sources.overrides,

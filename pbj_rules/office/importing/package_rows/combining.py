@@ -64,13 +64,17 @@ def _question_small_budget(source: PackageList, line: ListLine) -> None:
 
 
 def _merge_rows(source: PackageList, group: Sequence[ListLine]) -> Row:
-    """Return the first row with the amounts and the funding of all. The others are recorded as skipped."""
+    """Write the funding of all rows into the first, skip the others, and return the first with the package's amounts.
+
+    A row holds one problem, so it gets the first: an unreadable amount, else a doubt about adding up.
+    """
     head, *rest = group
     records = [source.converter.convert(line.row) for line in group]
     sums = _add_amounts(source, group, records)
     problems = _list_amount_problems(source, records)
     problems += [_ask_about_sum(group, place) for place, total in sums.items() if total.is_doubtful]
-    _join_listed_cells(source, group)
+    for place, text in _join_listed_cells(group).items():
+        source.set_cell(head, place, text)
     for line in rest:
         source.skip(line, "digabung dengan baris lain dari paket yang sama")
     amounts = {source.prefix + place: total.amount for place, total in sums.items()}
@@ -119,12 +123,14 @@ def _add_up(amounts: Sequence[Amount], place: str, shape: _Shape, *, is_in_head:
     return _Sum(sum(amounts), is_doubtful=is_repeated or not are_parts)
 
 
-def _join_listed_cells(source: PackageList, group: Sequence[ListLine]) -> None:
-    """Write into the first row each different funding, location and kind that the rows name."""
+def _join_listed_cells(group: Sequence[ListLine]) -> dict[str, str]:
+    """Return, by place, each different funding, location and kind that the rows name, as one text."""
+    joined = {}
     for place, separator in LISTED.items():
         texts = dict.fromkeys(line.get_text(place) for line in group if place in line.cells)
         if texts:
-            source.set_cell(group[0], place, separator.join(texts))
+            joined[place] = separator.join(texts)
+    return joined
 
 
 def _ask_about_sum(group: Sequence[ListLine], place: str) -> Problem:
