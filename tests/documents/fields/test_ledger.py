@@ -359,12 +359,13 @@ def check_missed_fine(drawn, seed):
     assert {"pembayaran-tanpa-denda", "terlambat-tanpa-denda"} & set(list_findings(drawn.prepare(others))), seed
 
 
-def is_questioned(paper):
-    """Return whether a paper asks about a bond, or has its amount checked."""
+def is_questioned(paper, name):
+    """Return whether a paper asks about a bond, or has its own amount checked."""
+    place = f"isian.{name.replace('.', '[')}]"
     for warning in paper.peringatan:
         if warning.kode == "belum-dipilih" and warning.tempat[0].startswith("isian.kontrak.jaminan"):
             return True
-        if warning.pemeriksaan in FENCES and warning.tempat[0].startswith(f"isian.{paper.id}"):
+        if warning.pemeriksaan in FENCES and warning.tempat[0].startswith(place):
             return True
     return False
 
@@ -377,10 +378,11 @@ def check_bond_history(seed):
         (paper,) = prepared.render([statement.paper])
         found = re.search(rf"(?m){statement.label}\s+Rp([0-9.]+)", whole_text(paper.content))
         printed = int(found[1].replace(".", "")) if found else 0
-        assert not (statement.is_ordinary and is_questioned(paper)), (seed, statement)
+        asks = is_questioned(paper, statement.paper)
+        assert not (statement.is_ordinary and asks), (seed, statement)
         if printed != statement.amount:
             assert statement.may_differ, (seed, statement, printed)
-            assert is_questioned(paper), (seed, statement, printed)
+            assert asks, (seed, statement, printed)
             return
 
 

@@ -152,7 +152,8 @@ def test_a_terminated_contract_waits_for_no_inspection(desk):
     assert issue_all(desk, 1) == []
     (row,) = desk.search().kasus
     assert (row.status, row.keadaan) == ("menunggu", "kontrak-diputus")
-    assert [one.judul for one in row.pekerjaan] == ["Perhitungan akhir kontrak yang diputus"]
+    titles = [task.judul for task in row.pekerjaan]
+    assert titles == ["Pencairan jaminan pelaksanaan", "Perhitungan akhir kontrak yang diputus"]
     for address in ("/", "/paket/1"):
         assert "Kontrak diputus" in read(desk, address)
         assert row.pertanyaan not in read(desk, address)
