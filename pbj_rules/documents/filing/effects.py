@@ -204,7 +204,18 @@ def describe_effect(of: Comparison, old: Regulation, new: Regulation) -> str:
         told = gone[:1] or come[:1]
     if of.kiri.status != of.kanan.status:
         told.append(f"kasus dahulu {of.kiri.status}, kini {of.kanan.status}")
-    return "; ".join(dict.fromkeys([*told, *asked])) or ("melalui baris lain" if of.jalur else "")
+    if told or asked:
+        return "; ".join(dict.fromkeys([*told, *asked]))
+    return "melalui baris lain" if of.jalur else _describe_other_papers(of)
+
+
+def _describe_other_papers(comparison: Comparison) -> str:
+    """Name the kinds of paper that only one version makes; empty if there are none."""
+    old_ids = {paper.id for paper in comparison.kiri.dokumen}
+    new_ids = {paper.id for paper in comparison.kanan.dokumen}
+    lost = [f"{paper.judul}: tidak dibuat lagi" for paper in comparison.kiri.dokumen if paper.id not in new_ids]
+    gained = [f"{paper.judul}: baru dibuat" for paper in comparison.kanan.dokumen if paper.id not in old_ids]
+    return "; ".join(dict.fromkeys([*lost, *gained]))
 
 
 def _title(decision: Keputusan, regulation: Regulation) -> str:

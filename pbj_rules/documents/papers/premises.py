@@ -6,7 +6,7 @@ Premises stand in the field files, not in the rules, so they also hold for packa
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.outcomes import Premise, has_outcome
@@ -30,6 +30,8 @@ __all__ = [
     "waits_for_answer",
 ]
 
+_GOING_ON: Final = ("selesai", "menunggu")
+
 
 def find_false_premises(values: CheckedGraph, regulation: Regulation) -> Iterator[Pemeriksaan]:
     """Yield a finding for each paper that is false under the decisions that stood when it was made."""
@@ -39,6 +41,31 @@ def find_false_premises(values: CheckedGraph, regulation: Regulation) -> Iterato
             if fault is not None:
                 yield _describe(values, regulation, paper, decision, fault)
                 break
+        else:
+            yield from _doubt_after_own_ending(values, regulation, paper)
+
+
+def _doubt_after_own_ending(values: CheckedGraph, regulation: Regulation, paper: Production) -> Iterator[Pemeriksaan]:
+    """Doubt a paper of a stage once an office's own decision has ended the case: no stage's premises know of that."""
+    fields = values.graph.fields
+    status = paper.conclusions.status
+    if status in _GOING_ON or not fields.stages.get(fields.papers[paper.id].stage):
+        return
+    known = {name for name, _ in SHIPPED.fields.declared_outcomes} | fields.collect_premises(paper.id).keys()
+    for decision in paper.conclusions.standing.values():
+        if decision.id in known:
+            continue
+        declared = next(own for own in regulation.row(decision.baris).keputusan if own.id == decision.id)
+        if any(branch.nilai == decision.nilai and branch.status == status for branch in declared.cabang):
+            message = (
+                f"{paper.title} belum tentu benar: keputusan “{declared.judul}” (`{decision.id}`) hasilnya "
+                f"{decision.nilai}, sehingga kasus ini {status}."
+            )
+            places = (values.graph.typed.locate(paper.id, paper.number),)
+            yield Pemeriksaan(
+                FALSE_PREMISE, "periksa", message, places, (Bunyi(decision.baris, decision.rumusan),), None
+            )
+            return
 
 
 def find_awaited_answers(
@@ -190,7 +217,7 @@ def _describe(
     outcome = f"hasilnya {decision.nilai}"
     message = f"{paper.title} bertentangan dengan {named}: {outcome}{fault}."
     level = "salah"
-    if not fault and _is_new_outcome(decision) and paper.conclusions.status in ("selesai", "menunggu"):
+    if not fault and _is_new_outcome(decision) and paper.conclusions.status in _GOING_ON:
         level = "periksa"
         message = f"{paper.title} belum tentu benar untuk {named}: {outcome}."
     facts = [regulation.fakta[name].place for name in decision.fakta if name in regulation.fakta]

@@ -3,10 +3,15 @@
 from pathlib import Path
 
 import pytest
+from fastapi.testclient import TestClient
 
-from pbj_rules import Office
+from pbj_rules import Desk, Office
 from pbj_rules.cli.main import main
+from pbj_rules.documents.filing.effects import describe_effect
+from pbj_rules.engine.analysis.comparing import compared
+from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.runtime.resources import samples_directory
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.office.own_material.offices import write_folder
 
 pytestmark = pytest.mark.slow
@@ -107,3 +112,37 @@ def test_shipped_decisions_keep_the_papers_that_field_files_give_them(monkeypatc
     monkeypatch.setattr("pbj_rules.documents.papers.decision_papers._follow_rules", lambda *_: set())
     assert list_papers() == linked
     assert any(linked)
+
+
+def test_an_issued_letter_of_a_changed_answer_is_doubted(same_path):
+    open_office(same_path, first="{id: nota, jika: keputusan.potongan = diberi}")
+    desk = Desk.open(same_path)
+    case = {"kasus": "a", "sop": "pesanan", "tanggal": "2026-03-02", "fakta": {"total": 1200, "kilat": True}}
+    package = desk.begin(case | {"isian": {"nota": {"nomor": "1/N", "tanggal": "2026-03-02"}}}, "Staf")
+    desk.issue(package.id, "Staf", "nota")
+    assert not desk.package(package.id).result.pemeriksaan
+    changed = desk.reconsider(package.id, "Staf", "total", 1, 900)
+    assert [(finding.id, finding.tingkat) for finding in changed.result.pemeriksaan] == [(FALSE_PREMISE, "periksa")]
+    assert "Nota sudah terbit" in changed.result.pemeriksaan[0].pesan
+    client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+    assert "Nota sudah terbit" in client.get("/paket/1").text
+
+
+@pytest.mark.parametrize(("total", "levels"), [(1200, []), (900, ["periksa"])])
+def test_an_own_decision_that_fails_the_case_doubts_a_winners_paper(same_path, total, levels):
+    rules = RULES % {"refused": "3", "first": "", "second": "", "third": ""}
+    rules = rules.replace('lanjut: "3"', 'lanjut: "3", status: gagal')
+    fields = "pelengkap: {judul: Ucapan selamat, kapan: sesudah ada pemenang}\ntahap: pemenang\nisian: {}"
+    files = {"aturan/pesanan.yaml": rules, "naskah/ucapan.docx": "Selamat", "isian/ucapan.yaml": fields}
+    office = Office.open(write_folder(same_path, files))
+    case = {"kasus": "a", "sop": "pesanan", "tanggal": "2026-03-02", "fakta": {"total": total, "kilat": True}}
+    findings = office.prepare(case | {"isian": {"ucapan": {}}}).findings
+    assert [finding.tingkat for finding in findings if finding.id == FALSE_PREMISE] == levels
+
+
+def test_diff_names_a_letter_that_a_case_loses(same_path):
+    case = {"kasus": "a", "sop": "pesanan", "tanggal": "2026-03-02", "fakta": {"total": 1200, "kilat": True}}
+    old = open_office(same_path / "lama", first=ALWAYS).prepare(case)
+    new = open_office(same_path / "baru", first="{id: nota, jika: total > 5000}").prepare(case)
+    comparison = compared(old.result, new.result)
+    assert describe_effect(comparison, old.regulation, new.regulation) == "Nota: tidak dibuat lagi"
