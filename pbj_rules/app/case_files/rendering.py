@@ -41,6 +41,7 @@ def make_papers(
 
 
 def _build_request(office: Office, layout: Layout) -> Request:
+    """Return what the gate is asked for: the ordered papers, today, on a program's behalf."""
     from pbj_rules.office.issuing.consent import Caller, Consent
     from pbj_rules.office.issuing.gate import Request
 

@@ -58,6 +58,7 @@ def check_rule_folder(folder: Path, office: Office) -> Report:
         report.problems += rules.check_regulation(office, regulation, (folder,))
         report.warnings += map(str, list_author_warnings(regulation, folder))
         is_shipped = folder.resolve().parent == rules_directory().resolve()
+        # Every shipped outcome must have its paper. Of other rules, only outcomes added to shipped decisions matter.
         if is_shipped:
             report.problems += find_undeclared([regulation], office.templates.fields)
         else:

@@ -67,6 +67,7 @@ def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool, agrees: b
 
 
 def _list_priced(items: Sequence[Line], places: Mapping[Role, str]) -> Iterator[_Priced]:
+    """Yield the items that have both a volume and a price."""
     for item in items:
         multiplied = multiply(item.record.values, places)
         if multiplied is not None:
@@ -98,6 +99,7 @@ def _list_empty(items: Sequence[Line], places: Mapping[Role, str], *, agrees: bo
 
 
 def _describe_miscalculated(rows: Sequence[_Priced]) -> str:
+    """Name the rows whose amount is not volume times price, with the first as an example."""
     example = rows[0]
     gap = sum(measure_gap(row.item.amount, row.product) for row in rows)
     return (
@@ -141,6 +143,7 @@ def check_columns(columns: BillColumns, sums: Sums) -> Iterator[str]:
 
 
 def _list_rival_columns(columns: BillColumns) -> list[int]:
+    """Return the columns that may hold other amounts than the proved ones; none if no product proves any."""
     if columns.product is None:
         return []
     rivals = list_rivals(columns.figures, columns.products, columns.product)

@@ -73,7 +73,10 @@ def read_amount(table: Table, column: int, cell: Cell) -> Money:
 
 
 def fit_columns(table: Table, columns: Sequence[Field], layout: Layout) -> Table:
-    """The table with the volume, price and amount that multiply out; unchanged if no columns do."""
+    """Return the table with the volume, price and amount that multiply out; unchanged if no columns do.
+
+    ``columns``: the paper's fields. Cells to the right of the last heading are taken only if the volume needs them.
+    """
     by_role = {column.role: column for column in columns}
     if not by_role.keys() >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}:
         return table
@@ -94,11 +97,16 @@ def fit_columns(table: Table, columns: Sequence[Field], layout: Layout) -> Table
 
 
 def _needs_extra_columns(product: Product, width: int) -> bool:
-    """Return whether a product's volume stands under or after the last of ``width`` headings."""
-    last = width - 1
-    volume = product.factors[0]
-    # A first factor of 1 proves nothing, so the volume may begin after the last heading.
-    return volume == last or volume > last > max(product.prices[0], product.amount)
+    """Return whether a product's volume lies in the columns that the last of ``width`` headings is merged over.
+
+    A table may end in `Harga | Jumlah | Volume`, with cells such as `2 | org | 3 | bln` under that last heading.
+    """
+    last_heading = width - 1
+    first_factor = product.factors[0]
+    begins_under_last = first_factor == last_heading
+    # A column of 1s changes no product, so the first factor that was found may stand further right.
+    begins_after_last = first_factor > last_heading and max(product.prices[0], product.amount) < last_heading
+    return begins_under_last or begins_after_last
 
 
 def _assign_roles(table: Table, product: Product, headed: _Headed) -> dict[int, Role]:
@@ -123,7 +131,7 @@ def _release_fields(table: Table, product: Product, roles: set[Role]) -> list[Fi
 
 
 def find_product(products: Sequence[Product], roles: Mapping[Role, int]) -> Product | None:
-    """The product that proves the chosen columns. It may need others beside them: more factors, or a tax."""
+    """The best proved product of the chosen columns. It may need others beside them: more factors, or a tax."""
     fitting = [product for product in products if _uses_columns(product, roles)]
     return max(fitting, key=lambda product: (product.hits, product.exact, -len(product.columns)), default=None)
 
@@ -140,7 +148,10 @@ def is_volume_proved(table: Table) -> bool:
 
 
 def list_rivals(figures: Figures, products: Sequence[Product], chosen: Product) -> list[int]:
-    """The columns that hold other amounts for the same rows, which no tax or sum of parts explains."""
+    """Return the columns that may be other amounts for the same rows, such as revised ones.
+
+    A column is no rival if it belongs to the chosen product, is a price, adds a tax, or is a part of the amount.
+    """
     others = [product for product in products if _is_apart(product, chosen)]
     amounts = _list_other_amounts(figures, others, chosen)
     prices = {column for product in products for column in product.prices} - amounts

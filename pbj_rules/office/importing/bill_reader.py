@@ -233,6 +233,7 @@ def _choose_total(columns: BillColumns, rows: BillRows, sums: Sums, net: Money) 
 
 
 def _build_bill(reading: _Reading) -> Bill:
+    """Return what other modules need of a reading."""
     rows, charges, totals = reading.rows, reading.charges, reading.totals
     with_unpriced = totals.net + rows.add_stored(charges.left_out)
     without_unpriced = with_unpriced - rows.add_stored(charges.unpriced)

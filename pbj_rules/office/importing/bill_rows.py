@@ -81,23 +81,25 @@ def classify_rows(columns: BillColumns, numbers: Mapping[int, str]) -> BillRows:
     skips = Skips()
     candidates = list(_read_lines(table, numbers, skips))
     skipped = {row.line: row for row in table.sheet.rows() if row.line in skips.by_line}
-    closing = list(_read_closing_rows(table, skipped))
-    amounts = [row for row in closing if row.amount]
+    closing_rows = list(_read_closing_rows(table, skipped))
+    filled_closing_rows = [row for row in closing_rows if row.amount]
 
-    discounts = find_discounts(table, candidates, amounts)
+    lines, cuts, totals_after_cuts = find_discounts(table, candidates, filled_closing_rows)
     reasons = dict(skips.by_line)
-    reasons |= {cut.line: "diskon" for cut in discounts.cuts}
-    reasons |= {total.line: TOTAL for total in discounts.totals}
+    reasons |= {cut.line: "diskon" for cut in cuts}
+    reasons |= {total.line: TOTAL for total in totals_after_cuts}
 
-    stored = _store_lines(discounts.lines, columns)
+    stored = _store_lines(lines, columns)
+    column_tax = _read_column_tax(columns, lines, stored)
+    stated_rows = sorted([*filled_closing_rows, *totals_after_cuts])
     if columns.is_taxed:
         skips.note("Jumlah harga diambil tanpa pajak yang ditambahkan oleh kolom pajak.")
     return BillRows(
-        lines=discounts.lines,
+        lines=lines,
         stored=stored,
-        stated=[*_read_column_tax(columns, discounts.lines, stored), *sorted([*amounts, *discounts.totals])],
-        empty_taxes=[row for row in closing if not row.amount],
-        cuts=discounts.cuts,
+        stated=[*column_tax, *stated_rows],
+        empty_taxes=[row for row in closing_rows if not row.amount],
+        cuts=cuts,
         skipped=skipped,
         numbers=numbers,
         reasons=reasons,

@@ -73,7 +73,13 @@ class _Candidate:
         """Return whether its items give a total, with or without the rows that have no amount."""
         return total is not None and any(net and adds_up(total, net) for net in self.bill.sums)
 
+    @property
+    def adds_up(self) -> bool:
+        """Whether its items give the total that the file states for them."""
+        return self.gives(self.bill.stated)
+
     def may_sum_up(self, detail: _Candidate) -> bool:
+        """Return whether it can be another table's summary: it has only lump sums, or names that table's sections."""
         return not self.outline.is_measured or self.outline.sums_up(detail.outline)
 
     def offer_total(self) -> FileTotal | None:
@@ -94,11 +100,7 @@ class _Rank(NamedTuple):
 
 def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
     """Return the tables, the bill first, each with the total that another one states for it."""
-    found = [_Candidate.from_table(table) for table in tables]
-    candidates: list[_Candidate] = []
-    for whole in found:
-        parts = cut_at_summary(whole.table, whole.bill)
-        candidates += map(_Candidate.from_table, parts) if len(parts) > 1 else [whole]
+    candidates = _read_candidates(tables)
     if len(candidates) < 2:
         return list(tables)
     analyses = {candidate.name for candidate in candidates if _is_analysis(candidate, candidates)}
@@ -108,6 +110,16 @@ def rank_sheets(tables: Sequence[Table], account: Account) -> list[Table]:
     judged.sort(key=lambda candidate: ranks[candidate.name], reverse=True)
     _note_rivals(judged, ranks, account)
     return [candidate.table for candidate in judged]
+
+
+def _read_candidates(tables: Sequence[Table]) -> list[_Candidate]:
+    """Read each table as a bill. One that holds its own summary or analysis gives two candidates."""
+    candidates: list[_Candidate] = []
+    for table in tables:
+        whole = _Candidate.from_table(table)
+        parts = cut_at_summary(table, whole.bill)
+        candidates += map(_Candidate.from_table, parts) if len(parts) > 1 else [whole]
+    return candidates
 
 
 def check_overlap(bills: Mapping[str, Bill]) -> Iterator[str]:
@@ -123,6 +135,10 @@ def check_overlap(bills: Mapping[str, Bill]) -> Iterator[str]:
 
 
 def _is_analysis(candidate: _Candidate, candidates: Sequence[_Candidate]) -> bool:
+    """Return whether a table works out unit prices: it is many small tables, or its totals are another's prices.
+
+    One that another table sums up is part of the costs, whatever it looks like.
+    """
     others = [other for other in candidates if other is not candidate]
     if any(candidate.gives(other.offer_total()) or other.outline.sums_up(candidate.outline) for other in others):
         return False
@@ -159,7 +175,7 @@ def _holds_as_part(summary: _Candidate, detail: _Candidate) -> bool:
 
 def _confirms(summary: _Candidate, detail: _Candidate) -> bool:
     """Return whether a summary's total is that of a table, which has no complete closing of its own."""
-    is_closed = detail.gives(detail.bill.stated) and detail.bill.tax
+    is_closed = detail.adds_up and detail.bill.tax
     if is_closed or not detail.gives(summary.offer_total()):
         return False
     is_summary_too = detail.bill.stated and not detail.outline.is_measured
@@ -197,12 +213,12 @@ def _is_only_whole(summary: _Candidate, others: Sequence[_Candidate]) -> bool:
     """Return whether a summary adds up, and no one table details most of it: then only it gives the file's total."""
     details = [other for other in others if _is_priced(other.table) and summary.outline.holds(other.outline)]
     is_spread = len(details) > 1 or any(2 * detail.bill.total < summary.bill.total for detail in details)
-    return is_spread and summary.gives(summary.bill.stated)
+    return is_spread and summary.adds_up
 
 
 def _gives_file_total(candidate: _Candidate, others: Sequence[_Candidate]) -> bool:
     """Return whether a table gives its stated total, and that is the largest or one that a summary confirms."""
-    if not candidate.gives(candidate.bill.stated):
+    if not candidate.adds_up:
         return False
     rivals = [other for other in others if not _is_copy(other, candidate)]
     is_largest = all(candidate.claim >= rival.claim for rival in rivals)
@@ -241,14 +257,14 @@ def _note_rivals(candidates: Sequence[_Candidate], ranks: Mapping[str, _Rank], a
         account.note(f"Beberapa lembar memuat biaya ({sheets}); periksa lembar mana yang perlu dicentang.")
 
 
-def _is_rival(other: _Candidate, rank: _Rank, chosen: _Candidate, *, is_confirmed: bool) -> bool:
+def _is_rival(other: _Candidate, other_rank: _Rank, chosen: _Candidate, *, is_confirmed: bool) -> bool:
     """Return whether another table may be the bill too. ``is_confirmed``: a summary bears out the chosen one."""
-    if _is_copy(other, chosen):
+    if _is_copy(other, chosen):  # a summary or schedule matters only if it may show a newer total
         return not is_confirmed and not other.outline.has_total_of(chosen.outline)
-    if is_confirmed:
-        return rank.is_bill and other.gives(other.bill.stated)
+    if is_confirmed:  # only a complete second bill still raises a doubt
+        return other_rank.is_bill and other.adds_up
     # A table without volumes counts only if it holds more than the chosen one.
-    return rank.is_bill or other.bill.total > chosen.bill.total + _ROUNDING
+    return other_rank.is_bill or other.bill.total > chosen.bill.total + _ROUNDING
 
 
 def _is_priced(table: Table) -> bool:

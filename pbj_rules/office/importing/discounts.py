@@ -77,6 +77,7 @@ class _Tally:
     totals: list[Stated] = Factory(list)
 
     def add_item(self, line: Line, *, may_be_discount: bool) -> None:
+        """Add a row's amount, or subtract it if it is a known discount. A sure item ends the run."""
         if line.record.line in self.cuts:
             self.net -= self.cuts[line.record.line]
         else:

@@ -90,7 +90,10 @@ def _is_free(line: Line, places: Mapping[Role, str], hidden: Collection[int]) ->
 def find_uncharged(
     table: Table, lines: Sequence[Line], unpriced: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]
 ) -> dict[int, Doubt]:
-    """Return why to leave out rows, by line. The bill is tried only with and without its ``unpriced`` rows."""
+    """Return why to leave out rows that have no amount, by line.
+
+    The bill is added up twice, with and without those ``unpriced`` rows. The reading nearer to its total wins.
+    """
     hidden = list_hidden(table)
     suspects = {line.record.line for line in unpriced} - _list_unjudged(table, lines, stated, hidden)
     if not suspects:

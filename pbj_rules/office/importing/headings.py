@@ -94,7 +94,11 @@ class Headings:
         write_files([(file, (_ABOUT + case_text({**own, section: kept | changed})).encode())])
 
     def _complete(self, table: Table, layout: Layout, aliases: Mapping[str, str]) -> Table:
-        """The tables of papers have no standard headings, so a free field may go to a similar heading."""
+        """Give fields to the columns of a paper's table, which has no standard headings.
+
+        A free field goes to a similar heading. Then a bill's arithmetic corrects the figures, and its descriptions
+        are found or joined.
+        """
         columns = self.target.columns
         fields = _name_bill_fields(table, layout, columns) if self.target.is_bill else list(table.fields)
         unaliased = [column for column, heading in enumerate(table.headings) if not find_alias(aliases, heading)]

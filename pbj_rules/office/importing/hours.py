@@ -144,6 +144,7 @@ def _convert_hour(clock: Clock, day: date | None, zone: str, account: Account) -
 
 
 def _name_zone(offset: timedelta) -> str:
+    """Return WIB, WITA or WIT for their offsets, and `UTC+05:30` or the like for any other."""
     for name, zone in ZONES.items():
         if zone.utcoffset(None) == offset:
             return name

@@ -295,6 +295,7 @@ def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:
 
 
 def _validate(office: Office, head: Mapping[str, Any], slot: str, value: Mapping[str, Any]) -> Sequence[Problem]:
+    """Return the problems of a case that has this ``head``, and one row at the place ``slot``."""
     if slot == PACKAGES_PLACE and "nama" not in value:
         return [Problem("nama paket belum ada", kode="kunci-wajib-tidak-ada")]
     if slot.startswith(BIDDERS_PLACE) and "nama" not in value:

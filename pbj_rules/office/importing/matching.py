@@ -265,6 +265,7 @@ def _refuse_namesakes(record: Record) -> Fault:
 
 
 def _duplicate(record: Record, first: Record) -> Fault:
+    """Return the fault of a record that repeats an earlier one."""
     where = f" di lembar “{first.sheet}”" if first.sheet != record.sheet else ""
     remedy = (
         "hapus salah satunya" if record.value == first.value else "gabungkan isinya, atau bedakan kode atau namanya"

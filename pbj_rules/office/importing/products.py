@@ -68,6 +68,7 @@ class Figures:
 
     @classmethod
     def from_table(cls, table: Table) -> Figures:
+        """Read the numbers of a sample of a table's rows."""
         usable = _list_usable_columns(table)
         rows = _sample_rows(table, usable)
         columns = [column for column in usable if any(column in row for row in rows)]

@@ -55,13 +55,7 @@ def target_named(office: Office, place: str) -> Target:
     place = strip_indexes(place)
     fields = office.templates.fields
     if place == PACKAGES_PLACE:
-        facts = office.engine.regulation.fakta
-        entries = [
-            evolve(one, kind="pilihan", choices=tuple(fact.nilai))
-            if (fact := facts.get(f"{place}.{one.name}")) and fact.nilai
-            else one
-            for one in fields.package
-        ]
+        entries = [_add_choices(entry, office) for entry in fields.package]
         target = build_target(place, "Paket", entries, fields.words)
         return evolve(target, methods=list_method_spellings(office.engine.regulation))
     if place == BIDDERS_PLACE:
@@ -73,6 +67,14 @@ def target_named(office: Office, place: str) -> Target:
         raise InputError.of("di sini tidak ada tabel yang dapat diisi", path=place, kode="kunci-tidak-dikenal")
     target = build_target(place, entry.title[0].upper() + entry.title[1:], entry.columns, fields.words)
     return evolve(target, takes_discount=target.is_bill and entry_at(fields.entries_of(paper), DISCOUNT) is not None)
+
+
+def _add_choices(entry: Entry, office: Office) -> Entry:
+    """Return a package's entry as a choice, if the office's rules list its values."""
+    fact = office.engine.regulation.fakta.get(f"{PACKAGES_PLACE}.{entry.name}")
+    if fact and fact.nilai:
+        return evolve(entry, kind="pilihan", choices=tuple(fact.nilai))
+    return entry
 
 
 def build_target(place: str, title: str, entries: Iterable[Entry], words: Mapping[str, str]) -> Target:
@@ -94,6 +96,7 @@ def build_target(place: str, title: str, entries: Iterable[Entry], words: Mappin
 
 
 def _flatten(entries: Iterable[Entry], prefix: str, group: str) -> Iterator[tuple[str, str, Entry]]:
+    """Yield each single value of a row with its dotted place and the title of its group. Tables are left out."""
     for entry in entries:
         if entry.kind == "kelompok":
             yield from _flatten(entry.columns, f"{prefix}{entry.name}.", entry.title)

@@ -55,6 +55,7 @@ def guess_rows(target: Target, tables: Sequence[Table], account: Account) -> lis
 
 
 def _guess_packages(tables: Sequence[Table], account: Account) -> list[DataRow]:
+    """Return the packages of all tables."""
     rows = [row for table in tables for row in _read_packages(table, account)]
     if len(tables) > 1:  # each sheet's total is a subtotal
         account.total = None
@@ -62,6 +63,7 @@ def _guess_packages(tables: Sequence[Table], account: Account) -> list[DataRow]:
 
 
 def _read_packages(table: Table, account: Account) -> Iterator[DataRow]:
+    """Yield a table's packages. One whose kind is mixed is taken without a kind, instead of being refused."""
     for note in table.converter.notes:
         account.note(note)
     for row in read_package_rows(table, table.converter, account, window=MAX_ROWS):

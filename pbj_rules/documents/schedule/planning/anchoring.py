@@ -91,7 +91,11 @@ def _find_start(terms: Terms, visit: RowVisit, statement: Statement, papers: lis
 
 
 def _judge_lateness(terms: Terms, late: int, papers: list[date], proposal: Proposal) -> Anchor:
-    """A date fits if it is the proposed one. Work that is finished early fits too: it makes no package older."""
+    """Return the anchor of a date for which the proposal is so many days ``late``.
+
+    It fits if it is the proposed day. So does a paper during the contract that is merely early: work that was
+    finished ahead of time is no reason to start the whole plan earlier.
+    """
     follows_start = bool(papers) and terms.case.tanggal <= min(papers)
     is_finished_early = proposal.is_in_contract and late > 0 and follows_start
     return Anchor(late, fits=late == 0 or is_finished_early)

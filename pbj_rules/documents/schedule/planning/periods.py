@@ -77,7 +77,10 @@ def _find_stated_days(terms: Terms, progress: Progress, limit: Deadline, since: 
 
 
 def _move_start(limit: Deadline, since: date, stated: StatedSpan, row_start: date | None) -> date:
-    """Return the day after which a period counts. A stated start goes before ``since``."""
+    """Return the day after which a period counts: the eve of its stated start, else ``since``.
+
+    A minimum that counts from no other row is the length of its own row, so it follows that row's stated start.
+    """
     if stated.span.first is not None:
         return stated.span.first - ONE_DAY
     is_length_of_row = limit.batas is Limit.LEAST and not limit.sejak

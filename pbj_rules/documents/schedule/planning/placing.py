@@ -1,4 +1,9 @@
-"""Chooses the days of one row: as its papers record them, else as stated, else by its time within its bounds."""
+"""Chooses the days of one row: as its papers record them, else as stated, else by its time within its bounds.
+
+A row's *own days* are those that its column Waktu gives it. *Held* days were chosen when the dates of all papers were
+fitted together, and go before everything else. A row *opens* its time if that runs from its paper, as an
+announcement's does; any other row ends with its paper.
+"""
 
 from __future__ import annotations
 
@@ -50,7 +55,7 @@ def propose_days(slot: Slot) -> Days:
 
 
 def place_row(slot: Slot, statement: Statement) -> Placement:
-    """Return the days of a row, given what the case says about it."""
+    """Return a row's held days, else those that the case records, else its own days within its legal bounds."""
     if statement.held is not None:
         placement = Placement(_follow_held(slot, statement, statement.held))
     elif statement.is_recorded:
@@ -62,7 +67,7 @@ def place_row(slot: Slot, statement: Statement) -> Placement:
 
 
 def _keep_bounds(days: Days, slot: Slot) -> Days:
-    """Lengthen a row to its earliest end, then shorten it to its latest."""
+    """Lengthen a row to its legal minimum, then shorten it to its legal deadline, which wins."""
     if days.first is None or days.last is None:
         return days
     wanted_end = max([days.last, *slot.bounds.earliest_ends])
@@ -117,27 +122,39 @@ def _follow_papers(own_days: Days, statement: Statement, calendar: Calendar) -> 
 
 
 def _follow_span(own_days: Days, span: Span) -> Days:
-    """Return a stated span, with an open side filled from the row's own days. A row of one day stays one."""
+    """Return a stated span. A side that it leaves open comes from the row's own days, and never crosses the other."""
     if span == UNSTATED:
         return own_days
-    if own_days.first == own_days.last:
-        own_days = Days()
-    end = span.last or max(filter(None, (span.first, own_days.last)))
-    start = span.first or own_days.first or end
-    return Days(min(start, end), end)
+    takes_one_day = own_days.first == own_days.last
+    if takes_one_day:  # it stays one day long, unless both sides are stated
+        start = span.first or span.last
+        end = span.last or span.first
+    else:
+        start = span.first or own_days.first
+        end = span.last or _find_latest(span.first, own_days.last)
+    return Days(_find_earliest(start, end), end)
+
+
+def _find_earliest(*days: date | None) -> date | None:
+    return min(filter(None, days), default=None)
+
+
+def _find_latest(*days: date | None) -> date | None:
+    return max(filter(None, days), default=None)
 
 
 def _follow_held(slot: Slot, statement: Statement, held: Span) -> Days:
-    """Return the days that fitting chose. A row with a stated end is widened to hold its papers."""
+    """Return a row's held days. If the case states its end, they are widened to include the dates of its papers."""
     days = _follow_span(slot.count_days(held.first), held)
-    must_hold_papers = statement.papers and statement.span.last is not None and not slot.time.opens
-    if not must_hold_papers or days.first is None or days.last is None:
+    if days.last is None or statement.span.last is None:
         return days
-    return Days(min(days.first, *statement.papers), max(days.last, *statement.papers))
+    if slot.time.opens:  # its paper precedes its time, and need not lie within it
+        return days
+    return Days(_find_earliest(days.first, *statement.papers), _find_latest(days.last, *statement.papers))
 
 
 def _apply_minimum(placement: Placement, minimum: Tenggat | None, statement: Statement) -> Placement:
-    """Report a stated end before the legal minimum, and lengthen a row of which only the start is stated."""
+    """Deal with a row that ends before its legal minimum: report a stated end, and move one that nobody stated."""
     first, last = placement.days
     if minimum is None or last is None or last >= minimum.selesai:
         return placement

@@ -58,7 +58,10 @@ def plan_rows(
 
 
 def _keep_days(entry: Any) -> Any:
-    """Return a paper's entry, or a list of them, with only its dates and its numbers of days."""
+    """Return a paper's entry, or a list of them, with only its dates and whole numbers; None for anything else.
+
+    A plan reads nothing more, so typing a text finds the same plan in the cache.
+    """
     if isinstance(entry, Mapping):
         return {key: value for key, value in entry.items() if isinstance(value, date | int)}
     if isinstance(entry, list | tuple):

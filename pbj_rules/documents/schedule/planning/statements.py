@@ -88,7 +88,11 @@ def _find_bid_date(terms: Terms, visit: RowVisit) -> date | None:
 
 
 def find_span(terms: Terms, progress: Progress, visit: Visit, since: date | None) -> StatedSpan:
-    """Return the stated days of a stage that begins after ``since``. A change goes before its table."""
+    """Return the stated days of a stage that begins after ``since``.
+
+    A schedule table forecasts them, and an addendum's change goes before it. The forecast lapses where earlier stages
+    ran late, or where the change starts the stage after its forecast end.
+    """
     table = terms.tables.get(visit, UNSTATED)
     change = terms.changes.get(visit, UNSTATED)
     forecast = StatedSpan(table)
@@ -116,17 +120,23 @@ def _ends_before(span: Span, day: date | None) -> bool:
 
 
 def find_edge(case: Case, visit: RowVisit, edge: Edge) -> date | None:
-    """Return the first date that a paper states for this edge of a visit, such as its start or its end."""
-    for field, moment in visit.timing.moments:
-        if moment.edge is not edge:
-            continue
-        entries = case.isian.get(field.partition(".")[0])
-        # A single paper's end serves all visits.
-        is_shared = edge is Edge.LAST and not isinstance(entries, list | tuple)
-        day = read_day(case, field, 1 if is_shared else visit.number)
+    """Return the date that a paper states as a visit's start, end or other edge; None if no paper does.
+
+    The rules list the fields that may state it, such as `spmk.mulai`. The first filled one counts.
+    """
+    fields = [field for field, moment in visit.timing.moments if moment.edge is edge]
+    for field in fields:
+        day = read_day(case, field, _choose_copy(case, field, edge, visit.number))
         if day is not None:
             return day
     return None
+
+
+def _choose_copy(case: Case, field: str, edge: Edge, visit_number: int) -> int:
+    """Return which paper of its kind speaks for a visit: the nth for the nth, but one contract ends all visits."""
+    paper = field.partition(".")[0]
+    is_single_paper = not isinstance(case.isian.get(paper), list | tuple)
+    return 1 if is_single_paper and edge is Edge.LAST else visit_number
 
 
 def get_contract(case: Case) -> Mapping[str, Any]:

@@ -131,7 +131,11 @@ def _find_later(before: date | None, last: date | None) -> date | None:
 
 
 def _find_work_end(terms: Terms, visit: RowVisit, planned_end: date | None) -> date | None:
-    """Return the day after which the handover follows: that of the letter which reports the work done, if any."""
+    """Return the day after which the handover follows.
+
+    That is the day of the supplier's letter which reports the work done, else the planned end. An early letter does
+    not count once an inspection found the work unfinished. The handover also follows the last interim payment.
+    """
     execution = terms.execution
     reported = find_edge(terms.case, visit, Edge.BY)
     if reported is None:

@@ -93,6 +93,7 @@ def _compute_version(head: Head, rules: RuleFiles) -> str:
 
 
 def _describe_national_law(head: Head, rules: RuleFiles) -> tuple[object, ...] | None:
+    """Return what the version takes from the layers: the top one's id and title, their dates, and what they ended."""
     layers = rules.sources.layers
     if layers is None:
         return None
@@ -113,6 +114,7 @@ def _list_dated_changes(rules: RuleFiles) -> list[tuple[object, ...]]:
 
 
 def _to_json(value: Any) -> Any:
+    """Return a part of the rules as something that JSON can write."""
     if isinstance(value, Node):
         return value.value
     if isinstance(value, date):

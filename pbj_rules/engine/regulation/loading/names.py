@@ -102,6 +102,7 @@ def _list_row_labels(tables: Iterable[Sop]) -> dict[str, set[str]]:
 
 
 def _list_anomalies_by_row(entries: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
+    """Return the ids of the anomalies that concern each row."""
     anomalies: dict[str, tuple[str, ...]] = {}
     for anomaly in entries["anomali"].values():
         for row in anomaly.baris:

@@ -140,6 +140,7 @@ def _list_amendments(files: Files) -> list[Files]:
 
 
 def _list_nodes(folders: Iterable[Files]) -> tuple[Node, ...]:
+    """Return every file of these folders: those of the vocabulary, then the tables."""
     nodes: list[Node] = []
     for folder in folders:
         nodes += folder.parts.values()

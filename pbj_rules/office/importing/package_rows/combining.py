@@ -99,6 +99,7 @@ def _add_amounts(source: PackageList, group: Sequence[ListLine], records: Sequen
 
 
 def _read_shape(source: PackageList, group: Sequence[ListLine]) -> _Shape:
+    """Return how the rows of one package stand to each other, which tells whether their amounts are parts."""
     head, *rest = group
     funding = [tuple(map(line.get_text, FUNDING)) for line in group]
     names_funding = [any(texts) for texts in funding]

@@ -101,6 +101,7 @@ class PackageList:
 
     @classmethod
     def from_table(cls, table: Table, converter: Converter, account: Account, prefix: str) -> PackageList:
+        """Locate the columns of a table. ``prefix``: what leads the place of each field, such as `paket.`."""
         columns = {field.place.removeprefix(prefix): column for column, field in enumerate(table.fields) if field}
         name_merges = [merge for merge in table.sheet.merged() if merge.left == columns.get(NAME)]
         budget_columns = tuple(column for column in converter.columns if column.field.place == f"{prefix}pagu")

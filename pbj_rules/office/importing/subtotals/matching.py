@@ -34,6 +34,7 @@ class Ledger:
 
     @classmethod
     def from_items(cls, items: Sequence[Line], stated: Sequence[Stated]) -> Ledger:
+        """Add up the items that could be read and have an amount. ``stated``: the bill's totals and taxes."""
         counted = [item for item in items if item.amount and not item.record.problems]
         lines = [item.record.line for item in counted]
         sums = [0, *accumulate(item.amount for item in counted)]
