@@ -43,10 +43,13 @@ class Layout:
         return paper.content in self.old_names
 
     def place(self, paper: Paper, folder: str) -> Paper:
-        """Return a paper under the name that it gets in a case's folder, beside a file that must not be replaced."""
+        """Return the paper renamed to its path in ``folder``. An old final paper keeps its old file name.
+
+        If that would replace a file that a person changed, or an old final paper, it becomes `NAME.baru.docx`.
+        """
         name = folder + self.old_names.get(paper.content, paper.name)
-        is_there = self.is_adopted(paper) and _has_content(Path(self.order.out, name), paper.content)
-        if is_there or self.order.as_zip:  # in a ZIP there is nobody's work to write over
+        is_already_on_disk = self.is_adopted(paper) and _has_content(Path(self.order.out, name), paper.content)
+        if is_already_on_disk or self.order.as_zip:  # in a ZIP there is nobody's work to write over
             return evolve(paper, name=name)
         other_endings = [".pdf"] if self.order.with_pdf else []
         return evolve(paper, name=free_name(self.order.out, name, *other_endings))
@@ -87,7 +90,7 @@ def _require_distinct(names: Sequence[str], cases: Sequence[CaseFile]) -> None:
 
 
 def _choose_folders(order: Order, names: Sequence[str]) -> list[str]:
-    """Give each case a ZIP or a subfolder. A single case goes into the folder itself."""
+    """Return the prefix of each case's file names: `NAME.zip/`, `NAME/`, or empty for a single case without a ZIP."""
     if order.as_zip:
         return [free_name(order.out, f"{name}.zip") + "/" for name in names]
     if len(names) == 1:

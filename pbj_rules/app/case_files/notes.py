@@ -92,7 +92,10 @@ def describe_proposals(papers: Sequence[Paper]) -> Iterator[str]:
 
 
 def _name_proposals(paper: Paper) -> str:
-    """Return the first few proposed places of a paper, its own fields without the paper's name."""
+    """Return the first few places at which a paper has a proposed value, joined by commas.
+
+    Its own fields are shortened: in the paper `spk`, `isian.spk.tanggal` becomes `tanggal`.
+    """
     own_prefix = re.compile(rf"^isian\.{re.escape(paper.id)}(\[\d+\])?\.")
     names = [own_prefix.sub("", place) for place in paper.usulan[:_SHOWN_PROPOSALS]]
     if len(paper.usulan) > _SHOWN_PROPOSALS:

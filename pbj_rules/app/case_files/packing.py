@@ -81,7 +81,10 @@ def _index_by_position(papers: Sequence[Paper]) -> dict[int, Paper]:
 def pack_files(
     files: Sequence[Paper], cases: Sequence[CaseFolder], results: Sequence[Result], layout: Layout
 ) -> list[Paper]:
-    """Return the files to write: these with the index pages, if ordered, and all in a ZIP for each case, if ordered."""
+    """Return what goes on the disk: ``files``, plus an index page for each case if the order asks for one.
+
+    If it asks for ZIPs, return only one ZIP for each case, which holds its files and its index page.
+    """
     packed = list(files)
     if layout.order.with_index or layout.order.as_zip:
         for case, result in zip(cases, results, strict=True):

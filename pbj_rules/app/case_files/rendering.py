@@ -50,7 +50,10 @@ def _build_request(office: Office, layout: Layout) -> Request:
 
 
 def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbering) -> CasePapers:
-    """Issue a case's papers. If a package of its name is stored, they are issued as that package's."""
+    """Issue a case's papers, and return them with the case whose result is reported. Raises InputError.
+
+    If a package of its name is stored, that is the reported case, and its duties decide who may issue.
+    """
     from pbj_rules.office.issuing.gate import issue
     from pbj_rules.office.store import Kept
 
@@ -58,23 +61,27 @@ def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbe
     stored = kept.cases.find(case.prepared.typed.kasus)
     try:
         if stored is None:
-            source = _read_before_issue(case)
+            reported_case = _read_before_issue(case)
         else:
             from pbj_rules.app.issuing.service import open_for_command
 
             package, authorize = open_for_command(office, kept, stored, numbers.who, request.consent.reason)
-            source = package.bound
+            reported_case = package.bound
             request = evolve(request, authorize=authorize)
         papers = issue(case.prepared, numbers, request)
     except InputError as error:
         reraise_outage(error)
         file = case.path if stored else None
         raise InputError(_word_for_command(problem, file) for problem in error.problems) from None
-    return CasePapers(source, tuple(papers.values()))
+    return CasePapers(reported_case, tuple(papers.values()))
 
 
 def _read_before_issue(case: CaseFile) -> CaseView:
-    """Return the case whose result is reported. One with issued papers is read later, to follow new corrections."""
+    """Return the view from which the result of a case without a stored package is reported after issuing.
+
+    With nothing issued yet, it is the case as typed. Otherwise it is the prepared case itself, whose result reads
+    the register when asked, and so includes the corrections that this run issues.
+    """
     if case.prepared.read_issued().binding is None:
         return case.prepared.refresh()
     return case.prepared

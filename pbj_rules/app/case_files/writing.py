@@ -76,9 +76,10 @@ def _list_papers(cases: Iterable[CasePapers | CaseFolder]) -> list[Paper]:
 
 
 def _convert_trial(office: Office, cases: Sequence[CaseFile], layout: Layout) -> dict[bytes, bytes]:
-    """Return the PDFs of numbered papers from an issue that is rolled back.
+    """Issue the papers on trial, roll that back, and return their PDFs by the content of their Word files.
 
-    LibreOffice then runs under no lock, and its failure costs no number.
+    The real issue reuses them, so LibreOffice runs under no lock and its failure costs no number.
+    Empty unless final PDFs are ordered and the office keeps its numbers.
     """
     order = layout.order
     if not (order.with_pdf and order.is_final and office.keeps_numbers):
@@ -92,7 +93,10 @@ def _convert_trial(office: Office, cases: Sequence[CaseFile], layout: Layout) ->
 def _make_pdfs(
     papers: Sequence[Paper], trial_pdfs: Mapping[bytes, bytes], numbers: Numbering | None, tell: Tell
 ) -> list[Paper]:
-    """Return each paper's PDF. If someone took a number since the trial, commit first and convert what changed."""
+    """Return each paper's PDF, reusing ``trial_pdfs``. A paper differs from its trial if someone took its number.
+
+    Before converting such a paper, commit ``numbers`` and say so, so that LibreOffice runs under no lock.
+    """
     unconverted = [paper for paper in papers if paper.content not in trial_pdfs]
     if unconverted and numbers:
         numbers.keep()

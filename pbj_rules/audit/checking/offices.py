@@ -77,7 +77,10 @@ def _list_rule_folders(office: Office, report: Report) -> rules.Folders:
 
 
 def _check_rules(office: Office, folders: rules.Folders, report: Report) -> None:
-    """Check the rules under each law. Dated versions and doubts follow only if those hold."""
+    """Check the rules under each law, and add what is found to the report.
+
+    Dated versions, conflicts with national law and doubts are checked only if no problem was found before them.
+    """
     if folders and office.rules is not None:
         with collect_problems(report.problems):
             report.problems += rules.find_taken_labels(office)
@@ -113,9 +116,10 @@ def _check_unread_files(office: Office, report: Report) -> None:
 
 
 def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None:
-    """Check templates and profile, then both against the newest rules. Raises InputError where one cannot be read.
+    """Check templates and profile, then both against the newest rules, which replace `report.regulations`.
 
-    Without all laws, the papers and decisions of a broken one would seem not to exist.
+    ``has_all_laws``: every regulation loaded. If not, the checks that would miss a broken one's papers are skipped.
+    Raises InputError where a file cannot be read.
     """
     report.problems += check_templates(office.templates)
     if office.folder is not None:
@@ -142,7 +146,7 @@ def _check_chosen_law(office: Office) -> list[str]:
 
 
 def _check_effects(office: Office, report: Report) -> None:
-    """Report what the office's rules change, and its fields, settings and templates that miss their aim."""
+    """Report what the office's rules change, and warn of unused fields, idle settings and doubtful own templates."""
     effects = find_rule_effects(office.library, office.profile)
     report.effects += effects.changes
     report.warnings += map(str, effects.doubts)
@@ -153,7 +157,10 @@ def _check_effects(office: Office, report: Report) -> None:
 
 
 def _check_outcomes(office: Office, report: Report) -> None:
-    """Report outcomes that papers do not provide for: as problems of the shipped files, as warnings for an office."""
+    """Report decision outcomes that no paper records, and outcomes that papers declare but laws or templates lack.
+
+    Without an office folder these are problems. For an office they are warnings, and its own decisions need no paper.
+    """
     regulations = report.regulations
     if office.folder is None:
         undeclared = find_undeclared(regulations, office.templates.fields)
@@ -164,7 +171,10 @@ def _check_outcomes(office: Office, report: Report) -> None:
 
 
 def _excuse_replaced_papers(office: Office, report: Report) -> None:
-    """If an own paper takes a shipped paper's name, warn of that instead of the shipped files that it breaks."""
+    """If an office's own paper takes a shipped paper's name, add a warning and drop all problems in shipped files.
+
+    Shipped files that read the replaced paper would seem broken. Names of papers made only on request do not count.
+    """
     try:
         replaced = set(office.templates.fields.replaced) - SHIPPED.fields.on_request
     except InputError:  # reported with the templates

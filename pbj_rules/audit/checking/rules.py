@@ -54,7 +54,10 @@ def check_dated_versions(office: Office, folders: Folders) -> Iterator[Problem]:
 
 
 def find_taken_labels(office: Office) -> Iterator[Problem]:
-    """Yield a problem for each new row whose label national law uses too: it would change that row there."""
+    """Yield a problem for each row that the office inserts under a label that a national law uses in the same SOP.
+
+    The office's rules lie over every law, so under that law they would change its row instead of adding one.
+    """
     shipped = office.library.national.on(date.max)
     if office.stands_alone:
         return
@@ -95,7 +98,10 @@ def list_conflicts(office: Office) -> Iterator[str]:
 
 
 def list_doubts(office: Office) -> list[str]:
-    """Return each doubt about the office's rules once, with an example under the first law that gives cause for it."""
+    """Return the warnings for the author of the office's rules, such as an unreachable row, over all laws and periods.
+
+    One that recurs under several laws is given once, as the first of them words it.
+    """
     folder = office.rules or office.regulations[0][0]
     doubts: dict[tuple[str, str], str] = {}
     for start, name in office.library.list_versions():
@@ -106,7 +112,10 @@ def list_doubts(office: Office) -> list[str]:
 
 
 def list_namesakes(regulations: Iterable[Regulation]) -> list[str]:
-    """Return one warning for each word that is both a name and a choice. A condition reads it as the choice."""
+    """Return a warning for each word that is both the name of a fact or parameter and one of a fact's choices.
+
+    In the condition `fact = word` it is read as the choice, which the author may not have meant.
+    """
     warnings = []
     for regulation in regulations:
         names = regulation.fakta.keys() | regulation.parameter.keys()

@@ -55,9 +55,9 @@ class _Difference(NamedTuple):
 
 
 def differences(case: Case, result: Result, own: Regulation, other: Program) -> Iterator[Perbedaan]:
-    """Where the law of ``other`` decides otherwise than ``own``, under which the case had this result.
+    """Yield each point on the path of ``result`` where the law of ``other`` decides differently or abolishes a step.
 
-    Numbers that the case set for itself are no part of the other law.
+    ``own``: the law that gave that result. The case's own parameter values are ignored, so the other law uses its own.
     """
     memory = memory_of(evolve(case, parameter={}), other.regulation)
     replay = _Replay(own, other, memory)
@@ -84,11 +84,14 @@ def _list_visits(result: Result, own: Regulation) -> Iterator[_Visit]:
 
 
 def _list_abolished(visit: _Visit, other: Program) -> list[_Difference]:
-    """Return the decisions of a visit that the other law has taken out, else the whole row if that is gone."""
+    """Return a difference for each decision of a visit that the other law lacks, else for the row if it lacks that.
+
+    Only what a point of that law expressly abolishes (``ditiadakan``) is reported, citing that point's first article.
+    """
     law = other.regulation
     missing: list[Decision | None] = [*_list_missing_decisions(visit, other)]
     if not missing and law.find_row(visit.row.id) is None:
-        missing = [None]
+        missing = [None]  # the whole row
     abolished = []
     for decision in missing:
         decision_id = decision.id if decision else ""
@@ -113,7 +116,11 @@ def _has_moved(decision: Decision, other: Program) -> bool:
 
 
 def _compare_verdict(verdict: _Verdict, visit: _Visit) -> list[_Difference]:
-    """Return the difference between the other law's verdict and the case's own outcome, if there is one to tell."""
+    """Return the difference between the other law's verdict and the case's own outcome, as a list of one or none.
+
+    None is reported if they agree, if the other law has no article for it, or if the case has no outcome and
+    either has yet to make that decision or would not have it recorded under the other law.
+    """
     own_value = visit.decided.get(verdict.decision.id)
     if verdict.value == own_value:
         return []
@@ -137,7 +144,10 @@ def _is_unrecorded(verdict: _Verdict) -> bool:
 
 
 def _find_article(verdict: _Verdict) -> Article | None:
-    """Return the article that a verdict rests on; None where the other law leaves it to the regulation beneath."""
+    """Return the article that the chosen branch cites, else the first that any branch of the decision cites.
+
+    None if no branch cites the other law, which then leaves the decision to the regulation beneath it.
+    """
     if verdict.branch is not None and verdict.branch.citation.sumber is not None:
         return verdict.branch.citation.sumber.article(verdict.branch.citation.kutipan)
     for branch in verdict.decision.cabang:
@@ -188,9 +198,12 @@ class _Replay:
             row = self._go_on(_find_following(row, verdicts), visit.number)
 
     def _decide_row(self, row: Row, visit: _Visit) -> list[_Verdict]:
-        """Make a row's decisions in order. Each is recorded at once, as it may rule out questions of the next."""
-        is_walked = any(sop.id == row.sop for sop in self.other.sops)
-        if not is_walked:  # an office's rules may call SOPs that the other law does not
+        """Return the other law's verdict on each decision of a row; none if its program does not include the row's SOP.
+
+        Each verdict is recorded at once, as later decisions may read it or have their questions ruled out by it.
+        """
+        is_in_program = any(sop.id == row.sop for sop in self.other.sops)
+        if not is_in_program:  # an office's rules may call SOPs that the other law does not
             return []
         verdicts = []
         for decision in row.keputusan:
@@ -202,7 +215,10 @@ class _Replay:
         return verdicts
 
     def _record(self, verdict: _Verdict, visit: _Visit) -> None:
-        """Keep what later decisions need to know of a verdict. The case's own outcome goes before it."""
+        """Remember a decision's outcome, and the questions that the verdict rules out, for the decisions after it.
+
+        The case's own outcome is preferred to the verdict's, because the replay follows the case's own path.
+        """
         if verdict.branch is not None:
             self.ruled_out.update(verdict.branch.meniadakan)
         outcome = visit.decided.get(verdict.decision.id) or verdict.value
@@ -210,7 +226,10 @@ class _Replay:
             self.decided[verdict.decision.id] = outcome
 
     def _go_on(self, row_id: str, visit_number: int) -> Row | None:
-        """Return a following row if only the other law has it, once for each visit."""
+        """Return the row ``row_id`` if only the other law has it; None ends the replay of this visit.
+
+        Each row is returned once per visit number, so it is not reported twice and a loop of such rows ends.
+        """
         was_followed = (row_id, visit_number) in self.followed
         self.followed.add((row_id, visit_number))
         if was_followed or self.own.find_row(row_id) is not None:
@@ -227,7 +246,7 @@ def _find_following(row: Row, verdicts: list[_Verdict]) -> str:
 
 
 def _answer_no(memory: Memory, questions: set[str], visit_number: int) -> Memory:
-    """Return a memory in which these questions are answered with no, up to this visit."""
+    """Return a memory in which these questions default to no, at least up to this visit. Given answers are kept."""
     if not questions:
         return memory
     answers = dict(memory.answers)

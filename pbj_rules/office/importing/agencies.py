@@ -86,12 +86,15 @@ def _list_titles(row: Row) -> Iterator[str]:
 
 
 def _list_unlabelled(titles: list[str]) -> list[str]:
-    """The agencies in titles such as `Rencana Pengadaan Dinas Contoh Tahun 2026`."""
+    """Return each agency that the titles name without a label, once, with the usual title words cut from both ends.
+
+    `Rencana Pengadaan Dinas Contoh Tahun 2026` gives `Dinas Contoh`.
+    """
     names = {}
     for title in titles:
         words = title.split()
-        kept = [at for at, word in enumerate(words) if not matches("kata_judul", word)]
-        name = " ".join(words[kept[0] : kept[-1] + 1]).rstrip(",") if kept else ""
+        name_positions = [at for at, word in enumerate(words) if not matches("kata_judul", word)]
+        name = " ".join(words[name_positions[0] : name_positions[-1] + 1]).rstrip(",") if name_positions else ""
         if ":" not in name and is_agency(name):
             names[name.casefold()] = name
     return list(names.values())

@@ -51,7 +51,10 @@ class _Priced(NamedTuple):
 
 
 def check_rows(sums: Sums, places: Mapping[Role, str], *, taxed: bool, agrees: bool) -> Iterator[str]:
-    """Whether volume times price gives each amount. ``taxed``: amounts include a tax. ``agrees``: they add up."""
+    """Yield notes on whether volume times price gives each amount, and on recomputed, unreadable or empty rows.
+
+    ``taxed``: the amounts include a tax. ``agrees``: the items add up to the file's totals.
+    """
     priced = list(_list_priced(sums.items, places))
     checked = [row for row in priced if not _lacks_amount(row)]
     wrong = [row for row in checked if _is_miscalculated(row, taxed=taxed)]
@@ -89,11 +92,14 @@ def _is_miscalculated(row: _Priced, *, taxed: bool) -> bool:
 
 
 def _list_empty(items: Sequence[Line], places: Mapping[Role, str], *, agrees: bool) -> list[Line]:
-    """Return the readable items that cost nothing, in a table of volumes and prices."""
+    """Return the readable items that cost nothing; none unless the table has columns of volumes and prices.
+
+    If the items add up to the file's totals (``agrees``), a written price of 0 is meant, so its row is not returned.
+    """
     if Role.QUANTITY not in places or Role.PRICE not in places:
         return []
     empty = [item for item in items if not item.amount and not item.record.problems]
-    if agrees:  # then a written 0 is a price
+    if agrees:
         return [item for item in empty if item.record.values.get(places[Role.PRICE]) != 0]
     return empty
 
@@ -110,7 +116,10 @@ def _describe_miscalculated(rows: Sequence[_Priced]) -> str:
 
 
 def _describe_recomputed(rows: Sequence[_Priced], *, is_doubted: bool) -> Iterator[str]:
-    """Name the rows whose amount was 0 and is computed. Empty ones are named only if they may not be charged."""
+    """Yield notes on the rows whose amount was 0 or blank, and was computed from volume and price instead.
+
+    ``is_doubted``: no total confirms the items, so such rows may not be charged. Blank ones are named only then.
+    """
     doubt = "; periksa apakah butir itu memang dibayar" if is_doubted else ""
     zeros = [row.item for row in rows if row.product and row.written == 0]
     blanks = [row.item for row in rows if row.product and row.written is None]
@@ -127,7 +136,10 @@ def _describe_unread(items: Sequence[Line]) -> Iterator[str]:
 
 
 def check_columns(columns: BillColumns, sums: Sums) -> Iterator[str]:
-    """Whether other columns than the chosen ones may hold the amounts, and whether the descriptions were found."""
+    """Yield a warning for each of: a rival column of amounts, no column of descriptions, unused columns of figures.
+
+    Unused figures matter only if neither volume times price nor a total confirms the chosen columns.
+    """
     table = columns.table
     if rivals := _list_rival_columns(columns):
         yield (
@@ -163,9 +175,10 @@ def _name_columns(table: Table, columns: Sequence[int]) -> str:
 
 
 def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *, is_alone: bool) -> Iterator[str]:
-    """Whether the items give the totals. ``net``: their sum as it is stored.
+    """Yield at most one note: the items match the file's totals, differ from them, or have no total to match.
 
-    ``is_alone``: no other table is read, so that `Account.gap` will speak of a missed grand total.
+    ``net``: their sum as stored. ``is_alone``: no other table is read. A missed grand total is then left to
+    `Account.gap`, so that it is not reported twice.
     """
     if sums.difference:
         is_said_by_gap = is_alone and _is_about_own_total(sums, total, table)
@@ -181,9 +194,10 @@ def check_total(table: Table, sums: Sums, total: FileTotal | None, net: Money, *
 
 
 def _is_about_own_total(sums: Sums, total: FileTotal | None, table: Table) -> bool:
-    """Return whether the difference is that from the table's own grand total, which is the file's."""
+    """Return whether `sums.difference` reports the missed grand total, and the file's ``total`` is on this sheet."""
     if total is None or total.sheet != table.sheet.name or sums.missed is None:
         return False
+    # The sentence begins with the first wrong total, which may be a subtotal instead.
     return sums.difference.startswith(f"Baris {sums.missed.line} ")
 
 
@@ -199,7 +213,10 @@ def _describe_missing_total(table: Table) -> Iterator[str]:
 
 
 def check_closing(sums: Sums, stated: Sequence[Stated]) -> Iterator[str]:
-    """Tax closes a table, so items below the last tax may be another one, such as the details of a summary."""
+    """Yield a warning if items go on below the last tax row, and only subtotals, no grand total, confirm the bill.
+
+    Tax closes a table, so those items may be a second one, such as the details of a summary, and count twice.
+    """
     last_tax = max((row.line for row in stated if row.is_tax), default=0)
     below = [item for item in sums.items if item.record.line > last_tax]
     if last_tax and sums.agrees and not sums.whole and 0 < len(below) < len(sums.items):
@@ -210,7 +227,10 @@ def check_closing(sums: Sums, stated: Sequence[Stated]) -> Iterator[str]:
 
 
 def check_left_out(lines: Sequence[Line], hidden: Container[int], places: Mapping[Role, str]) -> Iterator[str]:
-    """A visible row with a volume looks needed, so the file may be wrong. ``lines``: those that are not charged."""
+    """Yield warnings about the visible rows that have a volume but were left out as not charged (``lines``).
+
+    Such a row looks needed: its author may have forgotten its price, or the formula for its amount.
+    """
     visible = [line for line in lines if line.record.line not in hidden]
     needed = [line for line in visible if line.volume and places.get(Role.QUANTITY) in line.record.cells]
     forgotten = [line for line in needed if places.get(Role.PRICE) not in line.record.values]
@@ -226,7 +246,10 @@ def check_left_out(lines: Sequence[Line], hidden: Container[int], places: Mappin
 
 
 def check_overhead(sums: Sums) -> Iterator[str]:
-    """An estimate says that its prices include profit, unless its own field states it."""
+    """Yield a warning for each item with a volume of at most 1 that is named as profit or overhead.
+
+    That belongs in the paper's own field for profit; without it, the paper says that its prices include profit.
+    """
     for item in sums.items:
         if item.volume <= 1 and mentions("keuntungan", item.label) and not includes_tax(item.label):
             remedy = f"hapus baris itu lalu ketik {rupiah(item.amount)} pada isian keuntungan naskahnya"
@@ -237,7 +260,10 @@ def check_overhead(sums: Sums) -> Iterator[str]:
 
 
 def check_discounts(cuts: Sequence[Stated], taken: Sequence[Stated]) -> Iterator[str]:
-    """``taken``: those that go into the paper's own field."""
+    """Yield a note for each of the first few discount rows (``cuts``), saying whether it was taken.
+
+    ``taken``: those that fill the paper's discount field. The others must be entered by hand.
+    """
     for cut in cuts[:_EXAMPLES]:
         said = f"Baris {cut.line} (“{cut.label:.40}”) adalah diskon {rupiah(cut.amount)}"
         if cut in taken:
@@ -248,7 +274,10 @@ def check_discounts(cuts: Sequence[Stated], taken: Sequence[Stated]) -> Iterator
 
 
 def check_scale(table: Table, sums: Sums, remarks: Sequence[str]) -> Iterator[str]:
-    """Whether amounts that were read as rupiah may be thousands or millions."""
+    """Yield a warning if amounts that were read as rupiah may be in thousands or millions.
+
+    The signs are a title or note (``remarks``) such as `dalam ribuan`, or a tiny sum. Silent if a column is scaled.
+    """
     if any(column.convention.scale > 1 for column in table.converter.columns):
         return
     if said := next(filter(_SCALE.search, remarks), ""):

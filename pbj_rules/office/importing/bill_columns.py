@@ -110,7 +110,10 @@ def _needs_extra_columns(product: Product, width: int) -> bool:
 
 
 def _assign_roles(table: Table, product: Product, headed: _Headed) -> dict[int, Role]:
-    """Return the roles that a product gives columns. Short words beside its volume are the unit, unless headed else."""
+    """Return the role of a product's volume, price and amount columns, by column.
+
+    A column of short words right after the volume is the unit, if it is headed so, or is unused and no other is.
+    """
     chosen = {product.factors[0]: Role.QUANTITY, product.prices[0]: Role.PRICE, product.amount: Role.AMOUNT}
     beside = product.factors[0] + 1
     if not names_units(table, beside):
@@ -122,7 +125,10 @@ def _assign_roles(table: Table, product: Product, headed: _Headed) -> dict[int, 
 
 
 def _release_fields(table: Table, product: Product, roles: set[Role]) -> list[Field | None]:
-    """Return a table's fields, without those that have one of these roles, or any role in a column of the product."""
+    """Return a table's fields with None for those about to be reassigned.
+
+    Those are the fields with one of these ``roles``, and any field with a role in one of the product's columns.
+    """
     fields = list(table.fields)
     for role, column in list_roles(table.fields):
         if role in roles or column in product.columns:
@@ -209,7 +215,10 @@ def _may_be_unit(cell: Cell) -> bool:
 
 
 def join_split_cells(table: Table) -> Table:
-    """A merged heading may cover several columns: an indented description, or `Rp` apart from its amount."""
+    """Return the table with each value under a merged heading moved into that heading's first column.
+
+    Such a heading may cover an indented description, or `Rp` and its amount in separate cells.
+    """
     if not table.header.rows:
         return table
     spans = _list_spans(table)
@@ -218,7 +227,10 @@ def join_split_cells(table: Table) -> Table:
 
 
 def _list_spans(table: Table) -> list[_Span]:
-    """Return each column that has a role with the unheaded ones after it. The last also covers one past the table."""
+    """Return a span for each column that has a role and is followed by unheaded columns, as a merged heading is.
+
+    The column just past the table counts as unheaded, since `Rp` may push an amount into it.
+    """
     width = len(table.headings)
     unheaded = {column for column in range(width) if not table.headings[column] and not table.fields[column]}
     unheaded.add(width)
@@ -242,7 +254,10 @@ def _join_row(row: Row, spans: Sequence[_Span], width: int) -> Row:
 
 
 def _join_cells(cells: list[Cell], span: _Span, width: int) -> list[Cell]:
-    """Return the cells of a span with their one value first; as they are if they hold several."""
+    """Return a span's cells with their one value first and `Rp` dropped; unchanged if they hold several values.
+
+    The pieces of a description are joined into one value, without a leading row number. ``width``: the table's.
+    """
     is_inside = span.end <= width
     if not is_inside and not is_unit(cell_text(cells[0])):  # only `Rp` pushes an amount out of the table
         return cells
@@ -256,7 +271,10 @@ def _join_cells(cells: list[Cell], span: _Span, width: int) -> list[Cell]:
 
 
 def _widen(table: Table) -> Table:
-    """The last heading may be merged over the factors of a volume."""
+    """Return the table with blank headings for the cells right of its last heading; the same object if none are added.
+
+    The last heading may be merged over the factors of a volume, such as `2 | org | 3 | bln`.
+    """
     extra = max(len(row.cells) for row in islice(table.sheet.rows(), _SAMPLE_ROWS)) - len(table.headings)
     if extra < 1 or len(table.headings) < 4:
         return table
@@ -265,10 +283,15 @@ def _widen(table: Table) -> Table:
 
 
 def _name_roles(table: Table, layout: Layout) -> list[Role | None]:
-    """The role that each heading names, even if another column has it."""
-    lowest = table.header.rows[-1].cells if table.header.rows else ()
-    columns = zip(table.fields, table.headings, chain(map(cell_text, lowest), repeat("")), strict=False)
-    fields = (field or layout.find_field(heading) or layout.find_field(lower) for field, heading, lower in columns)
+    """Return each column's role: that of its field, else the one its heading names, even if another column has it.
+
+    A heading of several rows is tried as a whole, then by its lowest row alone.
+    """
+    last_header_row = table.header.rows[-1].cells if table.header.rows else ()
+    columns = zip(table.fields, table.headings, chain(map(cell_text, last_header_row), repeat("")), strict=False)
+    fields = (
+        field or layout.find_field(heading) or layout.find_field(subheading) for field, heading, subheading in columns
+    )
     return [field.role if field else None for field in fields]
 
 
@@ -299,8 +322,11 @@ class _Ranking(NamedTuple):
         return product.hits, headings, price_is_larger, product.exact, -len(product.columns), -spread
 
     def rank_amount(self, product: Product, finalists: Sequence[Product]) -> tuple[float, ...]:
-        """Rank a product among the best ones for each column of amounts."""
-        # The factors of a volume multiply out too, and a volume of 1 does so in several directions.
+        """Return the sort key of a product among the ``finalists``, the best products for each column of amounts.
+
+        The highest key wins; a tie goes to the rightmost column.
+        """
+        # Small figures multiply out too (2 org x 3 bln = 6), so money must exceed 1% of the largest amounts.
         largest = max(self.figures.find_median(finalist.amount) for finalist in finalists)
         is_money = 100 * self.figures.find_median(product.amount) > largest
         is_exact = 2 * product.exact > product.hits

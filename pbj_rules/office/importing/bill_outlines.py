@@ -60,12 +60,15 @@ class Outline:
         return is_larger and not self.is_measured and _has_amount(amounts, detail.total)
 
     def sums_up(self, detail: Outline) -> bool:
-        """Return whether these rows stand for the sections of another table, even if some are out of date."""
-        is_shorter = len(self.items) < len(detail.items) or (detail.is_measured and not self.is_measured)
-        if not (is_shorter and self.items):
+        """Return whether these rows are a summary of ``detail``, even one whose figures are out of date.
+
+        Most must match one of its sections by title or amount. One is enough for lump sums with the same total.
+        """
+        is_coarser = len(self.items) < len(detail.items) or (detail.is_measured and not self.is_measured)
+        if not (is_coarser and self.items):
             return False
         is_equal = self.has_total_of(detail)
-        # A summary may count houses or wells. Other measured items equal a subtotal by chance.
+        # Rows with volumes equal a subtotal by chance, unless the totals agree too, as for `3 unit rumah`.
         trusts_amounts = is_equal or not self.is_measured
         amounts = detail.subtotals | {round(detail.total)} if trusts_amounts else frozenset()
         found = sum(_names_section(item, detail.titles, amounts) for item in self.items)

@@ -114,8 +114,9 @@ class _Reading(NamedTuple):
 
 
 def read_bill(table: Table, account: Account, *, one_of_several: bool = False, takes_discount: bool = False) -> Bill:
-    """Sections, totals, taxes and the result of the checks are recorded in ``account``.
+    """Read a table as a bill, and record its skipped rows, its discounts and the checks' notes in ``account``.
 
+    ``one_of_several``: other tables are read too, so each note names its sheet.
     ``takes_discount``: the paper has a field for a discount before tax.
     """
     columns = prove_columns(table)
@@ -182,7 +183,10 @@ def _store_record(line: Line, rows: BillRows, changes: Mapping[str, str]) -> Rec
 
 
 def _list_labels(table: Table, items: Sequence[Line], rows: BillRows, reasons: Mapping[int, str]) -> list[Label]:
-    """Return the number and words of each row below the headings, from the top down."""
+    """Return a label for each item and each skipped row below the headings, from the top down.
+
+    Of the skipped rows (``reasons``), only section rows keep their number and words; others, such as totals, are blank.
+    """
     column = locate_roles(table)[Role.DESCRIPTION]
     labels = [Label(item.record.line, item.number, item.label, is_item=True) for item in items]
     for line, reason in reasons.items():
@@ -203,7 +207,10 @@ def _find_headings(table: Table, left_out: Sequence[Line]) -> dict[int, str]:
 
 
 def _settle_totals(columns: BillColumns, rows: BillRows, sums: Sums) -> _Totals:
-    """Find the file's total for the items, and their tax. A summary on another sheet may state both."""
+    """Return the items' stored sum, the file's total for them, their PPN, and any doubts about tax in the prices.
+
+    A table that is silent on tax takes the PPN and doubts of a summary on another sheet, if it gives that total.
+    """
     table = columns.table
     net = rows.add_stored(sums.items)
     tax_doubts = tuple(check_tax(table, sums, rows.stated, rows.list_remarks(), taxed=columns.is_taxed))
@@ -220,16 +227,20 @@ def _settle_totals(columns: BillColumns, rows: BillRows, sums: Sums) -> _Totals:
 
 
 def _choose_total(columns: BillColumns, rows: BillRows, sums: Sums, net: Money) -> FileTotal | None:
-    """Return the total that another table states for this one, else its own, adjusted to the stored ``net`` sum."""
+    """Return the total that another table states for this one, else its own; None if there is neither.
+
+    The stored sum (``net``) may differ from the written amounts. That gap is added to the total's tax if it is the
+    table's own and a tax column explains the gap; otherwise to its slack.
+    """
     table = columns.table
     total = table.total or find_total(table.sheet.name, sums, rows.stated, rows.cuts)
     if total is None:
         return None
-    unstored = sums.total - net
+    written_minus_stored = sums.total - net
     if columns.is_taxed and not table.total:
-        return total._replace(tax=total.tax + unstored)
+        return total._replace(tax=total.tax + written_minus_stored)
     # A paper without a column of amounts multiplies rounded prices; `check_rows` reports more than that.
-    return total._replace(slack=max(total.slack, sums.slack) + abs(Decimal(unstored)))
+    return total._replace(slack=max(total.slack, sums.slack) + abs(Decimal(written_minus_stored)))
 
 
 def _build_bill(reading: _Reading) -> Bill:

@@ -189,9 +189,10 @@ def _store_lines(lines: Sequence[Line], columns: BillColumns) -> dict[int, Store
 
 
 def _read_column_tax(columns: BillColumns, lines: Sequence[Line], stored: Mapping[int, StoredItem]) -> list[Stated]:
-    """Return the tax of a tax column as a row at line 0, for the totals may be with or without it.
+    """Return the sum of a tax column as one tax row at line 0; an empty list if the table has no such column.
 
-    It is negative if the amounts that were read hold it already.
+    Totals may be written with or without that tax, so the row is what turns the amounts as read into the other kind:
+    negative if they include the tax, positive if they lack it.
     """
     if columns.is_taxed:
         untaxing = sum(stored[line.record.line].amount - line.amount for line in lines if not line.bare)

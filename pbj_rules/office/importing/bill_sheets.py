@@ -37,7 +37,10 @@ _EXAMPLES: Final = 5
 def find_unnamed_bills(
     source: Source, layout: Layout, complete: Callable[[Table], Table], account: Account
 ) -> list[Table]:
-    """The sheets that were left for their unknown headings, but whose columns multiply out."""
+    """Return the bills on the visible sheets that were left unread, and remove those sheets from `account.unread`.
+
+    ``complete`` guesses the columns that headings do not name. A bill then needs a description, a volume and a price.
+    """
     found = []
     for sheet in (one for one in source.sheets if one.name in account.unread and not one.hidden):
         with suppress(InputError):
@@ -93,7 +96,7 @@ class _Rank(NamedTuple):
     is_bill: bool
     is_no_analysis: bool
     is_no_copy: bool
-    adds_up: bool
+    gives_file_total: bool
     claim: Money
     places: int
 
@@ -123,7 +126,10 @@ def _read_candidates(tables: Sequence[Table]) -> list[_Candidate]:
 
 
 def check_overlap(bills: Mapping[str, Bill]) -> Iterator[str]:
-    """Whether one of the chosen sheets, by name, sums up another."""
+    """Yield a warning for each chosen sheet that already holds the costs of another, which would then count twice.
+
+    It does if it sums up the other, or takes its unit prices from it. ``bills``: by sheet name.
+    """
     outlines = {name: Outline.from_bill(bill) for name, bill in bills.items()}
     for (name, recap), (other, detail) in permutations(outlines.items(), 2):
         is_same = recap.has_total_of(detail) and detail.is_measured and not recap.is_measured
@@ -174,9 +180,12 @@ def _holds_as_part(summary: _Candidate, detail: _Candidate) -> bool:
 
 
 def _confirms(summary: _Candidate, detail: _Candidate) -> bool:
-    """Return whether a summary's total is that of a table, which has no complete closing of its own."""
-    is_closed = detail.adds_up and detail.bill.tax
-    if is_closed or not detail.gives(summary.offer_total()):
+    """Return whether a summary's total should stand for ``detail``, whose items give it.
+
+    It should not if ``detail`` already gives the total stated for it and states its PPN.
+    """
+    has_total_and_tax = detail.adds_up and detail.bill.tax
+    if has_total_and_tax or not detail.gives(summary.offer_total()):
         return False
     is_summary_too = detail.bill.stated and not detail.outline.is_measured
     # Two summaries prove nothing of each other.
@@ -196,6 +205,7 @@ def _closes_sheet(last: _Candidate, part: _Candidate, candidates: Sequence[_Cand
 def _rank(candidate: _Candidate, candidates: Sequence[_Candidate], analyses: Collection[str]) -> _Rank:
     """Return what speaks for a table being the bill. ``analyses``: the names of the price analyses."""
     others = [other for other in candidates if other is not candidate and other.name not in analyses]
+    # A summary is no bill, and only a copy of its details, unless nothing else covers the whole work.
     is_whole = _is_only_whole(candidate, others)
     is_no_analysis = candidate.name not in analyses
     has_costs = candidate.bill.total > 0 and (is_whole or _is_priced(candidate.table))
@@ -203,14 +213,17 @@ def _rank(candidate: _Candidate, candidates: Sequence[_Candidate], analyses: Col
         is_bill=has_costs and is_no_analysis,
         is_no_analysis=is_no_analysis,
         is_no_copy=is_whole or not any(_is_copy(candidate, other) for other in others),
-        adds_up=_gives_file_total(candidate, others),
+        gives_file_total=_gives_file_total(candidate, others),
         claim=candidate.claim,
         places=len(candidate.table.header.places),
     )
 
 
 def _is_only_whole(summary: _Candidate, others: Sequence[_Candidate]) -> bool:
-    """Return whether a summary adds up, and no one table details most of it: then only it gives the file's total."""
+    """Return whether a summary that adds up is the only table to cover the whole work.
+
+    It is if several priced tables each detail a part of it, or one does and covers less than half of its sum.
+    """
     details = [other for other in others if _is_priced(other.table) and summary.outline.holds(other.outline)]
     is_spread = len(details) > 1 or any(2 * detail.bill.total < summary.bill.total for detail in details)
     return is_spread and summary.adds_up
@@ -245,11 +258,18 @@ def _is_copy(candidate: _Candidate, original: _Candidate) -> bool:
 
 
 def _note_rivals(candidates: Sequence[_Candidate], ranks: Mapping[str, _Rank], account: Account) -> None:
-    """Name the other tables that may hold costs of the same work."""
+    """Note in ``account`` the other tables that may hold costs of the same work. ``candidates``: the chosen one first.
+
+    Price analyses do not count, nor do the tables that share a sheet with one, unless that is the chosen sheet.
+    """
     chosen, *others = candidates
     is_confirmed = _is_confirmed(chosen, others)
-    analysed = {name_sheet(name) for name, rank in ranks.items() if not rank.is_no_analysis} - {name_sheet(chosen.name)}
-    costs = [other for other in others if ranks[other.name].is_no_analysis and name_sheet(other.name) not in analysed]
+    analysis_sheets = {name_sheet(name) for name, rank in ranks.items() if not rank.is_no_analysis} - {
+        name_sheet(chosen.name)
+    }
+    costs = [
+        other for other in others if ranks[other.name].is_no_analysis and name_sheet(other.name) not in analysis_sheets
+    ]
     rivals = [other for other in costs if _is_rival(other, ranks[other.name], chosen, is_confirmed=is_confirmed)]
     if rivals:
         named = (chosen, *rivals[:_EXAMPLES])

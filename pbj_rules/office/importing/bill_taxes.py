@@ -38,7 +38,10 @@ class _TaxSigns(NamedTuple):
 def check_tax(
     table: Table, sums: Sums, stated: Sequence[Stated], remarks: Sequence[str], *, taxed: bool
 ) -> Iterator[str]:
-    """Whether the bill and the paper agree on tax being in the prices. ``remarks``: its titles and notes."""
+    """Yield a warning if the bill's prices include tax and the paper wants them without it, or the reverse.
+
+    ``remarks``: the bill's titles and notes. ``taxed``: its amounts include what a tax column adds.
+    """
     roles = locate_roles(table)
     column = roles.get(Role.PRICE, roles.get(Role.AMOUNT))
     field = None if column is None else table.fields[column]
@@ -109,16 +112,23 @@ def find_tax(sums: Sums, stated: Sequence[Stated], cuts: Sequence[Stated], net: 
 
 
 def _list_tax_rows(stated: Sequence[Stated]) -> list[Stated]:
-    """Return the rows that state an amount of tax; failing those, the empty ones and a tax column, whose line is 0."""
+    """Return the tax rows that have an amount; failing those, the empty ones and the sum of a tax column (line 0).
+
+    Rows that state the tax base (DPP) are never returned.
+    """
     rows = [row for row in stated if row.is_tax and not _TAX_BASE.match(row.label)]
     filled = [row for row in rows if row.line and row.amount]
     return filled or rows
 
 
 def _add_taxes(tax_rows: Sequence[Stated], totals: Sequence[Money], base: Money, slack: int) -> Money:
-    """Return the whole tax: the last row if it stands for all, else the sum of the sections' rows."""
+    """Return a bill's whole tax: its last tax row if that covers all sections, else the sum of all its tax rows.
+
+    The last covers all if a total is ``base`` plus that row, or if it equals the sum of the earlier rows.
+    """
     *earlier, last = (abs(Decimal(row.amount)) for row in tax_rows)
     total_adds_last = any(is_near(total, base + last, slack) for total in totals)
+    # If a total adds both, the last row equals the earlier ones by chance, as with two equal sections.
     total_adds_it_twice = any(is_near(total, base + 2 * last, slack) for total in totals)
     last_sums_up = is_near(last, sum(earlier), slack) and not total_adds_it_twice
     if total_adds_last or last_sums_up:

@@ -58,7 +58,10 @@ TaxRule = Callable[[Money], PaperTax | None]  # from the sum of the items
 
 
 def assign_roles(columns: Sequence[Field]) -> list[Field]:
-    """The columns with their roles if they make a bill, plus helpers for a unit and an amount that it lacks."""
+    """Return a paper's fields with their bill roles; unchanged without a description and either a volume or a price.
+
+    If the paper has no field for the unit or the amount, a helper field is added so that the file's column can be read.
+    """
     roles = {_ROLES.get(column.place) for column in columns}
     if Role.DESCRIPTION not in roles or roles.isdisjoint({Role.QUANTITY, Role.PRICE}):
         return list(columns)
@@ -79,7 +82,11 @@ def bill_aliases(columns: Sequence[Field], aliases: Mapping[str, str]) -> dict[s
 def correct_fields(
     headings: Sequence[str], found: Sequence[Field | None], columns: Sequence[Field]
 ) -> list[Field | None]:
-    """Settle headings whose meaning depends on their position."""
+    """Return the fields ``found`` for the headings, with a missing volume or unit filled in by its position.
+
+    `Jumlah` before the price or unit is the volume; a blank heading after the volume is the unit.
+    ``columns``: the paper's fields.
+    """
     by_role = {column.role: column for column in columns}
     fields = list(found)
     roles = [field.role if field else None for field in fields]
@@ -103,7 +110,10 @@ def _guess_role(heading: str, column: int, roles: Sequence[Role | None]) -> Role
 
 
 def guess_description(table: Table, columns: Sequence[Field], unknown: Sequence[int]) -> Table:
-    """Bills call their items anything: without a known heading, take the first ``unknown`` column of words."""
+    """Return the table with its first unused column of words as the description, if no heading names one.
+
+    Bills head that column in many ways. ``columns``: the paper's fields. ``unknown``: the positions to try.
+    """
     description = next((column for column in columns if column.role is Role.DESCRIPTION), None)
     if description is None or description in table.fields or len(table.header.places) < 2:
         return table
@@ -124,7 +134,11 @@ def _holds_words(rows: Sequence[Row], column: int) -> bool:
 
 
 def prefer_details(table: Table) -> Table:
-    """Take the goods from `Detail Uraian` where `Uraian` repeats itself: beside it, or alone if it never changes."""
+    """Return the table with an unused column such as `Detail Uraian` added to the description (`Uraian`).
+
+    With several rows, that is done only if the details tell apart rows that have the same description.
+    If they all have the same one and each has details, the details replace it.
+    """
     name_column = locate_roles(table).get(Role.DESCRIPTION)
     detail_column = _find_detail_column(table)
     if name_column is None or detail_column is None or table.header.shared:
@@ -171,16 +185,19 @@ def read_bills(
 
 
 def _find_common_total(bills: Sequence[Bill]) -> FileTotal | None:
-    """Return the total that the file states for all these bills. Tables with totals of their own have none."""
+    """Return the file's total if all these bills point to the same row for it, with their slacks added; else None."""
     totals = [bill.stated for bill in bills if bill.stated]
-    places = {(total.sheet, total.line) for total in totals}
-    if len(totals) < len(bills) or len(places) != 1:
+    total_rows = {(total.sheet, total.line) for total in totals}
+    if len(totals) < len(bills) or len(total_rows) != 1:
         return None
     return totals[0]._replace(slack=sum(total.slack for total in totals))
 
 
 def _name_sites(bills: list[tuple[Table, Bill]]) -> list[tuple[Table, Bill]]:
-    """Put each sheet's name above its sections if several sheets have the same section or item, as sites do."""
+    """Return the bills with each sheet's name as its outermost section, if two sheets share a section or a loose item.
+
+    Such sheets are usually the same work at different sites, whose rows could not be told apart otherwise.
+    """
     sheets_by_name: Counter[object] = Counter()
     for _, bill in bills:
         sheets_by_name.update({bill.sections.get(item.record.line) or item.label for item in bill.items})
@@ -208,7 +225,10 @@ def describe_sections(bill: Bill) -> str:
 
 
 def _compare_tax(bills: Sequence[Bill], rule: TaxRule) -> str:
-    """The paper computes its own PPN, which must not silently replace the bill's."""
+    """Return a warning if the PPN that the bills state differs from what the paper will compute; else an empty string.
+
+    The paper's own figure must not silently replace the bills'. ``rule`` computes it from the taxed sum.
+    """
     taxed = [bill.tax for bill in bills if bill.tax]
     base = sum(base for base, _ in taxed)
     tax = sum(tax for _, tax in taxed)

@@ -56,7 +56,10 @@ def join_descriptions(labels: Sequence[Label]) -> tuple[dict[int, str], set[int]
 
 
 def _close_parents(parents: list[_Parent], number: str) -> list[_Parent]:
-    """Return the parents of a row. A numbered one ends the parent that is numbered alike, and those within it."""
+    """Return the parents that still stand over a row with this ``number``.
+
+    A number ends the parent numbered in the same style, and those within it: `2` ends `1` and its `a`.
+    """
     styles = [number_style(parent.number) for parent in parents]
     if number and number_style(number) in styles:
         return parents[: styles.index(number_style(number))]
@@ -103,7 +106,10 @@ def _begins_mid_sentence(label: Label | None) -> bool:
 
 
 def _continues(item: Label, label: Label, following: Label | None) -> bool:
-    """A row of words goes on from an item if it begins in mid-sentence, or the numbering carries on after it."""
+    """Return whether a row of words (``label``) is a further line of the description of the ``item`` above it.
+
+    It is if it begins with a small letter or `(`, or if the item is numbered and the next number or a total follows.
+    """
     if label.line - item.line > _MAX_LINES or not _is_plain_text(label):
         return False
     if label.text[0].islower() or label.text[0] == "(":

@@ -85,10 +85,10 @@ class _Tally:
         self.run = [*self.run, line][-_MAX_RUN:] if may_be_discount else []
 
     def close_section(self, subtracted: Sequence[Line]) -> None:
-        """Begin anew below a total, which has shown these rows to be discounts."""
+        """Record the ``subtracted`` rows as discounts, correct the sum for them, and start a new section."""
         for line in subtracted:
             self.cuts[line.record.line] = line.amount
-            self.net -= 2 * line.amount  # it was added before
+            self.net -= 2 * line.amount  # once to undo adding it, and once to subtract it
         self.run = []
         self.section_start = self.net
 
@@ -110,15 +110,21 @@ def find_discounts(table: Table, lines: Sequence[Line], stated: Sequence[Stated]
 
 
 def _find_cut(line: Line, hints: _Hints, tally: _Tally) -> Money:
-    """Return what a row subtracts, else 0. One that is called a discount is one, unless a total has added it."""
-    number = line.record.line
-    if number in hints.named and number not in tally.added and line.amount:
+    """Return the amount that a row takes off the bill; 0 if it is no discount.
+
+    A row named as a discount counts unless a total added it. Any other needs a minus, or a total that subtracts it.
+    """
+    sheet_line = line.record.line
+    if sheet_line in hints.named and sheet_line not in tally.added and line.amount:
         return line.amount
-    return tally.cuts.get(number, 0)
+    return tally.cuts.get(sheet_line, 0)
 
 
 def _read_hints(table: Table, lines: Sequence[Line]) -> _Hints:
-    """Find the rows without a measured volume, and those among them that are signed or named as discounts."""
+    """Return what marks rows as discounts before any total is consulted: a minus or brackets, or a name like `Diskon`.
+
+    Only labelled rows without a measured volume qualify. Any of them that has an amount is a possible discount.
+    """
     places = map_places(table.fields)
     unmeasured = [line for line in lines if line.label and _is_unmeasured(line, places)]
     negative = {}
@@ -154,9 +160,12 @@ def _get_line(row: Line | Stated) -> int:
 
 
 def _take_total(tally: _Tally, total: Stated) -> None:
-    """Close a section at a total, which counts from the top or from the total before it."""
+    """Update the tally at a total: learn which of the rows just above it are discounts, and close the section.
+
+    The total may count from the top or from the previous total. If it fits as it is, those rows are marked as added.
+    """
     subtracted = _find_subtracted(total.amount, tally, [tally.net, tally.net - tally.section_start])
-    subtracts_nothing = subtracted == []
+    subtracts_nothing = subtracted == []  # None proves nothing
     if subtracts_nothing:
         tally.added.update(line.record.line for line in tally.run)
     tally.close_section(subtracted or ())
@@ -174,7 +183,11 @@ def _take_line(tally: _Tally, line: Line, hints: _Hints) -> None:
 
 
 def _may_be_total(line: Line, run: Sequence[Line], hints: _Hints) -> bool:
-    """Return whether a row may close the ``run`` above it. Among lump sums, one may equal a difference by chance."""
+    """Return whether a row with only an amount may be the total left after the possible discounts above it (``run``).
+
+    It may if one of those is named or signed as a discount. Otherwise the bill must have measured volumes and none of
+    these rows a number, since among lump sums one may equal a difference by chance.
+    """
     if not line.bare:
         return False
     if any(map(hints.marks, run)):
@@ -184,7 +197,11 @@ def _may_be_total(line: Line, run: Sequence[Line], hints: _Hints) -> bool:
 
 
 def _find_subtracted(total: Money, tally: _Tally, sums: Sequence[Money]) -> list[Line] | None:
-    """Return the fewest rows of the run that a total subtracts, though ``sums`` added them; None if no choice fits."""
+    """Return the fewest rows of `tally.run` that must be discounts for ``total`` to fit, with or without the last tax.
+
+    An empty list means that it fits as it is; None, that no choice fits.
+    ``sums``: what the total may stand for. They count those rows as added, so each is taken off twice.
+    """
     unsigned = [line for line in tally.run if line.amount and line.record.line not in tally.cuts]
     expected = [*sums, *(amount + tally.tax for amount in sums)]
     for size in range(len(unsigned) + 1):

@@ -76,23 +76,30 @@ def list_method_spellings(regulation: Regulation) -> Spellings:
 
 @lru_cache(maxsize=256)
 def parse_method(text: str, methods: Spellings) -> str | None:
-    """The method that a cell begins with, unless it lists another too. A mention is not enough: `Non Tender`."""
+    """Return the id of the method that a cell begins with; None if there is none, or the cell lists another one too.
+
+    A method later in the text does not count: `Non Tender` is no tender.
+    """
     found = []
     for part in dict.fromkeys(re.split(r"[;,/]| dan | atau ", text)):
         words = part.split()[:_METHOD_WORDS]
-        starts = (match_spelling(" ".join(words[:end]), methods) for end in range(len(words), 0, -1))
-        found.append(next(filter(None, starts), None))
+        prefix_matches = (match_spelling(" ".join(words[:end]), methods) for end in range(len(words), 0, -1))
+        found.append(next(filter(None, prefix_matches), None))
     return found[0] if len(set(found) - {None}) == 1 else None
 
 
 def adjust_package(values: Mapping[str, Any], prefix: str = "", methods: Spellings = ()) -> tuple[dict[str, Any], str]:
-    """A package row without its helper columns, and the reason to skip it, if any. ``prefix`` leads each place."""
+    """Return a package row without its helper columns, and why to skip it: it was deleted from the RUP; else empty.
+
+    A missing `metode_pemilihan` is filled in if a helper column implies one (Swakelola), and `metode` from its text.
+    ``prefix`` leads each place.
+    """
     package = {place: value for place, value in values.items() if not place.startswith(f"{prefix}_")}
-    printed = f"{prefix}metode_pemilihan"
+    method_text_place = f"{prefix}metode_pemilihan"
     for helper, name in get_implied_methods().items():
         if prefix + helper in values or str(values.get(f"{prefix}_cara")).casefold() == name.casefold():
-            package.setdefault(printed, name)
-    if printed in package and (method := parse_method(str(package[printed]), methods)):
+            package.setdefault(method_text_place, name)
+    if method_text_place in package and (method := parse_method(str(package[method_text_place]), methods)):
         package.setdefault(f"{prefix}metode", method)
     return package, "sudah dihapus dari RUP" if matches("benar", values.get(f"{prefix}_dihapus", "")) else ""
 
@@ -100,9 +107,10 @@ def adjust_package(values: Mapping[str, Any], prefix: str = "", methods: Spellin
 def complete_portal_columns(
     table: Table, aliases: Mapping[str, str], find_field: Callable[[str], Field | None], account: Account
 ) -> Table:
-    """Read INAPROC's headings that depend on the others, unless ``aliases`` know them. ``find_field`` takes a place.
+    """Return the table with fields for INAPROC's ambiguous columns, unless ``aliases`` know their headings.
 
-    `Total Nilai` is the pagu of a plan, but the value of an order. `Kode Paket` beside a RUP code is the order's.
+    `Total Nilai` is the pagu in a list of plans; in a list of orders it stays unused, with a note.
+    `Kode Paket` beside a RUP code is the `kode_tender`. ``find_field`` returns the field of a place.
     """
     places = {place.rpartition(".")[2] for place in table.header.places}
     lacks_order_code = "kode_rup" in places and "kode_tender" not in places
@@ -129,7 +137,10 @@ def _lists_orders(headings: Sequence[str], places: set[str]) -> bool:
 
 
 def excuse_mixed_kind(record: Record, fields: Iterable[Field | None], place: str = "jenis") -> Record:
-    """A package of several known kinds, or with its type of swakelola in that column, is taken without a kind."""
+    """Return the record without its problem at ``place``, if that cell lists several known kinds or a swakelola.
+
+    The package is then taken without a kind, instead of being refused. Any other record is returned itself.
+    """
     other_problems = tuple(problem for problem in record.problems if problem.path != place)
     if len(other_problems) == len(record.problems):
         return record
@@ -157,7 +168,10 @@ def is_cancelled(values: Mapping[str, Any]) -> bool:
 
 
 def adjust_bidder(values: Mapping[str, Any]) -> dict[str, Any]:
-    """A bidder row without its helper columns. SPSE gives a price of 0 to firms that only registered."""
+    """Return a bidder row without its helper columns, and without bid values of 0, which SPSE gives to non-bidders.
+
+    The helpers fill in what is missing: the NPWP from its 16-digit column, and rank 1 for the winner.
+    """
     bidder = {
         place: value
         for place, value in values.items()

@@ -42,7 +42,10 @@ def find_total(sheet: str, sums: Sums, stated: Sequence[Stated], cuts: Sequence[
 
 
 def _list_possible_taxes(total: Stated, sums: Sums, stated: Sequence[Stated]) -> list[Money]:
-    """Return the taxes that a grand total may hold. A missed one below its items holds only those above it."""
+    """Return the amounts of tax that a grand total may include, 0 among them.
+
+    If the items do not give that total and it stands below any of them, only the tax rows above it count.
+    """
     is_below_items = any(item.record.line < total.line for item in sums.items)
     if sums.whole is None and is_below_items:
         return list_taxes(row for row in stated if row.line < total.line)
@@ -65,7 +68,10 @@ def describe_gap(total: FileTotal, net: Money, sheets: Collection[str]) -> str:
 
 
 def list_unpriced(lines: Sequence[Line], places: Mapping[Role, str], hidden: Collection[int]) -> list[Line]:
-    """Return the rows whose amount is empty or 0, in a table whose other rows have one."""
+    """Return the rows whose written amount is empty or 0; none unless some row with a volume, unit or price has one.
+
+    Rows whose amount is unreadable do not count, nor do free items: visible, with a volume and a price of 0.
+    """
     amount = places.get(Role.AMOUNT, "")
     has_amounts = any(line.record.values.get(amount) and not line.bare for line in lines)
     if not has_amounts:
@@ -118,7 +124,10 @@ def list_hidden(table: Table) -> set[int]:
 
 
 def _list_unjudged(table: Table, lines: Sequence[Line], stated: Sequence[Stated], hidden: set[int]) -> set[int]:
-    """Return the visible rows with a cost below the last total, if that is a subtotal: it says nothing of them."""
+    """Return the lines of the visible rows with a cost below the last total or tax row, which says nothing about them.
+
+    Empty if that row stands above all items, or another table states the total: either one covers every row.
+    """
     last_total = max((row.line for row in stated), default=0)
     is_subtotal = table.total is None and bool(lines) and lines[0].record.line < last_total
     if not is_subtotal:
@@ -131,7 +140,10 @@ def _list_worthless(lines: Sequence[Line]) -> set[int]:
 
 
 def _measure_miss(table: Table, lines: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> Decimal:
-    """Return by how much these rows miss the file's total; 0 if they give it or all its subtotals."""
+    """Return by how much these rows miss the nearer of the table's own total and the one another table states for it.
+
+    It is 0 if they give either, or all the subtotals; `_NO_TOTAL` (infinity) if there is no grand total to miss.
+    """
     sums = find_items(lines, stated, Account(), cuts)
     own_total = find_total(table.sheet.name, sums, stated, cuts)
     totals = list(filter(None, (table.total, own_total)))

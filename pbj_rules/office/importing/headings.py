@@ -47,15 +47,19 @@ class Headings:
     target: Target
 
     def aliases(self) -> dict[str, str]:
-        """Places by normalized heading; the office's own choices win."""
+        """Return the target's place for each known heading, by normalized heading.
+
+        From weakest to strongest: a bill's usual headings, a schedule's (`masa`), the columns' own places and titles,
+        and the target's section of `impor.yaml`, in which the office's choices win.
+        """
         columns = self.target.columns
         names = {normalize_heading(name): one.place for one in columns for name in (one.place, one.title)}
         bill = bill_aliases(columns, load_aliases("rab", self.folder))
         places = {column.place for column in columns} if self.target.in_paper else ()
-        periods = {name: place for name, place in load_aliases("masa", self.folder).items() if place in places}
-        if periods and columns[0].kind == "teks":  # the column of the stage has another key in each paper
-            periods |= {name: columns[0].place for name, place in load_aliases("masa").items() if place == "_nama"}
-        return bill | periods | names | load_aliases(self.target.place, self.folder)
+        schedule = {name: place for name, place in load_aliases("masa", self.folder).items() if place in places}
+        if schedule and columns[0].kind == "teks":  # `_nama` stands for the first column, whatever its key
+            schedule |= {name: columns[0].place for name, place in load_aliases("masa").items() if place == "_nama"}
+        return bill | schedule | names | load_aliases(self.target.place, self.folder)
 
     @use_own_arithmetic
     def find_tables(self, source: Source, account: Account) -> list[Table]:
@@ -94,7 +98,7 @@ class Headings:
         write_files([(file, (_ABOUT + case_text({**own, section: kept | changed})).encode())])
 
     def _complete(self, table: Table, layout: Layout, aliases: Mapping[str, str]) -> Table:
-        """Give fields to the columns of a paper's table, which has no standard headings.
+        """Return a paper's table with fields guessed for the columns that no known heading names.
 
         A free field goes to a similar heading. Then a bill's arithmetic corrects the figures, and its descriptions
         are found or joined.
@@ -121,16 +125,20 @@ class Headings:
         return [field for field in free if field.role in (None, Role.DESCRIPTION)]
 
     def _share_sequels(self, table: Table, layout: Layout) -> Table:
-        """`Vol 2` beside `Vol`, and `Sub Uraian` beside `Uraian`, add to it. So does what the office chose before."""
+        """Return the table with columns that continue another joined to its field: `Vol 2` to `Vol`, `Sub X` to `X`.
+
+        Free columns also get the field that the office chose for their heading before.
+        Nothing changes if some other column already gives the whole volume or description.
+        """
         sequels = _find_sequels(table, layout)
         fields = self._add_remembered(table, layout, skipped={sequel.column for sequel in sequels})
         shared = _select_sequels(table, sequels)
-        roles = {field.role for field in shared.values()}
-        rivals = {role for role, column in list_roles(fields) if column not in shared}
-        if (roles & rivals) - {Role.UNIT}:
+        shared_roles = {field.role for field in shared.values()}
+        roles_elsewhere = {role for role, column in list_roles(fields) if column not in shared}
+        if (shared_roles & roles_elsewhere) - {Role.UNIT}:
             return table  # another column has the whole value
         for role, column in list_roles(fields):
-            if role in roles:
+            if role in shared_roles:
                 fields[column] = None
         return table.share_fields([shared.get(column, field) for column, field in enumerate(fields)])
 
@@ -153,7 +161,10 @@ class _Sequel(NamedTuple):
 
 
 def _name_bill_fields(table: Table, layout: Layout, columns: Sequence[Field]) -> list[Field | None]:
-    """Return a bill's fields, also for the headings that name a role which another column has."""
+    """Return the field of each column of a bill, giving a free column the role that its heading names, even if taken.
+
+    Headings whose meaning depends on their position are then settled: `Jumlah` before the price is the volume.
+    """
     fields = list(table.fields)
     for column, heading in enumerate(table.headings):
         named = layout.find_field(heading)
@@ -177,7 +188,10 @@ def _find_sequels(table: Table, layout: Layout) -> list[_Sequel]:
 
 
 def _select_sequels(table: Table, sequels: Sequence[_Sequel]) -> dict[int, Field]:
-    """Return the columns that share a field. Volumes and units do so only if one volume does not give the amounts."""
+    """Return, by column, the field that a sequel and its first column are to share. Descriptions always share.
+
+    Volumes and units do only if there is a second volume, and one volume times the price does not give the amounts.
+    """
     has_volumes = any(sequel.field.role is Role.QUANTITY for sequel in sequels)
     shares_figures = has_volumes and not is_volume_proved(table)
     shared = {}
@@ -194,7 +208,10 @@ def list_places(table: Table) -> tuple[str, ...]:
 
 
 def choose_places(tables: Sequence[Table], target: Target, places: Sequence[str]) -> list[Table]:
-    """Apply a choice for the first table's columns, and for the same headings on other sheets, if it is valid."""
+    """Return the tables with ``places``, one for each column of the first, applied to it and to equal headings.
+
+    An empty place leaves its column unused. A choice of the wrong length or with an unknown place changes nothing.
+    """
     first, *others = tables
     fields = {column.place: column for column in target.columns}
     if len(places) != len(first.headings) or not fields.keys() >= set(filter(None, places)):

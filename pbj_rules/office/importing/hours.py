@@ -26,7 +26,11 @@ class _Moment(NamedTuple):
 
 
 def omit_hour_columns(columns: list[Field], rows: Iterable[Row]) -> list[Field]:
-    """Return the columns for cells without headings. Two dates with hours are SPSE's, which adds no column of ours."""
+    """Return the columns to lay pasted cells into, without those for hours if the cells look like SPSE's schedule.
+
+    That is so if there are two date columns or more, and some cell holds a date with its hour. SPSE has nothing after
+    its last date, so the columns after it are dropped too.
+    """
     dates = {column.place for column in columns if column.kind == "tanggal"}
     if len(dates) < 2 or not _has_timed_date(rows):
         return columns
@@ -45,9 +49,9 @@ def _name_hour_place(date_place: str) -> str:
 
 
 def add_hours(target: Target, table: Table, row: Record, account: Account) -> dict[str, Any]:
-    """Return a row's values with each date's hour in its own column, and both in the target's zone.
+    """Return a row's values with each date's hour split off into its own place, and both in the target's time zone.
 
-    An hour without a place is reported.
+    An hour for which the target has no place is dropped, with a note in ``account``.
     """
     values = dict(row.values)
     hours = {}
@@ -66,19 +70,23 @@ def add_hours(target: Target, table: Table, row: Record, account: Account) -> di
 
 
 def _choose_clock(column: Field, table: Table, row: Record, account: Account) -> Clock | None:
-    """Return the hour of a date that must be moved or converted: from the date's cell, or from its hour column."""
+    """Return the hour that goes with a date column, if it must be moved or converted; else None.
+
+    Without a filled hour column, that is the hour in the date's cell. With one, an hour is returned only if a zone
+    is named; a different hour in the date's cell is dropped, with a note.
+    """
     hour_place = _name_hour_place(column.place)
-    within = None
+    in_date_cell = None
     if column.place in row.values:
-        within = _read_clock(find_time(row.cells.get(column.place)), table, column.place)
+        in_date_cell = _read_clock(find_time(row.cells.get(column.place)), table, column.place)
     if hour_place not in row.values:
-        return within
-    beside = _read_hour_column(column, table, row)
-    if within and str(within) != str(beside):
+        return in_date_cell
+    in_hour_column = _read_hour_column(column, table, row)
+    if in_date_cell and str(in_date_cell) != str(in_hour_column):
         account.note(f"Jam dalam kolom {column.title} tidak dipakai.")
-        within = None
+        in_date_cell = None
     # An hour that has its own column already is touched only for its zone.
-    return next((clock for clock in (beside, within) if clock and clock.offset is not None), None)
+    return next((clock for clock in (in_hour_column, in_date_cell) if clock and clock.offset is not None), None)
 
 
 def _read_hour_column(column: Field, table: Table, row: Record) -> Clock | None:
@@ -93,7 +101,10 @@ def _has_zoned_column(column: Field, table: Table, row: Record) -> bool:
 
 
 def _name_missing_zone(clock: Clock, column: Field, target: Target) -> str:
-    """Return the zone to write after a converted hour. Only beside its own column does a paper print the zone."""
+    """Return the target's zone as a suffix, such as ` WIB`, for an hour that came with a zone; else nothing.
+
+    An hour that has its own column needs none, as the paper prints the zone there.
+    """
     has_own_column = any(other.place == _name_hour_place(column.place) for other in target.columns)
     if clock.offset is None or not target.zone or has_own_column:
         return ""
@@ -101,7 +112,11 @@ def _name_missing_zone(clock: Clock, column: Field, target: Target) -> str:
 
 
 def _place_hours(hours: Mapping[str, str], target: Target, row: Record, account: Account) -> dict[str, str]:
-    """Return the hours of dates under the places that the target has for them: `waktu`, or a column each."""
+    """Return ``hours``, which are keyed by their dates' places, under the target's places for hours.
+
+    Those of `mulai` and `selesai` become one text in `waktu`, if the row leaves that empty. Others go to `jam_<date>`,
+    or are dropped with a note if the target has no such column.
+    """
     titles = {column.place: column.title for column in target.columns}
     unplaced = dict(hours)
     placed = {}

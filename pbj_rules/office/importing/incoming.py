@@ -119,6 +119,7 @@ def load_source(content: bytes | str, separator: str = "") -> Source:
     sheets: list[Sheet] = []
     total = 0
     for sheet in source.sheets:
+        # One row more than all sheets may have is read, so that the check below notices.
         rows = () if sheet.hidden else tuple(islice(sheet.rows(), MAX_ROWS + _SPARE_ROWS + 1 - total))
         total += len(rows)
         Limits(rows=MAX_ROWS).check_size(total - _SPARE_ROWS, 0)
@@ -135,9 +136,10 @@ def read_rows(
     how: str = "",
     answers: Answers | None = None,
 ) -> list[Record]:
-    """The data rows of the tables; of a bidder export, those of ``tender``.
+    """Return the tables' data rows as records; of a bidder export, those of ``tender``. Others go to ``account``.
 
-    Raises InputError if there are too many, or if a column is in doubt. ``how``: the route's way to choose one.
+    Raises InputError if there are too many rows, or several columns claim one field.
+    ``how``: words for that error, which tell the person how to choose a column.
     """
     questions = [question for table in tables for question in table.list_questions(how)]
     if questions:
@@ -186,7 +188,10 @@ def _read_package_defaults(tables: Sequence[Table], agency: str, account: Accoun
 def _adjust_packages(
     rows: Sequence[DataRow], target: Target, defaults: Mapping[str, dict[str, Any]]
 ) -> Iterator[_Adjusted]:
-    """Yield packages without their helper columns, and with the ``defaults`` of their sheet unless they are empty."""
+    """Yield packages without their helper columns, and with their sheet's ``defaults`` for the values they lack.
+
+    A row without any value gets no defaults, so that it is still skipped as empty.
+    """
     for row in rows:
         values, objection = adjust_package(row.record.values, methods=target.methods)
         if values:
@@ -253,7 +258,10 @@ def _note_packages(records: Sequence[Record], target: Target, account: Account) 
 def validate_rows(
     office: Office, file: Mapping[str, Any], target: Target, records: Sequence[Record], report: Report = ignore_progress
 ) -> Incoming:
-    """Separate the rows that a case beginning like ``file`` accepts from the others."""
+    """Return the valid records and the faults of the others. Each is tried alone, as the only row of a case file.
+
+    That case takes its `kasus`, `sop`, `regulasi` and `tanggal` from ``file``.
+    """
     head = {part: file[part] for part in _HEAD if part in file}
     slot = target.place if target.place == PACKAGES_PLACE else f"{target.place}[1]"
     titles = {f"{slot}.{column.place}": column.title for column in target.columns}
@@ -285,7 +293,10 @@ def _read_title_year(table: Table, account: Account) -> dict[str, Any]:
 
 
 def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:
-    """Why a bidder is not of this package; empty if it is, or if its row is too damaged to tell."""
+    """Return why a bidder's row is not taken as one of ``tender``; empty if it is, or is too damaged to tell.
+
+    ``tenders``: how many tender codes the table has. With several, a missing code on either side is a reason too.
+    """
     code = row.values.get(TENDER)
     if code is None:
         return "kode tendernya kosong" if tenders > 1 and not row.problems else ""

@@ -107,7 +107,10 @@ def merge_helpers(record: Record, table: Table) -> Record:
 
 
 def _join_factors(values: Mapping[str, Any], record: Record, table: Table) -> dict[str, Any]:
-    """Return values with one volume instead of the record's factors and their units."""
+    """Return the values with the factors of the volume and their units replaced by one volume.
+
+    A field of kind `ukuran` (a measure with units) gets text such as `2 org x 3 bln`; any other gets the product, `6`.
+    """
     quantity = _index_fields(table)[Role.QUANTITY]
     parts = {field.place for field in table.fields if field and _is_part_of_volume(field, quantity)}
     joined = {place: value for place, value in values.items() if place not in parts}
@@ -147,7 +150,10 @@ def _is_unit_of(factor: str, unit: Field, left: Field | None, record: Record) ->
 
 
 def complete_lump_sum(record: Record, table: Table) -> Record:
-    """Return a lump sum as one unit at its amount; any other row as it is."""
+    """Return a lump sum (`ls`, `paket`) with a volume of 1, and its amount as its price if it has no price.
+
+    Any other row is returned as it is, as is one that has problems or no cost.
+    """
     fields = _index_fields(table)
     if record.problems or Role.QUANTITY not in fields or Role.PRICE not in fields:
         return record
@@ -157,21 +163,28 @@ def complete_lump_sum(record: Record, table: Table) -> Record:
     if not cost or not _LUMP_SUM.fullmatch(volume):
         return record
     completed = {fields[Role.PRICE].place: cost}
-    if not volume.startswith("1"):
+    states_one_unit = volume.startswith("1")  # `1 paket`, but not a bare `ls`
+    if not states_one_unit:
         quantity = fields[Role.QUANTITY]
         completed = {quantity.place: _write_one_unit(quantity, filled, volume), **completed}
     return evolve(record, values={**record.values, **completed})
 
 
 def _write_one_unit(quantity: Field, filled: Mapping[Role, Any], unit: str) -> Any:
-    """Return the volume of a lump sum that names only its ``unit``, perhaps in the cell of the volume."""
+    """Return a volume of 1, in the form that the ``quantity`` field takes, for a lump sum that names only its unit.
+
+    If `ls` stands in the volume's own cell and the field keeps units (kind `ukuran`), that is `1 ls`.
+    """
     if Role.QUANTITY in filled and quantity.kind == "ukuran":
         return f"1 {unit}"
     return filled.get(Role.QUANTITY) or parse_value(quantity.kind, "1")
 
 
 def store_item(record: Record, places: Mapping[Role, str], *, taxed: bool) -> StoredItem:
-    """Return what a paper keeps of a row. ``taxed``: its amount includes a tax, so the paper computes its own."""
+    """Return the values that a paper keeps of a row, without helper fields, and the amount that it will show.
+
+    The written amount gives way to volume times price if it is 0, or includes a tax (``taxed``) and can be recomputed.
+    """
     values = {place: value for place, value in record.values.items() if not place.startswith("_")}
     values |= _attach_unit(record, places)
     amount = places.get(Role.AMOUNT, "")

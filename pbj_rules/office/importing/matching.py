@@ -86,7 +86,11 @@ class _Attempt(NamedTuple):
 
 
 def identify_package(package: Row, year: int) -> Identity:
-    """One RUP entry may be tendered several times, and units reuse each other's package names every year."""
+    """Return what a package is matched by: its tender code, else its RUP code, else its name in its agency and year.
+
+    One RUP entry may be tendered several times, and agencies reuse each other's package names every year.
+    Namesakes are told apart by agency, location and pagu.
+    """
     keys = _fold(package, "kode_tender", "kode_rup", "nama")
     return Identity(
         keys, (*_fold(package, "perangkat_daerah"), str(year)), _fold(package, "perangkat_daerah", "lokasi", "pagu")
@@ -104,10 +108,10 @@ def match_rows(
     closed: Mapping[int, str] | None = None,
     sees: Callable[[Row], bool] = lambda _: True,
 ) -> Arrival:
-    """Match each record to at most one stored row, and each stored row to at most one record.
+    """Pair records one to one with stored rows, and return which are new, changed, the same or refused.
 
     ``closed``: the states, by position, of packages that cannot change. A record that would change one is refused.
-    Of a stored row that ``sees`` rejects, the result holds nothing.
+    ``sees``: whether the caller may see a stored row. Of one that they may not, the result holds no stored value.
     """
     faults: list[Fault] = []
     pairs, new = _pair_rows(_drop_twins(records, faults), [identity for _, identity in stored], faults)
@@ -161,7 +165,10 @@ def _drop_twins(records: Sequence[tuple[Record, Identity]], faults: list[Fault])
 
 
 def _find_twin(seen: _Index, record: Record, identity: Identity) -> int | None:
-    """Return the position of an earlier row with the same code, or name and traits. A tick overrules only a name."""
+    """Return the position of an earlier record with the same code, or the same name and traits; else None.
+
+    A record that a person ticked is no twin by its name, but still is by a code.
+    """
     for level in range(len(identity.keys)):
         if identity.is_name(level) and record.is_ticked:
             continue
@@ -224,7 +231,8 @@ class _Index:
         by_name = identity.is_name(probe.level)
         for has_stronger_keys, rows in self.groups.get(_make_key(identity, probe), {}).items():
             # A stronger key that both rows have decides instead of this one.
-            if any(map(all, zip(has_stronger_keys, identity.keys, strict=False))):
+            both_have = (has and key for has, key in zip(has_stronger_keys, identity.keys, strict=False))
+            if any(both_have):
                 continue
             for position, other in rows:
                 if position not in taken and (not by_name or _is_in_scope(identity.scope, other.scope)):
@@ -238,10 +246,13 @@ def _make_key(identity: Identity, probe: _Probe) -> tuple[object, ...]:
 
 
 def _is_in_scope(scope: Sequence[str], other: Sequence[str]) -> bool:
-    """Return whether two namesakes agree wherever both say anything. One without an owner matches none that has one."""
-    lacks_owner = bool(scope) and not scope[0] and bool(other[0])
+    """Return whether two namesakes agree in every part of their scope (agency, year) that both fill in.
+
+    But a ``scope`` without an agency never matches an ``other`` that has one; the reverse may match.
+    """
+    lacks_agency = bool(scope) and not scope[0] and bool(other[0])
     differs = any(own and theirs and own != theirs for own, theirs in zip(scope, other, strict=False))
-    return not lacks_owner and not differs
+    return not lacks_agency and not differs
 
 
 def _fold(row: Row, *keys: str) -> tuple[str, ...]:

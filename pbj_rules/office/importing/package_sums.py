@@ -70,7 +70,11 @@ class Sums:
     totals: deque[Total] = Factory(deque)
 
     def drop_parents(self, packages: Iterable[Package]) -> Iterator[Package]:
-        """Count an amount once: in a row, or in the sub-numbered rows below it."""
+        """Yield the packages so that no amount counts twice, in a row and in the sub-numbered rows below it.
+
+        Sub-rows that only break down a package's amount are skipped, and so is a row that only heads packages.
+        A numbered row whose amount differs from its sub-rows' sum is yielded with a problem.
+        """
         stream = iter(packages)
         ahead = deque(islice(stream, _WINDOW))
         while ahead:
@@ -93,7 +97,10 @@ class Sums:
         self.account.skip(package.row.line, reason, self.sheet)
 
     def check_totals(self, packages: Iterable[Package]) -> Iterator[Row]:
-        """Pass the rows on, and question each total that is not the sum of a run of sections above or below it."""
+        """Yield each package's row. After the last, record the grand total in the account and note totals that are off.
+
+        A total is right if it is the sum of whole sections just above it, or of the rows just below it.
+        """
         tally = _Tally()
         for package in packages:
             for total in self._take_totals(before=package.row.line):
@@ -157,6 +164,7 @@ class _Tally:
         self.trailing.append(total)
         is_sum = stated == self.running or self.running - stated in self.starts
         if not is_sum and len(self.gaps) < _WINDOW:
+            # It may head the rows below it: `add_package` drops the gap if the running sum reaches this key.
             self.gaps[self.running + stated] = _Gap(line, stated, _find_nearest(stated, self.running, self.starts))
 
     def add_package(self, package: Package) -> None:
@@ -172,7 +180,11 @@ class _Tally:
         self.gaps.pop(self.running, None)
 
     def find_grand_total(self) -> Total | None:
-        """Return a total above or below all packages that gives their sum, else one below them that is meant to."""
+        """Return the line and amount of the total of the whole list; None if it has none.
+
+        That is a total above or below all packages that equals their sum. Failing that, it is one below them that is at
+        least as near to that sum as to the sum of the last sections.
+        """
         for line, stated in (*self.leading, *self.trailing):
             if stated == self.running:
                 return line, stated
@@ -194,7 +206,10 @@ def _is_parent(head: Package, parts_sum: Amount) -> bool:
 
 
 def _question_parent(head: Package, parts_sum: Amount) -> Package:
-    """Return a row that does not equal its sub-numbered rows: with a question, if it is numbered and has an amount."""
+    """Return a row whose sub-rows add up to another amount, with a problem that asks whether it is a package.
+
+    Its amount is cleared, so that totals count only the sub-rows. A row without a number or amount is left as it is.
+    """
     if not head.level or head.amount is None:
         return head
     row = head.row._replace(problem=_ask_about_parent(head.amount, parts_sum))

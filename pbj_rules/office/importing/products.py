@@ -75,7 +75,10 @@ class Figures:
         return cls(table.headings, rows, columns[:_MAX_COLUMNS])
 
     def find_products(self) -> list[Product]:
-        """The products that hold in most of their rows, the best proved first."""
+        """Return the choices of columns whose volume times price gives the amount in at least half of the rows tested.
+
+        The most hits come first. Any with under half the best one's hits, or a much lower share, are dropped.
+        """
         proved = list(filter(None, map(self._test, self._list_candidates())))
         if not proved:
             return []
@@ -96,7 +99,10 @@ class Figures:
         return 2 * sum(0.5 <= one <= 2 for one in ratios) > len(ratios) and not self.is_same(column, other)
 
     def is_part(self, part: Product, whole: Product, products: Sequence[Product]) -> bool:
-        """Whether an amount is one of several that add up to another, as materials and wages do."""
+        """Return whether ``part``'s amount is one of several that add up to ``whole``'s, as materials and wages do.
+
+        The parts are the other untaxed ``products`` with the same volume. Their sum must fit in most rows.
+        """
         parts = {one.amount for one in products if one.factors == whole.factors and one.tax is None} - {whole.amount}
         rows = [row for row in self.rows if whole.amount in row and whole.factors[0] in row]
         adds_up = (_is_close(sum(row.get(at, 0) for at in parts), row[whole.amount]) for row in rows)
@@ -209,7 +215,10 @@ def _list_results(volume: float, price: float, tax: float) -> tuple[float, ...]:
 
 
 def read_number(cell: Cell) -> float:
-    """A cell's number for comparing columns, 0 if it has none. Stored values are parsed by their column's kind."""
+    """Return a cell's number, ignoring `Rp` or `IDR` before it and `,-` after it; 0 if it has none.
+
+    This reading is only for comparing figures. The values that are stored are parsed by their column's kind.
+    """
     if isinstance(cell, BadCell) or not is_figure(cell):
         return 0
     if isinstance(cell, int | float):

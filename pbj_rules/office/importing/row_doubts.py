@@ -57,10 +57,10 @@ class _Hierarchy(NamedTuple):
 
 
 def mark_sums(packages: Iterable[Package], name: int, window: int, totals: Collection[Total]) -> Iterator[Package]:
-    """Doubt each row whose amount is that of the rows below it, within ``window`` rows. ``name``: a column.
+    """Yield the packages, with a doubt on each whose amount is the sum of the rows below it, so may be a heading.
 
-    Round amounts add up by chance, and a package may be named like a heading. So names count only where the list's
-    own ``totals``, or sums within sums, bear them out.
+    Amounts add up by chance, so a name like a heading's counts only if ``totals`` or sums within sums bear it out.
+    ``name``: the column of names. ``window``: how many rows are compared at a time.
     """
     stream = iter(packages)
     while part := list(islice(stream, window)):
@@ -68,12 +68,15 @@ def mark_sums(packages: Iterable[Package], name: int, window: int, totals: Colle
 
 
 def _mark_part(packages: Sequence[Package], name: int, totals: Collection[Amount]) -> Iterator[Package]:
-    """Untick the headings among some packages. Doubt the other rows that equal a sum, unless a total counts them."""
+    """Yield one batch of packages. Headings get a doubt that leaves them out until ticked, and lose their amount.
+
+    Other rows without details that equal a sum are doubted but still taken, unless a stated total includes them.
+    """
     by_names = _find_hierarchy(packages, name, trusts_names=True)
     are_names_proved = by_names.is_nested or _add_without(packages, by_names.headings) in totals
     hierarchy = by_names if are_names_proved else _find_hierarchy(packages, name, trusts_names=False)
-    is_counted = _add_without(packages, hierarchy.headings) in totals
-    suspects = set() if is_counted else hierarchy.others | by_names.headings
+    matches_stated_total = _add_without(packages, hierarchy.headings) in totals
+    suspects = set() if matches_stated_total else hierarchy.others | by_names.headings
     for position, package in enumerate(packages):
         if position in hierarchy.headings:
             yield _add_doubt(package, Doubt(_SUM))._replace(amount=None)
@@ -130,7 +133,11 @@ def _find_parts(amount: Amount, below: Sequence[_Branch]) -> list[_Branch]:
 
 
 def _is_heading(package: Package, parts: Sequence[_Branch], name: int, *, trusts_names: bool) -> bool:
-    """A heading has the code of its rows, lacks their details, or stands over other headings."""
+    """Return whether a row whose amount is the sum of ``parts`` is their heading, rather than equal by chance.
+
+    It is if its code leads theirs, it lacks the details that they all have, or they are several headings themselves.
+    A name like a heading's suffices only with ``trusts_names``; over one row, lacking details needs such a name too.
+    """
     if _has_outer_code(package.row, [part.package.row for part in parts], name):
         return True
     is_named = _is_named_as_heading(package, parts, name)
@@ -162,7 +169,10 @@ def _heads_codes(code: str, codes_below: Sequence[str], *, is_before_name: bool)
 
 
 def _is_named_as_heading(package: Package, parts: Sequence[_Branch], name: int) -> bool:
-    """Return whether a row alone is in capitals, or alone begins with a word such as `Program`."""
+    """Return whether a row's name looks like a heading over ``parts``, in a way that none of their names does.
+
+    It is in capitals (which does not count over a single package), or begins with a word such as `Program`.
+    """
     text = _read(package.row, name)
     texts = [_read(part.package.row, name) for part in parts]
     if text.isupper() and not any(other.isupper() for other in texts) and (len(parts) > 1 or parts[0].parts):

@@ -40,18 +40,20 @@ def find_sections(
     used: Collection[int],
     switched_off: Collection[int],
 ) -> dict[int, tuple[str, ...]]:
-    """Return the titles above each item by line, the outermost first.
+    """Return the section titles above each item, by line, the outermost first.
 
-    ``numbers``: of the rows. ``reasons``: why the others are no items. ``used``: those that went into a description.
-    ``switched_off``: hidden rows, none of which is charged. Their headings do not stand over the other rows.
+    ``numbers``: the running numbers. ``reasons``: why rows are no items. ``used``: lines joined into descriptions.
+    ``switched_off``: hidden, uncharged lines; a heading among them stands only over hidden items.
     """
     roles = locate_roles(table)
-    described = roles[Role.DESCRIPTION]
-    width = min((at for at in roles.values() if at > described), default=len(table.headings))
+    description_column = roles[Role.DESCRIPTION]
+    title_width = min((at for at in roles.values() if at > description_column), default=len(table.headings))
     entries = []
     for row in table.sheet.rows():
         kind = _ITEM if row.line in items else reasons.get(row.line, REPEATED_HEADINGS)
-        entries.append(_read_entry(row.line, row.cells[:width], described, kind, numbers.get(row.line, "")))
+        entries.append(
+            _read_entry(row.line, row.cells[:title_width], description_column, kind, numbers.get(row.line, ""))
+        )
     sections = _list_titles([entry for entry in entries if entry.kind == _ITEM or entry.line not in switched_off], used)
     if switched_off:
         sections |= {line: titles for line, titles in _list_titles(entries, used).items() if line in switched_off}
@@ -83,15 +85,16 @@ def _have_one_root(paths: Collection[tuple[str, ...]]) -> bool:
 
 
 def _read_entry(line: int, cells: Sequence[Cell], described: int, kind: str, number: str) -> _Entry:
-    """Return a row with the title that it may give a section.
+    """Return a row as an outline entry, with a title only if it may head a section.
 
+    A title is no note, and has a number or, below the table's headings, a capital. `II. Atap` gives `II` and `Atap`.
     ``cells``: those to the left of the figures. ``described``: the column of descriptions.
     """
     title = _find_title(cells, described) if kind in (SECTION, UNUSED_CELLS, ABOVE_HEADINGS) else ""
     if not title:
         return _Entry(line, kind, number, "")
-    if typed := _LEADING_NUMBER.fullmatch(title):
-        number, title = typed.groups()
+    if numbered_title := _LEADING_NUMBER.fullmatch(title):
+        number, title = numbered_title.groups()
     looks_like_name = kind != ABOVE_HEADINGS and title[:1].isupper() and not is_figure(title)
     if _is_note(title) or not (number or looks_like_name):
         return _Entry(line, kind, number, "")
@@ -157,26 +160,35 @@ def _continues(item: _Entry) -> bool:
 def _select_headings(
     rows: Sequence[_Entry], item: _Entry, outline: Sequence[_Entry], *, follows_item: bool
 ) -> list[_Entry]:
-    """Return the headings among the rows above an item. An unnumbered one may be a page's title, or a remark."""
+    """Return the section headings among the ``rows`` between an item and the one before it.
+
+    An unnumbered title not in capitals may be a remark, so it counts only where a section is likely to begin.
+    Repeated column headings begin a page, so unnumbered titles above them are dropped as that page's title.
+    """
     headings: list[_Entry] = []
-    is_open = not follows_item or item.number == "1" or any(not heading.number for heading in outline)
+    expects_heading = not follows_item or item.number == "1" or any(not heading.number for heading in outline)
     for row in rows:
-        if row.title and (row.number or row.title.isupper() or is_open):
+        if row.title and (row.number or row.title.isupper() or expects_heading):
             headings.append(row)
         elif row.kind == REPEATED_HEADINGS:
             headings = [heading for heading in headings if heading.number]
         elif row.kind == TOTAL:
             headings = headings[:-1]  # a section without items
-        is_open = is_open or row.kind == TOTAL or bool(headings)
+        expects_heading = expects_heading or row.kind == TOTAL or bool(headings)
     return headings
 
 
 def _open_sections(outline: Sequence[_Entry], headings: Sequence[_Entry]) -> list[_Entry]:
-    """A numbered heading replaces the one that is numbered alike. Unnumbered ones replace as many of their kind."""
+    """Return the open sections (``outline``, the outermost first) after these new headings.
+
+    A numbered heading replaces the open one numbered alike, and all within it.
+    New unnumbered headings replace as many of the innermost unnumbered ones, and all within those.
+    """
     opened, headings = list(outline), list(headings)
     for at, (heading, below) in enumerate(pairwise(headings)):
+        # `II Lokasi B` right above `I Persiapan` is a site. It loses its number, or its own sections would close it.
         if heading.number and below.number in (heading.number, "I", "A") and _are_peers(heading.number, below.number):
-            opened = _close_sections(opened, heading.number)  # a site, numbered like the sections in it
+            opened = _close_sections(opened, heading.number)
             headings[at] = heading._replace(number="")
     unnumbered = [at for at, heading in enumerate(opened) if not heading.number]
     count = sum(not heading.number for heading in headings)
@@ -188,7 +200,11 @@ def _open_sections(outline: Sequence[_Entry], headings: Sequence[_Entry]) -> lis
 
 
 def _close_sections(outline: Sequence[_Entry], number: str) -> list[_Entry]:
-    """Return the outline above the section that a number follows. `II` follows `I`, but `I` follows `H` too."""
+    """Return the sections that stay open when one with this ``number`` begins: those outside its predecessor.
+
+    That is the one with the previous letter, else one numbered alike; so `I` after `H` is a letter, not a Roman one.
+    All stay open if there is no number or no predecessor.
+    """
     for follows in (_is_next_letter, _are_peers) if number else ():
         for at, heading in enumerate(outline):
             if follows(heading.number, number):

@@ -26,7 +26,10 @@ _TRIED_GAPS: Final = 3  # at either end of a table, where a summary can stand
 
 
 def cut_at_headings(sheet: Sheet, layout: Layout) -> list[Sheet]:
-    """Return a part for each table that has other headings than the one above. Repeated ones only begin a page."""
+    """Return a sheet cut into one part per table, where new column headings follow rows of figures.
+
+    Repeated headings only begin a page. The sheet stays whole if it would give more than `_MAX_PARTS` parts.
+    """
     rows = list(sheet.rows())
     lines = [row.line for row in rows]
     starts = [0]
@@ -38,7 +41,7 @@ def cut_at_headings(sheet: Sheet, layout: Layout) -> list[Sheet]:
         if current:
             body = bisect_left(lines, current.last_line + 1)
             filled = [position for position in range(body, at) if _has_figures(rows[position])]
-            if filled:
+            if filled:  # the new part takes the title rows above its headings with it
                 starts.append(max(filled[-1] + 1, at - _TITLE_ROWS))
         current = header
     if not 1 < len(starts) <= _MAX_PARTS:
@@ -61,14 +64,18 @@ def cut_at_summary(table: Table, bill: Bill) -> list[Table]:
 
 
 def _find_cut(bill: Bill, repeated: Sequence[int]) -> int | None:
-    """Return the last line of the first table. Tables part at a total, or at ``repeated`` headings."""
+    """Return the line after which a bill is best cut into two tables; None if no cut fits.
+
+    A table may end at a total or tax row, or just above ``repeated`` headings (their lines).
+    Only the first and last few such places are tried, and those at the first few tax rows.
+    """
     item_lines = [item.record.line for item in bill.items if item.amount]
     gaps = _list_gaps(bill, repeated, item_lines)
-    taxes = [row.line for row in bill.closing if row.is_tax][:_TRIED_GAPS]
-    taxed = {bisect_left(item_lines, line) for line in taxes} & gaps.keys()
+    tax_lines = [row.line for row in bill.closing if row.is_tax][:_TRIED_GAPS]
+    gaps_at_tax = {bisect_left(item_lines, line) for line in tax_lines} & gaps.keys()
     ordered = sorted(gaps)
-    tried = {*taxed, *ordered[:_TRIED_GAPS], *ordered[-_TRIED_GAPS:]}
-    cuts = [_try_cut(bill, gaps[count], is_taxed=count in taxed) for count in tried]
+    tried = {*gaps_at_tax, *ordered[:_TRIED_GAPS], *ordered[-_TRIED_GAPS:]}
+    cuts = [_try_cut(bill, gaps[items_above], is_taxed=items_above in gaps_at_tax) for items_above in tried]
     best = max(filter(None, cuts), default=None)
     return best.line if best else None
 
@@ -92,7 +99,11 @@ class _Cut(NamedTuple):
 
 
 def _try_cut(bill: Bill, line: int, *, is_taxed: bool) -> _Cut | None:
-    """Return the cut at a line if one part sums up the other, or if a tax closes a summary or an analysed bill."""
+    """Return the cut after ``line`` if one part sums up the other; else None.
+
+    At a tax row (``is_taxed``), it is enough that the upper part is lump sums with the same total as the lower,
+    or that the lower part works out the upper one's unit prices.
+    """
     above = Outline.from_bill(bill, until=line)
     below = Outline.from_bill(bill, after=line)
     has_equal_parts = above.has_total_of(below)

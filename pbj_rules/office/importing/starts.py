@@ -62,7 +62,11 @@ class Starts:
     is_given: bool = False
 
     def choose(self, record: Record) -> tuple[date, str]:
-        """Return the day on which a row's package starts, and why."""
+        """Return the day on which a row's package starts, and why.
+
+        A month or year gives the import's day if it contains that, else its own first working day.
+        If no law is loaded for the row's time, the import's day is taken too.
+        """
         start = self._read_start(record)
         if start.has_import_day:
             return self.day, start.reason
@@ -128,10 +132,13 @@ def _cite(law: str) -> str:
 
 
 def _has_law(office: Office, day: date) -> bool:
-    """Before the first national law most methods have no procedure, so the package could not be opened."""
-    then = in_force(office.engine.regulations, day).layers
-    ever = in_force(office.engine.regulations, date.max).layers
-    return day.year in _YEARS and (bool(then) or not ever)
+    """Return whether a package can start on a day: in 2000 to 2100, and under a national law if the rules have any.
+
+    Before the first national law most methods have no procedure, so the package could not be opened.
+    """
+    laws_then = in_force(office.engine.regulations, day).layers
+    laws_ever = in_force(office.engine.regulations, date.max).layers
+    return day.year in _YEARS and (bool(laws_then) or not laws_ever)
 
 
 @lru_cache(maxsize=256)

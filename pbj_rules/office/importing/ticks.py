@@ -111,12 +111,16 @@ def _note_sections(table: Table, bill: Bill, account: Account) -> None:
 def apply_ticks(
     target: Target, tables: Sequence[Table], guessed: Sequence[DataRow], account: Account, ticks: Mapping[RowKey, bool]
 ) -> list[DataRow]:
-    """Return the ticked rows. They follow the guesses, so that one tick never changes another row."""
+    """Return the rows to import: the ``guessed`` ones that are ticked, and others that a person ticked, in order.
+
+    Ticks apply after the guessing, so that one tick never changes how another row is read.
+    ``account`` gets the doubts and skips, and loses the notes on sums and discounts that no longer hold.
+    """
     for row in guessed:
         _record_tick(row, ticks, account)
     taken = [row for row in guessed if row.is_ticked(ticks)]
     added = _list_added(ticks, guessed, account)
-    # A bill's sum counts every row but those that its own total rules out.
+    # A bill's sum counted exactly the rows without a proof against them.
     differs_from_sum = any(row.is_ticked(ticks) == bool(row.proof) for row in guessed)
     if added or differs_from_sum:
         _withdraw_sums(account)
@@ -146,7 +150,10 @@ def _list_added(ticks: Mapping[RowKey, bool], guessed: Sequence[DataRow], accoun
 
 
 def _withdraw_sums(account: Account) -> None:
-    """Take back what was said about a bill's sum, which was that of other rows."""
+    """Remove the notes on a bill's sum and on what it matches (`cocok`), as other rows are now taken than it counted.
+
+    If the bill has a discount or PPN, add a note that these were computed from all its rows.
+    """
     account.notes = [note for note in account.notes if "Jumlah semua butir" not in note and "cocok" not in note]
     if account.discounts or any("RAB menyebut PPN" in note for note in account.notes):
         account.note("Diskon dan PPN dalam RAB dihitung dari semua barisnya; periksa apakah masih benar.")

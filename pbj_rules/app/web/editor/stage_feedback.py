@@ -25,7 +25,10 @@ _QUOTED: Final = re.compile(r"`([^`]*)`")
 
 
 def choose_next_step(screen: StageScreen, form: StageForm) -> Feedback:
-    """Only what the person could have typed is refused. Inputs that follow from their answers are just asked."""
+    """Return what to show when a saved form cannot be issued yet: errors, further inputs, or else the check page.
+
+    An empty input is an error only if the form had it. One that follows from the new answers is just asked for.
+    """
     skipped = form.list_skipped_blanks(screen)
     obstacles = form.list_obstacles(screen)
     demands = [] if skipped else form.list_new_demands(screen)

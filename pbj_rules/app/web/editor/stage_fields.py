@@ -25,6 +25,7 @@ def parse_form(sent: FormData) -> StageForm:
     fields = select_texts(sent)
     if not re.fullmatch("[0-9]{1,9}", fields.get("revisi", "")):
         raise HTTPException(400)
+    # The hidden field `dulu` holds the text that each input showed, as a query string.
     shown_texts = dict(parse_qsl(fields.get("dulu", ""), keep_blank_values=True))
     inputs = [name.removeprefix(_PASTED) for name in (*shown_texts, *fields)]
     pasted = _select_group(fields, _PASTED)
@@ -32,7 +33,7 @@ def parse_form(sent: FormData) -> StageForm:
     added_paper = fields.get("tambah_naskah", "")
     papers = [*map(str, sent.getlist("naskah")), added_paper]
     extension = fields.get("tambah", "")
-    is_row = extension.endswith("]")
+    is_row = extension.endswith("]")  # `tambah` names a table, or its new row: `table[3]`
     return StageForm(
         papers=tuple(dict.fromkeys(filter(None, papers))),
         revision=int(fields["revisi"]),
@@ -70,7 +71,7 @@ def _collect_texts(
     texts |= _list_ticked(fields)
     texts |= _list_passed_bids(fields)
     texts |= _list_evaluation_changes(texts, shown_texts)
-    texts |= dict(parse_qsl(fields.get("tulis", "")))
+    texts |= dict(parse_qsl(fields.get("tulis", "")))  # the button that writes the right values of a finding
     return texts
 
 
@@ -99,7 +100,10 @@ def _list_confirmed_copies(
 
 
 def _list_ticked(fields: Mapping[str, str]) -> dict[str, str]:
-    """Return the marks of the button that ticks a whole list: for its empty inputs, except in a row that says no."""
+    """Return, by place, the answers that the button `tandai` fills in to tick a whole checklist.
+
+    It fills only empty inputs, and none in a row in which some input says `tidak` (no).
+    """
     denied_rows = {_get_parent(place) for place, text in fields.items() if text == "tidak"}
     ticked = {}
     for place, mark in parse_qsl(fields.get("tandai", "")):
@@ -120,7 +124,10 @@ def _list_passed_bids(fields: Mapping[str, str]) -> dict[str, str]:
 
 
 def _list_evaluation_changes(texts: Mapping[str, str], shown_texts: Mapping[str, str]) -> dict[str, str]:
-    """Translate a bid's verdict "not evaluated", which a case keeps in a field of its own."""
+    """Return the texts that store the verdict "not evaluated" as a case does: no `memenuhi`, and `dievaluasi: tidak`.
+
+    If a bid showed that verdict and now gets another, its `dievaluasi` is cleared.
+    """
     changes = {}
     for place, verdict in texts.items():
         if not place.endswith(".penawaran.memenuhi"):

@@ -34,7 +34,10 @@ def may_anchor(visit: RowVisit, statement: Statement) -> bool:
 
 
 def complete_proposal(days: Days, progress: Progress) -> Proposal:
-    """Fill in unknown days. After a contract of unknown length, a row follows the last dated one."""
+    """Return the proposed ``days`` of a row with any unknown day filled in, so that a stated date can be compared.
+
+    The row then takes the day after the rows before it; if their end is unknown, the latest known end of any stage.
+    """
     if days.first is not None:
         first = days.first
     elif progress.before is not None:
@@ -81,7 +84,10 @@ def _measure_bid(terms: Terms, bid: date, proposal: Proposal) -> Anchor:
 
 
 def _find_start(terms: Terms, visit: RowVisit, statement: Statement, papers: list[date]) -> date | None:
-    """Return a row's stated first day. Its first paper tells that if it opens the row, or if a later one follows."""
+    """Return the first day that the case states for a row, or None.
+
+    Failing a stated start, the earliest paper gives it if the row's time runs from its paper or papers differ in date.
+    """
     start = statement.span.first or find_edge(terms.case, visit, Edge.FIRST)
     if start is not None or not papers:
         return start
@@ -102,7 +108,11 @@ def _judge_lateness(terms: Terms, late: int, papers: list[date], proposal: Propo
 
 
 def _measure_contract(terms: Terms, visit: RowVisit, proposal: Proposal) -> Anchor | None:
-    """Compare a contract's stated end with the proposed start of the work. With its length, it fixes that start."""
+    """Return the anchor that the contract's stated end gives the row of the work; None if no end is stated.
+
+    If its length is stated too, the two fix the start, and the plan must meet that to the working day.
+    Otherwise the plan fits if the work is proposed to begin by that end.
+    """
     contract = get_contract(terms.case)
     end = contract.get("selesai") or find_edge(terms.case, visit, Edge.LAST)
     if end is None:
@@ -111,5 +121,6 @@ def _measure_contract(terms: Terms, visit: RowVisit, proposal: Proposal) -> Anch
     if not length:
         return Anchor(_count_late(terms, end, proposal.first), fits=proposal.first <= end)
     work_start = end - (length - 1) * ONE_DAY
+    # Day 1 of the contract is the eve of the row, as `DayCounter` counts it.
     late = _count_late(terms, work_start, proposal.first - ONE_DAY)
     return Anchor(late, fits=late == 0)

@@ -22,7 +22,10 @@ class DayCounter(NamedTuple):
     contract_end: date | None
 
     def count(self, since: date | None, time: Time) -> Days:
-        """Return the first and the last day of a time that runs after a day."""
+        """Return the first and last day of a row that takes ``time`` after ``since``; unknown if that is None.
+
+        A row that takes less than a day, or states no time, falls on ``since`` itself, but not before ``floor``.
+        """
         if since is None:
             return Days()
         calendar = self.terms.calendar
@@ -38,7 +41,7 @@ class DayCounter(NamedTuple):
                 last = _add_months(since, time.amount)
             case Count.CONTRACT:
                 return self._count_contract(since)
-            case Count.SAME_DAY:
+            case Count.SAME_DAY:  # a day off moves it to the next working day
                 first = last = calendar.open_from(max(since, self.floor))
             case _:
                 first = last = max(since, self.floor)

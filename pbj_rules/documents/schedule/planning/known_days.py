@@ -18,12 +18,15 @@ __all__ = ["collect_paper_days", "find_dating_row", "papers_of", "read_day"]
 
 
 def papers_of(result: Result) -> Iterator[tuple[Dokumen, int]]:
-    """Yield each paper that rows make, with its number among those of its kind, but no copy of one made here."""
+    """Yield each paper of a result with its number, from 1, among the papers of its kind.
+
+    A copy is skipped if the case went through the SOP that makes the original; otherwise it counts as a paper.
+    """
     walked_sops = {_get_sop(row) for row in result.jalur}
     counts: Counter[str] = Counter()
     for paper in result.dokumen:
-        is_copy = paper.salinan_dari is not None and _get_sop(paper.salinan_dari) in walked_sops
-        if not is_copy:
+        is_redundant_copy = paper.salinan_dari is not None and _get_sop(paper.salinan_dari) in walked_sops
+        if not is_redundant_copy:
             counts[paper.id] += 1
             yield paper, counts[paper.id]
 
@@ -33,7 +36,10 @@ def _get_sop(row_id: str) -> str:
 
 
 def find_dating_row(paper: Dokumen, regulation: Regulation, rows: Container[str]) -> tuple[str, int]:
-    """Return the row and visit whose date a paper bears: its own, unless the rules name another of ``rows``."""
+    """Return the row that gives a paper its date, and the number of the paper's visit.
+
+    That is the first row in ``rows`` that the rules name for the paper's `tanggal`, else the row that makes the paper.
+    """
     moment = regulation.hari_naskah.get(f"{paper.id}.tanggal")
     named_row = _find_first(moment.names, rows) if moment else None
     return named_row or paper.baris, paper.kunjungan
@@ -75,7 +81,10 @@ def _list_paper_dates(
 
 
 def _list_stated_edges(case: Case, result: Result, regulation: Regulation) -> Iterator[tuple[Visit, date]]:
-    """Yield each first or last day that a paper states for a row. A contract's own days are only a promise."""
+    """Yield each first or last day that a paper states for a row, with the visit that it dates.
+
+    A row that lasts the contract is skipped: its stated days say what was promised, not what happened.
+    """
     visits = Counter(result.jalur)
     for field, moment in regulation.hari_naskah.items():
         row = _find_first(moment.names, visits)

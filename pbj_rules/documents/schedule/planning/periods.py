@@ -44,8 +44,9 @@ _NO_BOUNDS: Final = Bounds()
 def count_periods(
     terms: Terms, progress: Progress, limits: Sequence[Deadline], row_start: date | None = None
 ) -> list[Period]:
-    """Lay these limits of a row on the calendar, in order, since one may count from the end of another.
+    """Return the days of a row's legal limits, counted in order, since one may run from the end of another.
 
+    Left out: a limit that is waived, that only puts the row beside another, or whose starting day is unknown.
     ``row_start``: the row's stated first day, if any. A minimum length of the row itself counts from there.
     """
     periods = []
@@ -124,13 +125,16 @@ def _describe_period(limit: Deadline, first: date, last: date) -> Tenggat:
 
 
 def find_since(progress: Progress, visit: RowVisit, waits: Iterable[Period]) -> date | None:
-    """Return the day after which a row begins: with the rows that it runs beside, and after its ``waits``."""
+    """Return the day after which a row begins, normally the end of the rows before it; None if that is unknown.
+
+    A row that runs beside others begins with the last of them to begin. Each of its ``waits`` delays it until it ends.
+    """
     wait_ends = {wait.tenggat.id: wait.tenggat.selesai for wait in waits}
     since = progress.before
     for limit in visit.timing.limits:
         if limit.batas is Limit.BESIDE:
-            begun = _find_latest(progress.begins, limit.sejak)
-            since = begun - ONE_DAY if begun else since
+            others_start = _find_latest(progress.begins, limit.sejak)
+            since = others_start - ONE_DAY if others_start else since
         elif since is not None and limit.id in wait_ends:
             since = max(since, wait_ends[limit.id])
     return since

@@ -80,7 +80,10 @@ def _keep_bounds(days: Days, slot: Slot) -> Days:
 
 
 def _list_other_ends(slot: Slot, end: date | None) -> tuple[UjungLain, ...]:
-    """Return the other day on which a row can be said to end, where the text does not say what it counts."""
+    """Return the row's end by the other reading of an ambiguous time; empty if there is none or it equals ``end``.
+
+    For example, `3 hari` is counted in working days, but may also mean calendar days.
+    """
     word = slot.time.word
     if word is None or word.lain is None:
         return ()
@@ -154,7 +157,11 @@ def _follow_held(slot: Slot, statement: Statement, held: Span) -> Days:
 
 
 def _apply_minimum(placement: Placement, minimum: Tenggat | None, statement: Statement) -> Placement:
-    """Deal with a row that ends before its legal minimum: report a stated end, and move one that nobody stated."""
+    """Return the placement, flagged or lengthened if it ends before the row's legal minimum does.
+
+    If the end was stated, it stands and ``missed`` is set. If only the start was, the end moves to the minimum.
+    Otherwise, as when papers or held days decide the end, nothing changes.
+    """
     first, last = placement.days
     if minimum is None or last is None or last >= minimum.selesai:
         return placement

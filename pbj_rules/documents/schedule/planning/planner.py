@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cache
 from operator import call
@@ -15,7 +15,7 @@ from pbj_rules.documents.schedule.planning.known_days import collect_paper_days
 from pbj_rules.documents.schedule.planning.model import Givens, Planned, Progress, Terms
 from pbj_rules.documents.schedule.planning.settling import list_after_work, list_stage_warnings, settle_stages
 from pbj_rules.documents.schedule.planning.walk import lay_rows
-from pbj_rules.documents.schedule.stages import Dianggap, Schedule
+from pbj_rules.documents.schedule.stages import Dianggap, Schedule, Tahap
 from pbj_rules.documents.schedule.usual_way import carried_on, evaluate_under
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.fallbacks import trim_case
@@ -51,10 +51,15 @@ class _Layout(NamedTuple):
 def plan_rows(
     engine: Engine, calendar: Calendar, case: Case, result: Result | None, givens: Givens, recall: Recall = call
 ) -> Planned:
-    """Plan a case under the law that decides it; one that waits is carried on along the usual way."""
+    """Return the days of every row of a case, assuming the usual answers to questions that are still open.
+
+    ``result``: the case's result, or None to evaluate it here. ``recall``: may return an earlier plan for equal input.
+    """
     days = {paper: _keep_days(entry) for paper, entry in case.isian.items() if entry is not None}
-    dated = evolve(case.ruled, isian=days).copy()  # it becomes a cache's key, and the caller may change its own
-    return recall(_plan_case, repr(days), engine, calendar, dated, result, givens)
+    cacheable_case = evolve(
+        case.ruled, isian=days
+    ).copy()  # it becomes a cache's key, and the caller may change its own
+    return recall(_plan_case, repr(days), engine, calendar, cacheable_case, result, givens)
 
 
 def _keep_days(entry: Any) -> Any:
@@ -95,11 +100,14 @@ def _wants_proposals(case: Case) -> bool:
 
 
 def _find_course(engine: Engine, case: Case, result: Result | None) -> _Course:
-    """Evaluate a case unless its ``result`` is given, and carry it on to its end if it waits for an answer."""
+    """Return a case's result so far, and its result to the end if open questions get their usual answers.
+
+    The case is evaluated here if no ``result`` is given, or if it is still undecided which law applies.
+    """
     ruling = engine.ruling(case)
     regulation = ruling.regulation
     case = evolve(case, regulasi=regulation.id)
-    if result is None or ruling.menunggu is not None:  # which law it is need not be known to go on
+    if result is None or ruling.menunggu is not None:
         result = engine.evaluate(case)
     if not result.menunggu:
         return _Course(case, regulation, so_far=result, whole=result)
@@ -110,9 +118,12 @@ def _find_course(engine: Engine, case: Case, result: Result | None) -> _Course:
 
 
 def _collect_terms(course: _Course, calendar: Calendar, givens: Givens) -> Terms:
-    """Return the terms of a plan that starts on the case's own day."""
+    """Return the fixed inputs of a plan that starts on the case's own date.
+
+    If the case wants proposed dates (it has `isian.jadwal`), papers of rows that it has not reached count too.
+    """
     if _wants_proposals(course.case):
-        # Proposals must not jump when an answer reaches a paper that was dated in advance.
+        # Otherwise the proposed dates would jump once the case reaches a paper that was dated in advance.
         paper_days = collect_paper_days(course.case, course.whole, course.regulation, course.whole.jalur)
     else:
         paper_days = collect_paper_days(course.case, course.so_far, course.regulation, ())
@@ -134,9 +145,12 @@ def _collect_terms(course: _Course, calendar: Calendar, givens: Givens) -> Terms
 
 
 def _lay_from_best_start(terms: Terms) -> _Layout:
-    """Start a plan so that it meets its first stated date. Without one, start no earlier than the budget year."""
+    """Lay out the rows from a start that suits the first date the case states (its anchor).
+
+    Without such a date, start no earlier than the budget year. Warn if the start is moved to that year or is after it.
+    """
     year = terms.case.paket.get("tahun_anggaran")
-    progress = lay_rows(terms, until_anchor=True)
+    progress = lay_rows(terms, until_anchor=True)  # all rows, if there is no anchor
     if progress.anchor is not None:
         start = progress.start if progress.anchor.fits else _find_timely_start(terms)
         progress = lay_rows(terms.start_on(start))
@@ -178,7 +192,20 @@ def _build_plan(terms: Terms, layout: _Layout, assumed: tuple[Dianggap, ...]) ->
         dianggap=assumed,
         peringatan=(*list_stage_warnings(terms.calendar, stages), *progress.warnings, *layout.warnings),
     )
-    # The rows after the work are preferred as they were laid out, before any later date pulled them back.
-    after_work = list_after_work(terms, progress.stages)
-    until_work = stages[: len(stages) - len(after_work)]
-    return Planned(schedule, (*until_work, *after_work), terms.result, progress.start, frozenset(progress.overtaken))
+    return Planned(
+        schedule=schedule,
+        preferred=_list_preferred(terms, laid_out=progress.stages, settled=stages),
+        result=terms.result,
+        start=progress.start,
+        overtaken=frozenset(progress.overtaken),
+    )
+
+
+def _list_preferred(terms: Terms, laid_out: Sequence[Tahap], settled: Sequence[Tahap]) -> tuple[Tahap, ...]:
+    """Return the stages from which undated papers take their days: the settled ones, up to the contract's work.
+
+    After the work, stages stay as they were laid out, so that one late paper's date does not pull the others back.
+    """
+    after_work = list_after_work(terms, laid_out)
+    until_work = settled[: len(settled) - len(after_work)]
+    return (*until_work, *after_work)

@@ -19,7 +19,10 @@ __all__ = ["list_after_work", "list_stage_warnings", "settle_stages"]
 
 
 def settle_stages(terms: Terms, progress: Progress) -> tuple[Tahap, ...]:
-    """Return the stages as a schedule shows them."""
+    """Return the finished stages, each with its length in days; the one at which the case waits is marked `berjalan`.
+
+    Planned stages are cut to end by the start of the next fixed one, and a row that calls a SOP spans that SOP's rows.
+    """
     counter = DayCounter(terms, progress.floor, progress.contract_end)
     stages = _pull_back(terms, progress.stages)
     stages = _span_called_sops(stages, counter)

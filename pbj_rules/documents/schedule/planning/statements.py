@@ -67,14 +67,17 @@ def read_statement(terms: Terms, progress: Progress, visit: RowVisit, since: dat
 
 
 def _list_paper_days(terms: Terms, progress: Progress, visit: Visit) -> list[date]:
-    """Return the dates of a visit's papers. Those typed ahead of the case lapse once an earlier row passes them."""
+    """Return the dates of a visit's papers.
+
+    If the case has not reached the visit yet, drop the dates that lie before the recorded end of an earlier row.
+    """
     days = terms.paper_days.get(visit, [])
-    is_ahead = len(progress.stages) >= terms.reached
-    if not (days and is_ahead):
+    is_unreached = len(progress.stages) >= terms.reached
+    if not (days and is_unreached):
         return days
     recorded_ends = [stage.selesai for stage in progress.stages if stage.tercatat and stage.selesai]
-    passed = max(recorded_ends, default=date.min)
-    return [day for day in days if day >= passed]
+    latest_recorded_end = max(recorded_ends, default=date.min)
+    return [day for day in days if day >= latest_recorded_end]
 
 
 def _find_bid_date(terms: Terms, visit: RowVisit) -> date | None:
@@ -88,10 +91,9 @@ def _find_bid_date(terms: Terms, visit: RowVisit) -> date | None:
 
 
 def find_span(terms: Terms, progress: Progress, visit: Visit, since: date | None) -> StatedSpan:
-    """Return the stated days of a stage that begins after ``since``.
+    """Return the stated days of a stage that begins after ``since``: an addendum's or edit's, else a schedule table's.
 
-    A schedule table forecasts them, and an addendum's change goes before it. The forecast lapses where earlier stages
-    ran late, or where the change starts the stage after its forecast end.
+    The table's days lapse if earlier stages ran late into them, or if the changed start is after the table's end.
     """
     table = terms.tables.get(visit, UNSTATED)
     change = terms.changes.get(visit, UNSTATED)
@@ -105,7 +107,10 @@ def find_span(terms: Terms, progress: Progress, visit: Visit, since: date | None
 
 
 def _apply_delay(table: Span, since: date, *, has_changes: bool) -> StatedSpan:
-    """Return what is left of a table's days after earlier stages ended late, on ``since``."""
+    """Return what is left of a table's days for a stage, now that the stages before it ended late, on ``since``.
+
+    They stand if none is before ``since``. Otherwise they lapse, though a firm end (the deadline for bids) may remain.
+    """
     earliest = table.first or table.last
     if earliest is None or earliest >= since:
         return StatedSpan(table)
@@ -133,7 +138,10 @@ def find_edge(case: Case, visit: RowVisit, edge: Edge) -> date | None:
 
 
 def _choose_copy(case: Case, field: str, edge: Edge, visit_number: int) -> int:
-    """Return which paper of its kind speaks for a visit: the nth for the nth, but one contract ends all visits."""
+    """Return the number of the paper to read for a visit: the nth paper of its kind for the nth visit.
+
+    But an end stated in a single paper (not a list), such as the one contract, holds for every visit.
+    """
     paper = field.partition(".")[0]
     is_single_paper = not isinstance(case.isian.get(paper), list | tuple)
     return 1 if is_single_paper and edge is Edge.LAST else visit_number

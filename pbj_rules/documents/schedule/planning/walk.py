@@ -29,7 +29,10 @@ class _LaidRow(NamedTuple):
 
 
 def lay_rows(terms: Terms, *, until_anchor: bool = False) -> Progress:
-    """Lay out the rows of the result's path. With ``until_anchor``, stop at the first stated date."""
+    """Give days to each row of the result's path, in order. With ``until_anchor``, stop at the first stated date.
+
+    The trace (``jejak``) is read beside the path, because it tells where a called SOP begins and ends.
+    """
     start = terms.case.tanggal
     progress = Progress(start, before=start - ONE_DAY, floor=start)
     path = iter(terms.result.jalur)
@@ -37,9 +40,9 @@ def lay_rows(terms: Terms, *, until_anchor: bool = False) -> Progress:
     for step in terms.result.jejak:
         if until_anchor and progress.anchor is not None:
             break
-        if step.jenis == "panggil":
+        if step.jenis == "panggil":  # a row calls another SOP
             progress.is_in_sop = True
-        elif step.jenis in ("kembali", "putus"):
+        elif step.jenis in ("kembali", "putus"):  # that SOP is over, and with it the calling row
             progress.is_in_sop = False
             progress.ends[step.baris] = progress.before
         enters_row = step.jenis == "panggil" or "baris" in step.kesimpulan
@@ -109,7 +112,11 @@ def _record_departures(terms: Terms, progress: Progress, laid: _LaidRow) -> None
 
 
 def _record_days(terms: Terms, progress: Progress, laid: _LaidRow) -> None:
-    """Move the plan on to the end of a row. A start row and a row that runs a SOP take no time of their own."""
+    """Record a row's days in ``progress``, and move ``progress.before``, the day that the next row follows.
+
+    A start row and a row that runs a SOP do not move it. Only a row with fixed days, or the work, can move it back.
+    The row of the work also sets the contract's end, if that is not known yet.
+    """
     visit = laid.visit
     first, last = laid.placement.days
     is_start_row = visit.row.jenis == "mulai"

@@ -70,15 +70,18 @@ def _identify(head: Head, rules: RuleFiles) -> dict[str, Any]:
 
 
 def _find_bypasses(rules: RuleFiles) -> tuple[Bypass, ...]:
-    """Return the ways on which national law passes by a row that an office or an amendment inserted."""
+    """Return the paths on which national law skips a row of an office or an amendment, or the other way round."""
     if rules.paths is None or rules.sources.layers is None:
         return ()
     return rules.paths.find_bypasses(rules.files.tables)
 
 
 def _compute_version(head: Head, rules: RuleFiles) -> str:
-    """Return one digest for all files that say the same, whatever their folder, line ends and comments."""
-    said: list[object] = [
+    """Return the regulation's version: a SHA-256 digest of what its rules say.
+
+    Files that differ only in folder, line endings or comments give the same version.
+    """
+    content: list[object] = [
         {key: getattr(head, key) for key in ("id", "judul", "berlaku_sejak", "berlaku_menurut")},
         _describe_national_law(head, rules),
         rules.sources.overrides,
@@ -87,8 +90,8 @@ def _compute_version(head: Head, rules: RuleFiles) -> str:
         *_list_dated_changes(rules),
     ]
     if rules.district:
-        said.append(rules.district)
-    text = json.dumps(said, default=_to_json, check_circular=False)
+        content.append(rules.district)
+    text = json.dumps(content, default=_to_json, check_circular=False)
     return sha256(text.encode()).hexdigest()
 
 
@@ -102,7 +105,7 @@ def _describe_national_law(head: Head, rules: RuleFiles) -> tuple[object, ...] |
 
 
 def _list_dated_changes(rules: RuleFiles) -> list[tuple[object, ...]]:
-    """Return the formal settings and the amendments that are in force."""
+    """Return what the version takes from the changes in force: settings with a date or legal basis, and amendments."""
     changes: list[tuple[object, ...]] = []
     for (kind, name), setting in sorted(rules.settings.in_force.items()):
         if setting.is_formal:

@@ -37,7 +37,11 @@ class Contents:
 
 
 def read_contents(parts: Files, rules: RuleFiles, known: Known, problems: list[Problem]) -> Contents:
-    """Read the vocabulary in ``parts`` and the tables of ``rules``, and add what follows from both."""
+    """Return the vocabulary in ``parts`` and the SOPs of ``rules``, fully read; faults are added to ``problems``.
+
+    Facts and parameters get the rows that read them, and parameters any stricter number that a deadline sets.
+    Also checks for circular facts, and for bad references in the points of national law.
+    """
     entries = _read_entries(parts, known, problems)
     sops = _read_sops(rules.files.tables, known, problems)
     problems += _check_cycle(entries["fakta"], parts)
@@ -56,9 +60,12 @@ def read_contents(parts: Files, rules: RuleFiles, known: Known, problems: list[P
 
 
 def _read_entries(parts: Files, known: Known, problems: list[Problem]) -> dict[str, Any]:
-    """Read the vocabulary into ``known``, file by file, so that each file sees the full entries of those before."""
+    """Return the entries of the vocabulary by kind and id, read in full this time.
+
+    ``known`` is updated after each file, so that later files see the full entries of earlier ones.
+    """
     for name in FILES:
-        known.names |= read_part(name, parts, problems, known)  # what cannot be read stays as far as it was
+        known.names |= read_part(name, parts, problems, known)  # a faulty file keeps its first reading
         known.names["anomali"] = _drop_rowless(known.names["anomali"])
     kinds = [kind for file in FILES.values() for kind in file.fields]
     return {kind: known.names[kind] for kind in kinds}
@@ -103,7 +110,10 @@ def _check_cycle(facts: Mapping[str, Fact], parts: Files) -> Iterator[Problem]:
 def _find_reading_rows(
     sops: Mapping[str, Sop], facts: Mapping[str, Fact], referrals: Iterable[Referral]
 ) -> dict[str, list[str]]:
-    """Return, for each name, the ids of the rows whose rules read it. A row may be listed twice."""
+    """Return, for each name, the ids of the rows whose rules read it. A row may be listed twice.
+
+    The fact that decides a referral to national law counts as read by the first row of each SOP that it concerns.
+    """
     readers: dict[str, list[str]] = {}
     for referral in referrals:
         readers.setdefault(referral.fakta, []).extend(_list_first_rows(referral.sop, sops))
@@ -119,13 +129,16 @@ def _list_first_rows(sop_ids: Iterable[str], sops: Mapping[str, Sop]) -> list[st
 
 
 def _list_read_names(sop: Sop, row: Row, facts: Mapping[str, Fact]) -> list[str]:
-    """Return the names that a row reads, itself or through a derived fact. A first row reads its SOP's condition."""
+    """Return the names that a row reads: directly, through a derived fact, or as a fact's fallback (``dari``).
+
+    The first row of a SOP also reads the condition under which that SOP takes a referred case.
+    """
     symbols = [*row.names]
     if sop.prosedur is not None and row is sop.first:
         symbols += symbols_of(sop.prosedur.jika)
     names = [symbol.name for symbol in with_inputs(symbols, facts)]
-    sources = [source for name in names if name in facts for source in facts[name].dari]
-    return names + sources
+    fallbacks = [source for name in names if name in facts for source in facts[name].dari]
+    return names + fallbacks
 
 
 def _add_reading_rows(entries: Mapping[str, Any], readers: Mapping[str, list[str]]) -> dict[str, Any]:
@@ -170,7 +183,10 @@ def _check_transition(point: Standing, sops: Mapping[str, Sop], facts: Mapping[s
 
 
 def _ask_transition_date(point: Standing, sops: Mapping[str, Sop], facts: Mapping[str, Fact]) -> dict[str, Fact]:
-    """Return the date that a point's transitional article needs, now also asked at the first row of its SOPs."""
+    """Return, by id, the date fact of a point's transitional article, with the first row of each of its SOPs added.
+
+    The date is then asked at the start of those SOPs. Empty if there is no such article or it names no date fact.
+    """
     transition = point.override.peralihan
     if transition is None or transition.fakta not in _list_dates(facts):
         return {}

@@ -19,9 +19,9 @@ __all__ = ["named_folders", "read_district", "read_head"]
 
 
 def read_head(directory: Path, problems: list[Problem]) -> Head | None:
-    """Return the head of the regulation in a folder, or None if it cannot be read.
+    """Return the head of the regulation in a folder, or None if it cannot be read; faults are added to ``problems``.
 
-    Raises RuleError for a folder in an older or newer format.
+    A folder with rule files but no head file is named after itself. Raises RuleError for an older or newer format.
     """
     if is_absent(directory / HEAD_NAME) and list_files(directory, "*.yaml"):
         return _name_after_folder(directory)
@@ -46,7 +46,10 @@ def _is_old_format(head: Node) -> bool:
 
 
 def read_district(folder: Path, base: Path, problems: list[Problem]) -> Head | None:
-    """Return the head of an overlay that is a district's own regulation, or None for any other overlay."""
+    """Return the head of an overlay folder, which marks it as a district's own regulation; None without a readable one.
+
+    Adds a problem if the head names another regulation than ``base`` as the one it builds on (`dasar`).
+    """
     if not is_file(folder / HEAD_NAME):
         return None
     head = read_head(folder, problems)

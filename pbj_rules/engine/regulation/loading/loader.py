@@ -23,14 +23,10 @@ __all__ = ["load_parameters", "load_regulation", "survey_regulation"]
 
 
 def load_regulation(directory: Path, *over: Path, day: date = date.min) -> Regulation:
-    """The regulation whose files stand in ``directory``, or that a layer there makes of the one beneath it.
+    """Return the regulation in ``directory``; if that holds a layer of national law, its base with the layer applied.
 
-    ``over``: folders of what differs, laid over it in this order, as an office does with its own rules.
-    ``day``: dated changes apply up to and including it.
-
-    Raises RuleError that lists, for all files at once, every syntax error, unknown key, duplicate or
-    unknown id, missing citation, wrong type in a condition, branch without a target, dangling or
-    unreachable row, each with file, line and remedy.
+    ``over``: folders of changes, such as an office's, applied in order. ``day``: dated changes apply through this day.
+    Raises RuleError listing the problems found in all files (syntax, keys, ids, types, flow) with file, line, remedy.
     """
     sources = find_sources(directory, over, day)
     log = ProblemLog(sources)
@@ -40,11 +36,10 @@ def load_regulation(directory: Path, *over: Path, day: date = date.min) -> Regul
 
 
 def survey_regulation(directory: Path, *over: Path, day: date = date.min) -> tuple[Regulation, tuple[Problem, ...]]:
-    """The regulation as far as its files make one, and everything that loading refuses it for.
+    """Load like `load_regulation`, but return the regulation with its problems, for tools that look for defects.
 
-    For tools that look for defects, which must see more than the first sort of them; nothing is ever evaluated
-    for people with a regulation that has problems. A condition that cannot be read is None, and a target may
-    be a row that does not exist. Raises RuleError where the files do not even have their shape.
+    Never evaluate real cases with a faulty one: an unreadable condition is None, and a target row may not exist.
+    Still raises RuleError if the files cannot be read, overlaid or matched to their expected structure.
     """
     sources = find_sources(directory, over, day)
     log = ProblemLog(sources)

@@ -137,7 +137,10 @@ def _list_decisions(tables: Iterable[Sop]) -> Iterator[Decision]:
 
 
 def _list_foreign_outcomes(rules: RuleFiles) -> list[_Outcome]:
-    """Return the outcomes of any law that an office's conditions name: its rules lie over every law."""
+    """Return the decision outcomes, of any law, that the conditions of an office or an amendment mention.
+
+    Those rules apply under every law, so they may name an outcome that this law lacks. The match is by words only.
+    """
     words = _list_condition_words(rules.written)
     if not words:
         return []
@@ -156,7 +159,7 @@ def _list_condition_words(files: Iterable[Node]) -> set[str]:
 
 
 def _list_outcomes(law: Any, values: set[str]) -> Iterator[_Outcome]:
-    """Yield the branches in a law's files that have one of these values."""
+    """Yield the decision id and value of each branch in a law's raw data whose value is one of ``values``."""
     for place, value in values_at_places(law):
         branch = _BRANCH_VALUE.fullmatch(place)
         if branch and value in values:

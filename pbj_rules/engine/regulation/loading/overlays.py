@@ -72,20 +72,23 @@ def read_rule_files(sources: Sources, log: ProblemLog) -> RuleFiles:
 
 
 def _lay_over(base: RuleFiles, log: ProblemLog) -> RuleFiles:
-    """Lay, in this order: national law, the regulation's amendments, the office's folders, and dated entries."""
+    """Return the base files with all changes applied; problems go to ``log``.
+
+    The order is: national law, the regulation's amendments, the office's folders, and dated entries.
+    """
     overlay = Overlay(base.files.parts, base.files.tables, log.problems)
     taken_out = _lay_national_law(overlay, base)
-    national_tables = tuple(overlay.tables.value)
+    national_tables = tuple(overlay.tables.value)  # before anything else changes them
     amendments = _lay_amendments(overlay, base)
     office = _lay_office_folders(overlay, base)
 
     folders = [*amendments, *office.folders]
     log.written = _list_nodes(folders)
-    own_tables = tuple(table for folder in folders for table in folder.tables)
-    paths = AmendedPaths(overlay, base.files.tables, national_tables, own_tables) if own_tables else None
+    amending_tables = tuple(table for folder in folders for table in folder.tables)
+    paths = AmendedPaths(overlay, base.files.tables, national_tables, amending_tables) if amending_tables else None
 
     base.settings.apply(overlay, is_national=base.sources.layers is not None)
-    if log.problems:  # else the files' shapes report them
+    if log.problems:  # loading stops here, before the check of shapes would report incomplete entries
         log.problems.extend(overlay.incomplete)
     return evolve(
         base,
@@ -100,10 +103,12 @@ def _lay_over(base: RuleFiles, log: ProblemLog) -> RuleFiles:
 
 
 def _lay_national_law(overlay: Overlay, base: RuleFiles) -> dict[str, Override]:
-    """Lay the national layers, and return what they take out."""
+    """Apply the layers of national law to ``overlay``; return each name they remove, with the point that removes it.
+
+    Also sets ``overlay`` to defer, not refuse, later changes to removed rows or to entries that only another law has.
+    """
     layers = base.sources.layers
     taken_out = {} if layers is None else dict(layers.lay(overlay))
-    # What is laid after them may name things that only another law has.
     overlay.list_foreign = cache(base.settings.list_foreign)
     overlay.repealed = taken_out
     return taken_out
@@ -123,7 +128,10 @@ def _list_national_changes(layers: Layers | None) -> list[Node]:
 
 
 def _lay_office_folders(overlay: Overlay, base: RuleFiles) -> _OfficeRules:
-    """Lay the undated part of each of an office's folders."""
+    """Apply the undated part of each office folder to ``overlay``; the dated part waits for `Settings.apply`.
+
+    Return all their files, amendments included, and the head of the last folder that is a district's own regulation.
+    """
     folders: list[Files] = []
     district = None
     for folder in base.sources.over:
@@ -149,12 +157,15 @@ def _list_nodes(folders: Iterable[Files]) -> tuple[Node, ...]:
 
 
 def wire_rows(rules: RuleFiles, head: Head) -> RuleFiles:
-    """Connect the rows that amendments and offices inserted or removed with the rows around them."""
+    """Return the rules with their paths led through rows that amendments and offices inserted, and past removed ones.
+
+    Inserting needs an amendment or the head's `sisipan_di_setiap_jalan`; bridging needs an amendment or national law.
+    """
     if rules.paths is None:
         return rules
     is_amended = bool(rules.settings.acts)
     tables = rules.paths.wire_tables(
-        inserting=head.sisipan_di_setiap_jalan or is_amended,  # pinned rules keep their paths
+        inserting=head.sisipan_di_setiap_jalan or is_amended,  # older pinned rules lack the flag
         bridging=rules.sources.layers is not None or is_amended,
     )
     return evolve(rules, files=evolve(rules.files, tables=tables))

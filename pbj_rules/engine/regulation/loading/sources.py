@@ -49,11 +49,14 @@ class Sources:
         return {name: point.override for name, point in self.layers.standing.items()}
 
     def list_other_rules(self) -> Iterator[Node]:
-        """Yield the base regulation, and what each layer beside it changes."""
+        """Yield the rules of every law: the base without its dated entries, then the changes of each layer beside it.
+
+        They tell a name that only another law has from one that does not exist. Problems in these files are ignored.
+        """
         from pbj_rules.engine.regulation.layers import list_layer_changes
 
         files = read_folder(self.base, [])
-        undated = Settings(self.day, tuple, []).split(files)
+        undated = Settings(self.day, list_others=tuple, problems=[]).split(files)
         yield undated.merge()
         yield from list_layer_changes(self.base)
 
@@ -82,7 +85,10 @@ class ProblemLog:
             raise RuleError(self.list_problems())
 
     def list_problems(self) -> tuple[Problem, ...]:
-        """Return each problem once, as its author needs it."""
+        """Return the problems without duplicates, their paths numbered as in the author's file, not the merged one.
+
+        A problem in an office's file also names the layer of national law, if any, under which it arose.
+        """
         worded = []
         for problem in self.problems:
             located = renumber_path(problem, self.written)

@@ -64,9 +64,10 @@ def _question_small_budget(source: PackageList, line: ListLine) -> None:
 
 
 def _merge_rows(source: PackageList, group: Sequence[ListLine]) -> Row:
-    """Write the funding of all rows into the first, skip the others, and return the first with the package's amounts.
+    """Return a package's rows as one: the first, with the summed amounts and all their funding, locations and kinds.
 
-    A row holds one problem, so it gets the first: an unreadable amount, else a doubt about adding up.
+    The later rows are recorded as skipped.
+    A row holds only one problem, so it gets the first: an unreadable amount, else a doubt about adding up.
     """
     head, *rest = group
     records = [source.converter.convert(line.row) for line in group]
@@ -111,7 +112,11 @@ def _read_shape(source: PackageList, group: Sequence[ListLine]) -> _Shape:
 
 
 def _add_up(amounts: Sequence[Amount], place: str, shape: _Shape, *, is_in_head: bool) -> _Sum:
-    """Add the amounts of a package's rows, unless the first one is already the whole."""
+    """Return a package's pagu or HPS: the sum of its rows' ``amounts``, or the first if that is already the whole.
+
+    A sum is doubtful if the rows may not be parts: they repeat one amount, nothing sets them apart, or they itemize
+    the first row without adding up to it. ``is_in_head``: the package's first row has an amount at this ``place``.
+    """
     first, *later = amounts
     if not later:
         return _Sum(first)

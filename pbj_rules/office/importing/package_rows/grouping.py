@@ -59,7 +59,11 @@ def _append_line(source: PackageList, head: ListLine, line: ListLine) -> None:
 
 
 def _continues_name(head: ListLine, line: ListLine, following: ListLine | None) -> bool:
-    """In a numbered list, a row without a number goes on with the name above, if only one of the two has the rest."""
+    """Return whether ``line`` holds the rest of the name in ``head``, a row with a running number or a RUP code.
+
+    The two must fill different cells, and the text must be no repetition or list item. It must begin in lower case or
+    with `(`; or else both names or neither are in capitals, and ``following`` does not show it to be its own entry.
+    """
     first, second = head.cells.get(NAME), line.cells.get(NAME)
     if not (isinstance(first, str) and isinstance(second, str) and _complete_each_other(head, line)):
         return False
@@ -88,7 +92,10 @@ def _begins_list_item(name: str) -> bool:
 
 
 def _is_own_entry(head: ListLine, following: ListLine | None) -> bool:
-    """Return whether the row between these two stands by itself: it heads a new list, or has an unnumbered peer."""
+    """Return whether the row between ``head`` and ``following`` is an entry of its own, not the rest of a name.
+
+    It is if ``following`` restarts the numbering at 1, or has an amount without the number or code that ``head`` has.
+    """
     if following is None:
         return False
     has_peer = following.has_amount and _list_marks(head).isdisjoint(following.cells)
@@ -96,7 +103,10 @@ def _is_own_entry(head: ListLine, following: ListLine | None) -> bool:
 
 
 def group_lines(source: PackageList, lines: Iterable[ListLine]) -> Iterator[list[ListLine]]:
-    """Yield the rows of each package: those under its name, and those that repeat its RUP code."""
+    """Yield the rows of each package: those under its name, and those that repeat its RUP code with other funding.
+
+    Packages keep their order. Only the last `WINDOW` of them wait for more rows, so that memory stays bounded.
+    """
     waiting: deque[_Group] = deque()
     by_key: dict[tuple[str, ...], _Group] = {}
     for line in lines:
@@ -138,7 +148,10 @@ def _list_funding(line: ListLine) -> list[object]:
 
 
 def is_under(source: PackageList, head: ListLine, line: ListLine) -> bool:
-    """Return whether a row is covered by a package's merged name, or gives funding without naming a package."""
+    """Return whether ``line`` belongs to the package in ``head``: under its merged name, or as nameless funding.
+
+    Both must be readable, and ``line`` may differ only in amounts, funding, location and kind.
+    """
     is_merged = line.row.line <= source.merged_names.get(head.row.line, 0)
     is_funding = NAME not in line.cells and not line.cells.keys().isdisjoint(FUNDING)
     if not (is_merged or is_funding):

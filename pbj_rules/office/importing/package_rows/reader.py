@@ -23,9 +23,10 @@ __all__ = ["read_package_rows"]
 def read_package_rows(
     table: Table, converter: Converter, account: Account, prefix: str = "", window: int = WINDOW
 ) -> Iterator[Row]:
-    """One row for each package, some with a doubt; other rows are recorded in ``account``.
+    """Return one row for each package of a table, some with a doubt. The other rows are recorded in ``account``.
 
-    ``prefix`` leads each place. ``window``: how many rows one may be the sum of.
+    A table without package names, or with a column `kasus`, is read row by row as it is.
+    ``prefix`` leads each place, as `paket.` does. ``window``: how many rows one row may be the sum of.
     """
     source = PackageList.from_table(table, converter, account, prefix)
     if NAME not in source.columns or "kasus" in source.columns:  # named cases are no hand-made list
@@ -42,7 +43,7 @@ def read_package_rows(
 
 
 def _read_lines(source: PackageList) -> Iterator[ListLine]:
-    """Return all rows, with ditto marks filled in from the row above."""
+    """Return all rows as lines, with ditto marks filled in from the row above, except in agencies and amounts."""
     # The agency above may be that of a section, and a copied amount may count twice.
     copied = [column for place, column in source.columns.items() if place not in (AGENCY, *AMOUNTS)]
     classified = source.table.classify(source.account)

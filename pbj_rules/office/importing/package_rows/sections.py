@@ -60,7 +60,7 @@ def select_packages(
     """
     agency = _Agency(title_agency)
     has_packages = False
-    opens = False
+    follows_section_or_total = False
     for line, following in pair_with_following(lines):
         heading = _read_heading(line, following)
         if heading and has_packages and _may_end_name(line, heading, agency):
@@ -68,20 +68,20 @@ def select_packages(
         if heading and _names_agency(line, heading, agency):
             agency = _Agency(_LABEL.sub("", heading.title), heading)
             source.skip(line, "nama perangkat daerah bagi paket di bawahnya")
-            opens = True
+            follows_section_or_total = True
         elif _is_no_package(line, heading):
             totals.extend(_read_total(source, line))
             source.skip(line, line.reason or SECTION)
-            opens = opens or line.reason == TOTAL or heading is not None
+            follows_section_or_total = follows_section_or_total or line.reason == TOTAL or heading is not None
         else:
             has_packages = True
             agency = _share_agency(source, line, agency)
             if _heads_group(source, line, following):
                 source.skip(line, SECTION)
-                opens = True
+                follows_section_or_total = True
             else:
-                line.opens = opens
-                opens = False
+                line.opens = follows_section_or_total
+                follows_section_or_total = False
                 yield line
 
 
@@ -129,7 +129,11 @@ def _split_number(text: str, line: ListLine) -> _Heading:
 
 
 def _stands_over(line: ListLine, number: str, following: ListLine) -> bool:
-    """Return whether a named row heads the next one: by an outer kind of number, or as it says less than that one."""
+    """Return whether a row with a name is a heading over the next row, rather than a package.
+
+    It is if it has a section number (`II`, `B`) and the next row another kind of number; or if only the next row has
+    an amount or details, unless the two are numbered in sequence.
+    """
     next_number = following.get_text(NUMBER)
     if is_section_number(number) and next_number and _find_style(next_number) != _find_style(number):
         return True
@@ -149,7 +153,11 @@ def _find_style(number: str) -> str:
 
 
 def _may_end_name(line: ListLine, heading: _Heading, agency: _Agency) -> bool:
-    """Return whether a lone text such as `Kecamatan Contoh` may end the name above: no agency was headed like it."""
+    """Return whether a seeming heading, such as `Kecamatan Contoh`, may just be the end of the package name above.
+
+    It may if the row holds only an unnumbered, unlabelled name, unless the last agency heading looked the same:
+    unnumbered too, and likewise in capitals or not.
+    """
     is_lone = line.cells.keys() == {NAME} and not heading.number and ":" not in heading.title
     last = agency.heading
     looks_like_last = last is not None and not last.number and last.title.isupper() == heading.title.isupper()
@@ -188,16 +196,23 @@ def _share_agency(source: PackageList, line: ListLine, agency: _Agency) -> _Agen
 
 
 def _leaves_agency_open(source: PackageList, line: ListLine, agency: _Agency) -> bool:
-    """Return whether a package's empty agency means the one above. A dash does not."""
+    """Return whether a package without an agency takes the one above it.
+
+    Not if its cell holds a placeholder such as `-`, nor if other packages each write theirs, unless it is a sub-row.
+    """
     column = source.columns.get(AGENCY, len(line.row.cells))
-    has_mark = any(line.row.cells[column : column + 1])
+    has_placeholder = any(line.row.cells[column : column + 1])
     # Where each package repeats its agency, only a sub-numbered row leaves it out.
-    is_omission = agency.is_repeated and line.level < SUB_LEVEL
-    return not has_mark and not is_omission
+    is_meant_empty = agency.is_repeated and line.level < SUB_LEVEL
+    return not has_placeholder and not is_meant_empty
 
 
 def _heads_group(source: PackageList, line: ListLine, following: ListLine | None) -> bool:
-    """Return whether a lone name is labelled as a group, or stands unnumbered above a row number 1."""
+    """Return whether a row with only a name heads a group of packages, instead of being one.
+
+    It does with a label such as `Program: …`, or if it is unnumbered, begins with a capital and precedes row number 1.
+    Never in a table that has only names and agencies.
+    """
     has_only_names = source.columns.keys() <= {NAME, AGENCY}
     is_lone_name = line.cells.keys() - {NUMBER, AGENCY} == {NAME} and not line.row.problem
     if has_only_names or not is_lone_name or following is None:

@@ -24,9 +24,10 @@ class _Reading(NamedTuple):
 
 
 def find_items(lines: Sequence[Line], stated: Sequence[Stated], account: Account, cuts: Sequence[Stated] = ()) -> Sums:
-    """Drop the rows that add up others, and compare the rest with the totals. Both are recorded in ``account``.
+    """Return a bill's items, without the rows that only add up others, and how they compare with its totals.
 
-    ``cuts``: the discounts, which the totals below them may subtract.
+    The dropped rows and the doubtful ones are recorded in ``account``.
+    ``stated``: the totals and taxes. ``cuts``: the discounts, which the totals below them may subtract.
     """
     nameless = [line for line in lines if line.bare and not line.label]
     stated = [*stated, *map(_take_as_total, nameless)]
@@ -47,7 +48,10 @@ def _omit(lines: Sequence[Line], dropped: Collection[int]) -> list[Line]:
 
 
 def _choose_reading(lines: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> _Reading:
-    """Return the first reading that the totals bear out. Failing that, drop only the sure summaries."""
+    """Return which rows to drop as summaries: the first of four choices that makes the items agree with the totals.
+
+    If none does, drop the sure summaries, and mark the possible ones as doubted.
+    """
     taxes = list_taxes(stated)
     sure = find_summaries(lines, taxes, strict=True)
     possible = find_summaries(lines, taxes, strict=False)
@@ -85,7 +89,10 @@ def _name_row(line: Line) -> str:
 
 
 def _is_numbered_like_neighbour(lines: Sequence[Line], position: int) -> bool:
-    """Compare a row, which is not the only one, with the next; the last row with the one before."""
+    """Return whether a row is numbered as a sibling of the next one; for the last row, of the one before.
+
+    ``lines`` must hold at least two rows.
+    """
     is_last = position == len(lines) - 1
     neighbour = lines[position - 1] if is_last else lines[position + 1]
     return are_siblings(lines[position], neighbour)

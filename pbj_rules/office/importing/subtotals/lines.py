@@ -85,7 +85,10 @@ def number_style(number: str) -> str:
 
 
 def are_siblings(line: Line, other: Line) -> bool:
-    """Return whether two rows are numbered alike, the lower one with the higher number if they are figures."""
+    """Return whether two rows are numbered in the same style and, if the numbers end in digits, rise down the sheet.
+
+    `2` above `3` and `a` above `b` are siblings; `3` above `1` is not, nor is `1` above `1.1`.
+    """
     if not line.number or number_style(line.number) != number_style(other.number):
         return False
     upper, lower = (line, other) if line.record.line <= other.record.line else (other, line)

@@ -212,7 +212,10 @@ def _restates_whole(total: _Total, ledger: Ledger) -> bool:
 
 
 def _is_rounding_of(amount: Money, exact: Money) -> bool:
-    """Return whether a row that says that it rounds holds the remainder or the result, however small the total."""
+    """Return whether a row labelled as rounding holds ``exact`` rounded, or just the remainder (under 1,000).
+
+    Unlike `is_rounded` alone, it accepts rounding to thousands even where that is one per cent or more of ``exact``.
+    """
     is_remainder = amount < THOUSAND
     is_in_thousands = amount % THOUSAND == 0 and measure_gap(amount, exact) < THOUSAND
     return is_remainder or is_in_thousands or is_rounded(amount, exact)

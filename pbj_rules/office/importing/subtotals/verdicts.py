@@ -15,7 +15,11 @@ __all__ = ["describe_difference", "judge_items"]
 
 
 def judge_items(items: Sequence[Line], stated: Sequence[Stated], cuts: Sequence[Stated]) -> Sums:
-    """Compare items with the ``stated`` totals and taxes, and the discounts in ``cuts``."""
+    """Return how the items compare with the ``stated`` totals and taxes, given the discounts in ``cuts``.
+
+    The first wrong total that matters is the difference. With only right subtotals and no grand total, it is any
+    items that they leave out, else a section that looks like a summary.
+    """
     ledger = Ledger.from_items(items, stated)
     matches = match_totals(ledger, stated, cuts)
     strays = _list_telling_strays(matches, ledger, stated)
@@ -40,7 +44,10 @@ def _list_telling_strays(matches: Matches, ledger: Ledger, stated: Sequence[Stat
 
 
 def _doubt_lone_total(ledger: Ledger, stated: Sequence[Stated]) -> list[Stray]:
-    """One subtotal does not make a bill of sections: it should have given all items. Return it as a stray."""
+    """Return as a stray the first total below the items, else the last total; an empty list if there are no totals.
+
+    For a bill with no right grand total and at most one right subtotal: a lone total should have covered all items.
+    """
     totals = sorted(row for row in stated if not row.is_tax)
     last_item = max(ledger.lines, default=0)
     closing = [row for row in totals if row.line > last_item]
@@ -81,7 +88,10 @@ def _describe_uncovered(items: Sequence[Line], runs: Sequence[Run]) -> str:
 
 
 def _describe_recap(items: Sequence[Line], runs: Sequence[Run]) -> str:
-    """Name the first section of several rows that has no volumes although others have; empty if there is none."""
+    """Return a warning about the first section of several rows that has only bare amounts, while other rows have more.
+
+    Such a section may be a summary (rekapitulasi) of the others. Empty if there is none.
+    """
     priced_before = [0, *accumulate(not item.bare for item in items)]
     if not priced_before[-1]:
         return ""
