@@ -1,4 +1,4 @@
-"""What data engineers copy from their page runs as it stands there, on real workers, and changes no byte."""
+"""What data engineers copy from data-engineers.md runs as it stands, on real workers, and changes no byte."""
 
 from __future__ import annotations
 

@@ -88,7 +88,7 @@ def test_namesakes_without_an_npwp_stay_two(desk):
 def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
     about = {"perangkat_daerah": "Dinas Kesehatan", "pagu": "8 juta", "metode": "pengadaan-langsung"}
     about["tanggal"] = "2026-03-02"
-    new_package(desk, WHO, nama="ATK", jenis="barang", kode_rekening="5.1.02.01", sumber_dana="DAU TA 2025", **about)
+    new_package(desk, WHO, nama="ATK", jenis="barang", kode_rekening="5.1.02.01", sumber_dana="DAU TA 2026", **about)
     other = new_package(desk, WHO, nama="Servis", jenis="jasa-lainnya", **about)
     assert other.file["paket"]["usulan"] == {"tahun_anggaran": 2026}
     package = new_package(desk, WHO, nama="Kertas", jenis="barang", **about)
