@@ -17,5 +17,8 @@ isian:
       menjadi: {judul: menjadi, tipe: paragraf}
   catatan: {judul: catatan pada persetujuan, tipe: paragraf, dinilai: true, wajib: false}
   alasan: {judul: alasan penolakan, tipe: paragraf, dinilai: true}
+  # Templat membacanya tanpa mencetaknya, supaya tercatat ketika surat terbit. Pemeriksaan mencocokkannya dengan jawaban kasus.
+  putusan: {judul: isi keputusan dalam surat ini, tipe: pilihan, pilihan: [persetujuan, penolakan]}
 turunan:
+  putusan: {menurut: {nilai: keputusan.persetujuan_adendum, isi: {disetujui: persetujuan, ditolak: penolakan}}}
   perubahan: {pakai: {yang_ada: [sebelumnya.usulan_perubahan.perubahan]}}

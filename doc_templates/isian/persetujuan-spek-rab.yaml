@@ -11,5 +11,8 @@ isian:
   nilai_rab: {judul: nilai perkiraan biaya/RAB (termasuk PPN), tipe: rupiah}
   catatan: {judul: catatan pada persetujuan, tipe: paragraf, dinilai: true, wajib: false}
   alasan: {judul: alasan tidak menyetujui, tipe: paragraf, dinilai: true}
+  # Templat membacanya tanpa mencetaknya, supaya tercatat ketika surat terbit. Pemeriksaan mencocokkannya dengan jawaban kasus.
+  putusan: {judul: isi keputusan dalam surat ini, tipe: pilihan, pilihan: [persetujuan, penolakan]}
 turunan:
+  putusan: {menurut: {nilai: keputusan.persetujuan_spek_rab, isi: {disetujui: persetujuan, ditolak: penolakan}}}
   nilai_rab: {pakai: {yang_ada: [sebelumnya.laporan_reviu_spek_rab.nilai_rab]}}

@@ -441,6 +441,9 @@
 - pemeriksaan: rujukan-rancangan-dalam-bundel-berbeda
   salah: {kasus: barang, ubah: {isian.rancangan-kontrak: {nomor: RK-1, tanggal: 2020-07-06}, 'isian.dok-persiapan-pengadaan[2].isi_bundel[3].nomor': RK-1}}
   boleh: {kasus: barang, ubah: {isian.rancangan-kontrak: {nomor: RK-1, tanggal: 2020-07-06}}, karena: daftar isinya menyebut rancangan lain}
+- pemeriksaan: surat-keputusan-berbeda-dengan-jawaban
+  salah: {kasus: naskah-perubahan-disetujui-ppk, ubah: {isian.keputusan-ppk-perubahan.putusan: penolakan}}
+  boleh: {kasus: naskah-perubahan-ditolak-ppk, ubah: {isian.keputusan-ppk-perubahan.putusan: penolakan}, karena: usulannya memang ditolak}
 - pemeriksaan: rujukan-pemeriksaan-terdahulu-berbeda
   salah: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': 600/389/PPK-Dinkes/XI/2020 tanggal 23 November 2020}}
   boleh: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': Nomor 600/399/PPK-Dinkes/XI/2020 tgl. 23-11-2020}, karena: cara menulis yang lain}

@@ -2,7 +2,8 @@
 
 import pytest
 
-from pbj_rules import InputError, Office
+from pbj_rules import InputError, Office, with_values
+from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import highlighted, whole_text
@@ -53,6 +54,13 @@ OUTCOMES = {
     "laporan-sosialisasi": [(PERFORMANCE, 1, "telah melaksanakan sosialisasi", "Nama Ketua Tim Kelembagaan Contoh")],
     "rencana-penanganan": [("naskah-rencana-penanganan", 1, "Prioritas: Tinggi", "Nama Pemilik Risiko Contoh")],
 }
+
+
+@pytest.fixture
+def office(tmp_path):
+    """The example office, with an empty register."""
+    write_office(tmp_path / "kantor")
+    return Office.open(tmp_path / "kantor")
 
 
 def load_sample(name):
@@ -127,3 +135,19 @@ def test_the_budget_of_one_year_may_be_below_a_multi_year_price():
     case["paket"]["tahun_jamak"] = True
     case["isian"]["cek-anggaran"]["anggaran"] = 200_000_000
     assert issue(case, "cek-anggaran").kosong == ()
+
+
+def test_an_issued_refusal_is_corrected_before_it_is_cited_as_an_approval(office):
+    letter = "keputusan-ppk-perubahan"
+    case = load_sample("naskah-perubahan-ditolak-ppk")
+    (refusal,) = office.prepare(case).render([letter], final=True)
+    answer = {"fakta.ppk_setuju_perubahan": True, f"isian.{letter}.alasan": None, "isian.adendum.tanggal": "2020-06-10"}
+    case = with_values(case, answer)
+    with pytest.raises(InputError, match="berisi penolakan"):
+        office.prepare(case).render(["adendum"], final=True)
+    correction = {"nomor": refusal.nomor, "sebab": "Usulannya disetujui"}
+    case = with_values(case, {f"isian.{letter}.nomor": None, f"isian.{letter}.koreksi": correction})
+    (approval,) = office.prepare(case).render([letter], final=True)
+    (addendum,) = office.prepare(case).render(["adendum"], final=True)
+    assert "kami menyetujui" in whole_text(approval.content)
+    assert approval.nomor in whole_text(addendum.content)
