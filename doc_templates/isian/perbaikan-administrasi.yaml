@@ -15,6 +15,7 @@ isian:
       tindakan: {judul: perbaikan yang dilakukan, tipe: paragraf, dinilai: true}
 turunan:
   temuan_pemeriksa: {sertakan: kekurangan-administrasi}
+  banyak_diminta: {judul: banyaknya perbaikan yang diperintahkan, banyak: {dari: sebelumnya.sp_perbaikan_administrasi.kekurangan}}
   perbaikan:
     setiap:
       dari: perbaikan
@@ -22,3 +23,4 @@ turunan:
       turunan:
         dokumen: {pakai: {yang_ada: [temuan.dokumen]}}
         catatan: {pakai: {yang_ada: [temuan.catatan]}}
+  banyak_dijawab: {judul: banyaknya perbaikan yang dilaporkan, banyak: {dari: perbaikan}}

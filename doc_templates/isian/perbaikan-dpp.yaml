@@ -22,3 +22,5 @@ turunan:
       turunan:
         dokumen: {pakai: {yang_ada: [temuan.uraian]}}
         catatan: {pakai: {yang_ada: [temuan.catatan]}}
+  banyak_diminta: {judul: banyaknya dokumen yang tidak sesuai, banyak: {dari: kurang}}
+  banyak_dijawab: {judul: banyaknya perbaikan yang dilaporkan, banyak: {dari: perbaikan}}

@@ -444,6 +444,9 @@
 - pemeriksaan: surat-keputusan-berbeda-dengan-jawaban
   salah: {kasus: naskah-perubahan-disetujui-ppk, ubah: {isian.keputusan-ppk-perubahan.putusan: penolakan}}
   boleh: {kasus: naskah-perubahan-ditolak-ppk, ubah: {isian.keputusan-ppk-perubahan.putusan: penolakan}, karena: usulannya memang ditolak}
+- pemeriksaan: perbaikan-belum-semua-dijawab
+  salah: {kasus: naskah-anggaran-dan-perbaikan-administrasi, hapus: ['isian.perbaikan-administrasi.perbaikan[2]']}
+  boleh: {kasus: naskah-anggaran-dan-perbaikan-administrasi, karena: kedua perintah dijawab}
 - pemeriksaan: rujukan-pemeriksaan-terdahulu-berbeda
   salah: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': 600/389/PPK-Dinkes/XI/2020 tanggal 23 November 2020}}
   boleh: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': Nomor 600/399/PPK-Dinkes/XI/2020 tgl. 23-11-2020}, karena: cara menulis yang lain}

@@ -73,6 +73,10 @@ def issue(case, name):
     return paper
 
 
+def join_warnings(case, name):
+    return " ".join(warning.pesan for warning in issue(case, name).peringatan)
+
+
 def list_outcomes():
     for kind, outcomes in OUTCOMES.items():
         for sample, position, words, signer in outcomes:
@@ -151,3 +155,9 @@ def test_an_issued_refusal_is_corrected_before_it_is_cited_as_an_approval(office
     (addendum,) = office.prepare(case).render(["adendum"], final=True)
     assert "kami menyetujui" in whole_text(approval.content)
     assert approval.nomor in whole_text(addendum.content)
+
+
+def test_a_reply_that_leaves_out_an_ordered_repair_warns():
+    case = load_sample(CONTRACT)
+    case["isian"]["perbaikan-administrasi"]["perbaikan"].pop()
+    assert "Ada 2 dokumen yang harus diperbaiki" in join_warnings(case, "perbaikan-administrasi")
