@@ -20,3 +20,5 @@ turunan:
       turunan:
         dokumen: {pakai: {yang_ada: [temuan.dokumen]}}
         catatan: {pakai: {yang_ada: [temuan.catatan]}}
+  kepada_diri_sendiri: # dibaca pemeriksaan
+    tabel: {baris: [{bila: {penetap.nip: {ada: ya, seperti: pejabat_penandatangan_kontrak.nip}}, maka: 1}, {maka: 0}]}

@@ -447,6 +447,11 @@
 - pemeriksaan: perbaikan-belum-semua-dijawab
   salah: {kasus: naskah-anggaran-dan-perbaikan-administrasi, hapus: ['isian.perbaikan-administrasi.perbaikan[2]']}
   boleh: {kasus: naskah-anggaran-dan-perbaikan-administrasi, karena: kedua perintah dijawab}
+- pemeriksaan: perintah-kepada-diri-sendiri
+  salah:
+    kasus: naskah-anggaran-dan-perbaikan-administrasi
+    ubah: {pejabat.pejabat_penandatangan_kontrak: {nama: Nama PA Contoh, nip: '000000000000000101'}}
+  boleh: {kasus: naskah-anggaran-dan-perbaikan-administrasi, karena: PA memerintah PPK}
 - pemeriksaan: rujukan-pemeriksaan-terdahulu-berbeda
   salah: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': 600/389/PPK-Dinkes/XI/2020 tanggal 23 November 2020}}
   boleh: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': Nomor 600/399/PPK-Dinkes/XI/2020 tgl. 23-11-2020}, karena: cara menulis yang lain}

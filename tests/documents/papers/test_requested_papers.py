@@ -161,3 +161,10 @@ def test_a_reply_that_leaves_out_an_ordered_repair_warns():
     case = load_sample(CONTRACT)
     case["isian"]["perbaikan-administrasi"]["perbaikan"].pop()
     assert "Ada 2 dokumen yang harus diperbaiki" in join_warnings(case, "perbaikan-administrasi")
+
+
+def test_an_order_to_its_own_signer_warns():
+    case = load_sample(CONTRACT)
+    assert "penanda tangannya sendiri" not in join_warnings(case, "sp-perbaikan-administrasi")
+    case["pejabat"] = {"pejabat_penandatangan_kontrak": {"nama": "Nama PA Contoh", "nip": "000000000000000101"}}
+    assert "penanda tangannya sendiri" in join_warnings(case, "sp-perbaikan-administrasi")
