@@ -4,7 +4,7 @@ atas_permintaan: ya
 kop: perangkat-daerah
 keputusan: [ketersediaan-anggaran]
 premis:
-  ketersediaan-anggaran: [{nilai: tersedia, kecuali: anggaran_kurang}, tidak-tersedia]
+  ketersediaan-anggaran: [{nilai: tersedia, kecuali: anggaran_kurang}, {nilai: tidak-tersedia, kecuali: cukup_tanpa_keterangan}]
 isian:
   dpa: {judul: nomor dan tanggal DPA, tipe: teks}
   anggaran: {judul: anggaran paket ini dalam DPA, tipe: rupiah, dinilai: true}
@@ -24,3 +24,8 @@ turunan:
       baris:
         - {bila: {tahun_jamak: {ada: ya, sama: [ya]}}, maka: false} # DPA hanya memuat bagian tahun ini
         - {bila: {anggaran: {ada: ya}, kontrak.nilai: {ada: ya, di_atas: anggaran}}, maka: true}
+  cukup_tanpa_keterangan:
+    judul: anggaran dalam DPA mencukupi nilai yang akan dikontrakkan, dan `keterangan` belum menyebut mengapa tidak tersedia
+    tabel:
+      baris:
+        - {bila: {keterangan: {ada: tidak}, anggaran: {ada: ya}, kontrak.nilai: {ada: ya, sampai: anggaran}}, maka: true}

@@ -168,3 +168,14 @@ def test_an_order_to_its_own_signer_warns():
     assert "penanda tangannya sendiri" not in join_warnings(case, "sp-perbaikan-administrasi")
     case["pejabat"] = {"pejabat_penandatangan_kontrak": {"nama": "Nama PA Contoh", "nip": "000000000000000101"}}
     assert "penanda tangannya sendiri" in join_warnings(case, "sp-perbaikan-administrasi")
+
+
+def test_a_sufficient_budget_that_is_not_available_needs_its_explanation():
+    case = load_sample("naskah-anggaran-tidak-tersedia")
+    case["isian"]["cek-anggaran"]["anggaran"] = 396_000_000
+    assert issue(case, "cek-anggaran").kosong == ()
+    del case["isian"]["cek-anggaran"]["keterangan"]
+    with pytest.raises(InputError, match="belum menyebut mengapa tidak tersedia"):
+        issue(case, "cek-anggaran")
+    case["isian"]["cek-anggaran"]["anggaran"] = 395_999_999
+    assert issue(case, "cek-anggaran").kosong == ()
