@@ -452,6 +452,12 @@
     kasus: naskah-anggaran-dan-perbaikan-administrasi
     ubah: {pejabat.pejabat_penandatangan_kontrak: {nama: Nama PA Contoh, nip: '000000000000000101'}}
   boleh: {kasus: naskah-anggaran-dan-perbaikan-administrasi, karena: PA memerintah PPK}
+- pemeriksaan: penolakan-dirujuk-sebagai-persetujuan
+  salah: {kasus: naskah-spek-dan-rancangan-kontrak, ubah: {isian.persetujuan-spek-rab: {nomor: 440/1/2020, tanggal: 2020-04-22}}}
+  boleh:
+    kasus: naskah-spek-dan-rancangan-kontrak
+    ubah: {isian.persetujuan-spek-rab: {nomor: 440/2/2020, tanggal: 2020-04-28}}
+    karena: hanya persetujuannya yang diketik
 - pemeriksaan: rujukan-pemeriksaan-terdahulu-berbeda
   salah: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': 600/389/PPK-Dinkes/XI/2020 tanggal 23 November 2020}}
   boleh: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].pemeriksaan_terdahulu': Nomor 600/399/PPK-Dinkes/XI/2020 tgl. 23-11-2020}, karena: cara menulis yang lain}

@@ -179,3 +179,10 @@ def test_a_sufficient_budget_that_is_not_available_needs_its_explanation():
         issue(case, "cek-anggaran")
     case["isian"]["cek-anggaran"]["anggaran"] = 395_999_999
     assert issue(case, "cek-anggaran").kosong == ()
+
+
+@pytest.mark.parametrize(("day", "warns"), [("2020-04-22", True), ("2020-04-28", False)])
+def test_the_estimate_warns_if_the_only_typed_letter_is_the_refusal(day, warns):
+    case = load_sample(PREPARATION)
+    case["isian"]["persetujuan-spek-rab"] = {"nomor": "440/1/2020", "tanggal": day}
+    assert ("Tambahkan surat persetujuannya" in join_warnings(case, "hps")) is warns
