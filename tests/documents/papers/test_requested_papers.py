@@ -186,3 +186,17 @@ def test_the_estimate_warns_if_the_only_typed_letter_is_the_refusal(day, warns):
     case = load_sample(PREPARATION)
     case["isian"]["persetujuan-spek-rab"] = {"nomor": "440/1/2020", "tanggal": day}
     assert ("Tambahkan surat persetujuannya" in join_warnings(case, "hps")) is warns
+
+
+@pytest.mark.parametrize(
+    ("sample", "name", "entry", "own_day", "day_before"),
+    [
+        (CONTRACT, "sp-perbaikan-administrasi", "batas_perbaikan", "2020-09-04", "2020-09-03"),
+        ("naskah-rencana-penanganan", "rencana-penanganan", "risiko[2].batas_waktu", "2020-04-08", "2020-04-07"),
+    ],
+)
+def test_a_deadline_cannot_precede_its_paper(sample, name, entry, own_day, day_before):
+    case, place = load_sample(sample), f"isian.{name}.{entry}"
+    assert issue(with_values(case, {place: own_day}), name).kosong == ()
+    with pytest.raises(InputError, match=r"mendahului .* sendiri"):
+        issue(with_values(case, {place: day_before}), name)
