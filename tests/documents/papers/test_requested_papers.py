@@ -200,3 +200,11 @@ def test_a_deadline_cannot_precede_its_paper(sample, name, entry, own_day, day_b
     assert issue(with_values(case, {place: own_day}), name).kosong == ()
     with pytest.raises(InputError, match=r"mendahului .* sendiri"):
         issue(with_values(case, {place: day_before}), name)
+
+
+def test_the_draft_contract_is_established_and_appoints_nobody():
+    text = whole_text(issue(SAMPLES[CONTRACT], "rancangan-kontrak").content)
+    assert "menetapkan rancangan kontrak" in text
+    assert "hanya menyatakan penetapannya" in text
+    assert "CV Contoh Dua Puluh" not in text
+    assert "396.000.000" not in text
