@@ -67,6 +67,8 @@ def appoint(case, role, post):
         ("kontrak-sampai-pembayaran", "penyerahan-ke-pa", "ppk", "Pejabat Pembuat Komitmen"),
         ("kontrak-sampai-pembayaran", "hasil-periksa-administratif", "pjphp_pphp", "Pejabat/Panitia Pemeriksa"),
         ("kontrak-sampai-pembayaran", "ba-periksa-administratif", "pjphp_pphp", "Pejabat/Panitia Pemeriksa"),
+        ("naskah-persetujuan-dan-sosialisasi", "laporan-sosialisasi", "tim_kelembagaan_ukpbj", "Tim Pengelolaan"),
+        ("naskah-rencana-penanganan", "rencana-penanganan", "pemilik_risiko", "Pemilik Risiko"),
     ],
 )
 def test_a_signer_with_a_real_post_states_the_capacity_once(sample, name, role, capacity):
