@@ -147,3 +147,15 @@ def test_the_footer_is_as_wide_as_the_text_on_a4():
     footer = etree.fromstring(parts_of(paper.content)["word/footer1.xml"])
     width = footer.find(f".//{W}tblW")
     assert (width.get(f"{W}w"), width.get(f"{W}type")) == ("5000", "pct")
+
+
+@pytest.mark.parametrize(
+    ("sample", "name"), [("naskah-ppk-dan-asistensi", "sk-ppk"), ("spk-lengkap-barang", "sk-pejabat-pengadaan")]
+)
+def test_a_decree_bears_the_post_and_capacity_and_only_its_signature_says_acting(sample, name):
+    case = load_sample(sample)
+    appoint(case, "pa", "Plt. Kepala Dinas")
+    text = read(case, name)
+    assert "KEPUTUSAN KEPALA DINAS SELAKU PENGGUNA ANGGARAN" in text
+    assert "Plt. Kepala Dinas selaku Pengguna Anggaran," in text
+    assert text.lower().count("plt.") == 1
