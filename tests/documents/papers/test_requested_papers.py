@@ -208,3 +208,8 @@ def test_the_draft_contract_is_established_and_appoints_nobody():
     assert "hanya menyatakan penetapannya" in text
     assert "CV Contoh Dua Puluh" not in text
     assert "396.000.000" not in text
+
+
+def test_the_order_to_examine_says_where_it_comes_from():
+    with pytest.raises(InputError, match=r"di luar aplikasi.*surat perintah dari PA/KPA"):
+        issue(SAMPLES[CONTRACT], "sp-pemeriksaan-administratif")

@@ -12,7 +12,8 @@ from tests.documents.reading_word import whole_text
 from tests.totals import SCOPE
 
 OFFICE = Office.open()
-ORIGINS = SHIPPED.fields.origins
+INPUTS = {"sp-pemeriksaan-administratif"}  # rows need it, and none makes it
+ORIGINS = {name: origin for name, origin in SHIPPED.fields.origins.items() if name not in INPUTS}
 
 
 def list_outputs():
