@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
+from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import ValueSource
 from pbj_rules.errors import Problem
 from pbj_rules.office.binding.issued import describe_issued, find_root
 from pbj_rules.office.binding.model import Binding
-from pbj_rules.office.binding.trials import is_within
+from pbj_rules.office.binding.trials import Difference, is_within
 
 
 def list_conflicts(binding: Binding, sources: Collection[ValueSource]) -> Iterator[Problem]:
@@ -44,11 +45,26 @@ def _list_clashes(binding: Binding, read: Collection[str]) -> set[str]:
 def describe_overruled(binding: Binding, sources: Collection[ValueSource]) -> str:
     """Return a warning if a new paper prints an issued value in place of an entered one; else an empty text."""
     read = {index_place(source.place) for source in sources}
-    names = []
+    names, changes = [], []
     for key, pending in binding.pending.items():
         held = {*map(find_root, pending.differences), *binding.differences.issued.values[key].settled}
         if pending.differences and held & read:
             names.append(describe_issued(pending.paper))
+            changes += [_describe_change(binding, place, one) for place, one in pending.differences.items()]
+    if not names:
+        return ""
     return (
-        f"Naskah ini mengikuti {' dan '.join(names)} seperti ketika terbit, bukan perubahan sesudahnya" if names else ""
+        f"Naskah ini mengikuti {' dan '.join(names)} seperti ketika terbit, bukan perubahan pada "
+        f"{'; '.join(dict.fromkeys(changes))}. Untuk memakai perubahan itu, terbitkan koreksinya dahulu; "
+        "bila tidak, kembalikan nilainya"
     )
+
+
+def _describe_change(binding: Binding, place: str, difference: Difference) -> str:
+    """Name a changed value. Only counts are quoted: a price or a text may be secret from the reader."""
+    entry = find_entry(binding.prepared.profile.templates.fields, place)
+    if entry is None:
+        return f"`{place}`"
+    if entry.kind == "jumlah" and None not in difference:
+        return f"{entry.title} (tetap {difference.issued}, bukan {difference.now})"
+    return entry.title

@@ -213,3 +213,13 @@ def test_the_draft_contract_is_established_and_appoints_nobody():
 def test_the_order_to_examine_says_where_it_comes_from():
     with pytest.raises(InputError, match=r"di luar aplikasi.*surat perintah dari PA/KPA"):
         issue(SAMPLES[CONTRACT], "sp-pemeriksaan-administratif")
+
+
+def test_the_contract_follows_its_issued_draft_and_names_what_it_leaves_out(office):
+    case = load_sample(CONTRACT)
+    office.prepare(case).render(["rancangan-kontrak"], final=True)
+    changes = {"isian.kontrak.masa_hari": 88, "isian.kontrak.ketentuan_tambahan": ["Kode sumber milik Penyedia."]}
+    (contract,) = office.prepare(with_values(case, changes)).render(["kontrak"], final=True)
+    assert "Kode sumber" not in whole_text(contract.content)
+    for words in ("ketentuan tambahan", "(tetap 90, bukan 88)", "terbitkan koreksinya dahulu"):
+        assert words in contract.catatan
