@@ -47,7 +47,8 @@ def _list_possible_taxes(total: Stated, sums: Sums, stated: Sequence[Stated]) ->
     If the items do not give that total and it stands below any of them, only the tax rows above it count.
     """
     is_below_items = any(item.record.line < total.line for item in sums.items)
-    if sums.whole is None and is_below_items:
+    is_missed = sums.whole is None  # one that the items give has proved its tax, wherever that row stands
+    if is_missed and is_below_items:
         return list_taxes(row for row in stated if row.line < total.line)
     return list_taxes(stated)
 

@@ -82,7 +82,8 @@ def _choose_clock(column: Field, table: Table, row: Record, account: Account) ->
     if hour_place not in row.values:
         return in_date_cell
     in_hour_column = _read_hour_column(column, table, row)
-    if in_date_cell and str(in_date_cell) != str(in_hour_column):
+    is_same_hour = str(in_date_cell) == str(in_hour_column)  # whatever their zones
+    if in_date_cell and not is_same_hour:
         account.note(f"Jam dalam kolom {column.title} tidak dipakai.")
         in_date_cell = None
     # An hour that has its own column already is touched only for its zone.

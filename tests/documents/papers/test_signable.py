@@ -159,3 +159,9 @@ def test_a_decree_bears_the_post_and_capacity_and_only_its_signature_says_acting
     assert "KEPUTUSAN KEPALA DINAS SELAKU PENGGUNA ANGGARAN" in text
     assert "Plt. Kepala Dinas selaku Pengguna Anggaran," in text
     assert text.lower().count("plt.") == 1
+
+
+def test_the_pokjas_decree_bears_the_post_without_acting():
+    case = load_sample("pengadaan-lengkap-konstruksi")
+    appoint(case, "kepala_ukpbj", "Plt. Kepala Bagian")
+    assert "KEPUTUSAN KEPALA BAGIAN" in read(case, "sk-pokja")

@@ -87,6 +87,7 @@ def _find_start(terms: Terms, visit: RowVisit, statement: Statement, papers: lis
     """Return the first day that the case states for a row, or None.
 
     Failing a stated start, the earliest paper gives it if the row's time runs from its paper or papers differ in date.
+    Otherwise a single date marks the row's end.
     """
     start = statement.span.first or find_edge(terms.case, visit, Edge.FIRST)
     if start is not None or not papers:

@@ -128,6 +128,7 @@ def find_since(progress: Progress, visit: RowVisit, waits: Iterable[Period]) -> 
     """Return the day after which a row begins, normally the end of the rows before it; None if that is unknown.
 
     A row that runs beside others begins with the last of them to begin. Each of its ``waits`` delays it until it ends.
+    The limits apply in the order of the rules.
     """
     wait_ends = {wait.tenggat.id: wait.tenggat.selesai for wait in waits}
     since = progress.before

@@ -147,7 +147,10 @@ def _find_latest(*days: date | None) -> date | None:
 
 
 def _follow_held(slot: Slot, statement: Statement, held: Span) -> Days:
-    """Return a row's held days. If the case states its end, they are widened to include the dates of its papers."""
+    """Return a row's held days, widened to its papers' dates if the case also states the row's end.
+
+    Fitting chose the held days for that stated stage, and a paper may have been dated outside it.
+    """
     days = _follow_span(slot.count_days(held.first), held)
     if days.last is None or statement.span.last is None:
         return days

@@ -62,7 +62,7 @@ class Sources:
 
 
 def find_sources(directory: Path, over: tuple[Path, ...], day: date) -> Sources:
-    """Return the sources of the whole regulation in a folder, or of the layer in it."""
+    """Return what to read for a folder: itself or, for a layer of national law, its base with the layers on top."""
     if not is_file(directory / LAYER_NAME):
         return Sources(directory, None, over, day)
     from pbj_rules.engine.regulation.layers import read_layers  # most programs never choose a layer

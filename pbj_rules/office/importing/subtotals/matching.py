@@ -123,7 +123,7 @@ def match_totals(ledger: Ledger, stated: Sequence[Stated], cuts: Sequence[Stated
             whole = whole or total.row
         elif run := _find_run_above(total, ledger) or _find_run_below(total, ledger):
             runs.append(run)
-        elif _gives_all_rounded(total, ledger):
+        elif _gives_all_rounded(total, ledger):  # only now, as an exact subtotal beats a rounded grand total
             whole = whole or total.row
         elif not _follows_from_totals(total, ledger, has_whole=whole is not None):
             strays.append(_measure_stray(total, ledger))
