@@ -123,7 +123,8 @@ def compute_code(made: BoundTemplate) -> str:
 
 def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     """Render a draft with its sources. Raises InputError."""
-    origins, code = Origins(state.case, state.profile, made.production, made.context["tanggal"]), compute_code(made)
+    origins = Origins(state.case, state.profile, made.production, made.context["tanggal"], made.context)
+    code = compute_code(made)
     pages, printout, printed = _render_marked(made, origins, code)
     body, anchors = placed(pages[BODY].decode(), printout)
     pages = {name: swapped(name, data, CODE_MARK, code) for name, data in {**pages, BODY: body.encode()}.items()}

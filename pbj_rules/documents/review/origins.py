@@ -39,12 +39,13 @@ class Origin:
 
 @frozen
 class Origins:
-    """Finds the origins of one paper's values. ``day``: its date, or the blank for it."""
+    """Finds the origins of one paper's values. ``day``: its date, or the blank for it. ``context``: its values."""
 
     case: Case
     profile: Profile
     production: Production
     day: object = None
+    context: Mapping[str, Any] | None = None
     _known: dict[str, Origin | None] = field(factory=dict, init=False)
 
     @cached_property
@@ -154,11 +155,22 @@ class Origins:
         follows = self._follows(paper).get(name := key.partition(".")[0].removesuffix("[]"))
         if amending := self._list_revisions(paper, name):
             return Origin(group, title, PROGRAM, f"{found.key} sesudah {', '.join(amending)}")
-        if follows is not None and follows.is_fallback and name in self.profile.usual(paper, self.case.paket):
+        if follows is not None and self._yields_to_usual(paper, follows):
             follows = None
         if follows is not None and given.get(name) is None:
             return Origin(group, title, PROGRAM, follows.source)
         return Origin(group, title, SCHEDULE if _is_planned(given.get(key.partition(".")[0])) else CASE, found.key)
+
+    def _yields_to_usual(self, paper: str, formula: Derived) -> bool:
+        """Return whether the office's usual value stands: its formula is only a fallback, or gave nothing else."""
+        usual = self.profile.usual(paper, self.case.paket)
+        if formula.name not in usual:
+            return False
+        if formula.is_fallback:
+            return True
+        if self.context is None or paper != self.production.id:
+            return False
+        return bool(self.context.get(formula.name) == usual[formula.name])
 
     def _list_revisions(self, shared: str, name: str) -> list[str]:
         """Return the places of the papers that may have amended a shared value by this paper's date."""
