@@ -9,10 +9,11 @@ from pbj_rules.documents.fields.declared import BIDDERS
 TAX_BASIS = re.compile(r"(termasuk|sebelum|tanpa) .*(PPN|pajak)")
 NOT_PRICES = {
     "a tax": ["*.ppn", "*.ppn_faktur", "*.pph", "*.ppnbm", "*.pajak_daerah", "*.pajak"],
-    "a bond": ["*.jaminan_nilai", "*jaminan.nilai", "*.pencairan", "*.nilai_pencairan", "*.nilai_dikembalikan"],
+    "a bond": ["*.jaminan_nilai", "*jaminan.nilai", "*.jaminan_tersisa", "*.nilai_dikembalikan"],
+    "a cashed bond": ["*.pencairan", "*.nilai_pencairan"],
     "a deduction": ["*retensi*", "*.potongan_uang_muka", "*.denda", "perhitungan-denda.jumlah"],
     "a transfer": ["*.diterima", "*disetor", "*.uang_muka_dilunasi", "*.lebih_bayar", "pembayaran-swakelola.jumlah"],
-    "a budget": ["*.pagu", "ba-uang-muka.*.jumlah"],
+    "a budget": ["*.pagu", "cek-anggaran.anggaran", "ba-uang-muka.*.jumlah"],
 }
 
 

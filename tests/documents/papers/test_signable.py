@@ -162,6 +162,6 @@ def test_a_decree_bears_the_post_and_capacity_and_only_its_signature_says_acting
 
 
 def test_the_pokjas_decree_bears_the_post_without_acting():
-    case = load_sample("pengadaan-lengkap-konstruksi")
+    case = load_sample("pengadaan-lengkap-barang")
     appoint(case, "kepala_ukpbj", "Plt. Kepala Bagian")
     assert "KEPUTUSAN KEPALA BAGIAN" in read(case, "sk-pokja")
