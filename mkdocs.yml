@@ -111,6 +111,7 @@ nav:
       - appendix/deprecated.md
   - Development:
       - development/design.md
+      - development/application.md
       - development/benchmarks.md
       - benchmarks/README.md
       - CONTRIBUTING.md
