@@ -102,6 +102,7 @@ nav:
       - appendix/events.md
       - appendix/errors.md
       - appendix/warnings.md
+      - appendix/checks.md
       - appendix/output.md
       - appendix/papers.md
       - appendix/keys.md
