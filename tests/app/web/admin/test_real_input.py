@@ -1,4 +1,4 @@
-"""The shipped exports go unedited to cited decisions and final papers, by the steps of the manual."""
+"""The shipped exports go unedited to cited decisions and final papers, by the steps of their README.md."""
 
 import shlex
 from datetime import UTC, datetime
