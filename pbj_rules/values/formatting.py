@@ -275,6 +275,11 @@ def selaku(official: Mapping[str, object]) -> str:
     return f" selaku {official['selaku']}" if official.get("selaku") else ""
 
 
+def tanpa_plt(post: str) -> str:
+    """A post without the Plt. or Plh. of whoever acts in it, as the title of a decree names it."""
+    return re.sub(r"(?i)^pl[th]\b\.? *", "", post)
+
+
 def rangkai(items: Sequence[str]) -> str:
     """Items as a sentence lists them: ``a``, ``a dan b``, ``a, b, dan c``."""
     if isinstance(items, str):
@@ -290,5 +295,5 @@ FILTERS: Final[dict[str, Callable[..., Any]]] = {function.__name__: function for
     angka, bulan, bulan_romawi, hari, hari_tanggal_terbilang, jumlah_terbilang, nip, npwp, pilih, rangkai, rupiah,
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
     hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
-    angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku,
+    angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku, tanpa_plt,
 )} | {"tanggal": tanggal}  # fmt: skip
