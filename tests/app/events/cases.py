@@ -64,6 +64,7 @@ def monthly(bills=0, changes=None):
         "paket.pagu": 110_000_000,
         "paket.hps": 110_000_000,
         "isian.belanja.jenis": "jasa biasa",
+        "penyedia[1].perorangan": False,
         "isian.spk": CLERICAL["spk"],
         "isian.kontrak.nomor": None,
         "isian.kontrak.barang[1].satuan": "bulan",

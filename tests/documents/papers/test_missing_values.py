@@ -130,7 +130,7 @@ def test_no_value_of_a_long_package_is_silently_replaced(office, sample):
             "Pengawas Pekerjaan",
         ),
         ("tahap-perjanjian-dipilih", "paket.bentuk_kontrak", "sppbj", "yang paling sederhana"),
-        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "selain “pelaksanaan”"),
+        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "selain “pemeliharaan”"),
         ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "ba-pembayaran.3", "selain “pemeliharaan”"),
         ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "bast-akhir", "selain “pemeliharaan”"),
         ("kontrak-diputus", "isian.kontrak.jaminan[1].jenis", "pemutusan-kontrak.2", "selain “pelaksanaan”"),
@@ -206,9 +206,9 @@ def test_the_property_notices_a_change(office, monkeypatch):
 
 def test_the_property_notices_a_lost_sentence(office, monkeypatch):
     monkeypatch.setattr(Blank, "guess", lambda *_: None)
-    file = office.engine.read(SAMPLES["kontrak-diputus"]).to_dict()
+    file = office.engine.read(SAMPLES["pengadaan-lengkap-jalan"]).to_dict()
     place = "isian.kontrak.jaminan[1].jenis"
-    assert "dicairkan" in find_silent_changes(office, file, [place])[place, "pemutusan-kontrak"]
+    assert "diperpanjang" in find_silent_changes(office, file, [place])[place, "adendum-kontrak"]
 
 
 def test_a_blank_is_not_also_a_guess(office):

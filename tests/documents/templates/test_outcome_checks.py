@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from pbj_rules import Office
-from pbj_rules.cli import check
+from pbj_rules.audit.checking import offices
 from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.outcome_checks import check_premises, find_undeclared
 from pbj_rules.runtime.resources import rules_directory
@@ -42,13 +42,13 @@ def test_every_shipped_outcome_is_declared():
 
 
 def test_a_new_decision_in_a_shipped_layer_fails_the_check(layer, monkeypatch, capsys):
-    monkeypatch.setattr(check, "rules_directory", lambda: layer.parent)
+    monkeypatch.setattr(offices, "rules_directory", lambda: layer.parent)
     assert main(["check", str(layer)]) == 2
     assert UNDECLARED in " ".join(capsys.readouterr().err.split())
 
 
-def test_a_new_decision_in_own_rules_is_a_warning(layer, capsys):
+def test_a_new_decision_in_own_rules_needs_no_declaration(layer, capsys):
     assert main(["check", str(layer)]) == 0
     shown = " ".join(capsys.readouterr().out.split())
-    assert UNDECLARED in shown
-    assert "2 peringatan" in shown
+    assert "uji-baru" not in shown
+    assert shown.endswith("Tidak ada kesalahan.")
