@@ -44,11 +44,11 @@ def test_words_before_a_value_stay_where_they_were_typed(desk, client, words, au
 @pytest.mark.usefixtures("late")
 def test_words_before_a_name_and_a_title_change_neither(desk):
     draft = Draft(desk.download(1, "spk", draft=True))
-    draft.edit("diwakili <>Nama Wakil Mebel", "Saudara ").edit("Nama PPK Contoh, <>Pejabat", "selaku ")
+    draft.edit("diwakili <>Nama Wakil Mebel", "Saudara ").edit("Nama PPK Contoh, <>Kepala", "selaku ")
     for point in desk.remarks.upload(1, "Sari", "draf.docx", draft.save())[1]:
         desk.remarks.accept(1, "Staf", point.id)
     assert "diwakili Saudara Nama Wakil" in read(desk, "spk")
-    assert read(desk, "spk").count("selaku Pejabat Pembuat") == 1
+    assert read(desk, "spk").count("selaku Kepala Bidang") == 1
     assert "Saudara Nama" not in read(desk, "bast")
 
 

@@ -33,7 +33,7 @@ def test_other_words_of_those_sentences_can_be_changed(old, new):
     assert find_refusal(SPK, "spk", old, new) == ""
 
 
-@pytest.mark.parametrize("words", ["diwakili Nama Wakil Mebel<>, Direktur", "Nama PPK Contoh<>, Pejabat"])
+@pytest.mark.parametrize("words", ["diwakili Nama Wakil Mebel<>, Direktur", "Nama PPK Contoh<>, Kepala"])
 def test_a_degree_after_a_name_is_no_rewording(desk, client, words):
     desk.begin(load_sample(SPK), "Staf")
     point = propose(desk, "spk", words, ", S.T.")
