@@ -46,6 +46,7 @@ def list_cases():
         (load_sample("tender-yang-diketik"), ["permohonan-pemilihan"]),
         (with_values(load_sample("tender-yang-diketik"), EXCUSED), ["sppbj"]),
         (load_sample("kontrak-sampai-pembayaran"), ["surat-jaminan"]),
+        (with_values(load_sample("pengadaan-lengkap-barang"), {"isian.cek-anggaran": {}}), ["cek-anggaran"]),
         (with_values(load_sample("kontrak-sampai-pembayaran"), CLAIMS), ["surat-jaminan", "ba-pembayaran.2"]),
     ]
     for name in GUESSING:
