@@ -25,7 +25,8 @@ def list_open_choices(package: Package) -> list[Question]:
     if not choices:
         return []
     issued = {paper.id for paper in package.binding.in_force}
-    open_rows = {paper.baris for paper in package.result.dokumen if paper.templat and paper.id not in issued}
+    waiting = {paper.id for paper in package.produced.values()} - issued
+    open_rows = {paper.baris for paper in package.result.dokumen if paper.id in waiting}
     return [question for question in choices if question.baris in open_rows]
 
 

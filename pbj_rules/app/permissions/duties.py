@@ -40,7 +40,8 @@ class Duties:
                 return self.replace_decided(named)
         part, name = (*names, "")[:2]
         if part == "isian":
-            if name not in self.package.office.templates.files:  # the number and date of a paper made elsewhere
+            is_only_cited = names[-1] in ("nomor", "tanggal") and self.package.is_unrequested(name)
+            if is_only_cited or name not in self.package.office.templates.files:  # a paper made elsewhere
                 return ()
             number = next((step + 1 for step in steps_to(place)[2:3] if isinstance(step, int)), 1)
             return self.find_issuers(f"{name}.{number}")

@@ -83,9 +83,8 @@ def load_files(session: Session, number: int | str) -> PackageFiles:
 
 def _list_documents(package: Package, redaction: Redaction) -> Sequence[Slot]:
     """A paper with a template may be written elsewhere; nobody can tell whether that text quotes a secret."""
-    due = [one.id for one in package.result.dokumen if not one.templat and one.salinan_dari is None]
-    made = {paper.id for paper in package.produced.values() if paper.is_on_request}
-    due = [kind for kind in due if kind not in made]
+    originals = [entry for entry in package.result.dokumen if entry.salinan_dari is None]
+    due = [entry.id for entry in originals if not entry.templat or package.is_unrequested(entry.id)]
     unknowable = set(package.office.templates.files) - {*redaction.open_papers, *due} if redaction.secrets else set()
     return [
         Slot(kind, package.names.paper(kind), wajib=kind in due)

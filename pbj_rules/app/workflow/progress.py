@@ -116,13 +116,10 @@ def offer_requests(package: Package) -> Mapping[str, list[Addable]]:
 def from_elsewhere(package: Package) -> Mapping[str, str]:
     """Return the titles of the documents that the rows name and others make, each with where it comes from."""
     origins = package.office.templates.fields.origins
-    made = {paper.id for paper in package.produced.values()}
     documents = {}
     for entry in package.result.dokumen:
-        if entry.templat or entry.salinan_dari is not None or entry.id in made:
+        if entry.templat or entry.salinan_dari is not None:
             continue
         origin = origins[entry.id].describe(package.names.paper) if entry.id in origins else ""
-        if entry.id in package.office.templates.fields.on_request:
-            origin = "bila dibuat di luar aplikasi"
         documents[package.names.paper(entry.id)] = origin
     return documents
