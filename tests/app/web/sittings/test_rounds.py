@@ -29,6 +29,7 @@ def load_consultancy():
     table = "Uraian\tVolume\tSatuan\tHarga satuan\nTenaga ahli\t2\tbulan\t25.000.000\nLaporan\t1\tpaket\t10.000.000"
     values = {
         "tempel:isian.hps.rincian": table,
+        "penyedia[1].perorangan": "tidak",
         "penyedia[1].penawaran.harga": "66.000.000",
         "penyedia[1].penawaran.harga_negosiasi": "65.000.000",
         "isian.kontrak.barang[1].harga_satuan": "27.000.000",
