@@ -39,6 +39,8 @@ class Filler:
                 dates.append(place)
             elif value := self._choose_value(control):
                 typed[place] = value
+        if "paket.kelompok_kerja" in typed:  # the profile has the members of the Pokja that was named
+            typed = {place: value for place, value in typed.items() if not place.startswith("pejabat.pokja[")}
         typed |= self._choose_dates(dates)
         if empty_tables:
             typed["tanpa_butir"] = empty_tables

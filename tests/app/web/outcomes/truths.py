@@ -32,6 +32,7 @@ _ALWAYS = {
     r"\.penyanggah": "PT Rekaan B",
     r"katalog\.produk.*\.penyedia": "PT Rekaan A",
     r"^tempel:.*tim_pelaksana": "Nama\nPelaksana Rekaan",
+    r"paket\.kelompok_kerja": "Pokja 1",
     r"\.jam": "10.00",
     r"rekening\.nomor": "1410002027",
     r"(surel|email)": "surat@rekaan.example",
