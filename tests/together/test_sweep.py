@@ -82,10 +82,11 @@ def folder(original, same_path):
 @pytest.fixture(scope="module")
 def issued_together(original):
     """A function that observes a sample as the library issues it in the customised office."""
-    folder = shutil.copytree(original, original.with_name("serentak"))
 
     @cache
     def issue(sample):
+        # Each sample has a copy of the office, as another one's papers would move its numbers.
+        folder = shutil.copytree(original, original.with_name("serentak") / sample)
         return ways.issue_by_library(folder, load_case(sample))
 
     return issue
