@@ -13,7 +13,7 @@ from pbj_rules import Case, Office, Result
 from pbj_rules.documents import Paper
 from pbj_rules.documents.fields.declared import BIDDERS, Entry
 from pbj_rules.inputs import read_file
-from pbj_rules.inputs.places import values_at_places
+from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.formatting import MONTHS
 from tests.documents.reading_word import W, body_of, text_of
@@ -27,6 +27,11 @@ TYPED: Final = {
 # What is asked instead of guessed, and is counted apart: the kind of purchase, the winner's PKP status, the handover.
 ANSWERS: Final = re.compile(r"isian\.belanja\.jenis|penyedia\[\d+\]\.pkp|isian\.bast\.tanggal")
 MOST_ANSWERS: Final = 3
+# The complete samples type their officials. These are the posts that the profile gives the same people.
+POSTS: Final = {
+    "ppk": "Kepala Bidang Sumber Daya Kesehatan",
+    "pjphp_pphp": "Kepala Subbagian Umum dan Kepegawaian",
+}
 _MONTH: Final = "|".join(MONTHS)
 _DAY: Final = re.compile(
     rf"\b\d{{1,2}} (?:{_MONTH}) \d{{4}}|\b\d\d/\d\d/\d{{4}}|\b(?:Senin|Selasa|Rabu|Kamis|Jumat|Sabtu|Minggu)\b"
@@ -43,7 +48,10 @@ def office() -> Office:
 @cache
 def made(sample: str) -> tuple[Case, Result, tuple[Paper, ...]]:
     """The final papers of a sample, numbered by a register that has given none before."""
-    case = office().engine.read(SAMPLES / f"{sample}.yaml")
+    file = read_file(SAMPLES / f"{sample}.yaml").plain()
+    posts = {f"pejabat.{role}.jabatan": post for role, post in POSTS.items() if role in file.get("pejabat", {})}
+    file.get("pejabat", {}).pop("pejabat_penandatangan_kontrak", None)  # the PPK signs, as in the profile
+    case = office().engine.read(with_values(file, posts))
     result = office().engine.evaluate(case)
     return case, result, office().render(case, result, final=True)
 
