@@ -9,6 +9,10 @@ from tests.documents.reading_word import W, parts_of
 _NUMBER = r"(\[nomor [^]]*\]|\d+)"
 # As in 027/7/HPS/…, or in the agenda's 7/09/2020. Dates stand in brackets.
 _RUNNING_NUMBER = re.compile(rf"(?i)(?<=027/){_NUMBER}(?=/)|(?<![(\d/]){_NUMBER}(?=/\d+/\d{{4}})")
+# The Pokja's decree, in its own heading and where it is cited. The numbers of laws stay.
+_DECREE_NUMBER = re.compile(
+    rf"(?i)(?:(?<=^nomor )|(?<=dan jasa nomor )|(?<=kerja pemilihan )){_NUMBER}(?= tahun \d{{4}})"
+)
 
 
 def read_lines(content):
@@ -18,7 +22,8 @@ def read_lines(content):
     for paragraph in body.iter(f"{W}p"):
         words = "".join(text.text or "" for text in paragraph.iter(f"{W}t")).split()
         if words:
-            lines.append(_RUNNING_NUMBER.sub("#", " ".join(words)))
+            line = _RUNNING_NUMBER.sub("#", " ".join(words))
+            lines.append(_DECREE_NUMBER.sub("#", line))
     return lines
 
 
