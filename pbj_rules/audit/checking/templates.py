@@ -49,7 +49,7 @@ def list_adjustments(places: Iterable[Path]) -> Iterator[Adjustment]:
         for file in files:
             changes = list_changes(file)
             if changes:
-                yield Adjustment(file, tuple(changes))
+                yield Adjustment(file, tuple(map(str, changes)))
 
 
 def find_unused_templates(office: Office, regulations: Sequence[Regulation]) -> Iterator[Problem]:

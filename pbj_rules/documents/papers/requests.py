@@ -5,16 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from pbj_rules.documents.fields.declared import REQUESTED, Fields
-from pbj_rules.inputs.paper_entries import list_entries
+from pbj_rules.documents.fields.declared import REQUESTED, Fields, is_requested
 from pbj_rules.inputs.paper_keys import PaperKey
 
-__all__ = ["is_requested", "plan_requests"]
-
-
-def is_requested(given: Any) -> bool:
-    """Return whether the entries of a paper ask for it. A number and a date alone describe a paper from outside."""
-    return any(entries.get(REQUESTED) for entries in list_entries(given))
+__all__ = ["plan_requests"]
 
 
 def plan_requests(isian: Mapping[str, Any], fields: Fields, names: Iterable[str]) -> dict[str, bool]:

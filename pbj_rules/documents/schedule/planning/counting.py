@@ -21,7 +21,7 @@ class DayCounter(NamedTuple):
     floor: date
     contract_end: date | None
 
-    def count(self, since: date | None, time: Time) -> Days:
+    def count_days(self, since: date | None, time: Time) -> Days:
         """Return the first and last day of a row that takes ``time`` after ``since``; unknown if that is None.
 
         A row that takes less than a day, or states no time, falls on ``since`` itself, but not before ``floor``.

@@ -38,7 +38,7 @@ class Slot(NamedTuple):
     def count_days(self, first: date | None = None) -> Days:
         """Return the days of the row's own time, from a given first day or else from its usual one."""
         since = self.since if first is None else first - ONE_DAY
-        return self.counter.count(since, self.time)
+        return self.counter.count_days(since, self.time)
 
 
 class Placement(NamedTuple):
@@ -88,7 +88,7 @@ def _list_other_ends(slot: Slot, end: date | None) -> tuple[UjungLain, ...]:
     if word is None or word.lain is None:
         return ()
     other_time = evolve(slot.time, word=evolve(word, hitungan=word.lain))
-    other_end = slot.counter.count(slot.since, other_time).last
+    other_end = slot.counter.count_days(slot.since, other_time).last
     if other_end is None or other_end == end:
         return ()
     reason = f"dihitung dalam {word.lain.replace('-', ' ')}"

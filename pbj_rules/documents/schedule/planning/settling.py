@@ -84,7 +84,7 @@ def _list_own_ends(caller: Tahap, first: date | None, last: date | None, counter
     word = timing.time.word
     if first is None or word is None or timing.is_contract:
         return ()
-    own_end = counter.count(first - ONE_DAY, timing.time).last
+    own_end = counter.count_days(first - ONE_DAY, timing.time).last
     if own_end is None or own_end == last:
         return ()
     reason = f"menurut kolom Waktu baris ini, {caller.waktu}"
