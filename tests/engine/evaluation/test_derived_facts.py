@@ -246,7 +246,7 @@ def test_equal_steps_are_matched_once(plain):
         ([derive("a", "keputusan.pengesahan-laporan = disetujui")], "belum tentu diputus sebelum baris ini"),
         ([derive("a", "keputusan.uji = kena")], "belum diputus ketika kondisi ini dibaca"),
         ([derive("a", "paket.pagu > 1") | {"tipe": "jumlah"}], "tidak dapat diturunkan"),
-        ([{"id": "a", "judul": "A"}], "kunci wajib `tipe` tidak ada"),
+        ([{"id": "a", "judul": "A"}], "kurang `tipe`"),
     ],
 )
 def test_a_fact_that_cannot_be_derived_is_a_load_error(tmp_path, facts, words):
