@@ -10,9 +10,7 @@ _NUMBER = r"(\[nomor [^]]*\]|\d+)"
 # As in 027/7/HPS/…, or in the agenda's 7/09/2020. Dates stand in brackets.
 _RUNNING_NUMBER = re.compile(rf"(?i)(?<=027/){_NUMBER}(?=/)|(?<![(\d/]){_NUMBER}(?=/\d+/\d{{4}})")
 # The Pokja's decree, in its own heading and where it is cited. The numbers of laws stay.
-_DECREE_NUMBER = re.compile(
-    rf"(?i)(?:(?<=^nomor )|(?<=dan jasa nomor )|(?<=kerja pemilihan )){_NUMBER}(?= tahun \d{{4}})"
-)
+_DECREE_NUMBER = re.compile(rf"(?i)(?:(?<=^nomor )|(?<=dan jasa nomor )|^){_NUMBER}(?= tahun \d{{4}})")
 
 
 def read_lines(content):
