@@ -50,7 +50,7 @@ def describe_overruled(binding: Binding, sources: Collection[ValueSource]) -> st
         held = {*map(find_root, pending.differences), *binding.differences.issued.values[key].settled}
         if pending.differences and held & read:
             names.append(describe_issued(pending.paper))
-            changes += [_describe_change(binding, place, one) for place, one in pending.differences.items()]
+            changes += [_describe_change(binding, place, change) for place, change in pending.differences.items()]
     if not names:
         return ""
     return (
