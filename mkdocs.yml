@@ -60,6 +60,7 @@ nav:
       - staf/impor.md
       - staf/daftar-hitam.md
       - staf/baris-perintah.md
+      - staf/rujukan.md
   - Bendahara:
       - hukum/pembayaran.md
       - hukum/pajak.md
