@@ -81,6 +81,7 @@ nav:
       - hukum/versi.md
       - hukum/mengubah-aturan.md
       - hukum/templat.md
+      - hukum/rujukan.md
   - Reference:
       - reference/case-file.md
       - reference/api.md
