@@ -3,8 +3,10 @@
 import re
 import textwrap
 import tomllib
+from datetime import date
 
 import pytest
+import yaml
 
 from docs.hooks import DATA_LINK, generate_outcomes
 from docs.references import (
@@ -109,3 +111,16 @@ def test_counts_are_current():
     page = PAGES["docs/reference/scope.md"]
     assert page == update_totals(page), "run `python3 dev.py refresh`"
     assert page == update_totals(re.sub(r"\d+ decisions", "0 decisions", page))
+
+
+def test_scope_names_each_law_layer_and_dates_the_newest():
+    names_by_day = {}
+    for file in ROOT.glob("rules/*/lapisan.yaml"):
+        layer = yaml.safe_load(file.read_bytes())
+        names_by_day[date.fromisoformat(layer["berlaku"]["sejak"])] = layer["sebutan"]
+    *earlier, newest = [names_by_day[day] for day in sorted(names_by_day)]
+    last_day = max(names_by_day)
+
+    page = PAGES["docs/reference/scope.md"]
+    assert f"up to {last_day.day} {last_day:%B %Y}, when the newest encoded instrument, {newest}, took effect" in page
+    assert f"The encoded instruments are {', '.join(earlier)} and {newest}," in page
