@@ -10,6 +10,8 @@ from pbj_rules import InputError
 from tests.docs.harness import CASES, PAGES, ROOT, PageRunner, find_blocks, find_runnable
 
 GUIDE = "docs/integration/guide.md"
+# Their examples on the guide's `kasus.yaml` are type-checked with the guide's own.
+GUIDE_SEQUELS = ("docs/integration/applications.md", "docs/reference/api.md", "docs/reference/dates.md")
 
 
 def list_cases(page):
@@ -45,8 +47,12 @@ def test_guide_issues_papers_unless_a_check_fails(case):
 @pytest.mark.slow
 def test_guide_passes_mypy(tmp_path):
     pytest.importorskip("mypy")
+    examples = [block.code for block in find_blocks(GUIDE) if block.language == "python"]
+    for page in GUIDE_SEQUELS:
+        (example,) = [block.code for block in find_blocks(page) if '"kasus.yaml"' in block.code]
+        examples.append(example)
     program = tmp_path / "guide.py"
-    program.write_text("\n".join(one.code for one in find_blocks(GUIDE) if one.language == "python"), encoding="utf-8")
+    program.write_text("\n".join(examples), encoding="utf-8")
     command = [sys.executable, "-m", "mypy", "--follow-imports=silent", str(program)]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
