@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.sources import ValueSource
 from pbj_rules.engine.case.bids import Failure, find_failure, find_screened, find_winner
 from pbj_rules.engine.case.exits import has_exits
 from pbj_rules.engine.case.model import Case
@@ -61,13 +62,18 @@ def find_replaced_winner(binding: Binding, key: PaperKey) -> tuple[str, str] | N
     return None if paper is None else _compare_winners(binding, paper, binding.corrected.case)
 
 
-def list_inherited_details(binding: Binding, key: PaperKey, is_rivals: Callable[[str], bool]) -> list[str]:
+def list_inherited_details(
+    binding: Binding, key: PaperKey, sources: Collection[ValueSource], is_rivals: Callable[[str], bool]
+) -> list[str]:
     """Return the places of typed details, such as an account, that a paper is the first to use for a new winner.
 
-    ``is_rivals`` tells whether a place was filled in for another bidder, which no issued paper need show.
+    ``sources``: what the paper reads. ``is_rivals`` tells whether a place was filled in for another bidder, which no
+    issued paper need show.
     """
     details = list_details(binding.prepared.profile.templates, {"isian": binding.prepared.typed.isian})
     places = {index_place(detail.place) for detail in details}
+    if places:
+        places &= {index_place(source.place) for source in sources}
     if not places:
         return []
     view = binding.get_view(key)
@@ -81,10 +87,7 @@ def list_inherited_details(binding: Binding, key: PaperKey, is_rivals: Callable[
     else:
         if not has_exits(view.case.penyedia):
             places = set(filter(is_rivals, places))
-    if not places:
-        return []
-    (draft,) = view.render_drafts([key.name])
-    return sorted(places & {index_place(source.place) for source in draft.sources})
+    return sorted(places)
 
 
 def _compare_winners(binding: Binding, paper: IssuedPaper, case: Case) -> tuple[str, str] | None:

@@ -51,7 +51,7 @@ def find_doubts(kind, case, *papers, issued=(), today=TODAY, office=OFFICE, **su
     for name in papers:
         (draft,) = binding.corrected.render_drafts([name])
         key = (draft.production.id, draft.production.number)
-        candidates.append(Candidate(key, name, draft.day, draft.paper.usulan, "", draft.unchosen))
+        candidates.append(Candidate(key, name, draft.day, draft.paper.usulan, "", draft.unchosen, draft.sources))
     doubts = list_doubts(Subject(binding, candidates, today, **subject))
     return [one for one in doubts if one.kind == kind]
 

@@ -82,7 +82,7 @@ def find_inherited_details(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each detail, such as a bank account, that may have been typed for an earlier winner."""
     is_for_rival = cache(partial(is_typed_for_rival, subject.binding, subject.kept, subject.stored))
     for paper in subject.new:
-        for place in list_inherited_details(subject.binding, paper.key, is_for_rival):
+        for place in list_inherited_details(subject.binding, paper.key, paper.sources, is_for_rival):
             name = describe_detail(place)
             text = f"Pemenang paket ini telah berganti. Pastikan {name} yang diketik adalah milik pemenang yang baru"
             yield Doubt(NEW_WINNER, Level.CONFIRM, text, (paper.name,))

@@ -92,11 +92,12 @@ def find_lifted_blocks(subject: Subject) -> Iterator[Doubt]:
         errors = [finding for finding in errors if finding.alasan is None or finding.id in sanctions]
         if not errors:
             continue
-        draft = view.papers.bind(paper.key.name)
+        (production,) = view.papers.select([paper.key.name])
+        is_printed = view.papers.match_printed(production)
         for finding in errors:
-            if not any(map(draft.is_printed, finding.tempat)):
+            if not any(map(is_printed, finding.tempat)):
                 continue
-            is_lowered = view.weigh_finding(finding, draft.production, draft.is_printed) is not finding
+            is_lowered = view.weigh_finding(finding, production, is_printed) is not finding
             if is_lowered:
                 yield Doubt(FINDING, Level.NOTE, subject.quote(finding), (paper.name,))
             elif finding.alasan is not None:
