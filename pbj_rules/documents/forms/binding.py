@@ -230,6 +230,8 @@ class Binder:
         parts = name.split(".")
         for at in range(len(parts) - 1, 0, -1):
             record = self._value(".".join(parts[:at]), rows)
+            if isinstance(record, LazyRecord):  # shared entries or a cited paper: no row, and dear to look through
+                continue
             # Looking for a record computes values on which the paper does not rest.
             if isinstance(record, Mapping) and (place := drop_origins(self._place_of, record)):
                 return ".".join((place, *parts[at:]))

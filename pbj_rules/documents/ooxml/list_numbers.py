@@ -87,8 +87,11 @@ def _format_label(levels: Mapping[int, _Level], counts: Mapping[int, int], level
 
 
 def _read(node: Element, *path: str) -> str:
-    found = node.find("/".join(map(w, path)))
-    return "" if found is None else str(found.get(w("val"), ""))
+    for name in path:  # several times faster than `find`, which parses its path
+        node = next(node.iterchildren(w(name)), None)
+        if node is None:
+            return ""
+    return str(node.get(w("val"), ""))
 
 
 @lru_cache(maxsize=64)

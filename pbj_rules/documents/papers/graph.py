@@ -65,7 +65,7 @@ class ValueGraph:
     """The values of a case's ``papers``.
 
     ``numbers`` gives the running numbers that the case does not state; without it they are blanks. ``memo`` may hold
-    the parties of an earlier revision.
+    the parties of an earlier revision. Without ``has_origins`` it computes faster, but cannot say what is proposed.
     """
 
     case: Case
@@ -73,6 +73,7 @@ class ValueGraph:
     numbers: Numbers | None = None
     papers: Sequence[Production] = ()
     _memo: Memo = field(factory=Memo, kw_only=True)
+    has_origins: bool = field(default=True, kw_only=True)
     _papers: dict[tuple[str, int], PaperNode] = field(factory=dict, init=False)
     _shared: dict[str, SharedNode] = field(factory=dict, init=False)
     _revisers: dict[str, Reviser] = field(factory=dict, init=False)
@@ -145,6 +146,11 @@ class ValueGraph:
         for name in names:
             node.read_printed(name)
 
+    def note_variable_origins(self, name: str, reader: Production | None) -> None:
+        """Record the values of the case that a variable stands for on a paper; None means in shared entries."""
+        if self.has_origins:
+            note_origins(*self.variables.origins.list_sources(name, reader))
+
     def get_numbers(self) -> Numbers | None:
         """Return the source of running numbers; None once a paper is sure to be refused."""
         is_refused = self.problems.stops_numbering or self.variables.common.problems
@@ -195,7 +201,8 @@ class PaperNode(Node):
     def __init__(self, graph: ValueGraph, paper: str, number: int, made: Production | None) -> None:
         declared = graph.fields.papers.get(paper)
         derived = declared.derived if declared else ()
-        super().__init__(graph.variables, graph.problems, paper, graph.typed.locate(paper, number), derived)
+        path = graph.typed.locate(paper, number)
+        super().__init__(graph.variables, graph.problems, paper, path, derived, has_origins=graph.has_origins)
         self.graph, self.number, self.made = graph, number, made
         self._is_dating = False
 
@@ -222,7 +229,7 @@ class PaperNode(Node):
         if name in self.graph.fields.shared and name not in self.names:
             return self._memo.get((name, "cetak"), partial(self.graph.read_amended, printed=True), name, self._reader)
         if name not in self.names and name in (variables := self.get_variables()):
-            note_origins(*self.graph.variables.origins.list_sources(name, self._reader))
+            self.graph.note_variable_origins(name, self._reader)
             return variables[name]  # whoever caches by the template notes how that depends on it
         try:
             return self.read(name)
@@ -306,7 +313,7 @@ class PaperNode(Node):
             return LazyRecord(variables, lambda key: self._read_package(key, variables[key]))
         if name not in graph.fields.citable or name in self.get_variables():
             note_read(VARIABLE, name)
-            note_origins(*graph.variables.origins.list_sources(name, reader))
+            graph.note_variable_origins(name, reader)
             return self.get_variables()[name]
         paper = graph.typed.holder(graph.fields.citable[name])
         number = reader.earlier.get(paper) or graph.typed.count(paper) or 1  # the latest so far, else as typed
@@ -360,7 +367,8 @@ class SharedNode(Node):
     """Entries that are given once and read by several papers."""
 
     def __init__(self, graph: ValueGraph, name: str) -> None:
-        super().__init__(graph.variables, graph.problems, name, f"isian.{name}", graph.fields.shared[name].derived)
+        path, derived = f"isian.{name}", graph.fields.shared[name].derived
+        super().__init__(graph.variables, graph.problems, name, path, derived, has_origins=graph.has_origins)
         self.graph = graph
 
     def _find_stated(self, name: str) -> Mapping[str, Any]:
@@ -379,7 +387,7 @@ class SharedNode(Node):
             other = graph.get_shared(name)
             return LazyRecord(other.names, other.read)
         note_read(VARIABLE, name)
-        note_origins(*graph.variables.origins.list_sources(name, None))
+        graph.note_variable_origins(name, None)
         return self.get_variables()[name]
 
     def get_variables(self) -> dict[str, Any]:

@@ -58,12 +58,34 @@ class ProblemTable:
         return found
 
 
+class _Operands(LazyRecord):
+    """What one run of a formula reads. Each row of a table reads the same names, and only the first must be tracked."""
+
+    __slots__ = ()
+
+    def __missing__(self, name: str) -> Any:
+        value = self._read(name)
+        self[name] = value
+        return value
+
+
 class Node(ABC):
-    """``names``: those of its entries and formulas. ``path``: where the case states them."""
+    """``names``: those of its entries and formulas. ``path``: where the case states them.
+
+    ``has_origins``: it records where its values come from.
+    """
 
     def __init__(
-        self, variables: CaseVariables, problems: ProblemTable, paper: str, path: str, derived: Sequence[Derived]
+        self,
+        variables: CaseVariables,
+        problems: ProblemTable,
+        paper: str,
+        path: str,
+        derived: Sequence[Derived],
+        *,
+        has_origins: bool,
     ) -> None:
+        self._has_origins = has_origins
         self.variables, self.problems = variables, problems
         self.paper, self.path = paper, path
         self.entries = {one.name: one for one in variables.fields.entries_of(paper)}
@@ -101,9 +123,11 @@ class Node(ABC):
 
     def _get_scope(self, at: int) -> Mapping[str, Any]:
         """A formula sees the results of those before it, and the others' entries as they were given."""
-        return LazyRecord((), lambda name: self.read(name) if self._order.get(name, -1) < at else self.read_given(name))
+        return _Operands((), lambda name: self.read(name) if self._order.get(name, -1) < at else self.read_given(name))
 
     def _compute(self, name: str) -> Any:
+        if not self._has_origins:
+            return self._apply_formula(name)[0]
         entry, stated = self.entries.get(name), self._find_stated(name).get(name)
         if entry is None and stated is None:
             return self._apply_formula(name)[0]
@@ -131,7 +155,7 @@ class Node(ABC):
 
     def _note_given(self, name: str) -> Any:
         value = self._fill(name)
-        if name in self.entries:
+        if self._has_origins and name in self.entries:
             stated = self._find_stated(name).get(name)
             usual = self._find_usual_origin(name)
             note_origins(ValueSource(self._locate(name), stated, value, self.entries[name], usual=usual))
