@@ -143,7 +143,7 @@ def list_enclosing(place: str) -> list[str]:
 
 def strip_indexes(place: str) -> str:
     """Return a place without its row numbers: ``penyedia.npwp`` for ``penyedia[2].npwp``."""
-    return re.sub(r"\[[0-9]+\]", "", place)
+    return re.sub(r"\[[0-9]+\]", "", place) if "[" in place else place
 
 
 def value_at(file: Mapping[str, Any], place: str) -> Any:

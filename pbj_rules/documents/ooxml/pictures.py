@@ -85,4 +85,5 @@ def with_emblem(xml: str, logo: bytes) -> str:
         proportion = width / height
         return str(round(min(across, up * proportion) if found[1] == "lebar" else min(up, across / proportion)))
 
-    return _ANY_ROOM.sub(fitted, xml)
+    end = xml.find(">", xml.rfind(_ROOM)) + 1  # spares the pattern the whole paper below the letterhead
+    return _ANY_ROOM.sub(fitted, xml[:end]) + xml[end:]

@@ -205,6 +205,7 @@ class PaperNode(Node):
         super().__init__(graph.variables, graph.problems, paper, path, derived, has_origins=graph.has_origins)
         self.graph, self.number, self.made = graph, number, made
         self._is_dating = False
+        self._stated = isolate(self._read_stated)  # `_find_stated` notes each entry that is read
 
     def build_context(self, read: Collection[str]) -> dict[str, Any]:
         """Return all its variables, with the other papers and shared entries that ``read`` names."""
@@ -283,7 +284,11 @@ class PaperNode(Node):
         return number
 
     def _find_stated(self, name: str) -> Mapping[str, Any]:
-        given, timeline = self.graph.typed.given(self.paper, self.number, name)[0], self.graph.case.timeline
+        self.graph.typed.note_entry(self.paper, self.number, name)
+        return self._stated
+
+    def _read_stated(self) -> Mapping[str, Any]:
+        given, timeline = self.graph.typed.given(self.paper, self.number)[0], self.graph.case.timeline
         if given is None and timeline is not None:
             return {"tanggal": timeline.unasked.get((self.paper, self.number))}
         return given or {}

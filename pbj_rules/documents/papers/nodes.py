@@ -131,14 +131,18 @@ class Node(ABC):
         entry, stated = self.entries.get(name), self._find_stated(name).get(name)
         if entry is None and stated is None:
             return self._apply_formula(name)[0]
-        computed = track(self._apply_formula, name)
-        value, formula = computed.value
+        inputs: Collection[ValueSource] = ()
+        if name in self._order:
+            computed = track(self._apply_formula, name)
+            (value, formula), inputs = computed.value, computed.origins
+        else:
+            value, formula = self._apply_formula(name)
         is_from_formula = formula is not None and (
             entry is None or not formula.widens or self._waits_for_formula(entry)
         )
         usual = "" if is_from_formula else self._find_usual_origin(name)
         place = self._locate(name)
-        note_origins(ValueSource(place, stated, value, entry, formula, self._derived, computed.origins, usual))
+        note_origins(ValueSource(place, stated, value, entry, formula, self._derived, inputs, usual))
         if name in _list_assuming(self.paper):
             note_origins(*self._find_assumptions(name, stated, value))
         return value

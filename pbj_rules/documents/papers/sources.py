@@ -9,7 +9,7 @@ from functools import cache, cached_property
 from itertools import takewhile
 from typing import Any, Final
 
-from attrs import frozen
+from attrs import define
 
 from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Entry, Fields
@@ -28,7 +28,7 @@ SHIPPED: Final = "bawaan"
 _ASSUMED: Final = (".penawaran.gugur", ".penawaran.tahap_gugur", ".penawaran.dievaluasi", ".pembuktian.wakil")
 
 
-@frozen(eq=False)
+@define(eq=False)  # never changed, but made by the thousand, and a frozen one takes three times as long
 class ValueSource:
     """A value of a case at its place, which is stated, computed or proposed.
 

@@ -38,7 +38,7 @@ def with_company(xml: str) -> str:
         paragraphs[last:end] = [paragraph.replace(_KEEP, "") for paragraph in paragraphs[last:end]]
         kept.append(range(above, last))
     for at in chain(*kept):
-        paragraphs[at] = _STYLE.sub(rf"\1{_KEEP}", paragraphs[at])
+        paragraphs[at] = _STYLE.sub(lambda style: style[0] + _KEEP, paragraphs[at])
     return _END.join(paragraphs)
 
 

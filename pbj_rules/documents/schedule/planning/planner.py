@@ -152,7 +152,7 @@ def _lay_from_best_start(terms: Terms) -> _Layout:
     year = terms.case.paket.get("tahun_anggaran")
     progress = lay_rows(terms, until_anchor=True)  # all rows, if there is no anchor
     if progress.anchor is not None:
-        start = progress.start if progress.anchor.fits else _find_timely_start(terms)
+        start = progress.start if progress.anchor.fits else _find_timely_start(terms, progress.anchor.late)
         progress = lay_rows(terms.start_on(start))
     elif year and progress.start.year < year:
         return _lay_from_new_year(terms, year)
@@ -161,11 +161,16 @@ def _lay_from_best_start(terms: Terms) -> _Layout:
     return _Layout(progress)
 
 
-def _find_timely_start(terms: Terms) -> date:
-    """Return the latest start from which a plan is not late for its first stated date."""
+def _find_timely_start(terms: Terms, lateness: int) -> date:
+    """Return the latest start from which a plan is not late for its first stated date.
+
+    ``lateness``: that of a plan which starts on the case's own date.
+    """
 
     @cache
     def measure_lateness(start: date) -> int:
+        if start == terms.case.tanggal:
+            return lateness
         anchor = lay_rows(terms.start_on(start), until_anchor=True).anchor
         return anchor.late if anchor else 0
 

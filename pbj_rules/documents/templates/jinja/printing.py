@@ -38,16 +38,15 @@ _TEXT: Final = '<w:t xml:space="preserve">'
 # What the runs of tabs and blanks may add to a page, in characters.
 _MOST_ADDED: Final = 20_000_000
 _YELLOW: Final = '<w:highlight w:val="yellow"/>'
-_WAITING: Final = re.compile(f"{_TAB}|{OPEN}([^{OPEN}{CLOSE}]*){CLOSE}")
+_BLANK: Final = re.compile(f"{OPEN}([^{OPEN}{CLOSE}]*){CLOSE}")
+_TAB_OR_BLANK: Final = re.compile(f"{_TAB}|{_BLANK.pattern}")
 # Run properties that must stand after the highlight.
 _AFTER_HIGHLIGHT: Final = re.compile(
     r"<w:(?:u|effect|bdr|shd|fitText|vertAlign|rtl|cs|em|lang|eastAsianLayout|specVanish|oMath|rPrChange)\b"
 )
 _PROPERTIES: Final = re.compile(r"<w:rPr>(?:(?!</w:rPr>).)*</w:rPr>", re.DOTALL)
 _OLD_HIGHLIGHT: Final = re.compile(r"<w:highlight\b[^>]*/>")
-_EMPTY_RUN: Final = re.compile(
-    r'<w:r>(?:<w:rPr>(?:(?!</w:rPr>).)*</w:rPr>)?<w:t xml:space="preserve"></w:t></w:r>', re.DOTALL
-)
+_EMPTY_END: Final = f"{_TEXT}</w:t></w:r>"
 
 
 class TemplateFaultError(Exception):
@@ -114,7 +113,8 @@ def with_runs(xml: str) -> str:
     if OPEN not in xml and _TAB not in xml:
         return xml
     end = max(xml.rfind(_TAB), xml.rfind(CLOSE)) + 1  # spares the pattern a long table after the last mark
-    return _WAITING.sub(run, xml[:end]) + xml[end:]
+    pattern = _TAB_OR_BLANK if _TAB in xml else _BLANK  # one first character is found several times faster
+    return pattern.sub(run, xml[:end]) + xml[end:]
 
 
 def properties_at(xml: str, at: int) -> str:
@@ -134,4 +134,10 @@ def _highlighted(properties: str) -> str:
 
 def without_empty_runs(xml: str) -> str:
     """The part without the runs that stood before or after a blank and hold nothing."""
-    return _EMPTY_RUN.sub("", xml)
+    *pieces, rest = xml.split(_EMPTY_END)  # a pattern would try every run of the paper
+    kept = []
+    for piece in pieces:
+        before, opening, properties = piece.rpartition("<w:r>")
+        is_empty = opening and (not properties or _PROPERTIES.fullmatch(properties))
+        kept.append(before if is_empty else piece + _EMPTY_END)
+    return "".join([*kept, rest])
