@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import re
 
-from pbj_rules.app.admin.templates import write_template
+from pbj_rules.app.admin.templates import mark_copy, plan_fields, write_template
 from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.cli.naming import name_user
 from pbj_rules.documents.fields.template_folder import SHIPPED
@@ -51,6 +51,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
         files = {office.folder / BLOCKS / blocks[options.id].name: blocks[options.id].read_bytes()}
     if there := [file for file in files if file.exists()]:
         raise InputError(Problem("berkas ini sudah ada", str(file), kode="berkas-sudah-ada") for file in there)
+    if options.sebagai is None and (patch := mark_copy(office, options.id)):
+        files |= plan_fields(office, options.id, patch)
     write_template(office, next(iter(files)).stem.partition("(")[0], files, Actor(name_user("template"), office.now()))
     for file in files:
         print(f"ditulis: {file}")

@@ -115,14 +115,12 @@ def take_in(office: Office, template: Template, content: bytes, by: Actor | None
             raise InputError(problems)
     parts = read_archive(content)  # Word does not open a .dotx that is merely named .docx
     files = {template.own: pack(parts) if convert_dotx(parts) else content}
-    patch: dict[str, Any] = {}
+    patch = {} if template.shared else mark_copy(office, template.name)
     is_asked = not template.shared and (not template.is_new or template.list_outcomes())
     if is_asked and office.templates.fields.papers[template.name].serves:
         patch["melayani"] = None  # that was said of other words
-    if not template.shared and template.name in office.templates.fields.on_request:
-        patch[ON_REQUEST] = True  # else it would count as another paper with the same id
     if patch:
-        files = _plan_fields(template, patch) | files
+        files = plan_fields(office, template.name, patch) | files
     write_template(office, template.name, files, by or Actor(when=office.now()))
 
 
@@ -135,14 +133,20 @@ def declare_use(template: Template, outcomes: Mapping[str, Sequence[str]], stage
             raise InputError.of(f"pilih sedikitnya satu hasil untuk “{title}”", kode="kunci-wajib-tidak-ada")
     if not served and stage not in template.list_stages():
         raise InputError.of("tahap naskah ini belum dipilih", kode="pilihan-tidak-dikenal")
-    files = _plan_fields(template, {"melayani": served} if served else {"tahap": stage})
+    files = plan_fields(template.office, template.name, {"melayani": served} if served else {"tahap": stage})
     write_template(template.office, template.name, files, by)
 
 
-def _plan_fields(template: Template, patch: Mapping[str, Any]) -> dict[Path, bytes]:
-    assert template.office.folder is not None
+def mark_copy(office: Office, paper: str) -> dict[str, Any]:
+    """Return what the field file of an edited copy must say, or a paper on request would count as another paper."""
+    return {ON_REQUEST: True} if paper in office.templates.fields.on_request else {}
+
+
+def plan_fields(office: Office, paper: str, patch: Mapping[str, Any]) -> dict[Path, bytes]:
+    """Return the office's field file of a paper with a change."""
+    assert office.folder is not None
     plan = Plan()
-    patch_yaml(plan, template.office.folder / "isian" / f"{template.name}.yaml", patch)
+    patch_yaml(plan, office.folder / "isian" / f"{paper}.yaml", patch)
     return dict(plan.files)
 
 

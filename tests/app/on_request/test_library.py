@@ -5,6 +5,7 @@ from io import BytesIO
 import pytest
 
 from pbj_rules import InputError, Office, with_values
+from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.app.on_request.cases import (
     APPROVAL,
@@ -141,3 +142,15 @@ def test_each_document_without_a_template_says_where_it_comes_from():
 def test_every_call_says_where_a_document_comes_from(prepared, call):
     with pytest.raises(InputError, match=r"berasal dari sistem lain \(SiRUP\)"):
         getattr(prepared, call)("rup")
+
+
+def test_a_template_that_the_command_copies_stays_the_paper_on_request(tmp_path):
+    folder = tmp_path / "kantor"
+    assert main(["init", str(folder)]) == 0
+    assert main(["template", "sk-ppk", "--kantor", str(folder)]) == 0
+
+    office = Office.open(folder)
+
+    assert office.templates.files["sk-ppk"] == folder / "naskah" / "sk-ppk.docx"
+    assert "sk-ppk" in office.templates.fields.on_request
+    assert office.templates.names("sk-ppk").keys() == SHIPPED.names("sk-ppk").keys()

@@ -7,6 +7,7 @@ from shutil import copyfile
 import pytest
 from docx.oxml import parse_xml
 
+from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.runtime.resources import templates_directory
@@ -55,6 +56,9 @@ def read_template(file: Path) -> tuple[list[str], set[str]]:
 def test_two_saves_keep_words_lists_and_page_breaks_and_pass_the_check(originals, tmp_path, capsys):
     office = tmp_path / "kantor"
     assert main(["init", str(office)]) == 0
+    for original in originals:
+        if original.parent == SHIPPED and original.stem in Office.open().templates.fields.on_request:
+            assert main(["template", original.stem, "--kantor", str(office)]) == 0
     # Numbered, because a block may have the name of a paper.
     files = [copyfile(file, tmp_path / f"{number}.docx") for number, file in enumerate(originals)]
     for save in ("first", "second"):
