@@ -216,3 +216,11 @@ def test_a_race_for_the_environment_does_not_change_the_renderer():
     covered, other = parsed("<a>{{ nama }}</a>"), parsed("<a>{% macro m() %}{% endmacro %}</a>")
     environment.cache_clear()  # as if another thread's had been kept
     assert (needs_docxtpl(covered), needs_docxtpl(other)) == (False, True)
+
+
+@pytest.mark.slow
+def test_no_shipped_template_needs_docxtpl():
+    """Such a paper is slower, and cannot be typed on its page."""
+    office = Office.open()
+    files = office.templates.files
+    assert [paper for paper in files if compile_template(files[paper], office.profile.look).needs_docxtpl] == []
