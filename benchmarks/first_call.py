@@ -94,7 +94,7 @@ STARTS: Final = {
         Program.time_cold,
         "A prequalification with an empty cache",
         11,
-        0.92,
+        MOST_SLOWDOWN,
         "One decision and five Word drafts, as a whole process.",
     ),
     "warm cache": Start(
@@ -108,7 +108,7 @@ STARTS: Final = {
         Program.time_amended,
         "A prequalification after an amendment",
         13,
-        0.92,
+        MOST_SLOWDOWN,
         "The same, in an office whose cache is warm. Each round amends the bid quorum anew.",
     ),
 }

@@ -3,6 +3,8 @@
 Everybody has an account and a package of their own, types into one of its papers, and presses Tab every two seconds,
 which few can keep up. The time of an answer is that until its last byte has come; other programs at work on the
 machine lengthen it, and the CPU time of the server hardly.
+
+As a program, this measures whichever `pbj_rules` is first on its path.
 """
 
 from __future__ import annotations
@@ -18,7 +20,7 @@ from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from datetime import datetime, timedelta
-from functools import cache
+from functools import partial
 from html import unescape
 from http.client import HTTPConnection
 from itertools import cycle, islice
@@ -28,14 +30,17 @@ from statistics import median, quantiles
 from typing import Final, NamedTuple
 from urllib.parse import urlencode, urlsplit
 
-from benchmarks.measuring import PBJ, Measurement, limit_figure
+from benchmarks.measuring import PBJ, Measurement, Turn, limit_figure
+from benchmarks.release import IN_RELEASE, compare_with_release, find_checkouts, start_worker
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
 
+SLOWEST: Final = "95th percentile"
 PEOPLE: Final = 10
-TABS: Final = 20  # of each person
+SPELLS: Final = 8
+TABS: Final = 5  # of each person in a spell
 PAUSE: Final = (1.0, 3.0)  # seconds between two of them
 # The papers that are typed: short and long ones, in the middle and at the end of a procurement.
 PAPERS: Final = (
@@ -47,8 +52,8 @@ PAPERS: Final = (
 )
 
 
-class Figures(NamedTuple):
-    """``answers``: how long each took; ``cpu``: what one costs the server, in seconds; ``first_view``: in bytes."""
+class Spell(NamedTuple):
+    """``answers``: how long each took; ``cpu``: what all cost the server, in seconds; ``first_view``: in bytes."""
 
     answers: list[float]
     cpu: float
@@ -56,44 +61,67 @@ class Figures(NamedTuple):
 
 
 def page() -> Iterator[Measurement]:
-    figures = cache(measured)
-    slow = "95th percentile"
+    spells = _type_in_turns()
+    turns: dict[str, Turn] = {}
+    for suffix, own in spells.items():
+        answers = [took for spell in own for took in spell.answers]
+        turns["median" + suffix] = partial(median, answers)
+        turns[SLOWEST + suffix] = partial(float, quantiles(answers, n=20)[-1])
+        turns["CPU time" + suffix] = partial(float, sum(spell.cpu for spell in own) / len(answers))
+    targets = [limit_figure(SLOWEST, 150, "ms")]
+    if IN_RELEASE in spells:
+        targets.append(compare_with_release(SLOWEST, 0.7))
     yield Measurement(
         "Web page: response after Tab",
-        {
-            "median": lambda: median(figures().answers),
-            slow: lambda: quantiles(figures().answers, n=20)[-1],
-            "CPU time": lambda: figures().cpu,
-        },
-        [limit_figure(slow, 150, "ms")],
+        turns,
+        targets,
         unit="ms",
-        note=f"{PEOPLE} people each save a field every two seconds. Median and percentile are wall-clock times and "
-        "need a quiet machine; CPU time is the server's, per response.",
+        note=f"{PEOPLE} people each save a field every two seconds, {SPELLS * TABS} times. They change between the "
+        f"releases after every {TABS}. Median and percentile are wall-clock times and need a quiet machine; "
+        "CPU time is the server's, per response.",
         rounds=1,
     )
     yield Measurement(
         "Web page: first view of a paper",
-        {"largest download": lambda: figures().first_view},
+        {"largest download": partial(float, spells[""][0].first_view)},
         [limit_figure("largest download", 200, "kB")],
         unit="kB",
         rounds=1,
     )
 
 
-def measured() -> Figures:
-    """The figures of ten people at a new office."""
+def _type_in_turns() -> dict[str, list[Spell]]:
+    """Return the spells of each release. They are short, so that a machine whose speed drifts slows both alike."""
     with tempfile.TemporaryDirectory() as home:
-        office = Path(home, "kantor")
-        write_office(office)
-        people = tuple(begun(office))
-        with served(office) as (address, process):
-            clerks = [Clerk(address, *one, number) for number, one in enumerate(people)]
-            with ThreadPoolExecutor(PEOPLE) as at_once:
-                views = tuple(at_once.map(Clerk.opens, clerks))
-                before = cpu_of(process)
-                answers = [took for each in at_once.map(Clerk.types, clerks) for took in each]
-                cpu = (cpu_of(process) - before) / len(answers)
-    return Figures(answers, cpu, max(views))
+        workers = {}
+        for suffix, checkout in find_checkouts(Path(home)).items():
+            workers[suffix] = start_worker(__file__, checkout, Path(home, f"run{suffix}"))
+        for worker in workers.values():
+            worker.ask(None)  # it answers once everybody has opened their paper
+        spells: dict[str, list[Spell]] = {suffix: [] for suffix in workers}
+        for first in range(0, SPELLS * TABS, TABS):
+            for suffix, worker in workers.items():
+                spells[suffix].append(Spell(*worker.ask(first)))
+        for worker in workers.values():
+            worker.program.communicate()
+    return spells
+
+
+def _serve_spells(home: Path) -> None:
+    """Seat ten people at a new office. Each line of input is the number of their next Tab."""
+    office = home / "kantor"
+    write_office(office)
+    people = tuple(begun(office))
+    with served(office) as (address, process), ThreadPoolExecutor(PEOPLE) as at_once:
+        clerks = [Clerk(address, paper, key, number) for number, (paper, key) in enumerate(people)]
+        first_view = max(at_once.map(Clerk.opens, clerks))
+        for line in sys.stdin:
+            first, before = json.loads(line), cpu_of(process)
+            answers: list[float] = []
+            if first is not None:
+                for times in at_once.map(partial(Clerk.types, first=first), clerks):
+                    answers += times
+            print(json.dumps(Spell(answers, cpu_of(process) - before, first_view)), flush=True)
 
 
 def begun(folder: Path) -> Iterator[tuple[str, str]]:
@@ -112,7 +140,7 @@ def begun(folder: Path) -> Iterator[tuple[str, str]]:
 @contextmanager
 def served(office: Path) -> Iterator[tuple[str, int]]:
     """The page of an office as people open it: its host and port, and its process."""
-    command = [sys.executable, "-c", PBJ, "serve", "--kantor", str(office), "--port", "0"]
+    command = [sys.executable, "-P", "-c", PBJ, "serve", "--kantor", str(office), "--port", "0"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as server:
         assert server.stdout is not None
         try:
@@ -146,9 +174,10 @@ class Clerk:
         fonts = [self.asks("GET", f"/static/{name}") for name in named]
         return sum(map(len, (page, *files, *fonts)))
 
-    def types(self) -> list[float]:
+    def types(self, first: int) -> list[float]:
         """Types something else in one value after another; how long each answer took."""
-        return [self.presses_tab(number) for number in range(TABS)]
+        self.connection.close()  # the server may have dropped it since the last spell
+        return [self.presses_tab(number) for number in range(first, first + TABS)]
 
     def presses_tab(self, number: int) -> float:
         time.sleep(self.chance.uniform(*PAUSE))
@@ -172,3 +201,7 @@ class Clerk:
         content = answer.read()
         assert answer.status == 200, content
         return content
+
+
+if __name__ == "__main__":
+    _serve_spells(Path(sys.argv[1]))

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import os
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 from typing import Final
 
 from attrs import evolve
 
-from benchmarks.measuring import ROOT, Must, costs
+from benchmarks.measuring import ROOT, Must, Worker, costs
 
-RELEASE: Final[str] = "0.6.0"
-COMMIT: Final = "1069172"
+RELEASE: Final[str] = "0.7.0"
+COMMIT: Final = "367b1b9"
 IN_RELEASE: Final = f" in {RELEASE}"  # ends the name of a candidate that runs on that release
 MOST_SLOWDOWN: Final = 1.1  # the target of a job that this release does not set out to speed up
 
@@ -31,6 +33,13 @@ def find_checkouts(home: Path) -> dict[str, Path]:
     shutil.unpack_archive(archive, home / RELEASE)
     checkouts[IN_RELEASE] = home / RELEASE
     return checkouts
+
+
+def start_worker(program: str, checkout: Path, home: Path) -> Worker:
+    """Start a benchmark's file with the package of a checkout. It gets ``home``, a new folder, as its argument."""
+    home.mkdir()
+    path = os.pathsep.join([str(checkout), str(ROOT)])
+    return Worker(sys.executable, "-P", program, home, PYTHONPATH=path, PBJ_CACHE=str(home / "cache"))
 
 
 def compare_with_release(name: str, most: float) -> Must:

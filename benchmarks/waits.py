@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 import logging
-import os
 import sys
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -17,9 +16,9 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final, NamedTuple
 
-from benchmarks.measuring import ROOT, Measurement, Turn, Worker, time_alone
+from benchmarks.measuring import Measurement, Turn, time_alone
 from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
-from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, compare_with_release, find_checkouts
+from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, compare_with_release, find_checkouts, start_worker
 from benchmarks.saving import WHO, Editor
 from pbj_rules import Office
 
@@ -34,10 +33,11 @@ class Job(NamedTuple):
     title: str
     rounds: int
     note: str
+    most: float = MOST_SLOWDOWN  # times its time in the release
 
 
 JOBS: Final = {
-    "tender": Job("The sample tender", 15, "Checked, with all its drafts. Each round has another case."),
+    "tender": Job("The sample tender", 41, "Checked, with all its drafts. Each round has another case.", most=1),
     "items": Job(f"A tender of {ITEMS} items", 31, "Checked, with all its drafts. Each round has another case."),
     "stage screen": Job("The stage screen", 11, "`GET /paket/1/tahap` after an edit, with no paper issued."),
     "correction": Job(
@@ -53,7 +53,7 @@ def waits() -> Iterator[Measurement]:
     with TemporaryDirectory() as home:
         workers = {}
         for suffix, checkout in find_checkouts(Path(home)).items():
-            workers[suffix] = _start_worker(checkout, Path(home, f"run{suffix}"))
+            workers[suffix] = start_worker(__file__, checkout, Path(home, f"run{suffix}"))
         for name, job in JOBS.items():
             turns: dict[str, Turn] = {}
             for suffix, worker in workers.items():
@@ -61,16 +61,10 @@ def waits() -> Iterator[Measurement]:
                 turns[name + suffix] = partial(worker.ask, name)
             targets = []
             if IN_RELEASE in workers:
-                targets.append(compare_with_release(name, MOST_SLOWDOWN))
+                targets.append(compare_with_release(name, job.most))
             yield Measurement(job.title, turns, targets, unit="ms", rounds=job.rounds, note=job.note)
         for worker in workers.values():
             worker.program.communicate()
-
-
-def _start_worker(checkout: Path, home: Path) -> Worker:
-    home.mkdir()
-    path = os.pathsep.join([str(checkout), str(ROOT)])
-    return Worker(sys.executable, "-P", __file__, home, PYTHONPATH=path, PBJ_CACHE=str(home / "cache"))
 
 
 def _draft(cases: Iterator[CaseFile]) -> Calls:
