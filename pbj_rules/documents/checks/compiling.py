@@ -345,15 +345,25 @@ class Alike:
         return None if row[self.key] is None else self.same(str(row[self.key]))
 
     def among(self, names: Known, of: tuple[str, ...]) -> Sequence[Row]:
-        """The elements of which that is true. All of them are sorted by it once, which is kept with the names."""
+        """The elements of which that is true."""
+        by_key = self.index(names, of)
+        value = found_at(names, self.other)
+        return () if value is None else by_key.get(self.same(str(value)), ())
+
+    def is_decided(self, names: Known, of: tuple[str, ...]) -> bool:
+        """Return whether there are elements, and it is known of each whether that is true."""
+        by_key = self.index(names, of)
+        return bool(by_key) and None not in by_key and found_at(names, self.other) is not None
+
+    def index(self, names: Known, of: tuple[str, ...]) -> Mapping[str | None, Sequence[Row]]:
+        """Return the elements by what they say. They are sorted once, which is kept with the names."""
         kept = " ".join((*of, self.key, self.same.__name__))
         if kept not in names:
             by_key: dict[str | None, list[Row]] = {}
             names[kept] = by_key
             for row in elements_of(names, of):
                 by_key.setdefault(self.of(row), []).append(row)
-        value = found_at(names, self.other)
-        found: Sequence[Row] = () if value is None else names[kept].get(self.same(str(value)), ())
+        found: Mapping[str | None, Sequence[Row]] = names[kept]
         return found
 
 

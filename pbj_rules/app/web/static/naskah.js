@@ -281,6 +281,19 @@ async function mulaiTabel(tempat) {
   else location.assign(alamatDaftar(tempat));
 }
 
+const daftarDari = (baris) => baris.replace(/\[\d+\]$/, "");
+
+// How many rows each list shows. A sheet may print a row more than once.
+function hitungBaris() {
+  const semua = new Set([...lembar.querySelectorAll("[data-baris]")].map((e) => e.dataset.baris));
+  const jumlah = new Map();
+  for (const baris of semua) {
+    const daftar = daftarDari(baris);
+    jumlah.set(daftar, (jumlah.get(daftar) ?? 0) + 1);
+  }
+  return jumlah;
+}
+
 // Values can be reached and say what they are; rows of tables get their tools in the margin, where nothing is printed.
 function siapkan() {
   for (const e of dapatDiisi()) {
@@ -288,10 +301,11 @@ function siapkan() {
     e.setAttribute("role", "button");
     e.setAttribute("aria-label", `${sebut(e)}: ${kosong(e) ? "belum diisi" : e.textContent}`);
   }
+  const jumlahBaris = hitungBaris();
   for (const b of lembar.querySelectorAll(".bergaris [data-baris], [data-nomor][data-baris]")) {
     if (lembar.classList.contains("terkunci")) break;
-    const nomor = b.dataset.baris.match(/\[(\d+)\]$/)[1], daftar = b.dataset.baris.replace(/\[\d+\]$/, "[");
-    const sendiri = new Set([...lembar.querySelectorAll(`[data-baris^="${CSS.escape(daftar)}"]`)].map((x) => x.dataset.baris)).size === 1;
+    const nomor = b.dataset.baris.match(/\[(\d+)\]$/)[1];
+    const sendiri = jumlahBaris.get(daftarDari(b.dataset.baris)) === 1;
     const alat = (tanda, title, apa) => { const t = tombol(tanda, (k) => { k.stopPropagation(); ubahBaris(b, apa); }); t.title = title; t.ariaLabel = `${title} (baris ${nomor})`; return t; };
     const tempat = b.tagName === "TR" ? b.lastElementChild : b;
     tempat.append(buat("span", { className: "baris-alat" }, alat("+", "Tambah baris", "tambah"), sendiri ? alat("–", "Tidak ada isinya", "kosongkan") : alat("–", "Hapus baris", "hapus")));
