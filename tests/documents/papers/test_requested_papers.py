@@ -223,3 +223,10 @@ def test_the_contract_follows_its_issued_draft_and_names_what_it_leaves_out(offi
     assert "Kode sumber" not in whole_text(contract.content)
     for words in ("ketentuan tambahan", "(tetap 90, bukan 88)", "terbitkan koreksinya dahulu"):
         assert words in contract.catatan
+
+
+def test_a_repair_is_drafted_before_its_order_is_typed():
+    case = load_sample(CONTRACT)
+    del case["isian"]["sp-perbaikan-administrasi"]
+    (paper,) = Office.open().prepare(case).render(["perbaikan-administrasi"])
+    assert "Laporan telah dilampirkan" in whole_text(paper.content)
