@@ -34,9 +34,6 @@ isian:
           penyedia: PT Contoh Otomotif
           hasil: 2310000000
       masalah: []
-      salinan: &salinan
-        - {nama: Sekretaris Daerah Kabupaten Balangan}
-        - {nama: Inspektur Kabupaten Balangan}
     - tanggal: 2020-04-15
       periode: *periode
       daftar_paket: &paket
@@ -65,7 +62,9 @@ isian:
       periode: *periode
       daftar_paket: *paket
       masalah: *masalah
-      salinan: *salinan
+      salinan: &salinan
+        - {nama: Sekretaris Daerah Kabupaten Balangan}
+        - {nama: Inspektur Kabupaten Balangan}
     - nomor: 027/53/LAP-PEMILIHAN/PBJ/IV/2020
       tanggal: 2020-04-16
       periode: *periode

@@ -684,16 +684,15 @@ isian:
         - {nama: Jasa Konsultansi Pengawasan Gedung Rawat Inap, kode_tender: "9876545", perangkat_daerah: Dinas Kesehatan, metode: Seleksi, jenis: Jasa Konsultansi, pagu: 600000000, hps: 585000000, keterangan: Dalam tahap evaluasi penawaran}
       masalah: &masalah-semester
         - {uraian: Dua tender diperpanjang karena penawaran kurang dari tiga, tindak_lanjut: Analisa ketersediaan penyedia dilaksanakan sebelum syarat kualifikasi ditetapkan}
-      salinan: &salinan-semester
-        - {nama: Sekretaris Daerah Kabupaten Balangan}
-        - {nama: Inspektur Kabupaten Balangan}
-        - {nama: Kelompok Kerja Pemilihan yang bersangkutan}
     - nomor: 027/86/LAP-PEMILIHAN/PBJ/2020
       tanggal: 2020-07-13
       periode: Semester I Tahun 2020
       daftar_paket: *paket-semester
       masalah: *masalah-semester
-      salinan: *salinan-semester
+      salinan: &salinan-semester
+        - {nama: Sekretaris Daerah Kabupaten Balangan}
+        - {nama: Inspektur Kabupaten Balangan}
+        - {nama: Kelompok Kerja Pemilihan yang bersangkutan}
     - nomor: 027/86/LAP-PEMILIHAN/PBJ/2020
       tanggal: 2020-07-14
       periode: Semester I Tahun 2020
