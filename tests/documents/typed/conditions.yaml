@@ -51,6 +51,20 @@
 - places: [isian.pengulangan.putaran.*]
   sample: cases/tender
   set: {isian.pengulangan.putaran: [{langkah: evaluasi ulang, sebab: salah evaluasi}]}
+- places: [isian.jadwal.penjelasan]
+  sample: tender-yang-diketik
+  set: {isian.jadwal: {}}
+- places: [isian.pengumuman-tender.pukul]
+  sample: cases/proses-undangan-seleksi
+  set: {isian.pengumuman-tender.jadwal.0.waktu: null}
+- places: [isian.persetujuan-spek-rab.alasan]
+  sample: spek-ditolak-dua-kali
+  set: {isian.persetujuan-spek-rab: [{diminta: true}]}
+- places: [isian.kontrak.jaminan.sifat]
+  sample: kontrak-diputus
+  set:
+    isian.kontrak.jaminan.1:
+      {jenis: pelaksanaan, penerbit: Bank Contoh, nomor: JP-2, nilai: 7000000, mulai: 2020-06-15, selesai: 2020-10-21, sifat: tambahan}
 - places: [isian.jadwal.diubah.*]
   sample: cases/tender
   set: {isian: {jadwal: {diubah: [{baris: tender-seleksi/7, selesai: 2020-05-20}]}}}
