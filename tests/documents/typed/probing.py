@@ -65,6 +65,9 @@ def try_group(samples, group):
         yield from _try_field(samples, candidates, group, chain, printing)
     if part == "isian":
         yield _try_passed_paper(samples, name, entries)
+    if part == "isian" and name in samples.office.templates.fields.on_request:
+        yield _try_named_paper(samples, name, entries)
+        yield from _try_cited_paper(samples, name, entries)
 
 
 def _list_values(name, kind, choices, sample):
@@ -184,6 +187,8 @@ def _list_candidates(samples, part, paper):
     fields = samples.office.templates.fields
     if part != "isian":
         return _diversify([sample for sample in samples.filled if sample.case.get(part) and _is_purchase(sample)])
+    if paper in fields.on_request:
+        return _list_requesting(samples, paper)
     if paper in fields.cited:
         return list(islice((sample for sample in samples.filled if _cites(sample, paper)), MOST_TRIED))
     if paper in ("kontrak", "belanja"):
@@ -199,6 +204,13 @@ def _list_candidates(samples, part, paper):
         asked = [sample.edit((part, paper), {}) for sample in _diversify(samples.filled)[:30]]
         found = [sample for sample in asked if paper in sample.papers]
     return _diversify(found)
+
+
+def _list_requesting(samples, paper):
+    """Return the samples that request a paper, then some that are made to."""
+    requesting = [sample for sample in samples.filled if paper in sample.papers]
+    offering = [sample for sample in samples.filled if sample.offers(paper) and sample not in requesting]
+    return requesting + [sample.request(paper) for sample in offering[:ALWAYS_TRIED]]
 
 
 def _is_purchase(sample):
@@ -304,27 +316,57 @@ def _try_field(samples, candidates, group, chain, printing):
         yield Trial(UNREAD, place, _is_dropped(sample, path, value, place), sample.name)
 
 
-def _fill(entries, sample):
+def _fill(entries, sample, choice=0):
     record = {}
     for entry in entries:
         if entry.kind == "daftar":
-            record[entry.name] = [_fill(entry.columns, sample)]
+            record[entry.name] = [_fill(entry.columns, sample, choice)]
         elif entry.columns:
-            record[entry.name] = _fill(entry.columns, sample)
+            record[entry.name] = _fill(entry.columns, sample, choice)
         else:
-            record[entry.name] = _list_values(entry.name, entry.kind, entry.choices, sample)[0]
+            record[entry.name] = _list_values(entry.name, entry.kind, entry.choices, sample)[choice]
     return record
 
 
-def _try_passed_paper(samples, paper, entries):
-    """Type all of a paper's own fields at once. Number and date stay out, because other papers may cite those."""
-    path, place = ("isian", paper), f"isian.{paper}"
+def _list_own(samples, entries):
+    """Number and date stay out, because other papers may cite those."""
     common = samples.office.templates.fields.common
-    own = [entry for entry in entries if entry not in common] or entries
+    return [entry for entry in entries if entry not in common] or entries
+
+
+def _try_named_paper(samples, paper, entries):
+    """Type the fields of a paper on request without `diminta`. They wait for the caller who names it."""
+    offering = (sample for sample in samples.filled + samples.bare if sample.offers(paper))
+    sample = next(sample for sample in offering if paper not in sample.papers)
+    own = _list_own(samples, entries)
+    first = sample.edit(("isian", paper), _fill(own, sample))
+    last = sample.edit(("isian", paper), _fill(own, sample, choice=-1))
+    return Trial(REACHED, f"isian.{paper}", first.render(paper) == last.render(paper), sample.name)
+
+
+def _try_cited_paper(samples, paper, entries):
+    """Type the fields of a paper on request in a sample that cites it and cannot make it, if there is one."""
+    if paper not in samples.office.templates.fields.cited:
+        return
+    path, place = ("isian", paper), f"isian.{paper}"
+    for sample in samples.filled:
+        if sample.has_ended and not sample.offers(paper) and _cites(sample, paper):
+            cited = get_value(sample.case, path) or {}
+            typed = {**cited, **_fill(_list_own(samples, entries), sample)}
+            yield Trial(UNREAD, place, _is_dropped(sample, path, typed, place), sample.name)
+            return
+
+
+def _try_passed_paper(samples, paper, entries):
+    """Type all of a paper's own fields at once, in a sample that neither makes nor offers it."""
+    path, place = ("isian", paper), f"isian.{paper}"
+    own = _list_own(samples, entries)
     procedures = {sample.case["sop"] for sample in samples.filled if paper in sample.papers}
     passing = []
     for sample in samples.filled:
-        if sample.has_ended and paper not in sample.papers and get_value(sample.case, path) is None:
+        if paper in sample.papers or sample.offers(paper):
+            continue
+        if sample.has_ended and get_value(sample.case, path) is None:
             passing.append(sample)
     passing.sort(key=lambda sample: (sample.case["sop"] not in procedures, sample.decisions[0] != "gagal"))
     sample = passing[0]

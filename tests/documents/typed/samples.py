@@ -7,6 +7,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from pathlib import Path
 
+from pbj_rules.documents.fields.declared import REQUESTED
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.cases import PERBUP_CASES, full_case
@@ -63,6 +64,18 @@ class Sample:
     def papers(self):
         return [paper.id for paper in self.prepared.productions]
 
+    def offers(self, paper):
+        """Return whether a row names a paper that it makes only on request."""
+        is_named = any(entry.id == paper for entry in self.prepared.evaluated.dokumen)
+        return is_named and paper in self.office.templates.fields.on_request
+
+    def request(self, paper):
+        """Return the sample with the request that the page stores."""
+        if paper in self.papers:
+            return self
+        copy_index = (0,) if isinstance(get_value(self.case, ("isian", paper)), list) else ()
+        return self.edit(("isian", paper, *copy_index, REQUESTED), True)
+
     @cached_property
     def decisions(self):
         """The path and the outcomes, without the answers that a result merely repeats."""
@@ -70,9 +83,10 @@ class Sample:
         return result.status, result.jalur, [(taken.id, taken.nilai, taken.hasil) for taken in result.keputusan]
 
     def render(self, paper=None):
-        """Return the XML of the papers with that id, or of all."""
+        """Return the XML of the papers with that id, or of all. Naming a paper requests it."""
         if paper not in self._printed:
-            drafts = self.prepared.render_drafts([paper] if paper else None)
+            names = [paper] if paper else None
+            drafts = self.prepared.request(names).render_drafts(names)
             self._printed[paper] = [draft.parts for draft in drafts]
         return self._printed[paper]
 
