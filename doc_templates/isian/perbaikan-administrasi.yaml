@@ -15,8 +15,7 @@ isian:
       tindakan: {judul: perbaikan yang dilakukan, tipe: paragraf, dinilai: true}
 turunan:
   temuan_pemeriksa: {sertakan: kekurangan-administrasi}
-  diperintahkan: {saring: {dari: sebelumnya.sp_perbaikan_administrasi.kekurangan, kolom: dokumen, ada: true}} # kosong tanpa surat perintah
-  banyak_diminta: {judul: banyaknya perbaikan yang diperintahkan, banyak: {dari: diperintahkan}}
+  banyak_diminta: {judul: banyaknya perbaikan yang diperintahkan, banyak: {dari: sebelumnya.sp_perbaikan_administrasi.kekurangan}}
   perbaikan:
     setiap:
       dari: perbaikan
