@@ -227,6 +227,7 @@ def test_an_orphan_says_where_it_is_what_is_expected_and_how_to_mend_it(altered:
             assert re.search(r"\b(id|label): ", line), line
 
 
+@pytest.mark.slow
 def test_a_list_that_no_fact_is_derived_from_is_an_orphan(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     text = (SHIPPED / "fakta.yaml").read_text(encoding="utf-8")
     [derived] = re.findall(r"    turunan:\n(?:      .*\n|        .*\n)+", text)
@@ -428,6 +429,7 @@ def test_the_newest_layer_has_no_orphan() -> None:
     assert shared_matrix("--regulasi", "peraturan-lkpp-3-2026")["yatim"] == []
 
 
+@pytest.mark.slow
 def test_the_samples_are_run_by_the_layered_rules() -> None:
     rows = {row["baris"]: row for row in shared_matrix("--regulasi", "perpres-12-2021")["baris"]}
     assert "pelaksanaan-kontrak/14" in rows

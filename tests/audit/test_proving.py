@@ -251,6 +251,7 @@ def test_dropping_any_branch_leaves_a_gap_at_its_row(engine: Engine) -> None:
                 Engine(regulation, PlainEvaluator()).evaluate(gap.kasus)
 
 
+@pytest.mark.slow
 def test_repeating_any_condition_is_an_overlap_at_its_row(engine: Engine) -> None:
     for row, number, decision in decisions_of(engine.regulation):
         for branch in decision.cabang:

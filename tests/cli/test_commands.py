@@ -372,6 +372,7 @@ def test_a_folder_that_holds_no_rules_is_called_so_in_one_sentence_by_every_comm
     assert [path.name for path in tmp_path.iterdir()] == ["kosong"]
 
 
+@pytest.mark.slow
 def test_final_papers_take_their_numbers_from_a_register(tmp_path: Path) -> None:
     sample = samples_directory() / "registrasi-auditor" / "akun-auditor-dengan-surat-lengkap.yaml"
     case = tmp_path / "kasus.yaml"

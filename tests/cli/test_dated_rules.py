@@ -23,6 +23,7 @@ def test_prove_finds_the_gap_of_a_later_period(tmp_path, capsys):
             office.engine.evaluate(case)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("day", "value", "said"), [("2026-12-31", 3, "berubah pada 1 Januari 2027"), ("2027-01-01", 2, BASIS)]
 )

@@ -52,6 +52,7 @@ def changed(file: Path, old: str, new: str) -> None:
     file.write_text(text.replace(old, new), encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_review_writes_a_draft_a_paper_and_the_sheet_as_word_and_json(
     case_file: Path, tmp_path: Path, capsys: Screen
 ) -> None:
@@ -76,6 +77,7 @@ def test_review_beside_the_papers_of_the_same_case_replaces_none(short_case: Pat
     assert {path: path.read_bytes() for path in papers} == papers
 
 
+@pytest.mark.slow
 def test_json_says_what_the_sheet_holds(case_file: Path, tmp_path: Path, capsys: Screen) -> None:
     assert main(["review", str(case_file), "--out", str(tmp_path / "tinjauan"), "--json"]) == 0
     data = json.loads(capsys.readouterr().out)

@@ -76,6 +76,7 @@ def test_a_broken_rule_file_is_the_servers_fault(server, request, tmp_path, monk
     assert (refused.status_code, refused.json()) == (503, "kantor sedang tidak dapat dipakai")
 
 
+@pytest.mark.slow
 def test_fastapi_gives_papers_with_the_hosts_own_numbers(fastapi: Any) -> None:
     for name, number in [("satu", "1"), ("dua", "2"), ("satu", "1")]:
         answered(fastapi, name)

@@ -94,6 +94,7 @@ def judge(name, place, new):
     return "silently wrong" if wrong else "agreeing", wrong + said
 
 
+@pytest.mark.slow
 @sizes("most", 2, None)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_an_edit_gives_agreeing_papers_or_names_its_cause(name, most):

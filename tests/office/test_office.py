@@ -101,6 +101,7 @@ def test_without_an_office_numbers_start_at_one_and_nothing_is_kept(
     assert list(tmp_path.iterdir()) == [case_file]
 
 
+@pytest.mark.slow
 def test_a_register_that_is_a_function_gives_no_new_number_to_a_paper_that_is_only_cited() -> None:
     given: dict[str, str] = {}
 
@@ -188,6 +189,7 @@ def test_its_own_template_and_field_take_the_place_of_the_shipped_ones(folder: P
         Office.open(folder).engine.read(asking_for("daftar-hadir", tempat="Melati"))
 
 
+@pytest.mark.slow
 def test_a_new_field_reaches_cases_as_soon_as_the_office_is_opened_again(folder: Path) -> None:
     case = asking_for("daftar-hadir", ruang="Melati")
     with pytest.raises(InputError, match="ruang"):

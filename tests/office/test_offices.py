@@ -103,6 +103,7 @@ def test_a_broken_edit_is_refused_by_its_place_until_it_is_mended(offices: Offic
     assert says(offices["andai"]) == ("kurang", "Andaijaya")
 
 
+@pytest.mark.slow
 def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) -> None:
     office = offices["misal"]
     case = office.engine.read(EXAMPLES / "kecamatan-misal" / "kasus" / "diizinkan.yaml")
@@ -111,6 +112,7 @@ def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) 
     assert offices["misal"] is office
 
 
+@pytest.mark.slow
 def test_thirty_two_requests_at_once_read_a_new_office_once(offices, caplog, monkeypatch):
     monkeypatch.setattr("pbj_rules.office.offices._PATIENCE", 120)  # a busy machine must not end the wait
     with caplog.at_level(logging.INFO, "pbj_rules"), ThreadPoolExecutor(32) as threads:

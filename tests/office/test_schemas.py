@@ -91,6 +91,7 @@ def test_what_is_expected_of_the_samples_fits_its_schema() -> None:
         validator.validate(read_file(file).plain())
 
 
+@pytest.mark.slow
 def test_the_schema_refuses_what_the_check_refuses() -> None:
     case = {"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": -1}}
     validator = jsonschema.Draft202012Validator(_schema("kasus.schema.json"))

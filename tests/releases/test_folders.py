@@ -169,6 +169,7 @@ def test_second_release_templates_open_with_a_warning(second, caplog):
     assert caplog.text.count("pbj upgrade") == 1
 
 
+@pytest.mark.slow
 def test_copied_checks_are_corrected(second):
     upgrade(second / "rules" / PERBUP)
     assert load(second / "rules" / PERBUP / "pemeriksaan.yaml") == load(rules_directory() / PERBUP / "pemeriksaan.yaml")

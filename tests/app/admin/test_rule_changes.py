@@ -87,6 +87,7 @@ def test_the_sheet_says_from_when_until_when_and_for_whom(desk):
     assert not re.search(r"5/2026\.(?! [A-Z])", sheet)  # a full stop only where a sentence ends
 
 
+@pytest.mark.slow
 def test_an_unfinished_proof_is_no_proof(desk, monkeypatch):
     def give_up(*_):
         raise PbjError("terlalu banyak jalan")

@@ -71,6 +71,7 @@ def test_another_actors_duty_needs_a_recorded_reason(desk, actor, number, act):
     assert (change.acting_for, change.reason) == (refused.value.actors[actor], "Surat kuasa 12")
 
 
+@pytest.mark.slow
 def test_old_rights_hold_until_the_switch_and_undoing_is_an_answer(desk):
     desk.accounts.separate_duties("administrator", False)
     desk.as_account("pokja-lain").answer(DISPUTE, "pokja-lain", "keputusan_pa", "menerima")
@@ -133,6 +134,7 @@ def test_secrets_stay_out_of_state_findings_history_and_errors(desk):
     assert SECRETS.search(repr(desk.package(TENDER).stored))
 
 
+@pytest.mark.slow
 def test_a_hidden_value_is_no_finding_and_no_blank(desk):
     whole, seen = desk.package(TENDER), desk.as_account("ukpbj").package(TENDER)
     assert [one.id for one in seen.result.pemeriksaan] == [one.id for one in whole.result.pemeriksaan]

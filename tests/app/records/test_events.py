@@ -54,6 +54,7 @@ def test_the_api_pages_the_acts_of_page_and_program(program):
     assert [poll(*asked)["kesalahan"][0]["tempat"] for asked in (("x",), ("", 0))] == ["sesudah", "batas"]
 
 
+@pytest.mark.slow
 def test_each_issue_is_logged_once_on_every_route(desk):
     office, case, heard = desk.office(), load_unnumbered(PURCHASE), []
     stop = desk.on_event(heard.append)
@@ -138,6 +139,7 @@ def test_hidden_packages_and_secret_places_stay_hidden(desk, monkeypatch):
     assert "rincian" not in str(refused.value)
 
 
+@pytest.mark.slow
 def test_simultaneous_retries_change_a_package_once(address):
     def open_desk():
         office = Office.open(register=address)

@@ -44,6 +44,7 @@ def find_untyped(schema, place):
         yield from find_untyped(one, f"{place}.{name}")
 
 
+@pytest.mark.slow
 def test_every_answer_is_typed_and_ids_fit_the_paths(program):
     described = program.get("/api/openapi.json").json()
     operations, schemas = list_operations(described), described["components"]["schemas"]

@@ -51,6 +51,7 @@ def test_error_pages_keep_the_prefix_even_if_the_proxy_strips_it(client):
         assert list(find_links(answer.text, PREFIX + path, PREFIX))
 
 
+@pytest.mark.slow
 def test_openapi_names_the_prefix(desk):
     client = TestClient(create_app(desk, "Staf", prefix="pbj/"), ADDRESS)
     described = client.get("/pbj/api/openapi.json", headers={"Authorization": f"Bearer {KEY}"}).json()

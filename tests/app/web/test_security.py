@@ -50,6 +50,7 @@ def test_a_form_on_another_page_changes_nothing(program: TestClient, sent: dict[
     assert program.post("/api/kasus", json=CASE, headers=ours).status_code == 201
 
 
+@pytest.mark.slow
 def test_what_is_too_large_is_not_read(program: TestClient) -> None:
     refused = program.post("/api/kasus", content=(b" " * 1_000_000 for _ in range(100)))
     assert (refused.status_code, refused.json()["kesalahan"][0]["kode"]) == (413, "berkas-terlalu-besar")

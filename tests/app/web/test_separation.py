@@ -31,6 +31,7 @@ def test_one_person_alone_is_not_prompted(program):
     assert "emisahan" not in program.get("/").text + program.get("/orang").text
 
 
+@pytest.mark.slow
 def test_the_administrator_is_prompted_and_old_keys_follow_the_switch(staffed):
     staffed.begin(DISPUTE, "Staf")
     admin, outsider = connect(staffed, "administrator"), connect(staffed, "pokja-lain")

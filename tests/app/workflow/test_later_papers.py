@@ -18,6 +18,7 @@ def file(desk):
     return desk.office().engine.read(sample).to_dict()
 
 
+@pytest.mark.slow
 def test_a_second_addendum_needs_no_bond_that_the_contract_lacks(desk, file):
     del file["isian"]["kontrak"]["jaminan"]
     file["isian"]["adendum-kontrak"] = [
@@ -59,6 +60,7 @@ def test_a_proposed_handover_date_does_not_raise_an_interim_payment(desk, file, 
     assert (paid["kemajuan"], paid["bruto"]) == (60, 193_140_000)
 
 
+@pytest.mark.slow
 def test_a_payment_after_the_handover_is_for_all_the_work(desk, file):
     file["isian"]["ba-pemeriksaan-termin"] = {"tanggal": "2026-11-02", "kemajuan": 60}
     file["isian"]["bast-pertama"]["tanggal"] = "2026-11-10"
@@ -109,6 +111,7 @@ def test_the_firm_that_failed_is_not_evaluated_again(desk, file, bid, firms):
         assert "penyedia[2].nama" in sheet.form.values
 
 
+@pytest.mark.slow
 def test_two_units_print_different_numbers(desk, file):
     numbers = []
     for at, unit in enumerate(("Dinas Kesehatan", "Dinas Kehutanan", "DINAS KESEHATAN")):

@@ -123,6 +123,7 @@ def test_a_copy_proposes_its_dates_from_its_own_start(desk, clock, program):
     assert all(f"isian.{one}.tanggal" in proposed[one] for one in ("nota-pesanan", "bast-pembelian", "kuitansi"))
 
 
+@pytest.mark.slow
 def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
     begin_purchase(desk)
     after = desk.fill(1, WHO, {"paket.tahun_anggaran": 2027})
@@ -150,6 +151,7 @@ def test_only_earlier_papers_that_move_are_named(desk, values, named, unnamed):
     assert [one for one in (*named, *unnamed) if f"{before.called(one)} dari" in warning] == named
 
 
+@pytest.mark.slow
 def test_the_paper_names_the_earlier_papers_that_moved(desk, program):
     begin_spk(desk, {BID: None})
     form = {"tempat": "isian.undangan-langsung.tanggal", "nilai": "5 Oktober 2026", "dulu": ""}
@@ -157,6 +159,7 @@ def test_the_paper_names_the_earlier_papers_that_moved(desk, program):
     assert "naskah lain ikut bergeser" in saved.json()["samping"]
 
 
+@pytest.mark.slow
 def test_the_schedule_page_names_the_earlier_papers_that_moved(desk, program):
     form = {"baris": "kontrak-nasional/6", "kunjungan": 1, "revisi": begin_spk(desk, {BID: None}).revision}
     assert (

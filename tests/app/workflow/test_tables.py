@@ -66,6 +66,7 @@ def test_one_cell_keeps_the_other_stages(desk, program, route):
     assert {f"{STAGES}[1].mulai", f"{STAGES}[8].selesai"} <= set(package.drafts["jadwal-pemilihan"].usulan)
 
 
+@pytest.mark.slow
 def test_a_date_typed_in_a_proposed_stage_moves_the_schedule(desk):
     number = begin(desk, TENDER)
     before = read_rows(desk, number, STAGES, "selesai")
@@ -159,6 +160,7 @@ def test_links_print_what_the_proposed_tables_printed(sample):
     assert linked.findings == package.bound.findings
 
 
+@pytest.mark.slow
 def test_an_accepted_remark_keeps_the_other_rows(desk):
     by = begin_order(desk)
     draft = Draft(desk.download(by.package, "nota-pesanan")).edit("<2> buah", "5")
@@ -167,6 +169,7 @@ def test_an_accepted_remark_keeps_the_other_rows(desk):
     assert read_rows(desk, by.package, ORDER, "uraian", "volume") == [("A", "1 buah"), ("B", "5 buah"), ("C", "3 buah")]
 
 
+@pytest.mark.slow
 def test_a_shorter_table_replaces_the_old_one(desk):
     by = begin_order(desk)
     assert "12 baris. Jumlah semua butir Rp8.031.500,00" in by.paste(f"{ORDER}[1].uraian", TWELVE)[1]

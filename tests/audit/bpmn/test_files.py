@@ -36,6 +36,7 @@ def test_every_file_is_valid_by_the_schemas_of_the_standard(roots: dict[str, etr
         assert schema.validate(root), (name, schema.error_log)
 
 
+@pytest.mark.slow
 def test_the_same_rules_give_the_same_bytes(engine: Engine, files: dict[str, bytes], monkeypatch) -> None:
     monkeypatch.setenv("PBJ_CACHE", "")
     again = bpmn_files(

@@ -48,6 +48,7 @@ def issue(case, only=None):
     return {paper.id: paper for paper in OFFICE.prepare(case).render(only, final=True)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("values", [{}, {METHOD: None}], ids=["typed", "profile"])
 def test_the_dearer_bid_cannot_win_on_lowest_price(values):
     case = load_input("dearer-wins", values)

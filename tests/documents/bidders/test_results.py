@@ -40,6 +40,7 @@ def list_findings(case, office=OFFICE):
     return {one.id: one for one in office.check(office.engine.read(case))}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("record", FAILURES)
 def test_any_failing_record_moves_the_award_to_the_next_bidder(record):
     assert read_winner(load_award()) == "CV Bina Jalan"
@@ -95,6 +96,7 @@ def test_a_listed_firm_is_flagged_when_its_qualification_is_evaluated():
         Office.open().render(case, only=["ba-evaluasi-kualifikasi"], final=True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("record", ["kualifikasi.lulus", "pembuktian.sesuai"])
 @pytest.mark.parametrize("kind", ["ba-penetapan-pemenang", "kontrak"])
 def test_a_stated_winner_who_failed_is_an_error_that_names_both_places(record, kind):
@@ -150,6 +152,7 @@ def test_no_method_appoints_its_one_supplier_after_a_failure(sample, kind, recor
         office.render(with_values(case, fail(1, record)), only=[kind], final=True)
 
 
+@pytest.mark.slow
 def test_an_unstated_pass_is_a_proposal_and_the_paper_is_still_issued():
     stated = {"penyedia[1].penawaran.memenuhi": True, "penyedia[4].kualifikasi.lulus": True}
     for kind in AWARD:
@@ -157,6 +160,7 @@ def test_an_unstated_pass_is_a_proposal_and_the_paper_is_still_issued():
         assert unstated == ["penyedia[2].penawaran.memenuhi"], kind  # the fifth is not evaluated
 
 
+@pytest.mark.slow
 def test_the_proof_of_a_postqualification_has_its_stage_and_its_paper():
     proofs = {"penyedia[1].pembuktian.sesuai": True} | fail(2, "pembuktian.sesuai")
     case = load_award({"isian.jadwal-pemilihan.tahapan": None, "isian.ba-pembuktian": {}} | proofs)

@@ -58,6 +58,7 @@ def test_who_does_not_ask_gets_no_checks() -> None:
     assert "pemeriksaan" not in OFFICE.engine.evaluate(changed("barang", TOO_MUCH)).to_dict()
 
 
+@pytest.mark.slow
 def test_a_final_paper_that_a_mistake_touches_waits_for_a_reason() -> None:
     case = changed("barang", {"isian.kontrak.denda": "1% sehari"})
     assert OFFICE.render(case, only=["hps"], final=True)
@@ -109,6 +110,7 @@ def test_an_office_turns_a_check_off_and_changes_another(tmp_path: Path) -> None
     assert found["rab-melebihi-pagu"] == "salah"
 
 
+@pytest.mark.slow
 def test_an_office_is_told_where_its_check_names_nothing(tmp_path: Path) -> None:
     (tmp_path / "aturan").mkdir()
     (tmp_path / "aturan" / "pemeriksaan.yaml").write_text(

@@ -61,6 +61,7 @@ def test_a_payment_asks_what_came_back_and_deducts_the_rest(office, returned):
     assert (read_amounts(retention).advance, asked) == (0, [])
 
 
+@pytest.mark.slow
 def test_a_termination_asks_once_and_the_final_account_follows(office):
     content, asked = draft(prepare(office, CLAIMED, TERMINATED), "pemutusan-kontrak.2")
     assert (read_remaining(content), asked) == (REMAINING, [TERMINATION])

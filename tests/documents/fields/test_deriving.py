@@ -104,6 +104,7 @@ def test_picked_rows_keep_their_order_and_are_those_of_the_list() -> None:
     assert all(one is other for one, other in zip(picked, (ROWS[0], ROWS[2]), strict=True))
 
 
+@pytest.mark.slow
 @given(st.lists(st.none() | st.integers(0, 10**15)))
 def test_a_sum_is_that_of_the_values_that_are_there(values: list[int | None]) -> None:
     rows = [{"hasil": value} for value in values]

@@ -94,6 +94,7 @@ def test_one_delay_is_not_fined_twice():
         issue(prepare("04a", {"isian.perhitungan-denda": letters}))
 
 
+@pytest.mark.slow
 def test_a_fine_is_deducted_or_paid_in():
     with pytest.raises(InputError, match=r"Denda Rp2\.000\.000 belum dibayar"):
         issue(prepare("04b"))
@@ -130,6 +131,7 @@ def test_paying_after_the_budget_year():
     assert "kontrak-melewati-tahun-anggaran" not in grace
 
 
+@pytest.mark.slow
 def test_termination_settles_the_advance():
     prepared = prepare("07a")
     assert read(prepared, "bruto potongan_uang_muka diterima harus_disetor") == (59_940_000, 59_940_000, 0, 39_960_000)

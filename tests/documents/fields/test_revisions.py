@@ -223,6 +223,7 @@ def test_an_older_template_cites_the_number_that_the_register_gave(road, addenda
     assert SIGNED not in texts["penyerahan-ke-pa"]
 
 
+@pytest.mark.slow
 def test_a_misspelt_name_in_the_declaration_is_refused(road, folder):
     (folder / "isian.yaml").write_text("bersama: {kontrak: {diubah: {ganti: {nilai: nilai_bru}}}}")
     with pytest.raises(InputError, match="`nilai_bru` tidak dikenal"):

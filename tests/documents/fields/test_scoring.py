@@ -90,6 +90,7 @@ def test_what_somebody_typed_stands(engine: Engine) -> None:
     assert scores(engine, typed, ambang_teknis=99) == [("50,00", 1), ("50,00", 2), ("50,00", 3)]
 
 
+@pytest.mark.slow
 def test_papers_read_the_same_whether_scores_are_typed_or_follow(render: Render) -> None:
     bare = deepcopy(SELECTION)
     for bidder in bare["penyedia"]:

@@ -113,6 +113,7 @@ def test_its_final_papers_say_the_same_but_for_numbers_and_days(sample: str) -> 
         assert words(paper) == words(other), paper.name
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sample", TYPED)
 def test_every_outcome_is_typed(sample: str) -> None:
     fields = office().templates.fields

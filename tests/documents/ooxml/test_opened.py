@@ -46,6 +46,7 @@ def test_a_damaged_file_is_refused(paper: Paper) -> None:
     assert "XML yang rusak" in refusal(with_part(content, "_rels/.rels", b"<Relationships"))
 
 
+@pytest.mark.slow
 def test_a_bomb_is_refused_before_it_is_opened(paper: Paper) -> None:
     big = zipped([*parts_of(paper.content).items(), ("word/besar.xml", b" " * 30_000_000)])
     assert len(big) < 100_000

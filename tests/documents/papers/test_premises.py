@@ -146,6 +146,7 @@ def test_the_accused_do_not_sign_the_failure(isian):
     assert [place for place in draft.kosong if "sebab" in place or "tindak_lanjut" in place] == []
 
 
+@pytest.mark.slow
 def test_a_failed_inspection_is_not_paid_in_full():
     case = load("katalog-lengkap-tanpa-hps", fakta__hasil_sesuai=False)
     assert_kept_back(case, "ba-pembayaran", "kontrak-pemeriksaan")
@@ -153,6 +154,7 @@ def test_a_failed_inspection_is_not_paid_in_full():
     assert [one.id for one in OFFICE.render(case, only=["surat-pesanan"], final=True)] == ["surat-pesanan"]
 
 
+@pytest.mark.slow
 def test_an_instalment_stays_valid_when_the_handover_fails_later():
     case = load("pengadaan-lengkap-jalan", fakta__hasil_sesuai=False)
     false = list_false(case)
@@ -294,6 +296,7 @@ def test_check_warns_an_office_of_a_premise_that_no_law_knows(folder, capsys):
     assert "`ketersediaan-anggaran` tidak pernah bernilai `tersdia`" in capsys.readouterr().out
 
 
+@pytest.mark.slow
 def test_a_misspelt_condition_of_a_premise_is_refused(folder):
     (folder / "isian" / "bast.yaml").write_text("premis: {pemeriksaan-hasil: [{nilai: sesuai, kecuali: tempt}]}")
     with pytest.raises(InputError, match="`tempt` bukan isian atau turunan naskah ini"):

@@ -86,6 +86,7 @@ def test_without_the_extra_the_way_to_install_it_is_said(
     assert not cache.exists() or list(cache.iterdir()) == []
 
 
+@pytest.mark.slow
 def test_a_program_that_fails_is_quoted() -> None:
     with pytest.raises(PbjError, match=r"program pembanding gagal: \w"):
         compare(b"bukan", b"Word", author="pbj-rules", day=DAY)

@@ -89,6 +89,7 @@ def test_one_edit_is_one_remark(draft, state, author, words, new, place, propose
     assert [bare.jenis for bare in read(draft)] == [one.jenis]
 
 
+@pytest.mark.slow
 def test_the_winning_price_is_the_bid_that_it_repeats(tender):
     (one,) = read(Draft(tender.render(["sppbj"])[0].content).edit("Rp2.29<5>", "0"), tender.reference)
     assert (one.sumber[0].tempat, one.usulan) == ("penyedia[2].penawaran.harga_terkoreksi", "2.290.000.000")
@@ -115,6 +116,7 @@ def test_a_rewritten_sentence_stays_one_remark(draft, state):
     assert [one.kini for one in read(draft.edit(old, new), state)] == [new]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("author", "new", "spelled"),
     [
@@ -127,6 +129,7 @@ def test_a_name_in_capitals_is_proposed_as_it_would_be_typed(tender, author, new
     assert (one.sumber[0].tempat, one.usulan) == ("paket.nama", f"Pengadaan Mobil {spelled} Puskesmas")
 
 
+@pytest.mark.slow
 def test_random_edits_by_several_authors_are_all_found(draft, state):
     content, chance = draft.save(), random.Random(1)
     words = ["Gudang", "Rekening", "transpor", "gawat", "Rekapitulasi", "Pertambahan", "Penata", "pemegang", "Volume"]

@@ -124,6 +124,7 @@ def test_comments_stand_on_the_words_that_a_rule_decided(body: str, words: list[
     assert commented_words(template_of(tmp_path, TITLE + body)) == words
 
 
+@pytest.mark.slow
 @examples(10, 150)
 @given(
     value=st.text(

@@ -454,6 +454,7 @@ def test_damaged_numbering_is_refused_in_words(damaged: dict[str, bytes], tmp_pa
     assert any("penomoran daftarnya rusak" in said for said in refusals(own))
 
 
+@pytest.mark.slow
 def test_a_file_without_styles_or_with_a_page_of_no_size_is_refused_in_words(office: Profile, tmp_path: Path) -> None:
     unstyled = {name: data for name, data in BASE.items() if name != "word/styles.xml"}
     assert any("tanpa gaya" in said for said in refusals(saved(tmp_path, pack(unstyled))))

@@ -97,6 +97,7 @@ def test_each_construct_prints_alone_on_the_renderer_that_takes_it(folder, tmp_p
             assert [one for one in check_templates(path) if "alinea" in one.path] == []
 
 
+@pytest.mark.slow
 def test_the_check_finds_misspelt_names_inside_formulas(folder):
     tags = ("{{ hpss * 2 }}", "{{ pokja[-1].nma }}", "{{ pokja | map(attribute='nm') | join }}", "{{ nomor.uper() }}")
     problems = read_template("uji", install(folder, *tags).templates).problems
@@ -112,6 +113,7 @@ def test_what_is_computed_from_a_blank_is_that_blank(folder):
     assert unpack(paper.content)[BODY].count(b'"yellow"') == len(tags)
 
 
+@pytest.mark.slow
 def test_a_failed_check_holds_back_a_value_printed_through_a_macro(folder):
     office = install(folder, "{% macro m(x) %}{{ x }}{% endmacro %}{% with y = hps %}{{ m(y) }}{% endwith %}")
     case = load_case(hps=2_000_000_000) | {"kasus": "mahal"}
@@ -138,6 +140,7 @@ def test_compared_blanks_are_named_and_lists_restart(folder, choose):
     assert len(set(lists)) == 3 == parts["word/numbering.xml"].count(b'<w:startOverride w:val="1"')
 
 
+@pytest.mark.slow
 def test_footnotes_are_filled_once(folder):
     parts = unpack(INPUTS / "footnote.docx")
     parts[BODY] = parts[BODY].replace(b"<w:body>", b"<w:body><w:p><w:pPr><w:sectPr/></w:pPr></w:p>")

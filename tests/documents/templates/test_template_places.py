@@ -142,6 +142,7 @@ def test_a_misspelt_field_of_a_block_is_reported_once_for_the_block(shipped: Pat
     assert problem.remedy == "mungkin maksudnya `nama`"
 
 
+@pytest.mark.slow
 def test_a_misspelt_part_of_what_a_block_is_given_is_said_in_the_words_of_the_block(shipped: Path) -> None:
     block = shipped / BLOCKS / "tanda_tangan(pejabat).docx"
     retype(block, "{{ pejabat.jabatan }}", "{{ pejabat.jabatann }}")
@@ -150,6 +151,7 @@ def test_a_misspelt_part_of_what_a_block_is_given_is_said_in_the_words_of_the_bl
     assert problem.message == "`pejabat.jabatann` tidak dikenal"
 
 
+@pytest.mark.slow
 def test_a_tag_that_does_not_parse_in_a_block_is_reported_once_for_the_block(shipped: Path) -> None:
     block = shipped / BLOCKS / "kaki.docx"
     retype(block, "{{ kode_verifikasi }}", "{{ kode_verifikasi | }}")
@@ -158,6 +160,7 @@ def test_a_tag_that_does_not_parse_in_a_block_is_reported_once_for_the_block(shi
     assert "tanda templat salah" in problem.message
 
 
+@pytest.mark.slow
 def test_a_fault_of_a_block_that_only_other_blocks_call_is_reported_once_for_it(shipped: Path) -> None:
     block = shipped / BLOCKS / "tembusan.docx"
     retype(block, "{%p endfor %}", "{%p endif %}")
@@ -166,6 +169,7 @@ def test_a_fault_of_a_block_that_only_other_blocks_call_is_reported_once_for_it(
     assert "`endif` tanpa `if`" in problem.message
 
 
+@pytest.mark.slow
 def test_a_block_that_is_no_word_file_is_reported_once_and_stops_only_papers_that_use_it(shipped: Path) -> None:
     block = shipped / BLOCKS / "tanda_tangan_peserta.docx"
     block.write_bytes(b"rusak")
@@ -178,6 +182,7 @@ def test_a_block_that_is_no_word_file_is_reported_once_and_stops_only_papers_tha
     assert fault.value.place == "blok tanda_tangan_peserta.docx"
 
 
+@pytest.mark.slow
 def test_a_name_that_only_some_papers_know_is_reported_with_those_that_do_not(shipped: Path) -> None:
     retype(shipped / BLOCKS / "kop.docx", "{{ kop.nama }}", "{{ kop.nama }} {{ tempat }}")
     problems = [problem for problem in check_templates(shipped) if problem.file == str(shipped / BLOCKS / "kop.docx")]
@@ -224,6 +229,7 @@ def test_a_block_that_is_called_wrongly_is_found_at_its_paragraph(call: str, mes
         compile_template(shipped / "surat-info-akun.docx")
 
 
+@pytest.mark.slow
 def test_a_block_that_nothing_uses_is_found(shipped: Path) -> None:
     word_file(shipped / BLOCKS / "lama.docx", line("{{ kantor.nama }}"))
     (problem,) = check_templates(shipped)
@@ -265,6 +271,7 @@ def test_a_paper_without_a_verification_code_is_found(tmp_path: Path) -> None:
     assert "kode verifikasi tidak dicetak di halaman" not in [problem.message for problem in problems]
 
 
+@pytest.mark.slow
 def test_a_block_can_be_checked_by_itself(shipped: Path) -> None:
     block = shipped / BLOCKS / "kop.docx"
     assert check_templates(block) == []

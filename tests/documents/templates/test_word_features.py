@@ -80,6 +80,7 @@ def test_dotx_in_the_folder_is_issued_as_docx(folder):
     assert any(".dotx" in one.message for one in templates_of(office)["uji"].list_changes())
 
 
+@pytest.mark.slow
 def test_uploaded_dotx_is_stored_as_docx_and_reset_removes_both(folder):
     office = Office.open(folder)
     template = templates_of(office)["bapp"]

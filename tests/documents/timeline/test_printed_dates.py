@@ -26,6 +26,7 @@ def read_bid_row(announcement):
     return re.search(rf"(?i:pemasukan|upload dokumen) [pP]enawaran ({cells}{{2,}})", announcement)[1]
 
 
+@pytest.mark.slow
 def test_a_typed_schedule_gives_the_hour_the_opening_and_the_end_of_objections(run):
     outcome = run(load("typed-schedule"))
     assert not outcome.blocking
@@ -46,6 +47,7 @@ def test_an_unknown_stage_is_reported(run):
     assert "Rapat akbar" in outcome.findings["tahap-tidak-dikenali"].pesan
 
 
+@pytest.mark.slow
 def test_overlapping_stages_keep_their_length(run):
     outcome = run(load("overlapping-stages"))
     assert "pengumuman-prakualifikasi-kurang-lama" not in outcome.findings
@@ -54,6 +56,7 @@ def test_overlapping_stages_keep_their_length(run):
     assert re.search(r"8 Oktober 2026\D+16 Oktober 2026", text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("hour", "level"), [("08.00", "periksa"), ("23.59", "salah")])
 def test_an_appointment_on_the_day_that_objections_close(run, hour, level):
     outcome = run(load("same-day-appointment", {f"{STAGES}[2].jam_selesai": hour}))
@@ -64,6 +67,7 @@ def test_an_appointment_on_the_day_that_objections_close(run, hour, level):
     assert "Jaminan Pelaksanaan sebesar Rp42.500.000,00" in letter
 
 
+@pytest.mark.slow
 def test_an_inspection_is_proposed_for_the_saturday_of_the_handover(run):
     outcome = run(load("saturday-handover"))
     assert not outcome.blocking

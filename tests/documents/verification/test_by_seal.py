@@ -289,6 +289,7 @@ def test_a_picture_that_holds_the_bytes_of_the_mark_by_chance_is_left_alone() ->
     assert swapped("word/footer1.xml", CODE_MARK.encode(), CODE_MARK, "kode") == b"kode"
 
 
+@pytest.mark.slow
 def test_a_review_draft_has_the_words_of_its_paper_and_a_seal_that_vouches_for_its_comments(
     engine: Engine, office: Profile
 ) -> None:

@@ -107,6 +107,7 @@ def test_removed_rows_are_passed(amended):
     assert result.jalur[-2:] == ("pelaksanaan-kontrak/14", "pelaksanaan-kontrak/20")
 
 
+@pytest.mark.slow
 def test_a_check_starts_on_its_day(office):
     for day in (EVE, FIRST_DAY):
         findings = office.check(load_sample(TENDER) | {"tanggal": day})
@@ -121,6 +122,7 @@ def test_national_law_keeps_its_own_limit_and_takes_the_new_row(shipped):
     assert result.jalur[-1] == "tender-seleksi/11z"
 
 
+@pytest.mark.slow
 def test_amendments_follow_their_dates_and_not_their_file_names(tmp_path):
     engine = Engine.default(write_rules(tmp_path, a=LATER, b=AMENDMENT))
     assert decide_audit(engine, date(2020, 12, 31)).kutipan == WORDS

@@ -27,6 +27,7 @@ def office(tmp_path_factory):
     return create_office(tmp_path_factory.mktemp("district") / "kantor", regulasi=HEAD, parameter=DAYS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", [None, ID, "berlaku"])
 def test_its_number_holds_and_is_cited_as_its_own(office, law):
     result = office.engine.evaluate(load_sample(AUDIT) | {"regulasi": law})

@@ -110,6 +110,7 @@ def test_an_amount_may_be_abbreviated(tmp_path):
     assert regulation.parameter["ambang_pa_umum"].nilai == 50_000_000_000
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("condition", "word"), [("paket.jenis = kontruksi", "kontruksi"), ("kontrak.nilia > paket.hps", "nilia")]
 )

@@ -32,6 +32,7 @@ def test_a_step_that_no_branch_names_misses_nothing(tmp_path, engine, place):
     assert list_warnings(regulation, tmp_path) == []
 
 
+@pytest.mark.slow
 def test_a_step_wired_by_hand_is_reported_with_cases_that_show_it(tmp_path):
     regulation = load_rules(tmp_path, NEWEST, fakta=FACT, tender=STEP + BY_HAND)
     consultancy = Engine(regulation).evaluate(load_sample(CONSULTANCY))

@@ -20,10 +20,12 @@ def office(tmp_path_factory):
     return Office.open(folder)
 
 
+@pytest.mark.slow
 def test_a_row_names_its_successor_by_label_alone(office):
     assert office.evaluate(CASE).jalur == tuple(f"ubah-npwp/{label}" for label in "12412356")
 
 
+@pytest.mark.slow
 def test_a_shipped_name_does_not_hide_an_own_field(office):
     paper = office.prepare(CASE).render()[-1]
     assert "NPWP CV Contoh menjadi 00.222.333.4-735.000." in read_text(paper.content)

@@ -141,6 +141,7 @@ def test_the_justification_prints_its_letter():
     assert "Pasal 38 ayat (5) huruf h Perpres 16/2018 sebagaimana diubah terakhir" in read_text(paper)
 
 
+@pytest.mark.slow
 def test_an_appointment_after_a_failed_tender_is_approved_and_made_by_the_pa(tmp_path):
     case = load_sample(PATENT)
     case["paket"]["pagu"] = 10**11 + 1

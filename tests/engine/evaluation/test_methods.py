@@ -193,6 +193,7 @@ baris: [{{label: "1", kegiatan: Berkontrak, panggil: [{{sop: pelaksanaan-kontrak
 """
 
 
+@pytest.mark.slow
 def test_procedure_joins_another_sop_at_a_row(tmp_path):
     files = {name: OWN.format(name=name, least=least, row=11) for name, least in (("kecil", 0), ("besar", JUTA))}
     engine = open_office(tmp_path, **files).engine

@@ -44,6 +44,7 @@ def test_a_condition_holds_exactly_when_one_of_its_alternatives_does(
         assert whole is any(parts)
 
 
+@pytest.mark.slow
 @RARELY_SMALL
 @given(CONDITIONS)
 def test_alternatives_are_counted_without_making_them(tree: Condition) -> None:

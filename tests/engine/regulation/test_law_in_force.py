@@ -152,6 +152,7 @@ def test_a_case_is_decided_by_the_law_in_force_on_its_day(future: Engine, day: s
     assert ("belum ada hukum nasional" in "".join(result.peringatan)) == (law == DEFAULT_REGULATION)
 
 
+@pytest.mark.slow
 def test_a_running_selection_waits_for_its_day_and_keeps_the_older_law(future: Engine) -> None:
     running = future.read(case("pelaksanaan-kontrak", "2031-02-01", CONTRACT, regulasi="berlaku"))
     (question,) = future.questions(running)
@@ -339,6 +340,7 @@ def test_the_screen_says_what_was_decided_and_what_the_law_says(
     assert words in " ".join(capsys.readouterr().out.split())
 
 
+@pytest.mark.slow
 def test_the_pages_that_people_read_and_sign_say_the_same(tmp_path: Path) -> None:
     file = tmp_path / "diperpanjang.json"
     given = case("tender-seleksi", "2023-04-01", {**TENDER, "jumlah_penawaran_perpanjangan": 3})

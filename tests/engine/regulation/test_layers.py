@@ -221,6 +221,7 @@ def test_an_unknown_regulation_is_refused_with_the_nearest(engine: Engine) -> No
         engine.read({"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01", "regulasi": "perpres-16"})
 
 
+@pytest.mark.slow
 def test_an_engine_of_one_folder_knows_that_regulation_alone(engine: Engine) -> None:
     alone = Engine.from_directory(rules_directory() / NATIONAL)
     assert alone.evaluate({"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01"}).regulasi == NATIONAL
@@ -246,6 +247,7 @@ def test_a_broken_layer_stops_only_who_chooses_it(tmp_path: Path) -> None:
         engine.evaluate({**case, "regulasi": NATIONAL})
 
 
+@pytest.mark.slow
 def test_a_layer_is_found_from_inside_its_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(rules_directory() / AMENDED)
     assert load_regulation(Path()).id == AMENDED
@@ -344,6 +346,7 @@ def test_a_point_whose_article_was_amended_is_not_passed_over(rules: Path) -> No
     assert Path(text).read_text(encoding="utf-8").split("\n")[int(line) - 1] == "### Pasal 51 ayat (5)"
 
 
+@pytest.mark.slow
 def test_a_mistake_in_a_condition_is_told_at_its_line_of_the_layer(rules: Path) -> None:
     spoil(rules, NATIONAL, "perpanjangan >= 1", "perpanjangan >= satu")
     (problem,) = refusal(rules, NATIONAL)
@@ -352,6 +355,7 @@ def test_a_mistake_in_a_condition_is_told_at_its_line_of_the_layer(rules: Path) 
     assert "perpanjangan >= satu" in lines[(problem.line or 0) - 1]
 
 
+@pytest.mark.slow
 def test_a_decision_keeps_a_branch(rules: Path) -> None:
     rule = "kuorum-peserta-perpanjangan"
     spoil(

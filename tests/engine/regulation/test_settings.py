@@ -67,6 +67,7 @@ def test_the_case_date_chooses_the_rules(dated, engine, law):
     assert len(versions | {before.versi.aturan}) == 3
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_a_setting_cites_its_own_basis(dated, law):
     prepared = dated.prepare(tender("2027-01-01", 1, law))
@@ -219,6 +220,7 @@ def test_conflicts_with_national_law(dated):
     assert f"{BASIS}, tetapi 1 penawaran menurut Pasal 51 ayat (2) huruf b" in str(found[0])
 
 
+@pytest.mark.slow
 def test_amendments_name_each_change_once(dated):
     found = list_amendments(dated.library.national, dated.library)
     assert sorted((one.hal[-4:], one.id) for one in found) == [

@@ -37,6 +37,7 @@ def evaluate(case):
     return OFFICE.engine.evaluate(OFFICE.engine.read(case)).to_dict()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "verdicts", "quoted"),
     [

@@ -56,6 +56,7 @@ def test_a_person_gives_a_reason_and_the_true_handover_follows(desk, page, sched
     assert not desk.package(1).pending
 
 
+@pytest.mark.slow
 def test_a_termination_without_notice_warns(issue):
     letter = {"tanggal": "2026-08-24", "tahap": "pemutusan", "sebab": "tidak mampu menyelesaikan", "uraian": "Berhenti"}
     case = contract("Lemari", 111_000_000, {"isian.pemutusan-kontrak": letter | {"prestasi": 0}})

@@ -79,6 +79,7 @@ def test_nor_in_the_footnote_of_a_plain_docx_template(name):
     assert read_part(save(template), "footnotes") == name
 
 
+@pytest.mark.slow
 def test_a_letter_is_taken_as_a_path_as_bytes_or_as_an_open_file(tmp_path):
     file = tmp_path / "Surat.DOCX"
     file.write_bytes(write_letter(TAG))
@@ -100,6 +101,7 @@ def test_rich_text_and_pictures_work_beside_the_values_of_the_case():
     assert picture.read_bytes() in parts_of(content).values()
 
 
+@pytest.mark.slow
 def test_a_letter_has_the_filters_of_the_papers():
     content = render_letter(SHORT, write_letter("{{ paket.pagu | rupiah }}"))
     assert whole_text(content) == "Rp900.000.000,00"

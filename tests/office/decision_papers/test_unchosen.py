@@ -109,6 +109,7 @@ def test_a_stated_law_draws_no_warning(tmp_path):
         assert "hukum-tak-dipilih" not in list_codes(minutes)
 
 
+@pytest.mark.slow
 def test_an_empty_legal_basis_warns(tmp_path):
     (minutes,) = prepare_hosted(FAILED, office=create_office(tmp_path)).render([FAILURE])
     assert get_warning(minutes, "dasar-hukum-kosong").tempat == ("profil.dasar_hukum",)

@@ -118,6 +118,7 @@ def test_a_pasted_column_keeps_its_gaps():
     assert paste("1.000\n\n3.000", cursor="harga_satuan") == [(1000,), (), (3000,)]
 
 
+@pytest.mark.slow
 def test_a_bill_past_the_limit_is_refused():
     with pytest.raises(InputError, match=r"1\.000 baris"):
         paste(HEAD + ROW * 1001)

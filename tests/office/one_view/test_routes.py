@@ -176,6 +176,7 @@ def offices(tmp_path_factory):
         yield [stack.enter_context(borrow_office(tmp_path_factory)) for _ in range(4)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sample", "seed"), subset([(sample, seed) for sample in SAMPLES for seed in (1, 2)], [(SAMPLES[0], 1)])
 )

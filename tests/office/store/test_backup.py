@@ -48,6 +48,7 @@ def execute(statement, *values):
         database.execute(statement, values)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("initialised", [False, True])
 def test_office_files_come_back(initialised):
     for name in OWN:
@@ -102,6 +103,7 @@ def test_reading_creates_no_store(address):
     assert list(Path().iterdir()) == [Path("k")]
 
 
+@pytest.mark.slow
 def test_lost_store_is_restored_without_overwriting_edits():
     remember_store(Path("k"), Office.open("k").store)
     back_up(Office.open("k"), "b")
@@ -154,6 +156,7 @@ def test_restore_stays_inside_the_folder(tmp_path):
     assert not any(Path("luar").iterdir())
 
 
+@pytest.mark.slow
 def test_backup_is_a_working_store():
     back_up(Office.open("k"), "b")
     assert take(Store("b"), letter("kedua")) == ["2"]

@@ -29,6 +29,7 @@ OURS = "Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kabupaten Balangan"
 # Papers
 
 
+@pytest.mark.slow
 def test_a_final_paper_without_a_number_gets_the_next_one(store: Store, finally_rendered: Render) -> None:
     take(store, letter("lama", office=OURS))
     with store.numbering() as numbers:
@@ -92,6 +93,7 @@ def test_a_pattern_without_a_running_number_takes_none(store: Store, finally_ren
     assert store.numbers() == ()
 
 
+@pytest.mark.slow
 def test_a_paper_stands_in_the_register_of_the_office_whose_letterhead_it_bears(
     store: Store, finally_rendered: Render
 ) -> None:
@@ -400,6 +402,7 @@ def test_an_integrator_supplies_numbers_of_its_own(finally_rendered: Render) -> 
     assert agenda.ended == "berhasil"
 
 
+@pytest.mark.slow
 def test_an_integrator_may_know_whose_a_typed_number_is(finally_rendered: Render) -> None:
     case = typed("paket-1", "027/045.2/BAPP/PBJ/IV/2020")
     assert finally_rendered(case, Agenda())

@@ -46,6 +46,7 @@ with store.numbering() as numbers:
 # Failures
 
 
+@pytest.mark.slow
 def test_a_failed_rendering_takes_no_number(store: Store, finally_rendered: Render) -> None:
     incomplete = unnumbered("tender", "paket-1")
     del incomplete["isian"]["bapp"]["tanya_jawab"]

@@ -72,6 +72,7 @@ def list_events(store):
         return [(one.jenis, one.oleh) for one in kept.events.read(None, 100).peristiwa]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("room", "initialised"), [(0, False), (100_000, False), (100_000, True)])
 @pytest.mark.posix
 def test_full_disk_leaves_nothing_to_serve(office, room, initialised):
@@ -110,6 +111,7 @@ def test_failed_restore_leaves_a_working_office_alone(office):
     assert take(Office.open("k").store, letter("kedua")) == ["2"]
 
 
+@pytest.mark.slow
 def test_log_of_a_removed_store_is_not_replayed(office):
     back_up(office, "b")
     with office.store.reading() as kept:
@@ -173,6 +175,7 @@ def test_page_asks_and_api_warns_after_a_restore(office):
     assert list_events(desk.office().store)[-1] == ("cadangan", "Staf Contoh")
 
 
+@pytest.mark.slow
 @pytest.mark.posix
 def test_health_fails_without_room_and_recovers():
     client = TestClient(create_app(Desk.open("k")), ADDRESS)
@@ -236,6 +239,7 @@ def test_retention_spares_foreign_files_and_the_last_good_backup(office):
     assert main(["backup", "harian", "--simpan", "0", "--kantor", "k"]) == 2
 
 
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.posix
 def test_next_backup_removes_what_a_killed_one_left_but_not_a_running_one(office):

@@ -54,6 +54,7 @@ def test_every_stored_version_takes_the_next_step(archive, runs, tmp_path):
     assert any(row["putaran"] for row in after["terbit"]) == archive.startswith("e8163de")
 
 
+@pytest.mark.slow
 def test_both_databases_take_two_steps_at_once(old_store, runs):
     check_migration(old_store, runs)
 

@@ -47,6 +47,7 @@ def test_packages_come_from_sirup_and_never_twice(program: TestClient, desk: Des
     assert (package["kode_rup"], package["pagu"], package["jenis"]) == ("45000001", 1_250_000_000, "konstruksi")
 
 
+@pytest.mark.slow
 def test_a_table_that_several_bring_at_once_comes_once(desk: Desk) -> None:
     into = Importing(desk, PACKAGES_PLACE)
     records = [Record(row, {"nama": f"Meja Contoh {row}", "kode_rup": str(row)}) for row in range(1, 200)]
@@ -107,6 +108,7 @@ def test_one_paper_of_several_is_named_by_its_number(program: TestClient, desk: 
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) -> None:
     table = "Pekerjaan\tUang\nMeja Contoh\t1.500.000\n"
@@ -136,6 +138,7 @@ def test_a_package_leaves_as_a_file_and_comes_in_again(program: TestClient, desk
     assert (wrong.status_code, "tidak-ada" in wrong.text) == (422, True)
 
 
+@pytest.mark.slow
 def test_a_package_begins_like_an_earlier_one(desk: Desk) -> None:
     sample = load_yaml((samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml").read_text())
     file = like_earlier(desk.begin(sample, "Staf Contoh"), "jalan-2021", date(2021, 3, 1))

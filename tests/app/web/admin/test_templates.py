@@ -82,6 +82,7 @@ HOSTILE = {
 }
 
 
+@pytest.mark.slow
 def test_a_hostile_template_is_refused_in_words(program: TestClient) -> None:
     for content, words in HOSTILE.items():
         refused = program.post("/templat/sppbj", files={"berkas": ("../sppbj.docx", content)})
@@ -96,6 +97,7 @@ def test_no_address_leads_out_of_the_templates(program: TestClient) -> None:
         assert program.post(f"/templat/{name}", files={"berkas": SHIPPED.read_bytes()}).status_code == 404
 
 
+@pytest.mark.slow
 def test_the_page_lists_what_loading_changes(program: TestClient) -> None:
     date = '<w:p><w:fldSimple w:instr="DATE"><w:r><w:t>&lt;i&gt;2 April</w:t></w:r></w:fldSimple></w:p>'
     page = program.post("/templat/sppbj", files={"berkas": changed("<w:body>", f"<w:body>{date}")}).text

@@ -166,6 +166,7 @@ def test_the_servers_key_acts_under_its_owners_name(site):
     ]
 
 
+@pytest.mark.slow
 def test_a_failed_login_keeps_no_password_and_no_unknown_name(site):
     site.log_in("Sari", "salah-ketik")
     site.log_in(PASSWORD, "salah-ketik")

@@ -91,6 +91,7 @@ def test_rows_are_pasted_under_their_headings(clerk: Clerk) -> None:
     assert values["isian.bahp.ringkasan[2].tanggal"]["isi"] == "31 Juli 2020"
 
 
+@pytest.mark.slow
 def test_a_row_is_added_taken_away_and_taken_back(clerk: Clerk) -> None:
     rows = "isian.bahp.hal_khusus"
     clerk.types(f"{rows}[1].uraian", "hujan lebat")
@@ -103,6 +104,7 @@ def test_a_row_is_added_taken_away_and_taken_back(clerk: Clerk) -> None:
     assert "listrik padam" in clerk.sees()
 
 
+@pytest.mark.slow
 def test_a_bidder_is_added_with_or_without_a_name(clerk: Clerk) -> None:
     assert "salah" not in clerk.does("baris", baris="penyedia[4]", buat="tambah").json()
     clerk.does("urung")

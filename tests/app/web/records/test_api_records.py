@@ -98,6 +98,7 @@ def test_a_saved_case_file_revises_its_calendar(tmp_path):
     assert_revised(*(one.read_bytes() for one in calendars))
 
 
+@pytest.mark.slow
 def test_a_lawyer_signs_what_they_read(program, desk):
     desk.begin(CASE, "Staf")
     with desk.office().store.writing() as kept:

@@ -147,6 +147,7 @@ def test_a_code_is_read_in_any_plain_spelling(text):
     assert read_code(text) == "9825-4912-9acd-c303"
 
 
+@pytest.mark.slow
 def test_a_post_is_handed_over_on_the_page_and_by_programs(desk, program):
     desk.begin(CASE, "Ani")
     form = {"peran": "ppk", "mulai": "2 Juli 2020", "kolom": ["nip", "nama"], "nilai": ["", "Budi Baru"]}

@@ -150,6 +150,7 @@ def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, 
     assert "HPS belum bertanggal" in program.get(package).text
 
 
+@pytest.mark.slow
 def test_nobody_signs_what_has_changed_since_they_read_it(program: TestClient, package: str) -> None:
     seal = fromstring(program.get(f"{package}/tinjauan").text).xpath("//input[@name='segel']/@value")[0]
     program.patch(f"/api/kasus/{package.rpartition('/')[2]}", json={"fakta.jumlah_penawaran": 7})

@@ -35,6 +35,7 @@ def test_backup_without_a_store_warns(desk, tmp_path, capsys):
     assert "tanpa data" in said.err
 
 
+@pytest.mark.slow
 def test_repeated_number_is_announced_before_issuing(program, desk):
     first = desk.issue(desk.begin(make_case("a"), "Ani").id, "Ani", REQUEST)
     repeat = {"nomor": first.nomor, "unit": HEALTH, "sederet": False}
@@ -91,6 +92,7 @@ def test_api_verifies_a_file_however_curl_sends_it(program, desk):
     assert program.post("/api/verifikasi", files=[file, file]).status_code == 422
 
 
+@pytest.mark.slow
 def test_withheld_papers_are_listed_without_a_link(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
     desk.begin(load_tender(), "Staf")
@@ -105,6 +107,7 @@ def test_withheld_papers_are_listed_without_a_link(desk, monkeypatch):
         assert "/paket/1/naskah/hps" not in links
 
 
+@pytest.mark.slow
 def test_returned_report_sample_can_be_issued():
     case = samples_directory() / "laporan-pemilihan/laporan-dikembalikan-lalu-disahkan.yaml"
     assert len({paper.nomor for paper in Office.open().render(case, final=True)}) == 5

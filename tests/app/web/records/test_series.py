@@ -32,6 +32,7 @@ def test_series_are_continued_and_units_named(program, desk):
     )
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_old_number_is_not_issued_until_its_original_is_declared_lost(program, desk):
     (desk.office().folder / "berkas.sqlite").write_bytes(read_archive("ca2de4e/files.tar.xz")["register.sqlite"])

@@ -56,6 +56,7 @@ def test_today_needs_no_confirmation(desk, program, begin):
     assert desk.issue(1, WHO, "hps").catatan == ""
 
 
+@pytest.mark.slow
 def test_the_command_issues_and_warns(own_folder, tmp_path, capsys):
     (tmp_path / "kasus.yaml").write_text(case_text(load_unnumbered(PURCHASE)).replace("2026", "2096"))
     arguments = ["--kantor", str(own_folder), "--final", "--only", PAPER, "--out", str(tmp_path / "jadi")]

@@ -53,6 +53,7 @@ def test_a_scenario_opens_today_at_its_question(today, name):
     assert [one.id for one in package.result.pemeriksaan if one.tingkat == "salah"] == []
 
 
+@pytest.mark.slow
 def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert 'href="/contoh"' in client.get("/").text
     assert 'href="/contoh/kuorum"' in client.get("/contoh").text

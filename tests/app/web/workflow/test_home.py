@@ -81,6 +81,7 @@ def test_imported_packages_start_like_new_ones_and_feed_no_suggestions(desk):
         assert access.kept.listing.count(Filter(diketik=True), 9) == 0
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_a_real_office_refuses_the_sample(desk):
     real = Desk.open(desk.office().folder)
@@ -114,6 +115,7 @@ def test_the_report_fills_itself(program, desk):
     assert "mendahului" in program.post("/laporan", data={"periode": "Mei", "tahun": 2020, "dari": "1/6/2020"}).text
 
 
+@pytest.mark.slow
 def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk):
     program.post("/contoh")
     assert desk.reports.list_rows(*YEAR, only_issued=True) == []

@@ -30,6 +30,7 @@ def answered(program: TestClient, address: str, fact: str, value: str, visit: in
     return words(program.post(f"{address}/jawaban", data=sent).text)
 
 
+@pytest.mark.slow
 def test_the_full_sample_opens_once(program: TestClient) -> None:
     opened = words(program.post("/contoh").text)
     assert "Giliran Pokja Pemilihan" in opened
@@ -38,6 +39,7 @@ def test_the_full_sample_opens_once(program: TestClient) -> None:
     assert words(program.post("/contoh").text) == opened  # clicked twice
 
 
+@pytest.mark.slow
 def test_a_new_package_asks_its_first_question(program: TestClient) -> None:
     assert words(program.get("/baru").text).count("Pekerjaan Konstruksi") == 1
     refused = program.post("/baru", data={"nama": "", "pagu": "banyak"})
@@ -62,6 +64,7 @@ def test_a_new_package_takes_over_what_an_earlier_one_prepared(program: TestClie
     assert not copied.fakta
 
 
+@pytest.mark.slow
 def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     program: TestClient, desk: Desk, qualifying: str
 ) -> None:
@@ -131,6 +134,7 @@ def test_a_question_that_a_colleague_answered_is_not_answered_twice(program: Tes
     assert "baru saja dijawab" in answered(program, qualifying, "jumlah_peserta", "2")
 
 
+@pytest.mark.slow
 def test_another_answer_first_says_what_it_would_change(program: TestClient, desk: Desk, qualifying: str) -> None:
     answered(program, qualifying, "jumlah_peserta", "5")
     answered(program, qualifying, "jumlah_lulus", "4")

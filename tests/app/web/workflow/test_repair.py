@@ -57,6 +57,7 @@ def test_a_stored_bad_package_is_repaired_on_its_page(program, desk, values, par
     assert "Tidak terbaca:" not in program.get("/").text
 
 
+@pytest.mark.slow
 def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
     store_unchecked(desk, {"paket.hps": 13})
     desk.begin(CASE, "Staf Contoh")
@@ -67,6 +68,7 @@ def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
     assert program.patch("/api/kasus/1", json={"paket.hps": None}).status_code == 200
 
 
+@pytest.mark.slow
 def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
     desk.begin(package("tender-yang-diketik"), "Staf Contoh")
     assert program.patch("/api/kasus/1", json={"isian.adendum.perubahan_jadwal[1].menjadi": "31 Juni 2020"}).is_success
