@@ -141,7 +141,7 @@ def copy_example_office(folder: Path) -> Path:
 
 def take_gallery(folder: Path) -> bytes:
     """Show the README's decision beside its minutes."""
-    with serve_office(folder / "kantor", "--contoh", height=761) as page:
+    with serve_office(folder / "kantor", "--contoh", height=785) as page:
         page.goto("/contoh/kuorum?fakta.jumlah_penawaran=2")
         return capture_screen(page)
 
@@ -151,7 +151,7 @@ def take_package(folder: Path) -> bytes:
     with serve_office(folder / "kantor", "--contoh", height=790) as page:
         page.goto("/contoh/tender")
         page.get_by_text("Berlatih dengan paket baru").click()
-        page.get_by_role("button", name="Buka sebagai paket dan jawab sendiri").click()
+        page.get_by_role("button", name="Buka paket dan jawab sendiri").click()
         page.wait_for_url("**/paket/2")
         return capture_screen(page)
 
