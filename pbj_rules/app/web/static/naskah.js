@@ -90,11 +90,16 @@ async function kirim(jalan, isi) {
     kata = { salah: "Tidak tersambung, jadi belum tersimpan. Coba lagi." };
   }
   const ketikan = antrean;
-  antrean = null;
-  if (!kata.salah) {
-    tampilkan(kata);
-    setTimeout(() => ulangi(ketikan), 0);
+  if (kata.salah) {
+    antrean = null;
+    return kata;
   }
+  tampilkan(kata);
+  // Keys wait until the next blank is open. One that came through sooner would overtake those before it.
+  setTimeout(() => {
+    if (antrean === ketikan) antrean = null;
+    ulangi(ketikan);
+  }, 0);
   return kata;
 }
 
@@ -102,14 +107,23 @@ async function kirim(jalan, isi) {
 function ulangi(ketikan) {
   while (ketikan.length && terbuka && !antrean) {
     const tuts = ketikan.shift(), m = terbuka.masuk;
-    if (tuts.length > 1) m.dispatchEvent(new KeyboardEvent("keydown", { key: tuts, bubbles: true, cancelable: true }));
+    if (tuts === "Backspace") hapusMundur(m);
+    else if (tuts.length > 1) m.dispatchEvent(new KeyboardEvent("keydown", { key: tuts, bubbles: true, cancelable: true }));
     else if (m.tagName === "SELECT") m.value = [...m.options].find((o) => o.value.startsWith(tuts.toLowerCase()))?.value ?? m.value;
-    else m.setRangeText(tuts, m.selectionStart, m.selectionEnd, "end");
+    else {
+      m.setRangeText(tuts, m.selectionStart, m.selectionEnd, "end");
+      m.dispatchEvent(new Event("input"));
+    }
   }
-  antrean?.push(...ketikan);
+  antrean?.unshift(...ketikan);
+}
+function hapusMundur(masuk) {
+  if (masuk.tagName === "SELECT") return;
+  const { selectionStart: awal, selectionEnd: akhir } = masuk;
+  masuk.setRangeText("", awal === akhir ? Math.max(awal - 1, 0) : awal, akhir, "end");
 }
 addEventListener("keydown", (k) => {
-  if (!antrean || wakil?.open || k.ctrlKey || k.metaKey || k.altKey || !(k.key.length === 1 || k.key === "Tab" || k.key === "Enter")) return;
+  if (!antrean || wakil?.open || k.ctrlKey || k.metaKey || k.altKey || !(k.key.length === 1 || ["Tab", "Enter", "Backspace"].includes(k.key))) return;
   k.preventDefault();
   k.stopImmediatePropagation();
   antrean.push(k.key);
@@ -122,7 +136,9 @@ function tampilkan(kata) {
   isian = kata.isian;
   siapkan();
   const sisa = new Set(dapatDiisi().filter(kosong).map((e) => e.dataset.p)).size;
-  kabar.textContent = [samping.querySelector(".pesan")?.textContent ?? "Tersimpan.", sisa ? `${sisa} isian lagi.` : "Lengkap."].join(" ");
+  const pesan = samping.querySelector(".pesan")?.textContent ?? "Tersimpan.";
+  const keadaan = sisa ? `${sisa} isian lagi.` : "Lengkap.";
+  kabar.textContent = kata.lembar ? `${pesan} ${keadaan}` : pesan;
 }
 
 // The open blank and its label stay between the upper edge and the main state.
@@ -162,9 +178,11 @@ function buka(e) {
   e.after(kotak);
   e.hidden = lembar.contains(e);
 
-  let dulu = satu.dulu, selesai = false;
+  let dulu = satu.dulu, selesai = false, diketikUlang = false;
+  // Typing a proposed value once more confirms it.
+  masuk.addEventListener("input", () => { diketikUlang = e.classList.contains("usul") && masuk.tagName !== "SELECT"; });
   const tutup = () => { selesai = true; terbuka = null; kotak.remove(); e.hidden = false; };
-  const berubah = () => masuk.value.trim() !== awal.trim();
+  const berubah = () => diketikUlang || masuk.value.trim() !== awal.trim();
   const tolak = (hasil) => {
     selesai = false;
     salah.replaceChildren(hasil.salah);

@@ -203,3 +203,50 @@ def test_typing_stays_with_its_papers(desk, open_page):
     page.reload()
     check_restored(page, typed)
     expect(page.locator('[name="naskah"]:checked')).to_have_value("nota-pesanan")
+
+
+# Presses a key between the answer's arrival and the opening of the next blank, as a slow computer allows.
+PRESS_WHILE_DRAWING = """key => {
+    const observer = new MutationObserver(() => {
+        observer.disconnect();
+        setTimeoutBefore(() => {
+            const field = document.activeElement;
+            const event = new KeyboardEvent("keydown", {key, bubbles: true, cancelable: true});
+            if (field.dispatchEvent(event)) field.setRangeText(key, field.selectionStart, field.selectionEnd, "end");
+        });
+    });
+    const setTimeoutBefore = window.setTimeout.bind(window);
+    window.setTimeout = (work, delay) => setTimeoutBefore(work, delay || 200);
+    observer.observe(document.querySelector("#lembar"), {childList: true});
+}"""
+
+
+def test_keys_that_are_typed_ahead_keep_their_order(open_page):
+    page = open_page("pokja", "/paket/1/naskah/bapp")
+    page.locator(f'#lembar [data-p="{HOURS}"]').first.click()
+    expect(page.locator(".sunting input")).to_be_focused()
+    held = []
+    page.route("**/isi", lambda route: held.append(route), times=1)
+    page.keyboard.type("09.00")
+    with page.expect_request("**/isi"):
+        page.keyboard.press("Tab")
+
+    for key in ("1", "9", "Backspace"):
+        page.keyboard.press(key)
+    page.evaluate(PRESS_WHILE_DRAWING, "2")
+    held[0].continue_()
+
+    expect(page.locator(".sunting :focus")).to_have_value("12")
+
+
+def test_typing_a_proposal_once_more_states_it(open_page, desk):
+    place = "isian.bapp.tanggal"
+    page = open_page("pokja", "/paket/1/naskah/bapp")
+    page.locator(f'#lembar .usul[data-p="{place}"]').first.click()
+    proposed = page.locator(".sunting input").input_value()
+
+    page.keyboard.type(proposed)
+    page.keyboard.press("Tab")
+
+    expect(page.locator(f'#lembar [data-p="{place}"]').first).not_to_contain_class("usul")
+    assert "tanggal" in desk.package(1).stored.file["isian"]["bapp"]
