@@ -234,8 +234,9 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
     What is refused, the script shows where it was typed.
     """
     if "application/json" not in request.headers.get("accept", ""):
-        change()
-        return _back(request)
+        sheet, _ = change()
+        is_shown = sheet.has_form or sheet.issued is not None
+        return _back(request) if is_shown else RedirectResponse(f"/paket/{sheet.package.id}", 303)
     try:
         sheet, news = change()
     except InputError as error:
@@ -245,6 +246,9 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
         who, when = error.change.who, error.change.when
         became = f"mengubahnya menjadi “{error.now}”" if error.now else "mengosongkannya"
         return JSONResponse({"salah": f"{who} {became} pukul {when:%H.%M}.", "kini": error.now})
+    if not sheet.has_form:  # the change is saved, so an error would mislead
+        beside = rendered("_tidak_dibuat.html", paket=sheet.package)
+        return JSONResponse({"lembar": "", "isian": {}, "samping": beside})
     told = _told(request, sheet, news, changed=True)
     beside = rendered("_samping.html", saya=request.state.person, **told)
     return JSONResponse({"lembar": sheet.html, "isian": told["isian"], "samping": beside})

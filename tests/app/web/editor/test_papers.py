@@ -18,6 +18,7 @@ from tests.app.web.editor.forms import Clerk
 from tests.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
+DIRECT = samples_directory() / "pengadaan-langsung" / "spk-lengkap-barang.yaml"
 
 
 @pytest.fixture
@@ -195,3 +196,15 @@ def test_without_a_print_view_the_word_file_helps(
     refused = clerk.client.get(f"{clerk.paper}/cetakan.pdf")
     assert refused.status_code == 422
     assert "Unduh berkas Word naskah ini, lalu lihat cetakannya" in refused.text
+
+
+@pytest.mark.slow
+def test_a_save_that_takes_the_paper_away_says_so_and_can_be_undone(desk: Desk, program: TestClient) -> None:
+    clerk = Clerk(program, f"/paket/{desk.begin(DIRECT, 'Staf Contoh').id}/naskah/hps")
+
+    answer = clerk.types("paket.hps", "900 juta", clerk.values()["paket.hps"]["dulu"]).json()
+
+    assert answer["lembar"] == ""
+    assert "tersimpan" in answer["samping"]
+    assert "data-urung" in answer["samping"]
+    assert clerk.does("urung").json()["lembar"]
