@@ -29,6 +29,7 @@ from pbj_rules.app.records.wording_changes import (
 )
 from pbj_rules.app.workflow.changes import save_change, save_values
 from pbj_rules.app.workflow.drafts import find_name
+from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.tables import apply_values, list_rows
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.remarks.model import Remark, Returned, shorten
@@ -120,7 +121,9 @@ class Remarks:
             with Refusal():  # accepting says why a value cannot be used
                 place = _locate_proposal(package, remark)
                 values = Filling(self.session, package.id, remark.formulir, "").plan(package, {place: remark.usulan})
-                stored = evolve(package.stored, file=apply_values(package, values))
+                with self.session.open_access() as access:  # a total follows its table, as it will on accepting
+                    case = carry_values(package, apply_values(package, values), access.kept.cases)
+                stored = evolve(package.stored, file=case.to_dict())
                 after = Package(stored, package.home, view=("usulan",), left=package.left)
                 found[point.id] = Effects(package, after, point)
         return found

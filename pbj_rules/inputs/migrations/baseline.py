@@ -57,7 +57,9 @@ class Baseline:
             return
         elif file.suffix != ".yaml":
             if is_outdated:
-                plan.note(file, f"suntingan Anda dipertahankan, tetapi bawaannya berubah; bandingkan dengan {new}")
+                # An edited Word file does not say from which release it was copied.
+                advice = f"bila disalin dari versi terdahulu, bandingkan dengan {new}"
+                plan.note(file, f"suntingan Anda dipertahankan; {advice}")
         elif is_outdated or obsolete:
             own, merge = plan.load(file, self.kind), Merge(add=not overlay)
             drop_keys(own, *obsolete)

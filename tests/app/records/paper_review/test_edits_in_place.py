@@ -161,3 +161,13 @@ def test_a_punctual_payment_is_not_asked_about_the_penalty(desk):
     desk.begin(load_sample(SPK), "Staf")
     reword(desk, "spk", UNTIL, "tanggal berita acara serah terima")
     assert list_changed_clauses(desk) == {}
+
+
+def test_a_total_that_follows_its_table_is_no_predicted_finding(desk):
+    desk.begin(load_sample(SPK), "Staf")
+    desk.fill(1, "Staf", {"paket.hps": None})
+    desk.fill(1, "Staf", {"isian.hps.rincian[1].volume": "41 unit"})
+
+    point = propose(desk, "hps", "<41> unit", "42")
+
+    assert desk.remarks.list_effects(1)[point.id].findings == ()
