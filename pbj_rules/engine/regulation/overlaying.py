@@ -192,7 +192,8 @@ class Overlay:
             self.deferred.append(at.written)
             return False
         message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"
-        likely = nearest(short, filter(None, names))
+        is_wrong = bool(missing) or GONE in given
+        likely = nearest(short, filter(None, names)) if is_wrong else ""  # the search is slow, and layers add hundreds
         if GONE in given:
             self.problems.append(at.problem(message, remedy=likely or _UPGRADED))
         elif missing:
@@ -200,7 +201,7 @@ class Overlay:
             self.problems.append(at.problem(message, remedy=f"tambahkan {missing}; atau {likely or _UPGRADED}"))
         if GONE not in given and not (missing and likely):
             self.incomplete += _find_incomplete(at, entries)
-        return not missing and GONE not in given
+        return not is_wrong
 
     def slot(self, at: Place, entries: Entries, owner: str, names: list[str | None]) -> int:
         """Where a new entry goes: beside the neighbour that it names; else a row by its label, others at the end."""
