@@ -36,6 +36,7 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, Final, TypeVar, cast
 
+from pbj_rules.runtime.collector import pause_collector
 from pbj_rules.runtime.file_views import View, get_views, open_views, read_bytes
 from pbj_rules.runtime.resources import PACKAGE
 
@@ -115,7 +116,7 @@ def get_or_build(key: str, build: Callable[[], T]) -> T:
     """Return the cached object, or build it from the files that the key was made from. Nobody may change it."""
     if (cached := get(key)) is not None:
         return cast(T, _unpickle(cached))
-    with pin(key):
+    with pin(key), pause_collector():
         built = build()
         put(key, pickle.dumps(built))
     return built
@@ -124,7 +125,8 @@ def get_or_build(key: str, build: Callable[[], T]) -> T:
 @lru_cache(maxsize=32)
 def _unpickle(data: bytes) -> Any:
     """Offices that are reloaded share what has not changed, and with it what was compiled from that."""
-    return pickle.loads(data)
+    with pause_collector():
+        return pickle.loads(data)
 
 
 def get(key: str) -> Any:
