@@ -72,22 +72,25 @@ class PackageDrafts:
         draft = self.states[name]
         return self.choose_view(draft.production.key).find_skipped(draft)
 
-    def list_warnings(self, name: str, *, follows_issued: bool = True) -> tuple[Peringatan, ...]:
-        """Return what the signer of a draft should know. ``follows_issued``: False reads nothing but its own view."""
-        key = self.productions[name].key
-        view = self.choose_view(key)
-        (draft,) = view.render_drafts([key.name])
-        if follows_issued:
-            return list_draft_warnings(self.binding.prepared, self.binding, draft)
-        return list_draft_warnings(view, None, draft)
+    def list_warnings(self, names: Iterable[str], *, follows_issued: bool = True) -> dict[str, tuple[Peringatan, ...]]:
+        """Return what the signer of each draft should know. ``follows_issued``: False reads only the draft's view."""
+        warnings = {}
+        for view, own in self._group_by_view(names).items():
+            by_key = {self.productions[name].key: name for name in own}
+            for draft in view.render_drafts([key.name for key in by_key]):  # together, as they share most values
+                prepared, binding = (self.binding.prepared, self.binding) if follows_issued else (view, None)
+                warnings[by_key[draft.production.key]] = list_draft_warnings(prepared, binding, draft)
+        return warnings
 
     def predict_repeats(self, names: Iterable[str]) -> dict[str, Repeat]:
         """Return which of these complete drafts would get a number that another paper prints already."""
-        by_view: dict[CaseView, dict[str, DraftState]] = {}
-        for name in names:
-            view = self.choose_view(self.productions[name].key)
-            by_view.setdefault(view, {})[name] = self.states[name]
         repeats: dict[str, Repeat] = {}
-        for view, drafts in by_view.items():
-            repeats |= predict_repeats(view, drafts)
+        for view, own in self._group_by_view(names).items():
+            repeats |= predict_repeats(view, {name: self.states[name] for name in own})
         return repeats
+
+    def _group_by_view(self, names: Iterable[str]) -> dict[CaseView, list[str]]:
+        by_view: dict[CaseView, list[str]] = {}
+        for name in names:
+            by_view.setdefault(self.choose_view(self.productions[name].key), []).append(name)
+        return by_view

@@ -26,7 +26,7 @@ def warn_unchosen_law(view: CaseView, paper: Production) -> Iterator[Peringatan]
         return
     differences = {(other.keputusan, other.kunjungan): other for other in view.compared.perbedaan}
     visits: Counter[str] = Counter()
-    for decision in view.link_papers(view.compared).keputusan:
+    for decision in view.linked.keputusan:
         visits[decision.id] += 1
         difference = differences.get((decision.id, visits[decision.id]))
         is_own = paper.key in map(PaperKey.from_name, decision.naskah or ())
