@@ -34,7 +34,9 @@ CI runs one round with the peers, and checks only their answers.
 The candidates take turns in each round.
 A time is the median of the rounds. A target's ratio is the median of the ratios within each round,
 so it can differ from the ratio of two times in a table.
-A busy machine can double the times but changes the ratios little."""
+A busy machine can triple the times but changes their ratios little, so compare releases only within one run.
+Percentiles, the gain from a second process and the number of clerks need two cores that nothing else uses, not even
+another virtual machine."""
 CAPACITY: Final = ("Memory of one server process", "Under load: 95th percentile", "Under load: peak memory")
 DETAILS_HEAD: Final = """# Other measurements
 
