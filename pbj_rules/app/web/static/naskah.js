@@ -6,7 +6,7 @@ const alamat = lembar.dataset.alamat;
 let isian = JSON.parse(lembar.dataset.isian);
 let usul = {};
 let terbuka = null; // the blank that is being filled in
-let antrean = null; // the keys that were pressed while the server is asked
+let antrean = null; // while the server is asked: each text that was typed meanwhile, with the key that ended it
 
 const CONTOH = { tanggal: "mis. 18/3/2020", rupiah: "mis. 2.352.000.000 atau 2,4 miliar", jumlah: "angka", bilangan: "mis. 2,5", nip: "18 angka", npwp: "15 atau 16 angka" };
 
@@ -89,9 +89,10 @@ async function kirim(jalan, isi) {
   } catch {
     kata = { salah: "Tidak tersambung, jadi belum tersimpan. Coba lagi." };
   }
-  const ketikan = antrean;
+  const ketikan = antrean ?? [];
   if (kata.salah) {
     antrean = null;
+    buangTadah();
     return kata;
   }
   tampilkan(kata);
@@ -103,31 +104,68 @@ async function kirim(jalan, isi) {
   return kata;
 }
 
-// Who types faster than the server answers loses no letter: what was typed meanwhile goes into the next blank.
+// Who types faster than the server answers loses nothing. A hidden box takes the keys, so they edit as anywhere else.
+const tadah = buat("textarea", { className: "tadah", wrap: "off", tabIndex: -1, ariaLabel: "Ketikan untuk isian berikutnya" });
+const PENUTUP = ["Tab", "Enter", "Escape"];
+
+addEventListener("keydown", (k) => {
+  const mengurungkan = (k.ctrlKey || k.metaKey) && k.key === "z" && !tadah.value;
+  if (!antrean || wakil?.open || mengurungkan) return;
+  k.stopImmediatePropagation();
+  if (PENUTUP.includes(k.key)) {
+    k.preventDefault();
+    antrean.push({ teks: tadah.value, key: k.key, shiftKey: k.shiftKey });
+    tadah.value = "";
+    return;
+  }
+  if (!tadah.isConnected) document.body.append(tadah);
+  tadah.focus({ preventScroll: true });
+}, true);
+
+function buangTadah() {
+  tadah.value = "";
+  tadah.remove();
+}
+
+// Puts what was typed meanwhile into the next blanks. A text that is saved makes the rest wait again.
 function ulangi(ketikan) {
   while (ketikan.length && terbuka && !antrean) {
-    const tuts = ketikan.shift(), m = terbuka.masuk;
-    if (tuts === "Backspace") hapusMundur(m);
-    else if (tuts.length > 1) m.dispatchEvent(new KeyboardEvent("keydown", { key: tuts, bubbles: true, cancelable: true }));
-    else if (m.tagName === "SELECT") m.value = [...m.options].find((o) => o.value.startsWith(tuts.toLowerCase()))?.value ?? m.value;
-    else {
-      m.setRangeText(tuts, m.selectionStart, m.selectionEnd, "end");
-      m.dispatchEvent(new Event("input"));
+    const { teks, key, shiftKey } = ketikan.shift();
+    const { masuk } = terbuka;
+    tuangkan(teks);
+    if (antrean) { // the text was a table, which is being saved
+      ketikan.unshift({ teks: "", key, shiftKey });
+      break;
     }
+    const tetapTerbuka = masuk.dispatchEvent(new KeyboardEvent("keydown", { key, shiftKey, bubbles: true, cancelable: true }));
+    if (tetapTerbuka && key === "Enter") sisipkan(masuk, "\n");
   }
-  antrean?.unshift(...ketikan);
+  if (antrean) {
+    antrean.unshift(...ketikan);
+    return;
+  }
+  if (terbuka) {
+    const { masuk } = terbuka;
+    const sisaKanan = tadah.value.length - tadah.selectionEnd;
+    masuk.focus({ preventScroll: true });
+    tuangkan(tadah.value);
+    if (sisaKanan) masuk.setSelectionRange?.(masuk.value.length - sisaKanan, masuk.value.length - sisaKanan);
+  }
+  buangTadah();
 }
-function hapusMundur(masuk) {
-  if (masuk.tagName === "SELECT") return;
-  const { selectionStart: awal, selectionEnd: akhir } = masuk;
-  masuk.setRangeText("", awal === akhir ? Math.max(awal - 1, 0) : awal, akhir, "end");
+
+function tuangkan(teks) {
+  if (!teks || terbuka.tempelkanTabel(teks)) return;
+  const { masuk } = terbuka;
+  if (masuk.tagName !== "SELECT") return sisipkan(masuk, teks);
+  const pilihan = [...masuk.options].find((opsi) => opsi.text.toLowerCase().startsWith(teks.toLowerCase()));
+  if (pilihan) masuk.value = pilihan.value;
 }
-addEventListener("keydown", (k) => {
-  if (!antrean || wakil?.open || k.ctrlKey || k.metaKey || k.altKey || !(k.key.length === 1 || ["Tab", "Enter", "Backspace"].includes(k.key))) return;
-  k.preventDefault();
-  k.stopImmediatePropagation();
-  antrean.push(k.key);
-}, true);
+
+function sisipkan(masuk, teks) {
+  masuk.setRangeText(teks, masuk.selectionStart, masuk.selectionEnd, "end");
+  masuk.dispatchEvent(new Event("input"));
+}
 
 // What the server answers takes the place of sheet and side column.
 function tampilkan(kata) {
@@ -205,7 +243,6 @@ function buka(e) {
     lalu?.();
   };
   const lanjut = (mundur = false) => () => { const n = berikut(tempat, mundur); n ? buka(n) : (samping.querySelector("[data-terbit]") ?? samping.querySelector("#utama [name=nilai]"))?.focus(); };
-  terbuka = { masuk, tutup, berubah };
 
   masuk.addEventListener("keydown", (k) => {
     if (k.key === "Escape") { tutup(); e.focus(); }
@@ -236,11 +273,14 @@ function buka(e) {
     terbuka = null;
     buka(berikut(tempat));
   };
+  const tempelkanTabel = (teks) => {
+    const berupaTabel = Boolean(barisDari(tempat)) && /\t|\n./.test(teks);
+    if (berupaTabel) tempel(teks);
+    return berupaTabel;
+  };
+  terbuka = { masuk, tutup, berubah, tempelkanTabel };
   masuk.addEventListener("paste", (k) => {
-    const teks = k.clipboardData.getData("text/plain");
-    if (!barisDari(tempat) || !/\t|\n./.test(teks)) return;
-    k.preventDefault();
-    tempel(teks);
+    if (tempelkanTabel(k.clipboardData.getData("text/plain"))) k.preventDefault();
   });
   kotak.addEventListener("focusout", (k) => { if (!kotak.contains(k.relatedTarget)) setTimeout(() => { if (kotak.isConnected && !kotak.contains(document.activeElement)) simpan(); }, 0); });
 

@@ -210,9 +210,10 @@ PRESS_WHILE_DRAWING = """key => {
     const observer = new MutationObserver(() => {
         observer.disconnect();
         setTimeoutBefore(() => {
-            const field = document.activeElement;
             const event = new KeyboardEvent("keydown", {key, bubbles: true, cancelable: true});
-            if (field.dispatchEvent(event)) field.setRangeText(key, field.selectionStart, field.selectionEnd, "end");
+            const isTyped = document.activeElement.dispatchEvent(event);
+            const field = document.activeElement;  // a browser types where the focus is after the event
+            if (isTyped) field.setRangeText(key, field.selectionStart, field.selectionEnd, "end");
         });
     });
     const setTimeoutBefore = window.setTimeout.bind(window);
@@ -221,8 +222,8 @@ PRESS_WHILE_DRAWING = """key => {
 }"""
 
 
-def test_keys_that_are_typed_ahead_keep_their_order(open_page):
-    page = open_page("pokja", "/paket/1/naskah/bapp")
+def hold_a_save(page):
+    """Type a value and press Tab. Return what lets the save go on."""
     page.locator(f'#lembar [data-p="{HOURS}"]').first.click()
     expect(page.locator(".sunting input")).to_be_focused()
     held = []
@@ -230,13 +231,61 @@ def test_keys_that_are_typed_ahead_keep_their_order(open_page):
     page.keyboard.type("09.00")
     with page.expect_request("**/isi"):
         page.keyboard.press("Tab")
+    return lambda: held[0].continue_()
+
+
+def test_keys_that_are_typed_ahead_keep_their_order(open_page):
+    page = open_page("pokja", "/paket/1/naskah/bapp")
+    release = hold_a_save(page)
 
     for key in ("1", "9", "Backspace"):
         page.keyboard.press(key)
     page.evaluate(PRESS_WHILE_DRAWING, "2")
-    held[0].continue_()
+    release()
 
     expect(page.locator(".sunting :focus")).to_have_value("12")
+
+
+@pytest.mark.parametrize(
+    "keys",
+    [
+        "1 3 ArrowLeft 2",
+        "9 1 2 3 Home Delete",
+        "9 9 Control+a 1 2 3",
+        "3 1 2 Home Shift+ArrowRight Control+x End Control+v",
+    ],
+)
+def test_keys_that_are_typed_ahead_edit_as_usual(open_page, keys):
+    page = open_page("pokja", "/paket/1/naskah/bapp")
+    release = hold_a_save(page)
+
+    for key in keys.split():
+        page.keyboard.press(key)
+    release()
+
+    expect(page.locator(".sunting :focus")).to_have_value("123")
+
+
+def test_a_waiting_shift_tab_goes_back(open_page):
+    page = open_page("pokja", "/paket/1/naskah/bapp")
+    release = hold_a_save(page)
+    release()
+    expect(page.locator(f'#lembar .kosong[data-p="{HOURS}"]')).to_have_count(0)
+    expect(page.locator(".sunting :focus")).to_be_visible()
+    page.keyboard.press("Shift+Tab")
+    before = page.locator(".sunting :focus").get_attribute("aria-label")
+    page.keyboard.press("Escape")
+    with page.expect_response("**/urung"):
+        page.keyboard.press("Control+z")
+    page.reload()
+
+    release = hold_a_save(page)
+    page.keyboard.press("Shift+Tab")
+    page.keyboard.type("7")
+    release()
+
+    expect(page.locator(".sunting :focus")).to_have_value("7")
+    expect(page.locator(".sunting :focus")).to_have_attribute("aria-label", before)
 
 
 def test_typing_a_proposal_once_more_states_it(open_page, desk):
