@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.bid_results import is_carried_over
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.rendering import make_loader
 from pbj_rules.documents.papers.sources import ValueSource
 from pbj_rules.engine.case.bids import Failure, find_failure, find_screened, find_winner
 from pbj_rules.engine.case.exits import has_exits
@@ -128,11 +129,11 @@ def _read_verdicts(binding: Binding, paper: IssuedPaper) -> tuple[Peserta, ...]:
 
 def _names_winner(binding: Binding, key: PaperKey) -> bool:
     view = binding.corrected
-    is_made = any(one.key == key for one in view.productions)
-    if not is_made or view.profile.templates.fields.precedes_bids(key.id, view.typed):
+    made = next((paper for paper in view.productions if paper.key == key), None)
+    templates = view.profile.templates
+    if made is None or templates.fields.precedes_bids(key.id, view.typed):
         return False
-    draft = view.papers.bind(key.name)
-    return "pemenang" in list_variables(draft.production, draft.compiled, view.profile.templates)
+    return "pemenang" in list_variables(made, make_loader(view.profile)(made), templates)
 
 
 def list_carried_failures(binding: Binding, key: PaperKey) -> list[str]:

@@ -33,7 +33,7 @@ def ask():
     binding = Binding(OFFICE.prepare(load(PURCHASE)), ())
 
     def ask_about(days, today=TODAY):
-        papers = [Candidate((paper, 1), paper, day, (), "") for paper, day in days.items()]
+        papers = [Candidate((paper, 1), paper, day, (), "", (), ()) for paper, day in days.items()]
         return list_doubts(Subject(binding, papers, today))
 
     return ask_about
