@@ -40,7 +40,7 @@ class StageClerk(Clerk):
     def take_step(self, look=lambda: None):
         """Do what the page offers next; return False if it offers nothing."""
         page = self.page
-        if page.locator("#tahap").count():
+        if page.locator("#tahap").count() and not self._waits_for_answer():
             self.fill_stage()
             look()
             self.issue_stage(look)
@@ -51,6 +51,11 @@ class StageClerk(Clerk):
         else:
             return False
         return True
+
+    def _waits_for_answer(self):
+        """Return whether every paper of the form depends on the question above it."""
+        can_issue = self.page.get_by_role("button", name="Periksa dan terbitkan").count()
+        return not can_issue and self.page.locator("#pertanyaan").count()
 
     def fill_stage(self):
         page = self.page
