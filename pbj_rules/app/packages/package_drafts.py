@@ -79,7 +79,8 @@ class PackageDrafts:
             by_key = {self.productions[name].key: name for name in own}
             for draft in view.render_drafts([key.name for key in by_key]):  # together, as they share most values
                 prepared, binding = (self.binding.prepared, self.binding) if follows_issued else (view, None)
-                warnings[by_key[draft.production.key]] = list_draft_warnings(prepared, binding, draft)
+                name = by_key[draft.production.key]
+                warnings[name] = list_draft_warnings(prepared, binding, draft, self.states[name].examples)
         return warnings
 
     def predict_repeats(self, names: Iterable[str]) -> dict[str, Repeat]:
