@@ -23,7 +23,12 @@ def blacklist() -> Iterator[Measurement]:
         listed = Blacklist.of(map(mask_entry, firms[:size]))
         assert len(listed.about(asked)) >= 500  # this also builds the index, which is not measured
         turns[f"among {size:,}"] = here(partial(listed.about, asked), len(asked))
-    yield Measurement("A look-up in a masked blacklist", turns, [costs("among 100,000", "among 1,000", 2)])
+    yield Measurement(
+        "A look-up in a masked blacklist",
+        turns,
+        [costs("among 100,000", "among 1,000", 2)],
+        note="A mask shows five digits, so about one entry in 100,000 fits any firm, and their names are compared.",
+    )
     turns = {}
     for size in (1000, 100_000):
         entries = [mask_entry(firm) for firm in firms[:size]]
