@@ -73,6 +73,14 @@ def test_the_form_of_each_paper_names_its_inputs(desk, program, sample, state):
     assert not found, str(found)
 
 
+def test_two_proposed_tables_with_the_same_rows_name_their_inputs_apart(desk, program):
+    begin(desk, "proses-utama/seleksi-yang-diketik", "filled")
+    screen = open_form(program, "ba-reviu-dpp.1,ba-reviu-dpp.2")
+    assert screen.has("isian.ba-reviu-dpp[1].butir_reviu[1].uraian")
+    assert screen.has("isian.ba-reviu-dpp[2].butir_reviu[1].uraian")
+    assert not find_namesakes(screen)
+
+
 @pytest.mark.lama
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_every_fact_on_the_way_has_a_control(desk, program, sample):
