@@ -29,6 +29,7 @@ _ALWAYS = {
     r"masa_hari": 60,
     r"\.nib": "0000012345678",
     r"konsultansi_konstruksi": False,
+    r"\.perorangan": False,
     r"\.penyanggah": "PT Rekaan B",
     r"katalog\.produk.*\.penyedia": "PT Rekaan A",
     r"^tempel:.*tim_pelaksana": "Nama\nPelaksana Rekaan",
