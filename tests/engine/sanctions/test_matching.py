@@ -1,5 +1,6 @@
 """Listed, not listed, may be listed: the same under both evaluators."""
 
+from collections import defaultdict
 from datetime import date
 from random import Random
 
@@ -96,7 +97,10 @@ Sarana Sejahtera Sentosa Sinar Utama"""
 
 @pytest.mark.lama
 def test_five_thousand_masked_entries():
-    """Names come from forty common words, so 8 % of the unrelated firms have a namesake in the list."""
+    """Names come from forty common words, so 8 % of the unrelated firms have a namesake in the list.
+
+    A sixth of them share a word with an entry whose visible digits fit, and must be asked about.
+    """
     random = Random(22)
     names = [" ".join(random.sample(WORDS.split(), 3)) for _ in range(10_000)]
     numbers = [f"{root:09}{random.randrange(730, 736)}000" for root in random.sample(range(10**7, 10**9), 10_000)]
@@ -112,8 +116,17 @@ def test_five_thousand_masked_entries():
         for name, npwp in zip(names, numbers, strict=True)
     ]
     asked = [engine.questions(registration(firm))[0].fakta == "masuk_daftar_hitam" for firm in firms]
+    listed_words = defaultdict(set)
+    for name, npwp in zip(names[:5000], numbers, strict=False):
+        listed_words[npwp[5:8], npwp[10:12]].update(name.split())
+    doubtful, unrelated = [], []
+    for name, npwp, is_asked in zip(names, numbers, asked, strict=True):
+        shares_word = not listed_words[npwp[5:8], npwp[10:12]].isdisjoint(name.split())
+        (doubtful if shares_word else unrelated).append(is_asked)
     assert all(asked[:5000])
-    assert sum(asked[5000:]) < 50
+    assert all(doubtful)
+    assert len(unrelated) > 4000
+    assert sum(unrelated) < 50
 
 
 @pytest.mark.parametrize(
