@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any
 
-from attrs import define, field
+from attrs import define, evolve, field
 
 from pbj_rules.documents.fields.declared import BIDDERS, BIDS, Entry, Fields, PaperFields, Revision, entry_at
 from pbj_rules.documents.fields.derived import Derived, Each
@@ -23,8 +23,8 @@ from pbj_rules.inputs.shapes import nearest, shown
 __all__ = ["unknown_names"]
 
 
-def unknown_names(fields: Fields) -> list[Problem]:
-    """Names that derived values look at and that stand for nothing."""
+def unknown_names(fields: Fields, optional: Container[str] = ()) -> list[Problem]:
+    """Names that derived values look at and that stand for nothing. A paper may read the ``optional`` ones anyway."""
     found: list[Problem] = []
     for name, shared in fields.shared.items():
         check = _Check(fields, fields.file, f"bersama.{name}.turunan", shared.entries, found)
@@ -37,7 +37,7 @@ def unknown_names(fields: Fields) -> list[Problem]:
         check.run(fields.scoring.derived, scoring_names(fields))
     for paper in fields.papers.values():
         if paper.derived:
-            check = _Check(fields, paper.file, "turunan", fields.entries_of(paper.id), found)
+            check = _Check(fields, paper.file, "turunan", fields.entries_of(paper.id), found, optional)
             check.run(paper.derived, given_to(fields, paper))
         found += _validate_premises(fields, paper)
     for name, shared in fields.shared.items():
@@ -103,6 +103,7 @@ class _Check:
     path: str
     entries: tuple[Entry, ...]
     found: list[Problem] = field(factory=list)
+    optional: Container[str] = ()
 
     def run(self, derived: Iterable[Derived], known: Mapping[str, Meaning], given: Container[str] = ()) -> None:
         """One derived value may look at those before it, so each is checked against what there is by then.
@@ -124,7 +125,7 @@ class _Check:
                 of = picked.get(one.how.rows, one.how.rows)
                 columns = entry_at(self.entries, of) or entry_at(self.entries, one.name)
                 entries = columns.columns if columns is not None else ()
-                inner = _Check(self.fields, self.file, f"{self.path}.{one.name}.setiap.turunan", entries, self.found)
+                inner = evolve(self, path=f"{self.path}.{one.name}.setiap.turunan", entries=entries)
                 inner.run(one.how.derived, one.how.seen(names), columns_of(meaning_at(names, one.how.rows)))
             # What follows from a wrong one is not wrong as well.
             if len(self.found) > before:
@@ -133,6 +134,8 @@ class _Check:
                 names[one.name] = one.meaning(names)
 
     def use(self, one: Derived, use: Use, names: Mapping[str, Meaning]) -> None:
+        if use.name in self.optional:
+            return
         of: Meaning = Parts(names)
         if use.of:
             rows = meaning_at(names, use.of)

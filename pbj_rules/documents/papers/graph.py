@@ -334,9 +334,11 @@ class PaperNode(Node):
     def _cite(self, paper: str, number: int, name: str) -> Any:
         if name == "nomor":
             return self.graph.read_number(paper, number, self._reader)
-        if all(one.name != name for one in self.graph.fields.common):
-            raise KeyError(name)
-        return self.graph.get_paper(paper, number).read_given(name)
+        if any(entry.name == name for entry in self.graph.fields.common):
+            return self.graph.get_paper(paper, number).read_given(name)
+        if paper == USUAL:  # an office's paper of this name must not hide what shipped formulas read
+            return self.usual.get(name)
+        raise KeyError(name)
 
     def _list_earlier(self, reader: Production) -> list[Production]:
         """Return the latest paper of each kind before one, in the order of the procedure."""

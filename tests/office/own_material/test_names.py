@@ -16,6 +16,7 @@ from pbj_rules.runtime.resources import samples_directory, templates_directory
 from tests.documents.reading_word import whole_text
 from tests.office.own_material.offices import AUDIT, EXTRA, LISTED, TENDER, describe_paper, write_folder
 from tests.trials import subset
+from tests.yaml_files import load_yaml
 
 pytestmark = pytest.mark.slow
 
@@ -27,6 +28,7 @@ WHOLE = (
 COVERING = {
     "reported": ["undangan", "lampiran", "putusan", "ba-pembatalan", "nota-pengembalian"],
     "values": ["jam", "sanksi", "entri", "kop", "para-pihak", "pemenang", "paket", "nomor", "keputusan", "jadwal"],
+    "defaults": ["lazim"],
     "checks": ["tanggal", "naskah", "penyedia", "berkas-terdahulu", "sebelumnya", "nomor-ganda"],
     "papers": ["kuitansi", "daftar-hadir", "sppbj", "hps"],
 }
@@ -98,6 +100,33 @@ def test_names_of_each_kind(tmp_path):
 def test_every_shipped_name(tmp_path, of_papers, part):
     names = [name for name in list_shipped_names() if (name in SHIPPED.fields.citable.values()) == of_papers]
     try_names(tmp_path, names[part::PARTS], UNRELATED + WHOLE)
+
+
+@pytest.mark.parametrize(
+    ("own", "reader"),
+    subset(
+        [
+            ("sk-ppk", "permohonan-pemilihan"),
+            ("rancangan-kontrak", "dok-persiapan-pengadaan"),
+            ("perbaikan-administrasi", "ba-periksa-administratif"),
+        ],
+        [("sk-ppk", "permohonan-pemilihan")],
+    ),
+)
+def test_an_own_paper_beside_an_added_field_of_its_shipped_reader(tmp_path, own, reader):
+    files = describe_paper(own, "Surat kami", EXTRA + "tahap: bebas\n")
+    files[f"isian/{reader}.yaml"] = "isian: {catatan_kami: {judul: catatan, tipe: teks, wajib: false}}\n"
+    office = Office.open(write_folder(tmp_path, files))
+    case = load_yaml(WHOLE[1].read_bytes())
+    case["isian"][own] = {"nomor": "1/2020", "tanggal": "2020-01-06"}
+    assert office.render(case, only=[reader])
+
+
+def test_a_mistyped_entry_of_an_own_paper_is_refused(tmp_path):
+    files = describe_paper("sk-ppk", "Surat kami", EXTRA)
+    files["isian/permohonan-pemilihan.yaml"] = "turunan: {kami: {pakai: {yang_ada: [sebelumnya.sk_ppk.nmor]}}}\n"
+    with pytest.raises(InputError, match="nmor` tidak dikenal"):
+        Office.open(write_folder(tmp_path, files)).render(TENDER)
 
 
 @pytest.mark.parametrize("kind", subset(["teks", "paragraf"], ["paragraf"]))
