@@ -25,7 +25,7 @@ turunan:
         - {bila: {tahun_jamak: {ada: ya, sama: [ya]}}, maka: false} # DPA hanya memuat bagian tahun ini
         - {bila: {anggaran: {ada: ya}, kontrak.nilai: {ada: ya, di_atas: anggaran}}, maka: true}
   cukup_tanpa_keterangan:
-    judul: anggaran dalam DPA mencukupi nilai yang akan dikontrakkan, dan `keterangan` belum menyebut mengapa tidak tersedia
+    judul: anggaran dalam DPA mencukupi nilai yang akan dikontrakkan, dan keterangannya belum menyebut mengapa tidak tersedia
     tabel:
       baris:
         - {bila: {keterangan: {ada: tidak}, anggaran: {ada: ya}, kontrak.nilai: {ada: ya, sampai: anggaran}}, maka: true}
