@@ -39,7 +39,7 @@ def work(client):
     while screen.has("tahap") or screen.has("pertanyaan"):
         assert (screen.status, screen.text == before) == (200, False), screen.text
         before = screen.text
-        if screen.has("tahap"):
+        if screen.page.xpath("//button[@name='terbitkan']") or not screen.has("pertanyaan"):
             screen = screen.send(typed=screen.fill({"tempel:penyedia": BIDDERS}))
         else:
             screen = screen.answer(SMOOTH)
