@@ -17,7 +17,7 @@ from pbj_rules.documents.papers.printed_values import drop_confirmed
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
-from pbj_rules.documents.papers.sources import find_assumptions, list_proposals
+from pbj_rules.documents.papers.sources import MarkingRecord, find_assumptions, list_proposals
 from pbj_rules.documents.templates.compiled import CompiledTemplate
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PACKAGE_CHOICES
@@ -123,6 +123,8 @@ def _describe(graph: ValueGraph, paper: Production, template: CompiledTemplate) 
 
 def _spell(value: Any) -> Any:
     """Return a value as plain data. Blanks do not compare, and the verification code is no value yet."""
+    if isinstance(value, MarkingRecord):  # typing an assumed value changes only its mark
+        return _spell(dict(value.items())), [mark.place for marks in value.marks.values() for mark in marks]
     if isinstance(value, dict):
         return {name: part if type(part) is str else _spell(part) for name, part in value.items()}
     if isinstance(value, list):

@@ -111,11 +111,11 @@ class MarkingRecord(dict[str, Any]):
 
     def __init__(self, values: Mapping[str, Any], marks: Mapping[str, Sequence[ValueSource]]) -> None:
         super().__init__(values)
-        self._marks = marks
+        self.marks = marks
 
     def __getitem__(self, name: str) -> Any:
-        if name in self._marks:
-            note_origins(*self._marks[name])
+        if name in self.marks:
+            note_origins(*self.marks[name])
         return super().__getitem__(name)
 
 
