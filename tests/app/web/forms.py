@@ -45,7 +45,7 @@ def find_namesakes(screen):
         own = [one.get("aria-label") or labels.get(one.get("id", ""), ""), *one.xpath("ancestor::label//text()")]
         for source in one.get("aria-labelledby", "").split():
             own.append(screen.page.get_element_by_id(source).text_content())
-        groups = one.xpath("ancestor::fieldset/legend//text() | ancestor::details/@aria-label")
+        groups = one.xpath("ancestor::fieldset/legend//text() | ancestor::*[self::details or self::table]/@aria-label")
         name = _join([*groups, *own]).lower() if _join(own) else ""
         named[name].append(one.name)
     return {name: inputs for name, inputs in named.items() if len(inputs) > 1 or not name}
