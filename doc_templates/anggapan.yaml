@@ -10,6 +10,11 @@ anggapan:
   isian.kontrak.bentuk: belum ditentukan, jadi disebut “Kontrak”
   isian.kontrak.uang_muka_persen: tidak diberikan
   isian.kontrak.rekening.atas_nama: penyedia itu sendiri
+  isian.kontrak.sskk.pencairan_jaminan: hasilnya disetorkan ke kas umum daerah
+  isian.kontrak.sskk.serah_terima_sebagian: tidak ada
+  isian.kontrak.sskk.gambar_terpasang: diserahkan pada serah terima pertama
+  isian.kontrak.sskk.penyesuaian_harga: tidak diberlakukan
+  isian.kontrak.sskk.fasilitas: tidak ada
   isian.adendum-kontrak.rekening_baru.atas_nama: penyedia itu sendiri
   isian.hps.batas_akhir: belum direncanakan
   isian.surat-pesanan.pelaksana: pejabat yang berwenang menurut nilai paket
@@ -21,6 +26,9 @@ anggapan:
 
 kecuali: # pada baris dengan nilai ini, kosong adalah hal biasa dan bukan anggapan
   isian.laporan-pelaksanaan-pemilihan.daftar_paket.hps: {metode: Pengadaan Langsung} # belanja kecil tidak ber-HPS
+
+selalu: # kelompok yang tetap dicetak walaupun seluruhnya kosong
+  - isian.kontrak.sskk
 
 menurut: # isian yang ditetapkan aturan menurut nilai paket, sehingga ikut bersandar pada anggapannya
   isian.kontrak.bentuk: paket.bentuk_kontrak
@@ -38,6 +46,7 @@ bawaan: # berlaku di setiap paket selama tidak diketik lain; halaman penyiapan k
   isian.kontrak.denda: Denda keterlambatan dihitung dari nilai seluruh kontrak.
   isian.*.cacat_mutu_bulan: Masa tanggung jawab atas cacat mutu 6 bulan, atau lebih lama bila masa pemeliharaannya lebih panjang.
   isian.kontrak.edisi_syarat: Kontrak memakai syarat umum bawaan, kecuali kantor mengganti templatnya.
+  isian.kontrak.sskk.*: Kontrak tidak mengatur serah terima sebagian, penyesuaian harga, dan fasilitas. Jaminan yang dicairkan masuk kas umum daerah, dan gambar terpasang diserahkan pada serah terima pertama.
   isian.*.cara_pembayaran: Kontrak dibayar langsung (LS), dan kuitansi dari uang persediaan (UP).
   isian.*.atas_nama: Rekening adalah atas nama penyedia itu sendiri.
   penyedia.penawaran.harga_terkoreksi: Koreksi aritmetik tidak mengubah harga penawaran.

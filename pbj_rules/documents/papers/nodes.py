@@ -19,6 +19,7 @@ from pbj_rules.documents.papers.sources import (
     Assumption,
     ValueSource,
     find_assumptions,
+    is_listed,
     load_assumptions,
 )
 from pbj_rules.errors import Problem
@@ -150,7 +151,8 @@ class Node(ABC):
     def _find_assumptions(self, name: str, stated: Any, value: Any) -> Iterator[Assumption]:
         record, package = f"isian.{self.paper}", self.variables.common.case.paket
         if name not in load_assumptions().get(record, ()):
-            yield from find_assumptions(self._locate(name), stated)
+            place = self._locate(name)
+            yield from find_assumptions(place, value if is_listed(place, "selalu") else stated)
         elif value is None:
             yield Assumption(self._locate(name), None, load_assumptions()[record][name])
         elif fact := load_assumptions("menurut").get(record, {}).get(name):

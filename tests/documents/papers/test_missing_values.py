@@ -162,6 +162,15 @@ def test_a_fallback_is_a_proposal(office, sample, place, paper, words):
     assert office.prepare(with_values(file, {place: None})).render_drafts([paper])[0].usulan[place] == words
 
 
+def test_the_standard_special_terms_are_proposals_until_they_are_typed(office):
+    file = office.engine.read(SAMPLES["tender-yang-diketik"]).to_dict()
+    place = "isian.kontrak.sskk.fasilitas"
+    (standard,) = office.prepare(file).render_drafts(["kontrak"])
+    (typed,) = office.prepare(with_values(file, {place: "Gudang"})).render_drafts(["kontrak"])
+    assert standard.usulan[place] == "tidak ada"
+    assert standard.usulan.keys() - typed.usulan.keys() == {place}
+
+
 def test_an_account_of_which_only_the_holder_is_typed_is_asked_for(office):
     file = office.engine.read(SAMPLES["pengadaan-lengkap-jalan"]).to_dict()
     prepared = office.prepare(with_values(file, {"isian.kontrak.rekening": {"atas_nama": "PT Rekaan"}}))
