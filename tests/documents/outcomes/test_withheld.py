@@ -21,6 +21,7 @@ LAWFULLY_EARLIER = {
     ("prakualifikasi_ulang", "ba-penetapan-kualifikasi"),
     # The answer is a response to them.
     ("hasil_pembahasan_reviu", "ba-reviu-dpp"),
+    ("penawaran_lulus", "ba-evaluasi"),
     ("sebab_gagal", "ba-evaluasi"),
     ("sebab_gagal", "ba-klarifikasi-negosiasi"),
 }
