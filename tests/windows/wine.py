@@ -54,7 +54,7 @@ class Wine:
         (folder / "home").mkdir(parents=True)
         self._environment = {
             "PATH": os.environ["PATH"],
-            "TZ": "Asia/Jakarta",  # the zone that the clerk chooses; in another, set-up may offer another year
+            "TZ": "WIB-7",  # the zone that the clerk chooses; in another, set-up may offer another year
             "HOME": str(folder / "home"),
             "USER": USER,
             "LANG": "C.UTF-8",
