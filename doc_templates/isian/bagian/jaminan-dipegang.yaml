@@ -18,12 +18,15 @@ turunan:
               - {bila: {tanggal: {ada: ya, sebelum: mulai}}, maka: belum berlaku}
               - maka: sah
   jaminan_sah: {saring: {dari: jaminan_tercatat, kolom: keadaan, sama: [sah]}}
-  riwayat_jaminan: # pengganti menggantikan semua yang sejenis di atasnya
+  jaminan_diterima: {saring: {dari: jaminan_tercatat, kolom: keadaan, sama: [sah, disangkal]}}
+  riwayat_jaminan: # pengganti menggantikan semua yang sejenis di atasnya, juga bila kemudian disangkal
     setiap:
       dari: jaminan_tercatat
       turunan:
-        semacam: {saring: {dari: jaminan_sah, kolom: jenis, seperti: jenis}}
-        tanda_pertama: {ambil: {dari: semacam, kolom: tanda, ke: 1}}
+        semacam_sah: {saring: {dari: jaminan_sah, kolom: jenis, seperti: jenis}}
+        tanda_pertama: {ambil: {dari: semacam_sah, kolom: tanda, ke: 1}}
+        semacam: {saring: {dari: jaminan_diterima, kolom: jenis, seperti: jenis}}
+        tanda_teratas: {ambil: {dari: semacam, kolom: tanda, ke: 1}}
         bersifat: {saring: {dari: semacam, kolom: sifat, ada: true}}
         pengganti: {saring: {dari: bersifat, kolom: sifat, sama: [pengganti]}}
         nasib:
@@ -33,7 +36,7 @@ turunan:
               - {bila: {pengganti.tanda: {ada: tidak}}, maka: dipegang}
               - {bila: {tanda: {seperti: pengganti.tanda}}, maka: dipegang}
               - {bila: {tanda: {seperti: semacam.tanda}}, maka: dipegang}
-              - {bila: {tanda: {seperti: tanda_pertama}}, maka: diganti}
+              - {bila: {tanda: {seperti: tanda_teratas}}, maka: diganti}
               - {bila: {sifat: {ada: ya, sama: [pengganti]}}, maka: diganti}
               - {bila: {pengganti.tanda: {seperti: semacam.tanda}}, maka: diganti}
               # Rumus tidak mengenal nomor baris, jadi di tengah daftar yang panjang tanggalnya yang menentukan.

@@ -388,6 +388,21 @@ def check_bond_history(seed):
             return
 
 
+def test_a_disowned_replacement_does_not_revive_the_bond_that_it_replaced():
+    bond = {"jenis": "pemeliharaan", "penerbit": "Bank Contoh", "nilai": 9_990_000, "selesai": "2027-05-20"}
+    bonds = [bond | {"nomor": "J-1"}, bond | {"nomor": "J-2", "sifat": "pengganti"}]
+    bonds = [row | {"mulai": "2026-10-01"} for row in bonds]
+    letter = {"nomor": "1/SJ", "tanggal": "2026-10-02", "nomor_jaminan": "J-2", "jawaban_penerbit": "tidak benar"}
+    assert read(prepare("02b", {"isian.kontrak.jaminan": bonds}), "retensi") == (0,)
+    disowned = prepare("02b", {"isian.kontrak.jaminan": bonds, "isian.surat-jaminan": letter})
+    assert read(disowned, "retensi") == (9_990_000,)
+
+
+@pytest.mark.slow
+def test_a_small_bond_does_not_hide_an_unpaid_retention_instalment():
+    check_bond_history(160)
+
+
 @pytest.mark.slow
 @sizes("seeds", range(12), range(12, 400))
 def test_random_contracts_add_up(seeds):
