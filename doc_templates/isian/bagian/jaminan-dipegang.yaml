@@ -19,7 +19,7 @@ turunan:
               - maka: sah
   jaminan_sah: {saring: {dari: jaminan_tercatat, kolom: keadaan, sama: [sah]}}
   jaminan_diterima: {saring: {dari: jaminan_tercatat, kolom: keadaan, sama: [sah, disangkal]}}
-  riwayat_jaminan: # pengganti menggantikan semua yang sejenis di atasnya, juga bila kemudian disangkal
+  urutan_jaminan: # pengganti menggantikan semua yang sejenis di atasnya, juga bila kemudian disangkal
     setiap:
       dari: jaminan_tercatat
       turunan:
@@ -29,7 +29,7 @@ turunan:
         tanda_teratas: {ambil: {dari: semacam, kolom: tanda, ke: 1}}
         bersifat: {saring: {dari: semacam, kolom: sifat, ada: true}}
         pengganti: {saring: {dari: bersifat, kolom: sifat, sama: [pengganti]}}
-        nasib:
+        kedudukan:
           tabel:
             baris:
               - {bila: {keadaan: {selain: [sah]}}, maka: "{keadaan}"}
@@ -41,17 +41,28 @@ turunan:
               - {bila: {pengganti.tanda: {seperti: semacam.tanda}}, maka: diganti}
               # Rumus tidak mengenal nomor baris, jadi di tengah daftar yang panjang tanggalnya yang menentukan.
               - {bila: {sejak: {ada: ya, sebelum: pengganti.sejak}}, maka: diganti}
-              - {maka: dipegang, menduga: {tanggal_diterima: sesudah jaminan pengganti}}
+              - maka: mungkin dipegang
+  riwayat_jaminan:
+    setiap:
+      dari: urutan_jaminan
+      turunan:
+        nasib: &dipastikan
+          tabel:
+            baris:
+              - {bila: {kedudukan: mungkin dipegang}, maka: dipegang, menduga: {tanggal_diterima: sesudah jaminan pengganti}}
+              - maka: "{kedudukan}"
   jaminan_dipegang: {saring: {dari: riwayat_jaminan, kolom: nasib, sama: [dipegang]}}
 
-  # Menurut jenisnya, supaya `sifat` hanya ditanyakan pada naskah yang memakai jenis itu.
-  baris_pelaksanaan: {saring: {dari: jaminan_dipegang, kolom: jenis, sama: [pelaksanaan]}}
-  baris_uang_muka: {saring: {dari: jaminan_dipegang, kolom: jenis, sama: [uang muka]}}
-  baris_pemeliharaan: {saring: {dari: jaminan_dipegang, kolom: jenis, sama: [pemeliharaan]}}
+  # Menurut jenisnya, supaya `sifat` dan `tanggal_diterima` hanya ditanyakan pada naskah yang memakai jenis itu.
+  baris_dipegang: {saring: {dari: urutan_jaminan, kolom: kedudukan, sama: [dipegang, mungkin dipegang]}}
+  baris_pelaksanaan: {saring: {dari: baris_dipegang, kolom: jenis, sama: [pelaksanaan]}}
+  baris_uang_muka: {saring: {dari: baris_dipegang, kolom: jenis, sama: [uang muka]}}
+  baris_pemeliharaan: {saring: {dari: baris_dipegang, kolom: jenis, sama: [pemeliharaan]}}
   pelaksanaan_dipegang:
     setiap:
       dari: baris_pelaksanaan
       turunan: &ditanyakan
+        nasib: *dipastikan
         susulan: {tabel: {baris: [{bila: {tanda: {bukan: tanda_pertama}}, maka: 1, menduga: {sifat: tambahan}}, {maka: 0}]}}
   uang_muka_dipegang: {setiap: {dari: baris_uang_muka, turunan: *ditanyakan}}
   pemeliharaan_dipegang: {setiap: {dari: baris_pemeliharaan, turunan: *ditanyakan}}

@@ -404,6 +404,16 @@ def test_a_small_bond_does_not_hide_an_unpaid_retention_instalment():
 
 
 @pytest.mark.slow
+def test_only_papers_that_use_a_kind_of_bond_ask_when_one_was_received():
+    """Of four performance bonds the second replaces the first, so the third's place is in doubt."""
+    addendum = {"nomor": "1/ADD", "tanggal": "2026-03-02", "sebab": "administrasi", "alamat_baru": "Jalan Baru 2"}
+    changes = draw_history(random.Random(112)).changes | {"isian.adendum-kontrak[1]": addendum}
+    prepared = prepare("02a", changes)
+    assert is_questioned(*prepared.render(["adendum-kontrak.1"]), "adendum-kontrak.1")
+    check_bond_history(112)
+
+
+@pytest.mark.slow
 @sizes("seeds", range(12), range(12, 400))
 def test_random_contracts_add_up(seeds):
     for seed in seeds:
