@@ -24,6 +24,8 @@ from tests.spoiling import SHIPPED, excerpt, reword, spoilt, spoilt_table
 from tests.totals import count_totals
 from tests.trials import subset
 
+pytestmark = pytest.mark.slow
+
 FEW_SAMPLES = samples_directory() / "laporan-pemilihan"
 PREPARATION = "03-persiapan-pengadaan.yaml"
 PREQUALIFICATION = "05-prakualifikasi.yaml"
@@ -88,7 +90,6 @@ def matrix(accepted: Path) -> dict[str, Any]:
 # The shipped matrix
 
 
-@pytest.mark.slow
 def test_the_matrix_holds_all_rows_in_order_and_no_orphan(matrix: dict[str, Any], engine: Engine) -> None:
     assert list(matrix) == ["baris", "yatim"]
     assert matrix["yatim"] == []
@@ -131,7 +132,6 @@ def test_every_actor_of_the_shipped_rules_is_inferred(matrix: dict[str, Any]) ->
     assert sum(row["pelaku_disimpulkan"] for row in matrix["baris"]) == count_totals()["rows with an actor"]
 
 
-@pytest.mark.slow
 def test_an_actor_that_the_text_marks_is_not_inferred(faulty: dict[str, Any]) -> None:
     [row] = [row for row in faulty["baris"] if row["baris"] == "prakualifikasi/3"]
     assert (row["pelaku"], row["pelaku_disimpulkan"]) == ("peserta", False)
@@ -227,7 +227,6 @@ def test_an_orphan_says_where_it_is_what_is_expected_and_how_to_mend_it(altered:
             assert re.search(r"\b(id|label): ", line), line
 
 
-@pytest.mark.slow
 def test_a_list_that_no_fact_is_derived_from_is_an_orphan(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     text = (SHIPPED / "fakta.yaml").read_text(encoding="utf-8")
     [derived] = re.findall(r"    turunan:\n(?:      .*\n|        .*\n)+", text)
@@ -285,7 +284,6 @@ def samples(own_samples: Path, tmp_path_factory: pytest.TempPathFactory) -> Path
     return folder
 
 
-@pytest.mark.slow
 def test_a_row_or_branch_that_no_sample_shows_and_a_sample_that_visits_no_row_are_orphans(
     samples: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -296,7 +294,6 @@ def test_a_row_or_branch_that_no_sample_shows_and_a_sample_that_visits_no_row_ar
     ]
 
 
-@pytest.mark.slow
 def test_what_accepted_results_expect_must_exist(
     samples: Path, accepted: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
@@ -317,7 +314,6 @@ def test_what_accepted_results_expect_must_exist(
     ]
 
 
-@pytest.mark.slow
 def test_a_document_without_template_and_a_template_without_document_or_row_are_orphans(
     own_samples: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
@@ -344,7 +340,6 @@ def test_a_document_without_template_and_a_template_without_document_or_row_are_
 # What people see
 
 
-@pytest.mark.slow
 def test_the_terminal_shows_every_row_within_a_hundred_columns(
     own_samples: Path, capsys: pytest.CaptureFixture[str], engine: Engine
 ) -> None:
@@ -357,7 +352,6 @@ def test_the_terminal_shows_every_row_within_a_hundred_columns(
     assert "Tidak ada yang yatim" in lines[-2]
 
 
-@pytest.mark.slow
 def test_the_terminal_shows_orphans_last(altered: Path, own_samples: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["matrix", "--rules", str(altered), "--samples", str(own_samples)]) == 1
     shown = capsys.readouterr().out
@@ -365,7 +359,6 @@ def test_the_terminal_shows_orphans_last(altered: Path, own_samples: Path, capsy
     assert f"{len(RULE_ORPHANS)} yatim: {count_totals()['rows']} baris" in shown
 
 
-@pytest.mark.slow
 def test_the_workbook_can_be_filtered_and_holds_each_row_and_its_scenarios(written: Path) -> None:
     book = openpyxl.load_workbook(written / "m.xlsx")
     assert book.sheetnames == ["Matriks", "Yatim", "Skenario", "Dokumen", "Anomali"]
@@ -388,7 +381,6 @@ def test_the_workbook_lists_orphans_and_holds_no_formula(altered: Path) -> None:
     assert (title.value, title.data_type) == ("=1+1", "s"), "what the rules say is text, never a formula"
 
 
-@pytest.mark.slow
 def test_neither_file_holds_the_clock(written: Path, own_samples: Path, tmp_path: Path) -> None:
     with zipfile.ZipFile(io.BytesIO((written / "m.xlsx").read_bytes())) as archive:
         core = archive.read("docProps/core.xml").decode()
@@ -412,7 +404,6 @@ def test_the_page_needs_no_network_and_every_link_leads_somewhere(written: Path,
 # Of a layer
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "layer", subset(["perpres-16-2018", "perpres-12-2021", "peraturan-lkpp-3-2026"], ["perpres-12-2021"])
 )
@@ -429,7 +420,6 @@ def test_the_newest_layer_has_no_orphan() -> None:
     assert shared_matrix("--regulasi", "peraturan-lkpp-3-2026")["yatim"] == []
 
 
-@pytest.mark.slow
 def test_the_samples_are_run_by_the_layered_rules() -> None:
     rows = {row["baris"]: row for row in shared_matrix("--regulasi", "perpres-12-2021")["baris"]}
     assert "pelaksanaan-kontrak/14" in rows
@@ -439,7 +429,6 @@ def test_the_samples_are_run_by_the_layered_rules() -> None:
     assert "pelaksanaan-kontrak/administrasi-diperbaiki-dua-kali" in through
 
 
-@pytest.mark.slow
 def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.CaptureFixture[str]) -> None:
     left = shared_matrix("--regulasi", "perpres-12-2021")["peninggalan"]
     found = {(one["jenis"], one["id"]) for one in left}
@@ -452,7 +441,6 @@ def test_what_only_dropped_rows_used_is_told_apart_from_orphans(capsys: pytest.C
     assert "sp-pemeriksaan-administratif" in " ".join(capsys.readouterr().out.split()).partition("bukan yatim:")[2]
 
 
-@pytest.mark.slow
 def test_orphans_are_found_in_every_layer_and_beneath_them(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     rules = Path(shutil.copytree(rules_directory(), tmp_path / "aturan"))
     layer = rules / "perpres-12-2021"
@@ -506,7 +494,6 @@ def test_a_folder_or_file_that_cannot_be_is_refused(options: list[str], capsys: 
     assert capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_without_its_extra_the_workbook_says_how_to_install_it(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:

@@ -11,13 +11,14 @@ from pbj_rules.documents.papers import pdf
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
 from tests.documents.reading_word import whole_text
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def names(desk):
     return [one.id for one in desk.begin(load_unnumbered(PURCHASE), WHO).papers]
 
 
-@pytest.mark.slow
 def test_a_set_cites_its_own_numbers_in_any_order(desk, names):
     papers = desk.paper_sets.issue(1, WHO, names[::-1])
     assert [one.id for one in papers] == names[::-1]
@@ -29,7 +30,6 @@ def test_a_set_cites_its_own_numbers_in_any_order(desk, names):
     assert desk.package(1).revision == revision
 
 
-@pytest.mark.slow
 def test_a_set_prints_what_single_issues_print(desk, names):
     together = desk.paper_sets.issue(1, WHO, names)
     desk.begin(load_unnumbered(PURCHASE) | {"kasus": "satu-satu"}, WHO)
@@ -59,7 +59,6 @@ def test_one_refusal_leaves_no_number_paper_or_event(desk, names, fault):
     assert (desk.register(), desk.events().to_dict(), desk.package(1).revision) == before
 
 
-@pytest.mark.slow
 def test_the_preview_has_each_item_once(desk, names):
     shown = desk.paper_sets.preview(1, names)
     assert (shown.blanks, shown.awaited) == ((), ())
@@ -73,7 +72,6 @@ def test_the_preview_has_each_item_once(desk, names):
     assert {at for one in issued for at in one.usulan} == {at for one in shown.proposals for at in one.item.places}
 
 
-@pytest.mark.slow
 def test_a_program_issues_a_set(program, names):
     assert program.post("/api/kasus/1/terbit", json={"naskah": []}).status_code == 422
     assert program.post("/api/kasus/1/terbit", json={"naskah": names[-1:]}).status_code == 422  # it cites the others

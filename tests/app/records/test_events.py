@@ -19,6 +19,8 @@ from tests.docs.harness import find_blocks
 from tests.releases.fixtures import unpack
 from tests.staff import UNIT, load_tender, staff_office
 
+pytestmark = pytest.mark.slow
+
 CASE = {"kasus": "obat", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 
 
@@ -54,7 +56,6 @@ def test_the_api_pages_the_acts_of_page_and_program(program):
     assert [poll(*asked)["kesalahan"][0]["tempat"] for asked in (("x",), ("", 0))] == ["sesudah", "batas"]
 
 
-@pytest.mark.slow
 def test_each_issue_is_logged_once_on_every_route(desk):
     office, case, heard = desk.office(), load_unnumbered(PURCHASE), []
     stop = desk.on_event(heard.append)
@@ -96,7 +97,6 @@ def test_acts_on_a_package_are_logged(desk):
     assert list_kinds(desk) == kinds.split()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_rule_changes_are_logged_and_a_backup_carries_them(desk, tmp_path):
     proposal = desk.rule_changes.propose("Hukum", QUORUM)
@@ -139,7 +139,6 @@ def test_hidden_packages_and_secret_places_stay_hidden(desk, monkeypatch):
     assert "rincian" not in str(refused.value)
 
 
-@pytest.mark.slow
 def test_simultaneous_retries_change_a_package_once(address):
     def open_desk():
         office = Office.open(register=address)

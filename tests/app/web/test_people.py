@@ -13,6 +13,8 @@ from pbj_rules.app.desk import Desk
 from tests.app.web.accounts import PASSWORD, log_in
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 
+pytestmark = pytest.mark.slow
+
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 
 
@@ -59,7 +61,6 @@ def test_whoever_guesses_passwords_hinders_nobody_else(office: TestClient) -> No
     assert log_in(elsewhere, "pokja") == 303
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "begins", "manages"),
     [("pokja", 201, 403), ("hukum", 403, 403), ("auditor", 403, 403), ("administrator", 403, 200)],

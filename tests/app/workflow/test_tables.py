@@ -16,6 +16,8 @@ from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumber
 from tests.app.workflow.cases import ORDER, STAGES, begin
 from tests.reviewer import Draft
 
+pytestmark = pytest.mark.slow
+
 ITEMS = [{"uraian": name, "volume": f"{at} buah", "harga_satuan": 1000} for at, name in enumerate("ABC", 1)]
 HEADINGS = "No\tNama Barang\tJumlah\tSatuan\tHarga Satuan\tTotal\n"
 STATIONERY = [
@@ -47,7 +49,6 @@ def read_rows(desk, number, table, *columns):
     return [tuple(row[column] or None for column in columns) for row in rows]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("route", ["page", "list", "desk", "api"])
 def test_one_cell_keeps_the_other_stages(desk, program, route):
     number, cell = begin(desk, TENDER), f"{STAGES}[1].tahap"
@@ -66,7 +67,6 @@ def test_one_cell_keeps_the_other_stages(desk, program, route):
     assert {f"{STAGES}[1].mulai", f"{STAGES}[8].selesai"} <= set(package.drafts["jadwal-pemilihan"].usulan)
 
 
-@pytest.mark.slow
 def test_a_date_typed_in_a_proposed_stage_moves_the_schedule(desk):
     number = begin(desk, TENDER)
     before = read_rows(desk, number, STAGES, "selesai")
@@ -104,7 +104,6 @@ def test_a_row_inserted_in_a_typed_table_is_empty(desk):
     assert read_rows(desk, by.package, ORDER, "uraian") == [("A",), (None,), ("B",), ("C",)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("table", ["isian.ba-reviu-dpp.butir_reviu", "isian.bahp.ringkasan", STAGES])
 def test_usual_copied_and_scheduled_rows_stay_in_place(desk, table):
     number = begin(desk, TENDER, {table: None})
@@ -115,7 +114,6 @@ def test_usual_copied_and_scheduled_rows_stay_in_place(desk, table):
     assert read_rows(desk, number, table, first) == [before[1], ("Lain",), *before[3:]]
 
 
-@pytest.mark.slow
 def test_an_edited_table_is_issued_and_binds(desk):
     by = begin_order(desk)
     desk.fill(by.package, WHO, {f"{ORDER}[1]": None, "paket.hps": 6660})
@@ -138,7 +136,6 @@ def test_one_member_of_the_profiles_team_changes_alone(desk):
     assert [one["nama"] == "Baru" for one in team] == [False, True, False]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "sample", [PURCHASE, SPK, TENDER, "proses-utama/pengadaan-lengkap-barang", "proses-utama/pengadaan-lengkap-jalan"]
 )
@@ -160,7 +157,6 @@ def test_links_print_what_the_proposed_tables_printed(sample):
     assert linked.findings == package.bound.findings
 
 
-@pytest.mark.slow
 def test_an_accepted_remark_keeps_the_other_rows(desk):
     by = begin_order(desk)
     draft = Draft(desk.download(by.package, "nota-pesanan")).edit("<2> buah", "5")
@@ -169,7 +165,6 @@ def test_an_accepted_remark_keeps_the_other_rows(desk):
     assert read_rows(desk, by.package, ORDER, "uraian", "volume") == [("A", "1 buah"), ("B", "5 buah"), ("C", "3 buah")]
 
 
-@pytest.mark.slow
 def test_a_shorter_table_replaces_the_old_one(desk):
     by = begin_order(desk)
     assert "12 baris. Jumlah semua butir Rp8.031.500,00" in by.paste(f"{ORDER}[1].uraian", TWELVE)[1]
@@ -181,7 +176,6 @@ def test_a_shorter_table_replaces_the_old_one(desk):
     assert "8.031.500" in read_words(desk, by.package, "nota-pesanan")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("row", "text", "mode", "result"),
     [

@@ -24,6 +24,8 @@ from pbj_rules.runtime.resources import rules_directory
 from tests.audit.bpmn.spiff import SPACES, Spiff
 from tests.spoiling import spoilt
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def roots(files: dict[str, bytes]) -> dict[str, etree._Element]:
@@ -36,7 +38,6 @@ def test_every_file_is_valid_by_the_schemas_of_the_standard(roots: dict[str, etr
         assert schema.validate(root), (name, schema.error_log)
 
 
-@pytest.mark.slow
 def test_the_same_rules_give_the_same_bytes(engine: Engine, files: dict[str, bytes], monkeypatch) -> None:
     monkeypatch.setenv("PBJ_CACHE", "")
     again = bpmn_files(
@@ -140,7 +141,6 @@ def test_days_are_added_as_days(engine: Engine) -> None:
     assert Expressions(engine.regulation).of(tree) == expected
 
 
-@pytest.mark.slow
 def test_altered_rules_are_exported_as_they_are(tmp_path: Path) -> None:
     """A failure that goes on through another row before the end: the process keeps it in mind, as our engine does."""
     rules = spoilt(
@@ -178,7 +178,6 @@ def test_the_command_writes_a_file_for_each_sop(tmp_path: Path, capsys: pytest.C
     assert "perlu juga SOP yang dipanggilnya: pelaksanaan-kontrak, perencanaan-pengadaan" in said
 
 
-@pytest.mark.slow
 def test_another_shipped_regulation_is_named_by_its_id_or_by_its_folder(tmp_path: Path) -> None:
     layer = rules_directory() / "perpres-12-2021"
     command = ["export", "--format", "bpmn", "--sop", "pelaksanaan-kontrak", "--out"]

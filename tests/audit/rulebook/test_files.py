@@ -26,6 +26,8 @@ from pbj_rules.engine.regulation.quotes import normal_text
 from tests.documents.reading_word import body_of, text_of, whole_text
 from tests.totals import count_printed_rows
 
+pytestmark = pytest.mark.slow
+
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 WP = "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}"
 A = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
@@ -65,7 +67,6 @@ def test_the_same_rules_give_the_same_bytes(book: RuleBook, shipped: Path, monke
     ]
 
 
-@pytest.mark.slow
 def test_every_anomaly_stands_in_the_register_with_its_reading_and_its_alternative(
     book: RuleBook, regulation: Regulation
 ) -> None:
@@ -188,12 +189,10 @@ def test_a_drawing_is_a_picture_of_the_whole_table(book: RuleBook, regulation: R
         assert root.findall(".//{*}polyline")
 
 
-@pytest.mark.slow
 def test_rules_without_the_regulations_text_still_make_a_book(regulation: Regulation, tmp_path: Path) -> None:
     assert rule_book(Departures(regulation), tmp_path).pages > len(regulation.sop)
 
 
-@pytest.mark.slow
 def test_a_changed_rule_changes_its_drawing_and_its_sentence(shipped: Path, tmp_path: Path, book: RuleBook) -> None:
     rules = Path(shutil.copytree(shipped, tmp_path / "peraturan"))
     file = rules / "05-prakualifikasi.yaml"

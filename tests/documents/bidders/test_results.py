@@ -13,6 +13,8 @@ from tests.documents.checks.packages import changed
 from tests.documents.reading_word import whole_text
 from tests.trials import sizes
 
+pytestmark = pytest.mark.slow
+
 OFFICE = open_office()
 FAILURES = {
     "kualifikasi.lulus": {"kualifikasi": {"lulus": False, "alasan": "SBU habis masa berlaku"}},
@@ -40,7 +42,6 @@ def list_findings(case, office=OFFICE):
     return {one.id: one for one in office.check(office.engine.read(case))}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("record", FAILURES)
 def test_any_failing_record_moves_the_award_to_the_next_bidder(record):
     assert read_winner(load_award()) == "CV Bina Jalan"
@@ -96,7 +97,6 @@ def test_a_listed_firm_is_flagged_when_its_qualification_is_evaluated():
         Office.open().render(case, only=["ba-evaluasi-kualifikasi"], final=True)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("record", ["kualifikasi.lulus", "pembuktian.sesuai"])
 @pytest.mark.parametrize("kind", ["ba-penetapan-pemenang", "kontrak"])
 def test_a_stated_winner_who_failed_is_an_error_that_names_both_places(record, kind):
@@ -152,7 +152,6 @@ def test_no_method_appoints_its_one_supplier_after_a_failure(sample, kind, recor
         office.render(with_values(case, fail(1, record)), only=[kind], final=True)
 
 
-@pytest.mark.slow
 def test_an_unstated_pass_is_a_proposal_and_the_paper_is_still_issued():
     stated = {"penyedia[1].penawaran.memenuhi": True, "penyedia[4].kualifikasi.lulus": True}
     for kind in AWARD:
@@ -160,7 +159,6 @@ def test_an_unstated_pass_is_a_proposal_and_the_paper_is_still_issued():
         assert unstated == ["penyedia[2].penawaran.memenuhi"], kind  # the fifth is not evaluated
 
 
-@pytest.mark.slow
 def test_the_proof_of_a_postqualification_has_its_stage_and_its_paper():
     proofs = {"penyedia[1].pembuktian.sesuai": True} | fail(2, "pembuktian.sesuai")
     case = load_award({"isian.jadwal-pemilihan.tahapan": None, "isian.ba-pembuktian": {}} | proofs)
@@ -225,7 +223,6 @@ def issue_award(case):
     return papers
 
 
-@pytest.mark.slow
 @sizes("count", 15, 300)
 def test_no_final_paper_passes_a_failed_bidder_and_order_changes_no_winner(count):
     random, awarded = Random(46), 0

@@ -9,6 +9,8 @@ from tests.app.workflow.money import read_amounts
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
 
+pytestmark = pytest.mark.slow
+
 REMAINING = 47_520_000  # after the first instalment
 CLAIM = {"tanggal": "2020-07-27", "jenis": "uang muka", "sebab_pencairan": "lalai", "nilai_pencairan": REMAINING}
 CLAIMED = {"isian.surat-jaminan[3]": CLAIM}
@@ -61,7 +63,6 @@ def test_a_payment_asks_what_came_back_and_deducts_the_rest(office, returned):
     assert (read_amounts(retention).advance, asked) == (0, [])
 
 
-@pytest.mark.slow
 def test_a_termination_asks_once_and_the_final_account_follows(office):
     content, asked = draft(prepare(office, CLAIMED, TERMINATED), "pemutusan-kontrak.2")
     assert (read_remaining(content), asked) == (REMAINING, [TERMINATION])

@@ -14,6 +14,8 @@ from tests.app.workflow.money import WHO, Story, bond, contract
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
 
+pytestmark = pytest.mark.slow
+
 BONDS = [("pelaksanaan", "JP-0000202", "Rp19.800.000,00"), ("uang muka", "JUM-0000202", "Rp79.200.000,00")]
 CASHING = {"sebab_pencairan": "penyedia lalai"}
 ADVANCE = CASHING | {"jenis": "uang muka"}
@@ -73,7 +75,6 @@ def test_the_named_bond_is_printed_or_the_contradiction_reported(office, positio
         assert warnings & {CONFLICT, DOUBT}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["Uang Muka", "jaminan uang muka"])
 def test_every_spelling_of_a_kind_finds_its_bond(office, kind):
     text, warnings = issue_letter(office, CASHING | {"jenis": kind})
@@ -132,7 +133,6 @@ def test_a_bond_that_is_not_recorded_borrows_nothing_from_another(office):
     assert (read_claim(text), warnings) == (5_000_000, set())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("entries", "changes", "claim"),
     [
@@ -170,7 +170,6 @@ def test_an_own_template_may_not_silently_claim_the_whole_bond(tmp_path, printed
     assert any("tidak mencetak jumlah yang dicairkan" in finding.pesan for finding in prepared.findings) is warns
 
 
-@pytest.mark.slow
 def test_a_correction_that_names_the_other_bond_takes_all_its_data(tmp_path_factory):
     bonds = [bond("pelaksanaan", 5_000_000), bond("uang muka", 30_000_000, end="2026-12-15") | {"penerbit": "Bank Dua"}]
     with borrow_office(tmp_path_factory) as office:

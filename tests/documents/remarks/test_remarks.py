@@ -27,6 +27,8 @@ from tests.documents.remarks.drafts import read
 from tests.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
 from tests.staff import load_tender
 
+pytestmark = pytest.mark.slow
+
 COMMENTED = Path(__file__).parents[1] / "resaved" / "draft-commented.docx"
 BOTH = pytest.mark.parametrize("author", ["Sari", None])
 
@@ -61,7 +63,6 @@ def test_a_comment_is_no_tampering(draft):
     assert verify_paper(draft.comment("Lokasi", "?").edit("Gudang", "Aula", None).save()).putusan == "berubah"
 
 
-@pytest.mark.slow
 @BOTH
 @pytest.mark.parametrize(
     ("words", "new", "place", "proposed"),
@@ -89,7 +90,6 @@ def test_one_edit_is_one_remark(draft, state, author, words, new, place, propose
     assert [bare.jenis for bare in read(draft)] == [one.jenis]
 
 
-@pytest.mark.slow
 def test_the_winning_price_is_the_bid_that_it_repeats(tender):
     (one,) = read(Draft(tender.render(["sppbj"])[0].content).edit("Rp2.29<5>", "0"), tender.reference)
     assert (one.sumber[0].tempat, one.usulan) == ("penyedia[2].penawaran.harga_terkoreksi", "2.290.000.000")
@@ -116,7 +116,6 @@ def test_a_rewritten_sentence_stays_one_remark(draft, state):
     assert [one.kini for one in read(draft.edit(old, new), state)] == [new]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("author", "new", "spelled"),
     [
@@ -129,7 +128,6 @@ def test_a_name_in_capitals_is_proposed_as_it_would_be_typed(tender, author, new
     assert (one.sumber[0].tempat, one.usulan) == ("paket.nama", f"Pengadaan Mobil {spelled} Puskesmas")
 
 
-@pytest.mark.slow
 def test_random_edits_by_several_authors_are_all_found(draft, state):
     content, chance = draft.save(), random.Random(1)
     words = ["Gudang", "Rekening", "transpor", "gawat", "Rekapitulasi", "Pertambahan", "Penata", "pemegang", "Volume"]
@@ -271,7 +269,6 @@ def test_a_changed_case_file_yields_no_false_edits(draft, state):
     assert "tidak dapat ditunjukkan" in read(draft.edit("Volume", "Isi", None), later)[-1].teks
 
 
-@pytest.mark.slow
 def test_a_template_that_only_docxtpl_renders(tmp_path):
     write_office(tmp_path / "k")
     template = docx.Document()
@@ -284,7 +281,6 @@ def test_a_template_that_only_docxtpl_renders(tmp_path):
     assert [one.usulan for one in read(draft, prepared.reference)] == ["2.500.000.000", ""]
 
 
-@pytest.mark.slow
 @BOTH
 @pytest.mark.parametrize("dropped", ["-", "customXml"])
 def test_the_review_sheet(state, author, dropped):
@@ -294,7 +290,6 @@ def test_the_review_sheet(state, author, dropped):
     assert found == [("paket.kode_rup", ""), ("isian.hps.rincian[2].harga_satuan", "600.181.818")]
 
 
-@pytest.mark.slow
 def test_verifying_a_review_names_its_remarks(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     Path("k.yaml").write_text(yaml.safe_dump(load_short_case()), encoding="utf-8")

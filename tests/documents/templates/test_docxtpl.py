@@ -29,6 +29,8 @@ from tests.documents.reading_word import W, highlighted, parts_of
 from tests.documents.templates.markup import BOLD, ROW, TABLE, line, template_of
 from tests.trials import examples, subset
 
+pytestmark = pytest.mark.slow
+
 # Parts that every paper gets anew, from the case.
 OWN = {"docProps/core.xml", "docProps/app.xml", "docProps/custom.xml"}
 
@@ -73,7 +75,6 @@ def by_code(template: CompiledTemplate, context: dict[str, Any]) -> dict[str, by
     return parts_of(template.pack(template.render(context)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engine, office: Profile) -> None:
     case = Office.open().prepare(full_case(name)).case  # with the dates that it leaves to its schedule
@@ -91,7 +92,6 @@ def test_every_paper_of_every_case_is_what_docxtpl_makes(name: str, engine: Engi
             assert comparable(ours) == comparable(theirs)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_drafts_hold_the_same_words_and_blanks(name: str, engine: Engine, office: Profile) -> None:
     """docxtpl prints the marks of blanks, which compiled templates have made yellow."""

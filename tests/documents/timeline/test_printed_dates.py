@@ -9,6 +9,8 @@ from pbj_rules import InputError
 from pbj_rules.values.periods import find_last_day
 from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, WHO, load, read_day, view_package
 
+pytestmark = pytest.mark.slow
+
 DAY = r"\d+ [A-Z][a-z]+ \d{4}"
 STAGES = "isian.jadwal-pemilihan.tahapan"
 LATE_BID = "penawaran-setelah-batas-akhir"
@@ -26,7 +28,6 @@ def read_bid_row(announcement):
     return re.search(rf"(?i:pemasukan|upload dokumen) [pP]enawaran ({cells}{{2,}})", announcement)[1]
 
 
-@pytest.mark.slow
 def test_a_typed_schedule_gives_the_hour_the_opening_and_the_end_of_objections(run):
     outcome = run(load("typed-schedule"))
     assert not outcome.blocking
@@ -41,13 +42,11 @@ def test_a_short_period_for_objections_is_found_and_not_lengthened(run):
     assert read_term(outcome.read("pengumuman-pemenang"))[1] == date(2020, 6, 26)
 
 
-@pytest.mark.slow
 def test_an_unknown_stage_is_reported(run):
     outcome = run(load("typed-schedule", {f"{STAGES}[2].tahap": "Rapat akbar"}))
     assert "Rapat akbar" in outcome.findings["tahap-tidak-dikenali"].pesan
 
 
-@pytest.mark.slow
 def test_overlapping_stages_keep_their_length(run):
     outcome = run(load("overlapping-stages"))
     assert "pengumuman-prakualifikasi-kurang-lama" not in outcome.findings
@@ -56,7 +55,6 @@ def test_overlapping_stages_keep_their_length(run):
     assert re.search(r"8 Oktober 2026\D+16 Oktober 2026", text)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("hour", "level"), [("08.00", "periksa"), ("23.59", "salah")])
 def test_an_appointment_on_the_day_that_objections_close(run, hour, level):
     outcome = run(load("same-day-appointment", {f"{STAGES}[2].jam_selesai": hour}))
@@ -67,7 +65,6 @@ def test_an_appointment_on_the_day_that_objections_close(run, hour, level):
     assert "Jaminan Pelaksanaan sebesar Rp42.500.000,00" in letter
 
 
-@pytest.mark.slow
 def test_an_inspection_is_proposed_for_the_saturday_of_the_handover(run):
     outcome = run(load("saturday-handover"))
     assert not outcome.blocking
@@ -98,7 +95,6 @@ def test_a_degree_after_a_comma_is_to_be_quoted(run):
 
 
 @pytest.mark.parametrize(("amount", "is_found"), [(117_249_001, False), (117_249_000, True)])
-@pytest.mark.slow
 def test_a_contract_sum_may_be_rounded(run, amount, is_found):
     outcome = run(load("spse-direct", {"isian.kontrak.nilai": amount}))
     assert ("nilai-kontrak-bukan-hasil-pemilihan" in outcome.findings) is is_found
@@ -112,7 +108,6 @@ def test_a_bid_in_a_proposed_extension_is_in_time(run):
 
 
 @pytest.mark.parametrize("in_table", [False, True])
-@pytest.mark.slow
 def test_a_typed_extension_is_printed_and_binds(run, in_table):
     case = load("extension")
     if in_table:
@@ -130,20 +125,17 @@ def test_a_typed_extension_is_printed_and_binds(run, in_table):
     assert "perpanjang" not in outcome.read("pengumuman-tender").lower()
 
 
-@pytest.mark.slow
 def test_the_minutes_of_a_failure_give_the_extended_deadline(run):
     outcome = run(load("mulai/kuorum-gagal", {"isian.jadwal.perpanjangan_penawaran": "2020-06-17"}))
     assert re.search(r"perpanjang\D*17 Juni 2020", outcome.read("ba-tender-gagal"))
 
 
-@pytest.mark.slow
 def test_a_quick_tender_that_fails_before_its_deadline_is_found(run):
     values = {"isian.undangan-tender-cepat.batas_akhir": "2026-10-22", "isian.ba-tender-gagal.tanggal": "2026-10-21"}
     outcome = run(load("tender-cepat/tender-cepat-lengkap", values))
     assert "22 Oktober 2026" in outcome.findings["gagal-sebelum-batas-akhir"].pesan
 
 
-@pytest.mark.slow
 def test_an_announcement_foresees_no_addendum(run):
     outcome = run(load("proses-utama/tender-yang-diketik"))
     assert not outcome.blocking
@@ -151,7 +143,6 @@ def test_an_announcement_foresees_no_addendum(run):
     assert "30 Juli 2020" in outcome.read("ba-pembukaan-penawaran")
 
 
-@pytest.mark.slow
 def test_early_delivery_does_not_shorten_a_contract(run):
     outcome = run(load("early-delivery"))
     assert not outcome.blocking
@@ -188,7 +179,6 @@ def test_an_early_tender_signs_and_works_in_its_budget_year(run):
     assert re.search(r"paling lambat tanggal \d+ Januari 2027", outcome.read("sppbj"))
 
 
-@pytest.mark.slow
 def test_an_issued_signing_deadline_binds_and_leaves_room_for_the_budget(desk, begin):
     number = begin(load("early-tender"))
     desk.paper_sets.issue(number, WHO, [paper.id for paper in desk.package(number).papers][:-2])
@@ -206,7 +196,6 @@ def test_an_issued_signing_deadline_binds_and_leaves_room_for_the_budget(desk, b
     ],
     ids=["tender", "selection"],
 )
-@pytest.mark.slow
 def test_an_spse_schedule_comes_out_clean(run, name, bids, objections, appointment, amount):
     outcome = run(load(name))
     assert [one.pesan for one in outcome.result.pemeriksaan] == []
@@ -223,7 +212,6 @@ def test_the_proposed_signing_deadline_allows_the_whole_typed_stage():
     assert deadline >= date(2026, 10, 9)  # it binds once the SPPBJ is issued
 
 
-@pytest.mark.slow
 def test_a_direct_procurement_with_several_steps_on_one_day(run):
     outcome = run(load("spse-direct"))
     assert not outcome.blocking

@@ -18,6 +18,8 @@ from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_directory
 from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
 
+pytestmark = pytest.mark.slow
+
 LAWS = [DEFAULT_REGULATION, "berlaku"]
 
 
@@ -48,7 +50,6 @@ def undated(tmp_path_factory):
     return open_office(tmp_path_factory.mktemp("kantor"), parameter="parameter: [{id: kuorum_penawaran, nilai: 2}]")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_the_case_date_chooses_the_rules(dated, engine, law):
     pinned = PinnedOffice.of(dated, dated.snapshot)
@@ -67,7 +68,6 @@ def test_the_case_date_chooses_the_rules(dated, engine, law):
     assert len(versions | {before.versi.aturan}) == 3
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_a_setting_cites_its_own_basis(dated, law):
     prepared = dated.prepare(tender("2027-01-01", 1, law))
@@ -80,7 +80,6 @@ def test_a_setting_cites_its_own_basis(dated, law):
         assert "tidak ada peserta" not in told
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 @pytest.mark.parametrize("by_case", [False, True])
 def test_a_setting_does_not_alter_national_law(undated, engine, law, by_case):
@@ -104,14 +103,12 @@ def test_quotations_stay_verbatim_under_a_setting(dated, engine, law, parameter,
     assert {one.sumber.regulasi for one in decided if one.parameter} == {"kasus" if parameter else "kantor"}
 
 
-@pytest.mark.slow
 def test_national_law_does_not_differ_from_itself(engine):
     for file in cases_in(samples_directory()):
         case = evolve(engine.read(file), regulasi="berlaku", parameter={"masa_audit_hari": 30})
         assert engine.evaluate(case, perbedaan=True).perbedaan == (), file
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", LAWS)
 def test_dated_check_level(dated, law):
     cases = (tender(day, 3, law, hps=950_000_000) for day in ("2026-12-31", "2027-01-01"))
@@ -137,7 +134,6 @@ def test_dated_national_limit(dated, law):
     assert "200.000.000" not in str(finding.dasar)
 
 
-@pytest.mark.slow
 def test_a_change_applies_under_the_laws_that_have_its_branch(tmp_path, engine):
     national = engine.regulations["perpres-16-2018"]
     row = national.row("penentuan-metode/2")
@@ -160,7 +156,6 @@ def test_a_whole_regulation_can_date_a_change(tmp_path):
     assert edited.engine.on(date.max).regulation.parameter["batas"].nilai == 6
 
 
-@pytest.mark.slow
 def test_a_served_office_keeps_the_files_that_it_opened(tmp_path):
     open_office(tmp_path, parameter=ENTRY % f"nilai: 2, {TERMS}")
     office = Offices(tmp_path.parent)[tmp_path.name]
@@ -172,7 +167,6 @@ ENTRY = "parameter:\n- {id: kuorum_penawaran, %s}\n"
 RIGHT = "`- {id: kuorum_penawaran, nilai: 1}`"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "line", "said"),
     [
@@ -220,7 +214,6 @@ def test_conflicts_with_national_law(dated):
     assert f"{BASIS}, tetapi 1 penawaran menurut Pasal 51 ayat (2) huruf b" in str(found[0])
 
 
-@pytest.mark.slow
 def test_amendments_name_each_change_once(dated):
     found = list_amendments(dated.library.national, dated.library)
     assert sorted((one.hal[-4:], one.id) for one in found) == [

@@ -21,6 +21,8 @@ from pbj_rules.runtime.resources import default_profile
 from tests.documents.reading_word import W, body_of, parts_of, text_of, whole_text
 from tests.office.decision_papers.cases import AWARD, EXAMPLE, FAILED, SHORT, TENDER, prepare_hosted, save, write_letter
 
+pytestmark = pytest.mark.slow
+
 TAG = "{{ paket.nama }}"
 NAMES = ["Meja & Kursi {{ 7*7 }}", "Meja <b> &amp; {% if x %} {# y #}", "Meja {_{ 7*7 }_} {%p endif %}"]
 NOTES = {
@@ -79,7 +81,6 @@ def test_nor_in_the_footnote_of_a_plain_docx_template(name):
     assert read_part(save(template), "footnotes") == name
 
 
-@pytest.mark.slow
 def test_a_letter_is_taken_as_a_path_as_bytes_or_as_an_open_file(tmp_path):
     file = tmp_path / "Surat.DOCX"
     file.write_bytes(write_letter(TAG))
@@ -101,7 +102,6 @@ def test_rich_text_and_pictures_work_beside_the_values_of_the_case():
     assert picture.read_bytes() in parts_of(content).values()
 
 
-@pytest.mark.slow
 def test_a_letter_has_the_filters_of_the_papers():
     content = render_letter(SHORT, write_letter("{{ paket.pagu | rupiah }}"))
     assert whole_text(content) == "Rp900.000.000,00"
@@ -182,7 +182,6 @@ def test_the_context_of_an_evaluated_tender_has_its_winner():
     assert [firm["nama"] for firm in context["cadangan"]] == ["CV Uji Satu", "CV Uji Tiga"]
 
 
-@pytest.mark.slow
 def test_the_context_follows_an_issued_award():
     issued = {paper.id: paper for paper in prepare_hosted(TENDER).render(final=True)}
     edited = with_values(TENDER, {"penyedia[1].penawaran.harga": 700_000_000})

@@ -15,6 +15,8 @@ from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import load_source, read_rows
 from pbj_rules.office.importing.targets import target_named
 
+pytestmark = pytest.mark.slow
+
 INPUTS = Path(__file__).with_name("inputs")
 JUTA = 1_000_000
 ASKED = "ditanyakan"
@@ -72,7 +74,6 @@ def test_plans_give_their_budgets(read, name, budgets):
     assert read(name, "pagu") == [(budget * JUTA,) for budget in budgets]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "units"),
     [
@@ -86,7 +87,6 @@ def test_the_plan_check_judges_whole_packages(batch, tmp_path, name, units):
     assert [row[3:] for row in load_workbook(tmp_path / "hasil.xlsx")["Per perangkat daerah"].values][1:] == units
 
 
-@pytest.mark.slow
 def test_batch_asks_for_a_column_and_for_a_unit(batch, tmp_path, capsys):
     rows = "Meja;Barang;Pengadaan Langsung;1;450\nKursi;Barang;Pengadaan Langsung;1;Rp450"
     (path := tmp_path / "rup.csv").write_text(f"Nama Paket;Jenis Pengadaan;Metode;Pagu;Nilai Pagu\n{rows}")
@@ -97,7 +97,6 @@ def test_batch_asks_for_a_column_and_for_a_unit(batch, tmp_path, capsys):
     assert [row[3] for row in load_workbook(tmp_path / "hasil.xlsx")["Belum dapat dinilai"].values][1:] == ["Meja"]
 
 
-@pytest.mark.slow
 def test_a_blacklist_with_rival_columns_clears_no_listed_firm(batch, tmp_path, capsys):
     def screen(name, *options):
         options = ("--sop", "registrasi-penyedia", "--daftar-hitam", str(INPUTS / name), *options)

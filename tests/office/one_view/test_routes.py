@@ -30,6 +30,8 @@ from tests.office.one_view.hosts import (
 )
 from tests.trials import subset
 
+pytestmark = pytest.mark.slow
+
 BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]", re.IGNORECASE)
 SAMPLES = [
     "mulai/audit-30-hari",
@@ -176,7 +178,6 @@ def offices(tmp_path_factory):
         yield [stack.enter_context(borrow_office(tmp_path_factory)) for _ in range(4)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sample", "seed"), subset([(sample, seed) for sample in SAMPLES for seed in (1, 2)], [(SAMPLES[0], 1)])
 )
