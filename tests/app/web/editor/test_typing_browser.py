@@ -272,7 +272,10 @@ def test_a_waiting_shift_tab_goes_back(open_page):
     release()
     expect(page.locator(f'#lembar .kosong[data-p="{HOURS}"]')).to_have_count(0)
     expect(page.locator(".sunting :focus")).to_be_visible()
+    after = page.locator(".sunting :focus").get_attribute("aria-label")
     page.keyboard.press("Shift+Tab")
+    # Right after a save the key may still wait in the queue.
+    expect(page.locator(".sunting :focus")).not_to_have_attribute("aria-label", after)
     before = page.locator(".sunting :focus").get_attribute("aria-label")
     page.keyboard.press("Escape")
     with page.expect_response("**/urung"):
