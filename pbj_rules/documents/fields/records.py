@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
 
-__all__ = ["Concluded", "LazyRecord"]
+__all__ = ["Concluded", "LazyRecord", "widen_record"]
 
 
 class LazyRecord(dict[str, Any]):
@@ -42,6 +42,14 @@ class LazyRecord(dict[str, Any]):
 
     def items(self) -> Any:
         return zip(self._names, self.values(), strict=True)
+
+
+def widen_record(record: dict[str, Any], values: dict[str, Any]) -> dict[str, Any]:
+    """Return the record with more values. A lazy one stays unread, or its reader would depend on all of it."""
+    if not isinstance(record, LazyRecord):
+        return record | values
+    names = dict.fromkeys((*record, *values))
+    return LazyRecord(names, lambda name: values[name] if name in values else record[name])
 
 
 class Concluded(dict[str, Any]):

@@ -404,6 +404,12 @@ def test_a_small_bond_does_not_hide_an_unpaid_retention_instalment():
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seed", [168, 341])
+def test_a_payment_does_not_ask_about_bonds_that_only_an_earlier_one_could_use(seed):
+    check_bond_history(seed)
+
+
+@pytest.mark.slow
 def test_only_papers_that_use_a_kind_of_bond_ask_when_one_was_received():
     """Of four performance bonds the second replaces the first, so the third's place is in doubt."""
     addendum = {"nomor": "1/ADD", "tanggal": "2026-03-02", "sebab": "administrasi", "alamat_baru": "Jalan Baru 2"}
