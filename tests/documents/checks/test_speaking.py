@@ -111,6 +111,22 @@ def test_an_office_turns_a_check_off_and_changes_another(tmp_path: Path) -> None
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    "elements", ["a dan b dalam penawar, c dalam penawar", "c dalam penawar, a dan b dalam penawar"]
+)
+def test_a_pair_is_two_different_rows_also_beside_another_list(tmp_path: Path, elements: str) -> None:
+    check = {"id": "pasangan", "tingkat": "periksa", "dasar": ["hitungan"], "setiap": elements}
+    check |= {"bila": "c.nama = a.nama", "pesan": "{a.nama} | {b.nama}"}
+    (tmp_path / "aturan").mkdir()
+    (tmp_path / "aturan" / "pemeriksaan.yaml").write_text(json.dumps({"pemeriksaan": [check]}), encoding="utf-8")
+    office = Office.open(tmp_path)
+    found = office.check(office.engine.read(changed("barang", {}).to_dict()))
+    pairs = [finding.pesan.split(" | ") for finding in found if finding.id == check["id"]]
+    assert pairs
+    assert all(first != second for first, second in pairs)
+
+
+@pytest.mark.slow
 def test_an_office_is_told_where_its_check_names_nothing(tmp_path: Path) -> None:
     (tmp_path / "aturan").mkdir()
     (tmp_path / "aturan" / "pemeriksaan.yaml").write_text(
