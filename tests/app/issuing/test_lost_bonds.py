@@ -70,6 +70,43 @@ def test_retention_is_released_only_against_a_standing_bond(story, state, held, 
     assert (read_amounts(content).retention, found) == (held, doubts)
 
 
+def add_advance(story):
+    return story.add("ba-uang-muka", "2026-07-08", **ADVANCE)
+
+
+def add_addendum(story):
+    return story.add("adendum-kontrak", "2026-08-03", sebab="administrasi", nilai_baru=90_000_000)
+
+
+def add_payment(story):
+    begin_maintenance(story)
+    return story.add("ba-pembayaran", "2026-09-04")
+
+
+def add_final_handover(story):
+    story.issue(add_payment(story))
+    return story.add("bast-akhir", "2027-03-02")
+
+
+@pytest.mark.parametrize(
+    ("add_paper", "kind"),
+    [
+        (add_advance, "uang muka"),
+        (add_addendum, "pelaksanaan"),
+        (terminate, "pelaksanaan"),
+        (add_payment, "pemeliharaan"),
+        (add_final_handover, "pemeliharaan"),
+    ],
+)
+def test_a_bond_that_is_recorded_twice_is_not_counted_twice_silently(story, add_paper, kind):
+    name = add_paper(story)
+    story.save()
+    bonds = story.desk.package(story.id).file["isian"]["kontrak"]["jaminan"]
+    (twin,) = [row for row in bonds if row["jenis"] == kind]
+    story.fill({f"isian.kontrak.jaminan[{len(bonds) + 1}]": twin})
+    assert issue(story, name)[1] == [DOUBT]
+
+
 def test_a_payment_cites_only_the_bond_that_replaces_a_disowned_one(story):
     begin_maintenance(story)
     story.issue(story.add("surat-jaminan", "2026-09-02", jenis="pemeliharaan"))

@@ -20,7 +20,7 @@ FORMULAS = {
 CHECKS = {
     "adendum-belum-selaras": 2,
     "jaminan-berakhir-sebelum-kontrak": 3,
-    "jaminan-perlu-dipastikan": 2,
+    "jaminan-perlu-dipastikan": 4,
     "jaminan-tidak-benar": 1,
     "nilai-jaminan-kurang": 2,
     "penerbit-jaminan-bukan-bank": 1,
