@@ -659,6 +659,9 @@
 - pemeriksaan: denda-salah-hitung
   salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.hari: 14}}
   boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.nilai_bagian: 100000000, isian.kontrak.denda: 1/1000 dari nilai bagian kontrak, isian.kontrak.denda_dari: nilai bagian yang terlambat}, karena: denda atas bagian kontrak yang terlambat}
+- pemeriksaan: denda-sesudah-pengajuan
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.diserahkan: 2020-09-10}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.perhitungan-denda.diserahkan: 2020-09-04}, karena: hari pengajuannya}
 - pemeriksaan: masa-pemeliharaan-kurang
   salah: {kasus: jalan, ubah: {isian.kontrak.pemeliharaan_hari: 150}}
   boleh: {kasus: jalan, ubah: {isian.kontrak.pemeliharaan_hari: 90, isian.kontrak.lingkup: pembangunan jalan semi permanen}, karena: 3 bulan untuk pekerjaan semipermanen}

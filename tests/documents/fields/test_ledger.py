@@ -71,6 +71,20 @@ def test_retention_as_the_last_instalment():
     assert "salah" not in list_findings(prepare("02a", terms | {f"{SECOND}tanggal": "2027-04-20"})).values()
 
 
+@pytest.mark.parametrize(
+    ("paid", "recovered", "unpaid"), [(6_000_000, 1_998_000, 0), (5_000_000, 1_000_000, 4_990_000)]
+)
+def test_a_partly_returned_retention_instalment_settles_the_advance(paid, recovered, unpaid):
+    stages = [{"tahapan": "Serah terima pertama", "persen": 95}, {"tahapan": "Selesai pemeliharaan", "persen": 5}]
+    changes = {"isian.kontrak.termin": stages, "isian.kontrak.termin_terakhir": "retensi sesudah masa pemeliharaan"}
+    changes["isian.kontrak.uang_muka_persen"] = 20
+    changes["isian.ba-uang-muka"] = {"nomor": "1/UM", "tanggal": "2026-09-07"}
+    changes["isian.bast-pertama.cara_retensi"] = "retensi 5% ditahan"
+    changes["isian.bast-akhir"] = {"nomor": "FHO", "tanggal": "2027-04-19", "nilai_dikembalikan": 6_000_000}
+    changes |= {f"{SECOND}tanggal": "2027-04-20", f"{SECOND}bruto": paid}
+    assert read(prepare("02a", changes), "potongan_uang_muka sisa_terutang", 1) == (recovered, unpaid)
+
+
 @pytest.mark.parametrize("rate", [0, 10])
 def test_construction_retains_five_percent(rate):
     assert list_findings(prepare("02b", {"isian.kontrak.retensi_persen": rate}))["retensi-bukan-lima-persen"] == "salah"
@@ -81,6 +95,15 @@ def test_the_contract_sets_the_base_of_the_fine():
     assert list_findings(prepare("04a")) == {"denda-salah-hitung": "periksa"}
     on_part = prepare("04a", {"isian.kontrak.denda": "1/1000 dari nilai bagian kontrak yang terlambat"})
     assert (read(on_part, "denda"), list_findings(on_part)) == ((200_000,), {})
+
+
+@pytest.mark.parametrize("is_accepted", [True, False])
+def test_a_fine_past_the_request_for_the_handover_is_doubted_on_letter_and_payment(is_accepted):
+    changes = {"isian.ba-pemeriksaan-hasil.permohonan_tanggal": "2026-11-10", "fakta.hasil_sesuai": is_accepted}
+    changes["isian.perhitungan-denda.diserahkan"] = "2026-11-19"
+    findings = [found for found in prepare("04a", changes).findings if found.id == "denda-sesudah-pengajuan"]
+    papers = {found.tempat[0].split(".")[1] for found in findings}
+    assert papers == ({"perhitungan-denda", "ba-pembayaran"} if is_accepted else set())
 
 
 def test_one_delay_is_not_fined_twice():
