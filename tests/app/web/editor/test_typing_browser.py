@@ -231,7 +231,9 @@ def hold_a_save(page):
     page.keyboard.type("09.00")
     with page.expect_request("**/isi"):
         page.keyboard.press("Tab")
-    return lambda: held[0].continue_()
+    while not held:  # the request is announced before it is routed
+        page.wait_for_timeout(10)
+    return held[0].continue_
 
 
 def test_keys_that_are_typed_ahead_keep_their_order(open_page):
