@@ -130,7 +130,7 @@ def test_no_value_of_a_long_package_is_silently_replaced(office, sample):
             "Pengawas Pekerjaan",
         ),
         ("tahap-perjanjian-dipilih", "paket.bentuk_kontrak", "sppbj", "yang paling sederhana"),
-        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "selain “pemeliharaan”"),
+        ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "adendum-kontrak.2", "selain “pelaksanaan”"),
         ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "ba-pembayaran.3", "selain “pemeliharaan”"),
         ("pengadaan-lengkap-jalan", "isian.kontrak.jaminan[1].jenis", "bast-akhir", "selain “pemeliharaan”"),
         ("kontrak-diputus", "isian.kontrak.jaminan[1].jenis", "pemutusan-kontrak.2", "selain “pelaksanaan”"),
