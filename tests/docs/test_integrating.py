@@ -19,6 +19,8 @@ from pbj_rules import Offices
 from tests.docs.example_clients import BEGUN, answered, send
 from tests.documents.reading_word import every_text
 
+pytestmark = pytest.mark.slow
+
 DOCS = Path(__file__).parents[2] / "docs"
 
 
@@ -51,7 +53,6 @@ def django() -> Any:
     return Client(headers={"host": "localhost"})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("server", ["fastapi", "django"])
 def test_a_refusal_says_what_is_wrong(server: str, request: pytest.FixtureRequest) -> None:
     client = request.getfixturevalue(server)
@@ -65,7 +66,6 @@ def test_a_refusal_says_what_is_wrong(server: str, request: pytest.FixtureReques
     assert send(client, "put", "/kantor-lain/ditolak", BEGUN).status_code == 404
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("server", ["fastapi", "django"])
 def test_a_broken_rule_file_is_the_servers_fault(server, request, tmp_path, monkeypatch):
     client = request.getfixturevalue(server)
@@ -76,7 +76,6 @@ def test_a_broken_rule_file_is_the_servers_fault(server, request, tmp_path, monk
     assert (refused.status_code, refused.json()) == (503, "kantor sedang tidak dapat dipakai")
 
 
-@pytest.mark.slow
 def test_fastapi_gives_papers_with_the_hosts_own_numbers(fastapi: Any) -> None:
     for name, number in [("satu", "1"), ("dua", "2"), ("satu", "1")]:
         answered(fastapi, name)
@@ -94,7 +93,6 @@ def test_a_paper_that_a_worker_refuses_is_a_refusal_of_the_server(fastapi: Any) 
     assert {problem["kode"] for problem in refused.json()["kesalahan"]} == {"naskah-belum-lengkap"}
 
 
-@pytest.mark.slow
 def test_django_hands_the_papers_to_celery(django: Any, data: Path) -> None:
     answered(django, "tiga")
     assert django.post("/kecamatan-misal/tiga/naskah").status_code == 202
@@ -116,7 +114,6 @@ def list_codes(paper):
     return [warning["kode"] for warning in paper["peringatan"]]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("server", ["fastapi", "django"])
 def test_an_issued_paper_stands_until_it_is_corrected(server, request, data):
     client, address = request.getfixturevalue(server), "/kecamatan-misal/koreksi"
@@ -136,7 +133,6 @@ def test_an_issued_paper_stands_until_it_is_corrected(server, request, data):
     assert issue(client, "koreksi", data)[1] == corrected
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("server", "saving"), [("fastapi", "save_records"), ("django", "Record.objects.bulk_create")])
 def test_a_record_that_cannot_be_saved_takes_its_number_back(server, saving, request, data, monkeypatch):
     def fail(*_):
@@ -155,7 +151,6 @@ def test_a_record_that_cannot_be_saved_takes_its_number_back(server, saving, req
     assert "dicetak-ulang" not in list_codes(issue(client, "gagal", data)[0])
 
 
-@pytest.mark.slow
 def test_two_requests_at_once_keep_one_record(fastapi):
     answered(fastapi, "serentak")
     with ThreadPoolExecutor() as threads:

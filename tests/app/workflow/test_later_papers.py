@@ -9,6 +9,8 @@ from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.editor.forms import parse, submit
 
+pytestmark = pytest.mark.slow
+
 WHO = "Staf"
 
 
@@ -18,7 +20,6 @@ def file(desk):
     return desk.office().engine.read(sample).to_dict()
 
 
-@pytest.mark.slow
 def test_a_second_addendum_needs_no_bond_that_the_contract_lacks(desk, file):
     del file["isian"]["kontrak"]["jaminan"]
     file["isian"]["adendum-kontrak"] = [
@@ -37,7 +38,6 @@ def test_a_second_addendum_needs_no_bond_that_the_contract_lacks(desk, file):
     assert paper_with(package, "isian.adendum-kontrak[2].justifikasi") == "adendum-kontrak.2"
 
 
-@pytest.mark.slow
 def test_an_awaited_value_is_entered_where_its_link_leads(desk, program, file):
     desk.begin(file, WHO)
     issued = desk.issue(1, WHO, "undangan-langsung.1")
@@ -60,7 +60,6 @@ def test_a_proposed_handover_date_does_not_raise_an_interim_payment(desk, file, 
     assert (paid["kemajuan"], paid["bruto"]) == (60, 193_140_000)
 
 
-@pytest.mark.slow
 def test_a_payment_after_the_handover_is_for_all_the_work(desk, file):
     file["isian"]["ba-pemeriksaan-termin"] = {"tanggal": "2026-11-02", "kemajuan": 60}
     file["isian"]["bast-pertama"]["tanggal"] = "2026-11-10"
@@ -111,7 +110,6 @@ def test_the_firm_that_failed_is_not_evaluated_again(desk, file, bid, firms):
         assert "penyedia[2].nama" in sheet.form.values
 
 
-@pytest.mark.slow
 def test_two_units_print_different_numbers(desk, file):
     numbers = []
     for at, unit in enumerate(("Dinas Kesehatan", "Dinas Kehutanan", "DINAS KESEHATAN")):

@@ -11,6 +11,8 @@ from pbj_rules.inputs.places import with_values
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 
+pytestmark = pytest.mark.slow
+
 OFFICE = Office.open()
 SIGNED, AMENDED = "Rp2.768.700.000,00", "Rp2.795.100.000,00"
 FIRST, SECOND = "620/58/ADENDUM/PPK-DPUPR/VI/2020", "620/91/ADENDUM/PPK-DPUPR/IX/2020"
@@ -39,7 +41,6 @@ def make_addendum(**entries):
     return {"nomor": "ADD-3", "tanggal": date(2020, 9, 21), "sebab": "kondisi lapangan", "justifikasi": "x", **entries}
 
 
-@pytest.mark.slow
 def test_papers_after_the_addenda_state_and_cite_them(road):
     texts = {paper.id: whole_text(paper.content) for paper in OFFICE.render(road, final=True)}
     later = {kind for kind, text in texts.items() if AMENDED in text} - {"adendum-kontrak"}
@@ -70,7 +71,6 @@ def test_an_addendum_applies_on_its_day_except_to_the_paper_it_rests_on(road, ad
     assert AMENDED not in read_paper(road, "ba-pemeriksaan-bersama")
 
 
-@pytest.mark.slow
 def test_an_undated_addendum_leaves_blank_what_it_would_change(road, addenda):
     del addenda[1]["tanggal"]
     for kind in ("bast-pertama", "ba-keadaan-kahar"):
@@ -211,7 +211,6 @@ def folder(tmp_path):
     return shutil.copytree("tests/releases/0be4d61/kantor", tmp_path / "k", ignore=shutil.ignore_patterns("*.sqlite"))
 
 
-@pytest.mark.slow
 def test_an_older_template_cites_the_number_that_the_register_gave(road, addenda, folder):
     del addenda[1]["nomor"]
     office = Office.open(folder)
@@ -223,7 +222,6 @@ def test_an_older_template_cites_the_number_that_the_register_gave(road, addenda
     assert SIGNED not in texts["penyerahan-ke-pa"]
 
 
-@pytest.mark.slow
 def test_a_misspelt_name_in_the_declaration_is_refused(road, folder):
     (folder / "isian.yaml").write_text("bersama: {kontrak: {diubah: {ganti: {nilai: nilai_bru}}}}")
     with pytest.raises(InputError, match="`nilai_bru` tidak dikenal"):

@@ -24,6 +24,8 @@ from tests.drawing import draw_answer, draw_case
 from tests.engine.analysis.samples import OF_ONE_SOP, PATHS, mostly_long
 from tests.spoiling import spoilt
 
+pytestmark = pytest.mark.slow
+
 ROUNDS = 60  # of answering; loops are left long before
 
 
@@ -97,7 +99,6 @@ def settle(engine: Engine, case: Case, rng: random.Random, noisy: bool) -> Case:
 drawn = settings(max_examples=40, deadline=None, derandomize=True, suppress_health_check=list(HealthCheck))
 
 
-@pytest.mark.slow
 @drawn
 @given(seed=st.integers(0, 10**6), number=st.integers(0, 12))
 def test_answering_what_is_listed_ends_in_nothing_missing(oracle: Engine, seed: int, number: int) -> None:
@@ -108,7 +109,6 @@ def test_answering_what_is_listed_ends_in_nothing_missing(oracle: Engine, seed: 
     assert missing(oracle, settled).kurang == ()
 
 
-@pytest.mark.slow
 @drawn
 @given(seed=st.integers(0, 10**6), number=st.integers(0, 12))
 def test_a_fact_that_is_not_listed_never_changes_the_result(oracle: Engine, seed: int, number: int) -> None:

@@ -15,6 +15,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from tests.programs import create_durable_evaluator
 
+pytestmark = pytest.mark.slow
+
 VILLAGES = [f"desa-yang-ke-{number}" for number in range(500)]
 TANGLED = " dan ".join(["(jumlah_sanggah = 1 atau jumlah_sanggah = 2)"] * 40)
 
@@ -284,7 +286,6 @@ def test_an_engine_with_derived_facts_can_be_pickled(own):
     assert pickle.loads(pickle.dumps(own)).evaluate(make_contract()) == own.evaluate(make_contract())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "status", "words"),
     [
@@ -342,13 +343,11 @@ def test_the_proof_covers_a_choice_among_500_values(tmp_path, branches):
     assert main(["prove", "--rules", str(write_regulation(tmp_path, facts, *rows))]) == 0
 
 
-@pytest.mark.slow
 def test_a_stored_package_links_a_decision_to_the_answer_that_it_read(folder):
     package = Desk.open(folder).begin(make_contract(hasil_sesuai=[False, True]), "Sari")
     assert {one.decision.id: one.answers for one in decisions(package)}["jawaban"] == (("hasil_sesuai", 2),)
 
 
-@pytest.mark.slow
 def test_a_triggered_paper_and_a_check_read_derived_facts(folder):
     office = Office.open(folder)
     urgent, calm = (office.prepare(make_case("laporan-pemilihan", 10**11, sisa_hari=days)) for days in (3, 30))
@@ -371,7 +370,6 @@ def test_missing_copes_with_a_stated_fact_that_its_input_may_overrule(tmp_path):
     assert [one.fakta.id for one in missing(engine, case).kurang] == ["paket.pagu"]
 
 
-@pytest.mark.slow
 def test_check_refuses_a_new_row_with_a_national_label(tmp_path, capsys):
     assert main(["init", str(tmp_path / "k")]) == 0
     write_rules(tmp_path / "k/aturan", t={"sop": "tender-seleksi", "baris": [{"label": "10b", "kegiatan": "Menilai"}]})
@@ -379,7 +377,6 @@ def test_check_refuses_a_new_row_with_a_national_label(tmp_path, capsys):
     assert "label `10b` sudah dipakai hukum nasional" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_the_rule_book_and_bpmn_spell_out_derived_facts(tmp_path):
     facts = [ask("paket.pagu", "rupiah"), derive("besar", "paket.pagu > 100"), derive("kecil", "besar = tidak")]
     rules = str(write_regulation(tmp_path / "aturan", facts, judge("1", "ukuran", "9", "kecil = ya")))

@@ -12,6 +12,8 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.documents.validators import faults
 from tests.yaml_files import load_yaml
 
+pytestmark = pytest.mark.slow
+
 OFFICE = Office.open()
 PROFILES = samples_directory().parent / "doc_templates" / "profil"
 PERIODS = {"2021-02-01": 0, "2021-02-02": 1, "2025-04-29": 1, "2025-04-30": 2, "2026-09-22": 2}
@@ -123,7 +125,6 @@ def test_the_spse_code_is_asked_for_above_the_limit(day, value, asked):
     assert ("pemilihan-langsung-tanpa-spse" in list_findings(case)) == asked
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [GOODS, REPEATED, "spk-lengkap-konsultansi", PATENT])
 def test_complete_samples_issue_without_tender_wording(name, tmp_path):
     shutil.copytree(PROFILES, tmp_path, dirs_exist_ok=True)
@@ -141,7 +142,6 @@ def test_the_justification_prints_its_letter():
     assert "Pasal 38 ayat (5) huruf h Perpres 16/2018 sebagaimana diubah terakhir" in read_text(paper)
 
 
-@pytest.mark.slow
 def test_an_appointment_after_a_failed_tender_is_approved_and_made_by_the_pa(tmp_path):
     case = load_sample(PATENT)
     case["paket"]["pagu"] = 10**11 + 1

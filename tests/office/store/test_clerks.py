@@ -14,6 +14,8 @@ from pbj_rules.cli.init import write_office
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import load_tender
 
+pytestmark = pytest.mark.slow
+
 CHANGED = "sampai koreksinya terbit"
 
 
@@ -62,7 +64,6 @@ def test_four_clerks_save_while_four_are_reading(desk, client, monkeypatch):
     assert [desk.package(one).file["paket"]["lokasi"] for one in numbers] == [f"Ruang {one}" for one in numbers]
 
 
-@pytest.mark.slow
 def test_no_route_nests_transactions_and_viewing_takes_no_write_lock(client, request):
     active, nested, statements = {}, [], []
 

@@ -19,6 +19,8 @@ from pbj_rules.office.store.tables import KEYS
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import GROUP, PASSWORD, UNIT
 
+pytestmark = pytest.mark.slow
+
 CASE = {"kasus": "kursi", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 ADMIN, SARI, AUDITOR = 1, 2, 3
 BLACKLIST = b"nama,npwp,mulai,selesai\nCV Contoh,01.234.567.8-901.000,2020-01-01,2021-01-01\n"
@@ -92,7 +94,6 @@ def test_a_reset_password_leads_to_the_administrator_until_it_is_changed(site):
     assert not any(secret in json.dumps(events) for secret in ("dari administrator", "pilihan sendiri"))
 
 
-@pytest.mark.slow
 def test_every_act_of_an_administrator_is_logged_and_told_in_words(own_folder):
     site = Site(evolve(Desk.open(own_folder), now=lambda: NOW))
     admin, template = site.admin, site.admin.get("/templat/bapp.docx").content
@@ -131,7 +132,6 @@ def test_every_act_of_an_administrator_is_logged_and_told_in_words(own_folder):
         assert words in text
 
 
-@pytest.mark.slow
 def test_commands_and_calls_without_an_actor_are_logged(own_folder, tmp_path):
     (file := tmp_path / "hitam.csv").write_bytes(BLACKLIST)
     commands = (["template", "bapp"], ["blacklist", str(file)], ["register", "--lanjut", "7"])
@@ -147,7 +147,6 @@ def test_commands_and_calls_without_an_actor_are_logged(own_folder, tmp_path):
     ]
 
 
-@pytest.mark.slow
 def test_the_page_tells_of_a_restore(site, tmp_path):
     site.desk.back_up(tmp_path / "kemarin.sqlite")
     restore(tmp_path / "kemarin.sqlite", tmp_path / "pulih", who="Teknisi")
@@ -166,7 +165,6 @@ def test_the_servers_key_acts_under_its_owners_name(site):
     ]
 
 
-@pytest.mark.slow
 def test_a_failed_login_keeps_no_password_and_no_unknown_name(site):
     site.log_in("Sari", "salah-ketik")
     site.log_in(PASSWORD, "salah-ketik")

@@ -18,6 +18,8 @@ from tests.app.web.editor.forms import parse, submit
 from tests.app.web.workflow.drafts import TYPED, WHO, begin
 from tests.trials import sizes
 
+pytestmark = pytest.mark.slow
+
 CONTRACT = "/paket/1/tahap?hanya=kontrak"
 
 
@@ -72,7 +74,6 @@ def fill_everything(desk, client, number, address, wanted):
     return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
 
 
-@pytest.mark.slow
 @sizes("only", ("hps", "surat-pesanan", "ba-pembayaran"), None)
 def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(desk, program, only):
     office = desk.office()
@@ -100,7 +101,6 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
     assert (papers, wanted) == (set(), set())
 
 
-@pytest.mark.slow
 def test_a_firm_is_filled_in_in_any_order(desk, program):
     begin(desk, anggaran_tersedia=True)
     clerk = Filling(desk, 1, "kontrak", WHO)
@@ -136,7 +136,6 @@ def test_the_former_list_leads_to_the_form_and_still_saves(desk, program):
     assert desk.package(1).case.paket["lokasi"] == "Hulu"
 
 
-@pytest.mark.slow
 def test_a_long_table_is_paged_and_a_double_click_changes_one_row(desk, program):
     begin(desk, anggaran_tersedia=True)
     table = "isian.kontrak.barang"

@@ -9,6 +9,8 @@ from pbj_rules.documents.checks.checking import Checks
 from tests.app.web.application import NOW
 from tests.documents.checks.packages import package
 
+pytestmark = pytest.mark.slow
+
 CASE = {
     "kasus": "baik",
     "sop": "tender-seleksi",
@@ -35,7 +37,6 @@ def test_a_refused_request_stores_nothing(program, desk):
     assert program.get(f"/api/kasus/{before['id']}").json() == before
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "parts", "typed"),
     [
@@ -57,7 +58,6 @@ def test_a_stored_bad_package_is_repaired_on_its_page(program, desk, values, par
     assert "Tidak terbaca:" not in program.get("/").text
 
 
-@pytest.mark.slow
 def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
     store_unchecked(desk, {"paket.hps": 13})
     desk.begin(CASE, "Staf Contoh")
@@ -68,7 +68,6 @@ def test_a_crash_in_one_package_spares_the_list(program, desk, monkeypatch):
     assert program.patch("/api/kasus/1", json={"paket.hps": None}).status_code == 200
 
 
-@pytest.mark.slow
 def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
     desk.begin(package("tender-yang-diketik"), "Staf Contoh")
     assert program.patch("/api/kasus/1", json={"isian.adendum.perubahan_jadwal[1].menjadi": "31 Juni 2020"}).is_success
@@ -76,7 +75,6 @@ def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
     assert "31 Juni 2020" in program.get("/paket/1").text
 
 
-@pytest.mark.slow
 def test_page_and_api_report_a_skipped_check(program, desk):
     place = "isian.pengumuman-pemenang.sanggah_akhir"
     desk.begin(with_values(package("barang"), {place: None}), "Staf Contoh")
