@@ -22,6 +22,8 @@ TEMPLATES = ROOT / "doc_templates"
 SAMPLES = {file.stem: file for file in cases_in(ROOT / "samples")}
 LAWS = {file.parent.name for file in ROOT.glob("rules/*/naskah.txt")}
 PERBUP = "perbup-balangan-21-2020"
+# These trials use the product whole.
+USERS_OF_PACKAGES = {("tests", f"tests/{folder}") for folder in ("cli", "docs", "releases", "together")}
 
 
 def list_changed_files(revision, root=ROOT):
@@ -60,8 +62,8 @@ def find_file_topics(file):
             return find_rule_topics(law, ROOT / path)
         case ["tests", *_, name] if name.startswith("test_"):
             return {("tests", file)}
-        case ["pbj_rules", *folders, _]:
-            return find_mirrored_tests(folders)
+        case ["pbj_rules", "app" | "cli" | "bulk" | "audit" | "compat" as package, *_]:  # the library lies below all
+            return {("tests", f"tests/{package}"), *USERS_OF_PACKAGES}
         case ["windows" | "docs" as folder, *_]:
             return {("tests", f"tests/{folder}")}
         case [name] if name.endswith(".md"):
@@ -110,15 +112,6 @@ def find_rule_topics(law, file):
         if table:
             return {("sop", table[1])}
     return {("law", law)}
-
-
-def find_mirrored_tests(folders):
-    """Return the nearest test folder that mirrors a package's."""
-    for depth in range(len(folders), 0, -1):
-        mirror = "/".join(["tests", *folders[:depth]])
-        if (ROOT / mirror).is_dir():
-            return {("tests", mirror)}
-    return set()
 
 
 def find_trial_topics(file, parameters):

@@ -12,7 +12,6 @@ from benchmarks.first_call import prepare_direct
 from benchmarks.readme import read_example
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.needs("durable-rules"),
     pytest.mark.skipif(sys.platform != "linux", reason="the benchmark needs Linux"),
 ]

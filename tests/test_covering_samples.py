@@ -1,11 +1,8 @@
 """The samples that tests of papers leave out show nothing of their own."""
 
-import pytest
-
 from tests.covering_samples import COVERING, collect_traits
 
 
-@pytest.mark.slow
 def test_the_covering_samples_show_all_that_the_others_show():
     traits = collect_traits()
     shown = set().union(*(traits.get(name, ()) for name in COVERING))

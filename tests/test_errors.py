@@ -37,7 +37,6 @@ def codes() -> list[str]:
     return sorted(found)
 
 
-@pytest.mark.slow
 def test_the_page_explains_every_code_once() -> None:
     tables = PAGE.read_text(encoding="utf-8").partition("\n## Codes\n")[2]
     assert sorted(re.findall(r"^\| `([\w-]+)` \| \S.* \|$", tables, re.MULTILINE)) == codes()

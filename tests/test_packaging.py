@@ -23,8 +23,6 @@ from tests.first_samples.outcomes import OUTCOMES, assert_outcome
 from tests.programs import require
 from tests.trials import sizes, subset
 
-pytestmark = pytest.mark.slow
-
 
 def _commit_sources(source: Path) -> str:
     git = (require("Git"), "-c", "user.name=Contoh", "-c", "user.email=contoh@example.org")

@@ -16,7 +16,6 @@ from pbj_rules.runtime.resources import samples_directory
 CASE = samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml"
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_plain_evaluator_takes_over_and_says_so_once(tmp_path):
     (tmp_path / "durable_rules_engine.py").write_text("raise ImportError('DLL load failed')")

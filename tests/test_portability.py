@@ -51,7 +51,6 @@ def test_posix_uses_are_found_where_an_import_runs_them():
     assert list(find_posix_uses(ast.parse(source))) == ["import pwd", "os.mkfifo"]
 
 
-@pytest.mark.slow
 def test_every_module_can_be_imported_on_windows():
     suspects = (one for one in read_sources("pbj_rules", "tests", "benchmarks") if POSIX.search(one[1]))
     assert [(name, use) for name, text in suspects for use in find_posix_uses(ast.parse(text))] == []

@@ -20,7 +20,6 @@ TRIALS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "expected"),
     [
@@ -48,12 +47,20 @@ def test_data_selects_the_cases_that_use_it(file, expected):
         ("tests/office/store/test_backup.py", False),
         ("pbj_rules/office/store/package_list/listing.py", True),
         ("pbj_rules/office/backup.py", True),
-        ("pbj_rules/office/importing/bills.py", False),
+        ("pbj_rules/office/importing/bills.py", True),
+        ("pbj_rules/documents/fields/blanks.py", True),
+        ("pbj_rules/app/web/api.py", False),
         ("README.md", False),
     ],
 )
 def test_code_selects_its_own_tests(file, is_selected):
     assert Selection(None, [file]).selects(*TRIALS["store"]) == is_selected
+
+
+def test_the_application_selects_its_own_trials_and_those_of_the_whole_product():
+    selection = Selection(None, ["pbj_rules/app/editor/sheet.py"])
+    assert selection.selects("tests/app/web/outcomes/test_outcomes.py", ())
+    assert selection.selects("tests/together/test_sweep.py", ())
 
 
 @pytest.mark.parametrize("file", ["README.md", "rules/README.md", "doc_templates/README.md", "samples/README.md"])
@@ -70,7 +77,6 @@ def test_a_shared_file_selects_everything(file):
     assert select(file) == set(TRIALS)
 
 
-@pytest.mark.slow
 def test_every_block_is_traced_to_a_paper():
     for block in TEMPLATES.glob("blok/*.docx"):
         assert Selection(None, [block.relative_to(ROOT).as_posix()]).unattributed == []
@@ -114,11 +120,10 @@ class Changes:
         import tests.selection
         tests.selection.list_changed_files = lambda _: sys.argv[1:]
 
-sys.exit(pytest.main(["--collect-only", "-m", "lama", "--since", "HEAD", "tests/cli/test_mutate.py"], [Changes()]))
+sys.exit(pytest.main(["--collect-only", "--trials", "--since", "HEAD", "tests/cli/test_mutate.py"], [Changes()]))
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("file", "count"), [("pbj_rules/cli/main.py", 1), ("README.md", 0), ("setup.cfg", 1)])
 def test_pytest_prints_how_many_it_selects(file, count):
     output = subprocess.check_output([sys.executable, "-c", RUN_PYTEST, file], cwd=ROOT, text=True)

@@ -5,7 +5,7 @@ import os
 import pytest
 from hypothesis import settings
 
-# Set by conftest.py when the run selects the trials.
+# Set by conftest.py for the option `--trials`.
 RUNNING = "PBJ_TEST_TRIALS"
 
 

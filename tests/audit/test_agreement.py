@@ -75,7 +75,6 @@ def several(count: int, names: dict[str, Symbol], rng: random.Random) -> list[Co
     return [tree for tree in trees if 2 <= len(names_of((tree,))) <= 4][:count]
 
 
-@pytest.mark.slow
 @sizes("count", 80, 400)
 def test_both_answer_alike_and_their_values_hold(count, engine: Engine, names: dict[str, Symbol]) -> None:
     rng = random.Random(33)

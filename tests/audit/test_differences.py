@@ -47,7 +47,6 @@ def test_other_differences_are_placed_at_the_last_row(result, change, words):
     assert describe_difference(result, evolve(result, **change)) == (result.jalur[-1], words)
 
 
-@pytest.mark.slow
 def test_command_prints_differences_by_row(monkeypatch, capsys):
     monkeypatch.setattr(mutate, "cases_in", lambda at: cases_in(at / "tender-seleksi"))
     assert main(["mutate", "--rules", str(rules_directory() / "perpres-12-2021")]) == 1

@@ -24,8 +24,6 @@ from tests.spoiling import SHIPPED, excerpt, reword, spoilt, spoilt_table
 from tests.totals import count_totals
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 FEW_SAMPLES = samples_directory() / "laporan-pemilihan"
 PREPARATION = "03-persiapan-pengadaan.yaml"
 PREQUALIFICATION = "05-prakualifikasi.yaml"

@@ -43,7 +43,6 @@ def test_a_branch_that_ends_its_sop_can_be_altered(status, tmp_path) -> None:
     assert [one for one in mutants(regulation) if one.ubahan.startswith("lanjut selesai")]
 
 
-@pytest.mark.slow
 def test_the_scenarios_notice_altered_rules(engine: Engine, scenarios: Scenarios, altered: tuple[Mutant, ...]) -> None:
     assert unexplained(engine.regulation, survivors(scenarios, altered[::FEW])) == []
 
@@ -103,7 +102,6 @@ def test_a_condition_is_altered_in_every_place(engine: Engine) -> None:
     } <= said
 
 
-@pytest.mark.slow
 def test_a_scenario_less_lets_through_what_it_alone_noticed(scenarios: Scenarios, altered: tuple[Mutant, ...]) -> None:
     alone = "tender-seleksi/adendum-hps-dan-lainnya-disetujui-ppk"
     accepted = {name: result for name, result in scenarios.accepted.items() if name != alone}

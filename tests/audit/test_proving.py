@@ -58,7 +58,6 @@ def shipped() -> dict[str, Any]:
     return {"proof": proof, "regulation": regulation}
 
 
-@pytest.mark.slow
 def test_the_shipped_rules_leave_nothing_open() -> None:
     _, proof = proved(SHIPPED)
     assert (proof.celah, proof.tumpang_tindih, proof.tak_terjangkau, proof.buntu, proof.muatan) == ((),) * 5
@@ -66,7 +65,6 @@ def test_the_shipped_rules_leave_nothing_open() -> None:
     assert (proof.keputusan, proof.baris) == (count_totals()["decisions"], count_totals()["rows"])
 
 
-@pytest.mark.slow
 def test_the_four_keys_of_the_contract_are_there(capsys: pytest.CaptureFixture[str]) -> None:
     found = proof_of(SHIPPED, capsys, status=0)
     assert found["tuntas"] is True
@@ -251,7 +249,6 @@ def test_dropping_any_branch_leaves_a_gap_at_its_row(engine: Engine) -> None:
                 Engine(regulation, PlainEvaluator()).evaluate(gap.kasus)
 
 
-@pytest.mark.slow
 def test_repeating_any_condition_is_an_overlap_at_its_row(engine: Engine) -> None:
     for row, number, decision in decisions_of(engine.regulation):
         for branch in decision.cabang:
@@ -337,7 +334,6 @@ def test_rules_that_cannot_be_chosen_are_refused(
     assert said in capsys.readouterr().err
 
 
-@pytest.mark.slow
 @pytest.mark.lama  # in CI, `dev.py lint` runs the command
 def test_plain_prove_covers_the_national_procedures(capsys) -> None:
     assert main(["prove", "--tanggal", "2025-06-02"]) == 0

@@ -207,7 +207,6 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
         assert {name: case["fakta"].get(name) for name in facts} == facts
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "changes", "decision", "found", "expected"),
     [
@@ -278,7 +277,6 @@ def test_the_scenarios_find_rules_that_fit_each_other_and_are_wrong(
     assert any((found, expected) in ((now.nilai, was.nilai), (now.lanjut, was.lanjut)) for was, now in pairs)
 
 
-@pytest.mark.slow
 def test_every_swap_of_branches_and_every_step_of_a_threshold_is_found_by_a_scenario(
     scenarios: Scenarios, altered: tuple[Mutant, ...]
 ) -> None:

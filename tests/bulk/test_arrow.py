@@ -128,7 +128,6 @@ def test_batches_are_answered_one_at_a_time_and_always_with_the_same_columns() -
     assert {batch.schema for batch in rest} == {first.schema}
 
 
-@pytest.mark.slow
 def test_an_office_sent_to_another_machine_answers_by_its_own_rules(tmp_path: Path) -> None:
     (tmp_path / "aturan").mkdir()
     (tmp_path / "aturan" / "parameter.yaml").write_text("parameter: [{id: kuorum_peserta, nilai: 2}]", "utf-8")
@@ -142,7 +141,6 @@ def test_what_is_asked_for_besides_stands_in_the_result() -> None:
     assert {"perbedaan", "pemeriksaan"} <= json.loads(answered["hasil"][0].as_py()).keys()
 
 
-@pytest.mark.slow
 def test_pbj_batch_reads_rows_alike(tmp_path: Path) -> None:
     for number, row in enumerate(ROWS.values()):
         batch = batch_of(row, row)
@@ -151,7 +149,6 @@ def test_pbj_batch_reads_rows_alike(tmp_path: Path) -> None:
         assert out.read_text("utf-8").splitlines() == [answer["hasil"] for answer in answers(batch)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("cases", [50, pytest.param(20_000, marks=pytest.mark.lama)])
 def test_both_evaluators_and_the_bulk_path_give_the_same_bytes(engine: Engine, cases: int, tmp_path: Path) -> None:
     plain = Engine(engine.regulation, PlainEvaluator(), engine.templates, engine.regulations)

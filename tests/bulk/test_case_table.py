@@ -124,7 +124,6 @@ def test_a_bidder_export_is_checked_against_the_blacklist(write, batch):
     }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("table", "package"),
     [
@@ -231,7 +230,6 @@ def test_reading_no_case_is_a_failure(write, batch, table, written):
     assert len(batch(write(table), *OPTIONS, status=2)[0]) == written
 
 
-@pytest.mark.slow
 def test_a_resumed_run_accounts_for_every_row(write, batch, monkeypatch, tmp_path):
     rows = [[f"paket-{number}", "?" if number % 40 == 0 else 5] for number in range(120)]
     path = write({"A": [["kasus", "Pagu"], *rows[:60], ["Jumlah", 290]], "B": [["kasus", "Pagu"], *rows[60:]]})

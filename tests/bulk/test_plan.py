@@ -79,7 +79,6 @@ def test_limits_follow_the_date(check):
     assert codes(check(SAMPLE, day="2025-02-03")["Tidak sesuai"]) == [1, 11]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("rows", "asked"),
     [
@@ -111,7 +110,6 @@ def test_input_is_never_replaced(check, tmp_path):
     assert (tmp_path / "a-rencana.xlsx").read_text("utf-8") == SAMPLE
 
 
-@pytest.mark.slow
 def test_stopped_run_is_continued_with_whole_sums(check, tmp_path, monkeypatch):
     def stop(*_):
         raise KeyboardInterrupt
@@ -124,7 +122,6 @@ def test_stopped_run_is_continued_with_whole_sums(check, tmp_path, monkeypatch):
     assert len((tmp_path / "a.jsonl").read_bytes().splitlines()) == 150
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("cases", [300, pytest.param(10_000, marks=pytest.mark.lama)])
 def test_cached_walks_give_the_bytes_of_the_engine(shipped, cases):
     engine, random, hits = shipped.engine, Random(1), 0

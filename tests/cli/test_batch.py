@@ -49,7 +49,6 @@ def batch(source: Path, *options: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in out.read_text(encoding="utf-8").splitlines()]
 
 
-@pytest.mark.slow
 def test_a_folder_gives_the_lines_of_pbj_run_in_the_order_of_its_files(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -260,7 +259,6 @@ def kill_within(command: Sequence[str], folder: Path, rng: random.Random) -> Non
         time.sleep(0.01)
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not Path("/proc/self/task").exists(), reason="workers are found in /proc")
 @pytest.mark.parametrize(("cases", "kills"), [(3_000, 2), pytest.param(10_000, 10, marks=pytest.mark.lama)])
 def test_killed_again_and_again_every_case_is_there_once_and_in_order(cases: int, kills: int, tmp_path: Path) -> None:

@@ -162,7 +162,6 @@ def test_a_pipe_gets_no_colours_and_no_trailing_spaces(case_file: Path, capsys: 
     assert not [line for line in shown.splitlines() if line.startswith("      ") and line != line.rstrip()]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", subset(COVERING, COVERING[::3]))
 def test_every_sample_can_be_explained(sample: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["explain", str(SAMPLES[sample])]) == 0
@@ -171,7 +170,6 @@ def test_every_sample_can_be_explained(sample: str, capsys: pytest.CaptureFixtur
     assert "Status: " in shown
 
 
-@pytest.mark.slow
 @pytest.mark.lama  # in CI, `dev.py lint` runs the command
 def test_check_without_a_file_checks_what_is_shipped(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["check"]) == 0
@@ -306,7 +304,6 @@ def test_an_output_folder_that_is_a_file_is_an_error_in_words(
     assert "Traceback" not in shown
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("closed", [">&-", "2>&-", ">&- 2>&-"])
 def test_a_closed_stream_is_no_error_of_the_program(case_file: Path, closed: str) -> None:
     command = f"{sys.executable} -m pbj_rules.cli.main run {case_file} --json {closed}"
@@ -372,7 +369,6 @@ def test_a_folder_that_holds_no_rules_is_called_so_in_one_sentence_by_every_comm
     assert [path.name for path in tmp_path.iterdir()] == ["kosong"]
 
 
-@pytest.mark.slow
 def test_final_papers_take_their_numbers_from_a_register(tmp_path: Path) -> None:
     sample = samples_directory() / "registrasi-auditor" / "akun-auditor-dengan-surat-lengkap.yaml"
     case = tmp_path / "kasus.yaml"

@@ -11,7 +11,6 @@ from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_o
 QUORUM = f"parameter: [{{id: kuorum_penawaran, nilai: 2, {TERMS}}}]"
 
 
-@pytest.mark.slow
 def test_prove_finds_the_gap_of_a_later_period(tmp_path, capsys):
     entry = f"aturan: kuorum-penawaran-terpenuhi, jika: jumlah_penawaran > kuorum_penawaran, {TERMS}"
     office = open_office(tmp_path, tender=branches(entry))
@@ -23,7 +22,6 @@ def test_prove_finds_the_gap_of_a_later_period(tmp_path, capsys):
             office.engine.evaluate(case)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("day", "value", "said"), [("2026-12-31", 3, "berubah pada 1 Januari 2027"), ("2027-01-01", 2, BASIS)]
 )
@@ -48,7 +46,6 @@ def test_run_names_unread_files(tmp_path, capsys):
     assert named == {f"aturan/{name}" for name in unread}
 
 
-@pytest.mark.slow
 def test_check_names_conflicts_and_fails_on_a_missaved_file(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr("pbj_rules.audit.checking.offices.check_templates", lambda _: [])  # slow, and not the subject
     monkeypatch.setenv("PBJ_EVALUATOR", "plain")

@@ -41,7 +41,6 @@ def test_explain_names_the_papers(capsys):
     assert re.search(rf"naskahnya +{FAILURE}", last_decision)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("case", "skipped", "written"),
     [(FAILED, FAILURE, 2), (REROUTED, "catatan-metode", 0)],
@@ -55,7 +54,6 @@ def test_a_final_run_shows_the_paper_that_it_left_out(tmp_path, capsys, case, sk
     assert len(list(tmp_path.glob("keluaran/**/*.docx"))) == written
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_each_hint_runs_with_the_same_file_and_office(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
@@ -82,7 +80,6 @@ def test_each_of_several_files_gets_its_own_hints(capsys):
         assert file in hint
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_a_hint_runs_where_pbj_is_not_on_the_path(tmp_path):
     program = Path(sys.executable).with_name("pbj")

@@ -19,8 +19,6 @@ from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.trials import sizes
 from tests.yaml_files import dump_yaml
 
-pytestmark = pytest.mark.slow
-
 Capture = pytest.CaptureFixture[str]
 DATE = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}date"
 

@@ -15,8 +15,6 @@ from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, sam
 from tests.documents.reading_word import whole_text
 from tests.documents.validators import faults
 
-pytestmark = pytest.mark.slow
-
 Capture = pytest.CaptureFixture[str]
 TENDERS = samples_directory() / "tender-seleksi"
 TWO_OFFERS = TENDERS / "gagal-dua-penawaran-setelah-perpanjangan.yaml"

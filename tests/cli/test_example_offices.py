@@ -57,7 +57,6 @@ def home(
     return folder
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("home", "command"),
     [
@@ -81,7 +80,6 @@ def test_it_copies_nothing_of_the_shipped_files() -> None:
     assert [file for home in SHOWN for file in home.rglob("*.*") if file.read_bytes() in shipped] == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("folder", "words"),
     [
@@ -118,7 +116,6 @@ def test_the_rules_that_the_page_about_offices_shows_can_be_copied_as_they_are(t
     assert "11z" in regulation.sop["tender-seleksi"].baris
 
 
-@pytest.mark.slow
 def test_a_shipped_template_is_copied_to_be_changed_and_never_over_what_is_there(tmp_path: Path) -> None:
     home = ["--kantor", str(shutil.copytree(DISTRICT, tmp_path / "kantor"))]
     for arguments in (["bapp"], ["kop"], ["daftar-hadir", "--sebagai", "catatan-rapat"]):
@@ -131,7 +128,6 @@ def test_a_shipped_template_is_copied_to_be_changed_and_never_over_what_is_there
     assert main(["template", "ba-tkdn"]) == 2  # there is no office to copy it to
 
 
-@pytest.mark.slow
 def test_a_value_that_an_own_decision_never_has_is_found_in_its_paper(tmp_path: Path) -> None:
     own = shutil.copytree(DISTRICT, tmp_path / "kantor")
     rules = own / "aturan" / "pemeriksaan-tkdn.yaml"

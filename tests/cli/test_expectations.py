@@ -34,7 +34,6 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return made
 
 
-@pytest.mark.slow
 def test_the_shipped_samples_are_run_where_no_folder_is_named(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["test"]) == 0
     number = len(cases_in(samples_directory()))

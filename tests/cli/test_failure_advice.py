@@ -14,8 +14,6 @@ from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import samples_directory
 from tests.releases.fixtures import unpack
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def home(tmp_path):

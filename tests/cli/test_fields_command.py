@@ -12,8 +12,6 @@ from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.papers.template_fields import TemplateField, fields_of
 from tests.documents.writing_word import line, word_file
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def shipped() -> dict[str, tuple[TemplateField, ...]]:

@@ -13,8 +13,6 @@ from tests.documents.cases import full_case
 from tests.documents.tampering import BODY, edited, with_part, zipped
 from tests.yaml_files import dump_yaml
 
-pytestmark = pytest.mark.slow
-
 Screen = pytest.CaptureFixture[str]
 
 

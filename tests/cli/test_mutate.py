@@ -25,7 +25,6 @@ def test_shipped_samples_are_enough(capsys):
     assert json.loads(capsys.readouterr().out)["dikenali"] > 1500
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("_one_sop")
 def test_too_few_samples_fail_and_cases_are_proposed(engine, tmp_path, capsys):
     assert main(["mutate", "--out", str(tmp_path)]) == 1

@@ -5,8 +5,6 @@ import pytest
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import samples_directory
 
-pytestmark = pytest.mark.slow
-
 CASE = str(min((samples_directory() / "mulai").glob("*.yaml")))
 # Wider than a pipe's lines, and with what Rich would take for a style.
 NAME = "hasil [final] " + "panjang" * 16

@@ -52,7 +52,6 @@ def changed(file: Path, old: str, new: str) -> None:
     file.write_text(text.replace(old, new), encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_review_writes_a_draft_a_paper_and_the_sheet_as_word_and_json(
     case_file: Path, tmp_path: Path, capsys: Screen
 ) -> None:
@@ -68,7 +67,6 @@ def test_review_writes_a_draft_a_paper_and_the_sheet_as_word_and_json(
     assert f"Segel tinjauan {segel[:4]}-{segel[4:8]}" in shown
 
 
-@pytest.mark.slow
 def test_review_beside_the_papers_of_the_same_case_replaces_none(short_case: Path, tmp_path: Path) -> None:
     out = tmp_path / "keluaran"
     assert main(["run", str(short_case), "--out", str(out)]) == 0
@@ -77,7 +75,6 @@ def test_review_beside_the_papers_of_the_same_case_replaces_none(short_case: Pat
     assert {path: path.read_bytes() for path in papers} == papers
 
 
-@pytest.mark.slow
 def test_json_says_what_the_sheet_holds(case_file: Path, tmp_path: Path, capsys: Screen) -> None:
     assert main(["review", str(case_file), "--out", str(tmp_path / "tinjauan"), "--json"]) == 0
     data = json.loads(capsys.readouterr().out)
@@ -116,7 +113,6 @@ def test_a_decision_that_rests_on_an_earlier_one_can_be_reviewed(tmp_path: Path,
     assert main(["review", sample, "--out", str(tmp_path)]) == 0, capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_a_sheet_holds_while_nothing_changes(folder: Path, short_case: Path, capsys: Screen) -> None:
     for arguments in (
         [str(short_case), "--verify", "--out", str(folder)],
@@ -130,7 +126,6 @@ def test_a_sheet_holds_while_nothing_changes(folder: Path, short_case: Path, cap
         assert "Tinjauan tender masih berlaku" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_a_changed_fact_ends_it_and_is_named(folder: Path, short_case: Path, capsys: Screen) -> None:
     changed(short_case, "pagu: 12000000000", "pagu: 12000000001")
     assert main(["review", "--verify", "--out", str(folder)]) == 1
@@ -143,7 +138,6 @@ def test_a_changed_fact_ends_it_and_is_named(folder: Path, short_case: Path, cap
     assert {row[0] for row in rows} == {"fakta", "naskah"}
 
 
-@pytest.mark.slow
 def test_json_of_a_verification_has_the_values_before_and_after(folder: Path, short_case: Path, capsys: Screen) -> None:
     changed(short_case, "pagu: 12000000000", "pagu: 12000000001")
     assert main(["review", "--verify", str(folder), "--json"]) == 1
@@ -167,7 +161,6 @@ def test_a_sheet_that_libreoffice_saved_is_verified_too(folder: Path, tmp_path: 
     assert "masih berlaku" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_a_sheet_far_from_its_case_asks_for_it(
     folder: Path, tmp_path: Path, capsys: Screen, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -181,7 +174,6 @@ def test_a_sheet_far_from_its_case_asks_for_it(
     assert main(["review", str(tmp_path / "kasus.yaml"), "--verify", "lembar-tinjauan.docx"]) == 0
 
 
-@pytest.mark.slow
 def test_a_review_under_an_office_s_own_profile_is_verified_under_it(
     short_case: Path, tmp_path: Path, capsys: Screen
 ) -> None:

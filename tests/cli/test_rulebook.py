@@ -23,7 +23,6 @@ def without_libreoffice(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None
     monkeypatch.setattr(pdf, "_USUAL_PLACES", ())
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("without_libreoffice")
 def test_without_libreoffice_everything_but_the_pdf_is_written(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
@@ -42,7 +41,6 @@ def test_without_libreoffice_everything_but_the_pdf_is_written(
     assert "PDF tidak ditulis" in printed.err
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("without_libreoffice")
 def test_a_person_is_told_what_was_written(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main([*RULEBOOK, "--out", str(tmp_path / "buku")]) == 0

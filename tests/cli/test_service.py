@@ -44,7 +44,6 @@ def test_service_does_not_set_up_a_missing_folder(units, tmp_path):
     assert not any(tmp_path.iterdir())
 
 
-@pytest.mark.slow
 def test_service_logs_requests_and_no_secret(units, tmp_path):
     write_office(tmp_path / "lib/kantor")
     Desk.open(tmp_path / "lib/kantor").accounts.add("sari", "Sari", PASSWORD, ["ppk"])

@@ -14,8 +14,6 @@ from pbj_rules.engine.regulation.library import Library
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, samples_directory
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 CASE = str(samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml")
 SLOW = {
     "jinja2",

@@ -15,8 +15,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.engine.amendments.authoring import HEADING, PERBUP, write_rules, write_template
 from tests.together.office import read_profile, write_profile
 
-pytestmark = pytest.mark.slow
-
 TENDER = samples_directory() / "proses-utama/tender-yang-diketik.yaml"
 DIRECT = samples_directory() / "pengadaan-langsung/spk-lengkap-barang.yaml"
 LEAVE_RULES = Path(__file__).parents[2] / "docs/contoh/kecamatan-misal/aturan"

@@ -44,7 +44,6 @@ def test_papers_as_rendered_are_called_so_and_that_a_code_is_no_signature(paper:
     assert "--kasus KASUS" in shown
 
 
-@pytest.mark.slow
 def test_one_changed_paper_among_many_is_found(folder: Path, changed: Path, capsys: Output) -> None:
     papers = sorted(map(str, folder.glob("*.docx")))
     assert main(["verify", *papers]) == 0
@@ -55,7 +54,6 @@ def test_one_changed_paper_among_many_is_found(folder: Path, changed: Path, caps
     assert "tidak satu kata pun dapat dipegang" in shown
 
 
-@pytest.mark.slow
 def test_the_case_proves_a_paper_and_names_the_words_that_changed(paper: Path, changed: Path, capsys: Output) -> None:
     assert main(["verify", str(paper), "--kasus", str(CASE)]) == 0
     shown = capsys.readouterr().out
@@ -91,7 +89,6 @@ def test_profile_and_register_are_for_rendering_again(paper: Path, capsys: Outpu
         assert "sebutkan juga --kasus" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_numbers_are_listed_and_prove_the_papers_that_bear_them(tmp_path: Path, capsys: Output) -> None:
     case, register, out = tmp_path / "kasus.json", tmp_path / "register.sqlite", tmp_path / "keluaran"
     given = full_case("auditor")

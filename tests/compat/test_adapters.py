@@ -72,7 +72,6 @@ def test_office_is_the_profile(office, case, result):
         assert any("Misalsari" in every_text(one.content) for one in documents.render_papers(case, result, moved))
 
 
-@pytest.mark.slow
 def test_directory_chooses_the_templates(engine, office, case, result, tmp_path):
     paper = documents.render_papers(case, result, office)[0]
     shutil.copy(Office.open().templates.files[paper.id], tmp_path)
@@ -95,7 +94,6 @@ def test_directory_chooses_the_templates(engine, office, case, result, tmp_path)
     assert made.name.encode() in documents.index_page(case, result, [made], engine.regulation)
 
 
-@pytest.mark.slow
 def test_papers_under_a_programs_own_regulation(engine, office, tmp_path):
     head = shutil.copytree(rules_directory() / engine.regulation.id, tmp_path / "sendiri") / "regulasi.yaml"
     head.write_text(head.read_text("utf-8").replace(f"id: {engine.regulation.id}", "id: sendiri"), "utf-8")
@@ -107,7 +105,6 @@ def test_papers_under_a_programs_own_regulation(engine, office, tmp_path):
     assert documents.verify_paper(paper.content, documents.CaseReference(case, result, office)).terbukti
 
 
-@pytest.mark.slow
 def test_number_source_with_two_methods(office, case, result):
     numbers = SimpleNamespace(issue=lambda: nullcontext(lambda _: "7171"), holder=lambda *_: None)
     papers = documents.render_papers(remove_numbers(case), result, office, final=True, numbers=numbers)

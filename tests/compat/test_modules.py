@@ -24,7 +24,6 @@ def test_unknown_module_is_not_found(name):
         import_module(f"pbj_rules.{name}")
 
 
-@pytest.mark.slow
 def test_adapters_load_late_and_warn_at_the_callers_line():
     program = """import sys, pbj_rules.cli.main, pbj_rules as new
 new.Office.open().evaluate({"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"})

@@ -1,12 +1,8 @@
 """A program that was written against 0.6.0 still finds the members that `Package` had then."""
 
-import pytest
-
 from pbj_rules import Desk
 from tests.app.offices import borrow_office
 from tests.office.guesses.cases import WHO, purchase
-
-pytestmark = pytest.mark.slow
 
 
 def test_a_package_has_its_released_members(tmp_path_factory):

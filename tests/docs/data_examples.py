@@ -22,6 +22,7 @@ CODE = dict(re.findall(r"^## (\w+)[^#]*?```python\n(.*?)```", PAGE, re.MULTILINE
 for name, link in re.findall(r"\[(\w+)\]\(\.\./(contoh/\w+\.py)\)", PAGE):
     CODE[name] = (DOCS / link).read_text(encoding="utf-8")
 FILES = 8
+PROGRAM = [sys.executable, "program.py"]
 
 
 def cases(engine: Engine, number: int) -> pa.Table:
@@ -32,8 +33,12 @@ def cases(engine: Engine, number: int) -> pa.Table:
     return pa.table({"berkas": [json.dumps(case) if rng.random() < 0.99 else "{" for case in drawn]})
 
 
-def run_beside(engine: Engine, folder: Path, code: str, number: int) -> None:
-    """Runs the code in a process of its own, and compares its results with ours."""
+def run_alone(folder):
+    subprocess.run(PROGRAM, cwd=folder, check=True, timeout=900)
+
+
+def run_beside(engine: Engine, folder: Path, code: str, number: int, run=run_alone) -> None:
+    """Let `run` start the code as `program.py` in the folder, and compare its results with ours."""
     given = cases(engine, number)
     (folder / "kasus").mkdir()
     for part in range(FILES):
@@ -41,7 +46,7 @@ def run_beside(engine: Engine, folder: Path, code: str, number: int) -> None:
             given[part * number // FILES : (part + 1) * number // FILES], folder / "kasus" / f"{part}.parquet"
         )
     (folder / "program.py").write_text(code.replace("/bersama", str(folder)), "utf-8")
-    subprocess.run([sys.executable, "program.py"], cwd=folder, check=True, timeout=900)
+    run(folder)
     assert len([*(folder / "hasil").glob("*.parquet")]) > 1, "the work must be shared out"
     ours = pa.Table.from_batches(evaluate_batches(given.to_batches()))
     assert rows(parquet.read_table(folder / "hasil")) == rows(ours)

@@ -25,7 +25,6 @@ def _empty_folder(tmp_path, monkeypatch):
     monkeypatch.delenv("PBJ_KANTOR", raising=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("page", "case"),
     [(page, case) for page in PAGES if page != GUIDE and find_runnable(page) for case in list_cases(page)],
@@ -34,7 +33,6 @@ def test_page_runs(page, case):
     PageRunner(page, case).run()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES)
 def test_guide_issues_papers_unless_a_check_fails(case):
     runner = PageRunner(GUIDE, case)
@@ -44,7 +42,6 @@ def test_guide_issues_papers_unless_a_check_fails(case):
     assert (codes, issued) == (({"pemeriksaan-salah"}, False) if case == "failing-check" else (set(), True))
 
 
-@pytest.mark.slow
 def test_guide_passes_mypy(tmp_path):
     pytest.importorskip("mypy")
     examples = [block.code for block in find_blocks(GUIDE) if block.language == "python"]

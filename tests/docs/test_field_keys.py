@@ -37,7 +37,6 @@ def test_unknown_shape_is_refused():
         describe_shape(shapes.Record({}))
 
 
-@pytest.mark.slow
 def test_example_loads(tmp_path):
     example = re.search(r"```text\n(# (\S+)\n.*?)```", PAGE, re.DOTALL)
     file = tmp_path / example[2]

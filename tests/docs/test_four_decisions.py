@@ -10,8 +10,6 @@ from pbj_rules import with_values
 from tests.docs.harness import ROOT, PageRunner, find_blocks
 from tests.documents.reading_word import every_text, highlighted
 
-pytestmark = pytest.mark.slow
-
 FILE = ROOT / "docs/contoh/four_decisions.py"
 EXAMPLE = runpy.run_path(str(FILE))
 QUORUM, AWARD, BLACKLIST, AUDIT = EXAMPLE["CASES"]

@@ -19,8 +19,6 @@ from pbj_rules import Offices
 from tests.docs.example_clients import BEGUN, answered, send
 from tests.documents.reading_word import every_text
 
-pytestmark = pytest.mark.slow
-
 DOCS = Path(__file__).parents[2] / "docs"
 
 

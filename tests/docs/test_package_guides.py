@@ -31,7 +31,6 @@ def read_example(page):
     return code
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("page", ["docs/integration/packages.md", "docs/contoh/klien.py"])
 def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, capsys):
     shutil.copy(SAMPLES / "tender-yang-diketik.yaml", "kasus.yaml")
@@ -44,7 +43,6 @@ def test_guide_reaches_a_verified_paper_in_40_lines(page, app, monkeypatch, caps
     assert "027/1/HPS/DINAS-KESEHATAN/VII/2020" in "".join(paragraphs_in(open_paper(Path("hps.docx").read_bytes())))
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("app")
 def test_guide_keeps_an_issued_paper(capsys):
     shutil.copy(SAMPLES.parent / "mulai/audit-30-hari.yaml", "audit.yaml")

@@ -147,7 +147,6 @@ def _altered(tmp_path: Path, file: str, old: str, new: str) -> Engine:
 
 @pytest.mark.parametrize("create", [create_durable_evaluator, PlainEvaluator], ids=["durable", "plain"])
 class TestDefectiveRules:
-    @pytest.mark.slow
     def test_two_branches_that_hold_at_once_are_an_error(self, tmp_path: Path, create) -> None:
         engine = attrs.evolve(
             _altered(
@@ -161,7 +160,6 @@ class TestDefectiveRules:
         with pytest.raises(EvaluationError, match="berlaku bersamaan di baris prakualifikasi/6"):
             engine.evaluate({**CASE, "fakta": {"jumlah_peserta": 3}})
 
-    @pytest.mark.slow
     def test_no_branch_that_holds_is_an_error(self, tmp_path: Path, create) -> None:
         engine = attrs.evolve(
             _altered(
@@ -242,7 +240,6 @@ def test_an_application_chooses_what_runs_the_rules(engine: Engine) -> None:
         Engine.default(evaluator="cepat")  # type: ignore[arg-type]
 
 
-@pytest.mark.slow
 def test_a_result_says_which_rules_gave_it(engine: Engine, tmp_path: Path) -> None:
     """Comments, line ends and the folder are no rules; a number is, and so is a rule that lies over it."""
     copy, own = tmp_path / "salinan", tmp_path / "aturan"

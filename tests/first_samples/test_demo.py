@@ -13,8 +13,6 @@ from tests.documents.outcomes.stories import LAWS
 from tests.documents.reading_word import whole_text
 from tests.first_samples.edits import FOLDER, SAMPLES
 
-pytestmark = pytest.mark.slow
-
 DEMO = runpy.run_path(str(FOLDER.parent / "demo.py"))
 UNEDITED = {
     "kuorum-terpenuhi": "kuorum-penawaran = terpenuhi",

@@ -94,7 +94,6 @@ def judge(name, place, new):
     return "silently wrong" if wrong else "agreeing", wrong + said
 
 
-@pytest.mark.slow
 @sizes("most", 2, None)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_an_edit_gives_agreeing_papers_or_names_its_cause(name, most):
@@ -148,7 +147,6 @@ HINTS = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "hint", "edits", "promised"), HINTS, ids=[one[0] for one in HINTS])
 def test_a_hint_is_true(name, hint, edits, promised):
     text = (FOLDER / f"{name}.yaml").read_text("utf-8")

@@ -12,8 +12,6 @@ from tests.documents.reading_word import whole_text
 from tests.first_samples.edits import load_sample
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 # The sample, the new value, and patterns of the new and the old wording.
 CHANGES = {
     "masa_audit_hari": ("audit-30-hari", 60, r"\b60\b", r"\b30 (?:\(tiga puluh\) )?hari"),

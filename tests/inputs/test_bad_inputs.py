@@ -150,7 +150,6 @@ def test_an_amount_beyond_the_limit_is_refused(engine: Engine, tmp_path: Path, a
     assert [(problem.path, problem.line) for problem in error.problems] == [("paket.pagu", 6), ("paket.hps", 7)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("content", "line", "said"),
     [
@@ -199,7 +198,6 @@ def test_a_file_of_fifty_megabytes_is_refused_unread(engine: Engine, tmp_path: P
     assert "terlalu besar" in str(refused(engine, tmp_path / "k.yaml", b"a" * 50_000_000))
 
 
-@pytest.mark.slow
 def test_a_file_of_unknown_keys_is_refused_in_a_short_report(engine: Engine, tmp_path: Path) -> None:
     content = GOOD.replace("fakta: {", "fakta:\n  {" + "".join(f"jumlah_pesert{n}: 1, " for n in range(150_000)))
     assert len(str(refused(engine, tmp_path / "k.yaml", content))) < 300_000

@@ -17,8 +17,6 @@ from pbj_rules.runtime import cache
 from pbj_rules.runtime.resources import default_profile, samples_directory
 from tests.documents.writing_word import line, word_file
 
-pytestmark = pytest.mark.slow
-
 CASE = samples_directory() / "proses-utama" / "pengadaan-lengkap-barang.yaml"
 DOUBLED = (
     "besaran:\n  hps_sebelum_ppn:\n    nilai:\n      - nilai: 2 kali jumlah b.jumlah untuk setiap b dalam hps.rincian\n"

@@ -6,8 +6,6 @@ from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.init import write_office
 from tests.office.guesses.cases import load_sample
 
-pytestmark = pytest.mark.slow
-
 PADDED = "027/{urut:03}/{kode}/{pokja}/{tahun}"
 
 

@@ -78,7 +78,6 @@ def test_a_new_office_prints_what_the_shipped_example_prints(folder: Path, case_
     assert papers_of(Office.open(folder), case_file) == papers_of(Office.open(), case_file)
 
 
-@pytest.mark.slow
 def test_its_final_papers_take_the_next_number_and_keep_it(folder: Path, case_file: Path) -> None:
     first = papers_of(Office.open(folder), case_file, final=True)
     assert "027/1/LPSE/" in text_of_paper(first, "surat-info-akun")
@@ -89,7 +88,6 @@ def test_its_final_papers_take_the_next_number_and_keep_it(folder: Path, case_fi
     assert "027/2/LPSE/" in text_of_paper(second, "surat-info-akun")
 
 
-@pytest.mark.slow
 def test_without_an_office_numbers_start_at_one_and_nothing_is_kept(
     case_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -101,7 +99,6 @@ def test_without_an_office_numbers_start_at_one_and_nothing_is_kept(
     assert list(tmp_path.iterdir()) == [case_file]
 
 
-@pytest.mark.slow
 def test_a_register_that_is_a_function_gives_no_new_number_to_a_paper_that_is_only_cited() -> None:
     given: dict[str, str] = {}
 
@@ -174,7 +171,6 @@ def test_a_folder_that_is_no_office_is_refused(tmp_path: Path) -> None:
             Office.open(name)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("narrow_check")
 def test_its_own_template_and_field_take_the_place_of_the_shipped_ones(folder: Path) -> None:
     word_file(folder / "naskah" / "daftar-hadir.docx", line("Ruang {{ ruang }}, acara {{ acara }}") + FOOTER)
@@ -189,7 +185,6 @@ def test_its_own_template_and_field_take_the_place_of_the_shipped_ones(folder: P
         Office.open(folder).engine.read(asking_for("daftar-hadir", tempat="Melati"))
 
 
-@pytest.mark.slow
 def test_a_new_field_reaches_cases_as_soon_as_the_office_is_opened_again(folder: Path) -> None:
     case = asking_for("daftar-hadir", ruang="Melati")
     with pytest.raises(InputError, match="ruang"):
@@ -204,7 +199,6 @@ def test_its_own_block_stands_in_shipped_papers(folder: Path, case_file: Path) -
     assert "KOP SENDIRI" not in whole_text(papers_of(Office.open(), case_file)[-1].content)
 
 
-@pytest.mark.slow
 def test_a_template_needs_no_fields_of_its_own_where_the_rules_make_its_paper(folder: Path, case_file: Path) -> None:
     word_file(folder / "naskah" / "arsip-auditor.docx", line("Arsip {{ kantor.nama }} {{ nomor }}") + FOOTER)
     write(folder / "aturan" / "dokumen.yaml", "dokumen:\n  - {id: arsip-auditor, judul: Arsip, jenis: surat}\n")
@@ -218,7 +212,6 @@ def test_a_template_needs_no_fields_of_its_own_where_the_rules_make_its_paper(fo
     assert "027/1/ARSIP/PBJ/IX/2020" in whole_text(papers[0].content)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("narrow_check")
 def test_a_template_that_nothing_asks_for_is_told_with_its_remedy(
     folder: Path, capsys: pytest.CaptureFixture[str]
@@ -230,7 +223,6 @@ def test_a_template_that_nothing_asks_for_is_told_with_its_remedy(
     assert "Mungkin maksudnya `daftar-hadir`" in said
 
 
-@pytest.mark.slow
 def test_every_part_is_checked_at_once_with_file_and_line(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     write(folder / "isian" / "bapp.yaml", "isian:\n  hapus: [tempatt]\n")
     write(folder / "aturan" / "parameter.yaml", "parameter:\n  - {id: kuorum_penawaran, nilai: dua}\n")

@@ -63,7 +63,6 @@ def test_files_are_opened_again_only_when_one_differs(offices: Offices, tmp_path
         assert checks
 
 
-@pytest.mark.slow
 def test_an_office_is_what_its_files_are_when_a_request_begins(offices: Offices, tmp_path: Path) -> None:
     before = offices["andai"]
     assert offices["andai"] is before
@@ -78,7 +77,6 @@ def test_an_office_is_what_its_files_are_when_a_request_begins(offices: Offices,
     assert offices["andai"] is after
 
 
-@pytest.mark.slow
 def test_what_a_request_has_not_yet_read_is_as_old_as_the_rest(offices: Offices, tmp_path: Path) -> None:
     begun = offices["andai"]
     edit(tmp_path / "andai" / "aturan" / "parameter.yaml", "nilai: 2", "nilai: 3")
@@ -88,7 +86,6 @@ def test_what_a_request_has_not_yet_read_is_as_old_as_the_rest(offices: Offices,
     assert begun.engine.evaluate(later).keputusan[-1].parameter == {"kuorum_penawaran": 2}
 
 
-@pytest.mark.slow
 def test_a_broken_edit_is_refused_by_its_place_until_it_is_mended(offices: Offices, tmp_path: Path) -> None:
     rules = tmp_path / "andai" / "aturan" / "parameter.yaml"
     before = offices["andai"]
@@ -103,7 +100,6 @@ def test_a_broken_edit_is_refused_by_its_place_until_it_is_mended(offices: Offic
     assert says(offices["andai"]) == ("kurang", "Andaijaya")
 
 
-@pytest.mark.slow
 def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) -> None:
     office = offices["misal"]
     case = office.engine.read(EXAMPLES / "kecamatan-misal" / "kasus" / "diizinkan.yaml")
@@ -112,7 +108,6 @@ def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) 
     assert offices["misal"] is office
 
 
-@pytest.mark.slow
 def test_thirty_two_requests_at_once_read_a_new_office_once(offices, caplog, monkeypatch):
     monkeypatch.setattr("pbj_rules.office.offices._PATIENCE", 120)  # a busy machine must not end the wait
     with caplog.at_level(logging.INFO, "pbj_rules"), ThreadPoolExecutor(32) as threads:
@@ -135,7 +130,6 @@ class TooLateError(BaseException):
     """What a time limit raises in the midst of the work, as Celery's soft limit does."""
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(signal, "setitimer"), reason="no such signal on this system")
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")  # a file that it was reading
 def test_a_time_limit_may_stop_papers_anywhere_and_they_are_made_the_next_time(

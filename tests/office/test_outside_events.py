@@ -31,7 +31,6 @@ def test_the_contractors_letter_is_asked_for_and_the_payment_says_that_its_fine_
     assert FINE in list_lacking(prepared, "ba-pembayaran", LETTER)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("payment", [{}, {"isian.ba-pembayaran": None}])
 def test_a_late_handover_shows_its_fine_without_vat(payment):
     (finding,) = (one for one in prepare({**LATE, LETTER: "2026-12-14", **payment}).findings if one.id == FINE)
@@ -39,7 +38,6 @@ def test_a_late_handover_shows_its_fine_without_vat(payment):
     assert "Rp1.924.324" in finding.pesan
 
 
-@pytest.mark.slow
 def test_the_payment_shows_the_fine_until_it_deducts_it():
     late = {**LATE, LETTER: "2026-12-14"}
     assert FINE in [one.id for one in prepare(late).form("ba-pembayaran").findings]
@@ -48,7 +46,6 @@ def test_the_payment_shows_the_fine_until_it_deducts_it():
     assert "1.924.324" in whole_text(fined.render(["ba-pembayaran"])[0].content)
 
 
-@pytest.mark.slow
 def test_a_check_that_passes_on_a_proposed_handover_has_not_run():
     paid = {"isian.ba-pembayaran.tanggal": "2026-12-14"}
     proposed = prepare({**paid, HANDOVER: None})
@@ -65,7 +62,6 @@ def test_a_check_that_fails_on_a_proposed_handover_still_fails():
     assert failed.isdisjoint(list_lacking(prepared, "ba-pembayaran", HANDOVER))
 
 
-@pytest.mark.slow
 def test_an_office_declares_its_own_outside_events(tmp_path):
     write_office(tmp_path)
     (tmp_path / "definisi.yaml").write_text("peristiwa_luar: {ditanyakan: [bast-pertama.tanggal]}\n")

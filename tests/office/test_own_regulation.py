@@ -14,8 +14,6 @@ from pbj_rules.runtime import rule_caches
 from tests.documents.reading_word import whole_text
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 FACTS = """
 fakta:
   - {id: alat.harga, judul: Harga alat, tipe: rupiah, pertanyaan: "Berapa harganya?"}

@@ -50,14 +50,12 @@ def test_every_layer_fits_its_schema(file: Path) -> None:
     jsonschema.Draft202012Validator(_schema("lapisan.schema.json")).validate(read_file(file).plain())
 
 
-@pytest.mark.slow
 def test_every_sample_fits_the_schema_of_cases() -> None:
     validator = jsonschema.Draft202012Validator(_schema("kasus.schema.json"))
     for file in cases_in(samples_directory()):
         validator.validate(read_file(file).plain())
 
 
-@pytest.mark.slow
 @sizes("step", 20, 1)
 def test_what_the_samples_give_and_ask_fits_its_schema(step, engine: Engine) -> None:
     results = jsonschema.Draft202012Validator(_schema("hasil.schema.json"))
@@ -84,14 +82,12 @@ def test_a_refusal_fits_its_schema(tmp_path: Path, capsys: pytest.CaptureFixture
     assert not validator.is_valid({**refused, "kesalahan": [{"pesan": "x"}]})
 
 
-@pytest.mark.slow
 def test_what_is_expected_of_the_samples_fits_its_schema() -> None:
     validator = jsonschema.Draft202012Validator(_schema("harapan.schema.json"))
     for file in samples_directory().rglob(EXPECTATIONS):
         validator.validate(read_file(file).plain())
 
 
-@pytest.mark.slow
 def test_the_schema_refuses_what_the_check_refuses() -> None:
     case = {"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": -1}}
     validator = jsonschema.Draft202012Validator(_schema("kasus.schema.json"))

@@ -103,7 +103,6 @@ def test_rule_folder_that_is_listed_but_not_entered_is_a_rule_error(folder):
         Office.open(folder).evaluate(CASE)
 
 
-@pytest.mark.slow
 def test_worker_elsewhere_gets_the_same_office(folder, monkeypatch):
     monkeypatch.chdir(folder.parent)
     sent = pickle.dumps((Office.open("kantor", register="nomor.sqlite"), Engine.default("kantor/aturan")))

@@ -5,8 +5,6 @@ import pytest
 from tests.office.old_folders import restore_desk
 from tests.releases.full_office import WHO
 
-pytestmark = pytest.mark.slow
-
 WARNING = "hari-keputusan-berbeda"
 FIRM, AUDITOR, SAME_VERDICT = 1, 2, 3  # see dated_packages.py
 

@@ -76,7 +76,6 @@ def test_questions(release):
     assert (change.fakta, change.menjadi) == ("jumlah_peserta", 3)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("release", ["ca2de4e"])
 def test_redline(release, given, capsys):
     assert EXAMPLES[release, "redline-1"] == EXAMPLES["0be4d61", "redline-1"]
@@ -86,7 +85,6 @@ def test_redline(release, given, capsys):
     assert capsys.readouterr().out == f"{first.title} sama None\n"
 
 
-@pytest.mark.slow
 def test_review(release, given):
     Path("lembar.docx").write_bytes(Office.open().prepare(HERE / release / COMPLETE).reference.sheet().content)
     after = run_example(release, "review-1", **given, path=Path("lembar.docx"))
@@ -94,7 +92,6 @@ def test_review(release, given):
     assert after["sheet"].content == Path("lembar.docx").read_bytes()
 
 
-@pytest.mark.slow
 def test_numbering(release, given):
     given["case"] = given["engine"].read(remove_numbers(given["case"]))
     imported = {name: getattr(documents, name) for name in ("SqliteRegister", "render_papers", "write_papers")}
@@ -155,7 +152,6 @@ for client in (TestClient(fastapi_app.app), Client(headers={"host": "localhost"}
 """
 
 
-@pytest.mark.slow
 def test_web_applications_answer_and_refuse(tmp_path):
     folder = shutil.copytree(HERE.parents[1] / "docs" / "contoh", tmp_path / "contoh")
     for number, file in enumerate(("basis_data.py", "fastapi_app.py", "django_app.py", "django_proyek.py"), 3):

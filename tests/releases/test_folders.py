@@ -75,7 +75,6 @@ def own(first):
     return folder
 
 
-@pytest.mark.slow
 def test_rules_and_layers_decide_as_their_release_did(first):
     rules = first / "rules"
     upgrade(rules)
@@ -86,7 +85,6 @@ def test_rules_and_layers_decide_as_their_release_did(first):
     assert main(["check", str(rules / "perpres-12-2021")]) == 0
 
 
-@pytest.mark.slow
 def test_own_regulation_keeps_edits_and_comments(own):
     edit(own / "parameter.yaml", "nilai: 3", "nilai: 2  # rapat Mei")
     upgrade(own)
@@ -106,7 +104,6 @@ def test_failure_changes_nothing(own, old, new, capsys):
     assert read_tree(own.parent) == before
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -141,7 +138,6 @@ def test_library_names_the_command(own):
     assert [problem.kode for problem in refused.value.problems] == ["format-lama"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("release", ["first", "second"])
 def test_templates_keep_edits_and_get_the_rest(release, request):
     folder = request.getfixturevalue(release) / "doc_templates"
@@ -169,13 +165,11 @@ def test_second_release_templates_open_with_a_warning(second, caplog):
     assert caplog.text.count("pbj upgrade") == 1
 
 
-@pytest.mark.slow
 def test_copied_checks_are_corrected(second):
     upgrade(second / "rules" / PERBUP)
     assert load(second / "rules" / PERBUP / "pemeriksaan.yaml") == load(rules_directory() / PERBUP / "pemeriksaan.yaml")
 
 
-@pytest.mark.slow
 def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     office = shutil.copytree(HERE / "0be4d61" / "kantor", second / "kantor")
     assert main(["upgrade", str(office)]) == 0

@@ -23,8 +23,6 @@ from tests.releases.full_office import (
     open_desk,
 )
 
-pytestmark = pytest.mark.slow
-
 EVERY_RELEASE = pytest.mark.parametrize(
     "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c"]
 )

@@ -30,8 +30,6 @@ from tests.documents.reading_word import whole_text
 from tests.office.old_folders import restore_desk
 from tests.releases import half_corrected as old
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def restored(tmp_path_factory):

@@ -15,8 +15,6 @@ from pbj_rules.cli.main import main
 from tests.app.web.pages import words_of
 from tests.releases.office import LOGIN, PASSWORD, list_history, open_office
 
-pytestmark = pytest.mark.slow
-
 RELEASE = Path(__file__).parent / "0be4d61"
 EXPECTED = json.loads((RELEASE / "expected.json").read_text())
 
@@ -61,7 +59,6 @@ def test_signed_review_and_account_remain(opened):
         assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
 
 
-@pytest.mark.slow
 def test_approval_lapses_only_for_the_dates_that_its_papers_now_print(opened):
     """That release planned a deadline on Idul Adha; today's schedule avoids it."""
     review = opened[0].review(1)
@@ -71,7 +68,6 @@ def test_approval_lapses_only_for_the_dates_that_its_papers_now_print(opened):
     assert 0 < review.otherwise < len(review.package.papers)
 
 
-@pytest.mark.slow
 def test_approval_holds_while_the_same_values_are_printed(opened):
     review = opened[0].review(1)
     old = review.signed[0].basis

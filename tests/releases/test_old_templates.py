@@ -12,8 +12,6 @@ from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import HERE, unpack
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def old(tmp_path_factory):

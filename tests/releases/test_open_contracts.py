@@ -13,8 +13,6 @@ from tests.office.old_folders import restore_desk
 from tests.releases.fixtures import unpack
 from tests.releases.open_contracts import AMENDED, AWARD, GOODS, LATE, NET_PRICES, PAID, WORKS
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def older(tmp_path_factory):

@@ -78,7 +78,6 @@ def open_page(same_path, monkeypatch):
     return create_runner
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("release", "page"), subset(RUNNABLE, select_distinct(RUNNABLE)))
 def test_released_page_runs(release, page, open_page):
     runner = open_page(release, page)
@@ -88,7 +87,6 @@ def test_released_page_runs(release, page, open_page):
         assert any(Path("terbit").glob("*.docx"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("release", "page"), STOPPED)
 def test_corrected_result_stops_the_example(release, page, open_page):
     reason, expected = STOPPED[release, page]
@@ -109,7 +107,6 @@ def test_no_example_hides_an_error(release, page):
                 assert re.search(r"\bprint\(|\braise\b|\bproblems = ", ast.unparse(node))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("release", list_releases(HTTP))
 def test_http_client_and_mounted_application_run(release, open_page, monkeypatch):
     runner = open_page(release, HTTP)
@@ -123,7 +120,6 @@ def test_http_client_and_mounted_application_run(release, open_page, monkeypatch
     assert host.get("/pbj/api/kasus/1").json()["kasus"]["paket"]["lokasi"] == "Paringin"
 
 
-@pytest.mark.slow
 def test_arrow_programs_run(engine, tmp_path_factory):
     for arrow in {list_examples(release, BULK)[0] for release in list_releases(BULK)}:
         run_beside(engine, tmp_path_factory.mktemp("arrow"), arrow, 200)

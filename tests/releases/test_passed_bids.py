@@ -2,14 +2,10 @@
 
 import re
 
-import pytest
-
 from tests.documents.reading_word import whole_text
 from tests.office.old_folders import restore_desk
 from tests.releases.full_office import WHO
 from tests.trials import sizes
-
-pytestmark = pytest.mark.slow
 
 LATER = ["ba-klarifikasi-negosiasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang", "laporan-hasil-pemilihan"]
 

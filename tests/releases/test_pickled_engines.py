@@ -12,8 +12,6 @@ import pytest
 
 from pbj_rules import Engine, InputError, why_not
 
-pytestmark = pytest.mark.slow
-
 HOME = Path(__file__).parents[2]
 CASE = {
     "kasus": "a",

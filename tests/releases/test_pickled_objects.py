@@ -21,8 +21,6 @@ from tests.office.one_view.hosts import (
 )
 from tests.releases.pickled_objects import load_object
 
-pytestmark = pytest.mark.slow
-
 FIXTURE = Path(__file__).parent / "hosts" / "0.6.0-objects.pickle.xz"
 
 

@@ -8,7 +8,7 @@ from pbj_rules.documents import read_sheet
 from pbj_rules.runtime.resources import default_profile, samples_directory
 from tests.releases.fixtures import HERE
 
-pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")]
+pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 
 
 @pytest.mark.parametrize(("release", "steps"), [("ca2de4e", 7), ("0be4d61", 11)])

@@ -19,8 +19,6 @@ from pbj_rules.runtime.resources import default_profile
 from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, load_results, unpack
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def old(tmp_path, monkeypatch):
@@ -77,7 +75,6 @@ def test_final_papers_are_adopted(old):
     assert list_issued() == set(before.values())
 
 
-@pytest.mark.slow
 def test_a_stored_package_adopts_its_old_finals_although_it_changed(old):
     office = Office.open(register="register.sqlite")
     desk = Desk(lambda: office, lambda: datetime.now().astimezone())

@@ -79,7 +79,6 @@ def test_names_accept_their_released_arguments(released):
     assert find_broken(released["names"], import_module) == {}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("released", list_releases("reached"), indirect=True)
 def test_services_and_their_results_keep_their_members(released, tmp_path):
     objects = reach_objects(tmp_path)
@@ -96,7 +95,6 @@ def test_routes_remain(released):
     assert set(released["routes"]) - set(list_routes()) == set()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("released", list_releases("modules"), indirect=True)
 def test_modules_import_by_their_released_paths(released):
     """Every path imports. A package keeps its names too; those of other modules are private."""
@@ -110,7 +108,6 @@ def test_modules_import_by_their_released_paths(released):
     assert lost == []
 
 
-@pytest.mark.slow
 @pytest.mark.needs("durable-rules")
 @pytest.mark.parametrize("path", DURABLE)
 def test_the_durable_evaluator_imports_by_its_released_paths(path):

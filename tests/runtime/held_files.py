@@ -93,7 +93,6 @@ class HeldFileTests:
         with pytest.raises(InputError, match=r"di Word.*dengan nomor yang sama"), store.numbering() as numbers:
             write_files([(file, b"baru")], when_staged=lambda: (numbers.keep(), hold(file)))
 
-    @pytest.mark.slow
     @pytest.mark.parametrize("readable", [True, False])
     def test_final_papers_get_no_number_while_a_draft_is_open(self, hold, readable, capsys):
         from pbj_rules.engine.case.writer import case_text
@@ -118,7 +117,6 @@ class HeldFileTests:
         assert main([*command, "--final", "--register", "nomor.sqlite"]) == 0
         assert store.issued()
 
-    @pytest.mark.slow
     def test_batch_leaves_an_open_result_alone(self, hold, tmp_path, capsys):
         Path("kasus").mkdir()
         shutil.copyfile(CASE, "kasus/a.yaml")
@@ -131,7 +129,6 @@ class HeldFileTests:
         assert main(["batch", "kasus", "--out", "hasil.jsonl", "--proses", "1"]) == 0
         assert sorted(os.listdir()) == ["hasil.jsonl", "hasil.svg", "kasus"]
 
-    @pytest.mark.slow
     @pytest.mark.parametrize(
         "command", [["run", "a.yaml"], ["verify", "a.docx"], ["blacklist", "a.xlsx"], ["restore", "a.sqlite"]]
     )
@@ -141,7 +138,6 @@ class HeldFileTests:
         assert main([*command, "--kantor", "kantor"]) == 2
         assert f"{command[1]}: berkas sedang dibuka" in capsys.readouterr().err
 
-    @pytest.mark.slow
     def test_an_open_template_is_not_replaced(self, hold):
         from pbj_rules.app.admin.templates import take_in, templates_of
 
@@ -153,7 +149,6 @@ class HeldFileTests:
             take_in(office, templates_of(office)["bapp"], content)
         assert sorted(os.listdir(own.parent)) == ["BACA-SAYA.txt", "bapp.docx"]
 
-    @pytest.mark.slow
     def test_backups_rotate_past_an_open_one_and_restore(self, hold, capsys):
         assert main(["init", "kantor"]) == main(["template", "bapp", "--kantor", "kantor"]) == 0
         make_files(Path("kantor"), "desktop.ini", "naskah/Thumbs.db", "naskah/~$bapp.docx")
@@ -174,7 +169,6 @@ class HeldFileTests:
         assert not [*Path().rglob(".pbj-*")]
         Path("baru").rename("pindah")  # Windows refuses while a handle is left open
 
-    @pytest.mark.slow
     def test_a_case_with_a_reserved_or_long_name_gets_its_folder(self, capsys):
         text = CASE.read_text(encoding="utf-8")
         for number, name in enumerate(("aux", "biasa", "x" * 150 + "a", "x" * 150 + "b")):

@@ -85,7 +85,6 @@ def test_a_file_named_like_a_pattern_wins_and_no_match_is_an_error(capsys):
     assert "*.json: tidak ada berkas yang cocok" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_a_folder_with_only_litter_is_empty_and_the_next_command_can_be_pasted(capsys):
     make_files(Path("kantor web"), "desktop.ini", "Thumbs.db", ".DS_Store")
     assert _office(parse(["serve", "--kantor", "kantor web"])[1]).folder == Path("kantor web")

@@ -94,7 +94,6 @@ class TestImitated(HeldFileTests):
         assert sorted(os.listdir(tmp_path)) == [".pbj-catatan", ".pbj-hidup", "a.txt"]
         assert len(read_tree(tmp_path / ".pbj-hidup")) == 2
 
-    @pytest.mark.slow
     def test_a_place_that_sqlite_cannot_open_is_neither_damage_nor_the_stores_fault(self, monkeypatch, capsys):
         assert main(["init", "kantor"]) == main(["template", "bapp", "--kantor", "kantor"]) == 0
         assert main(["backup", "utuh.sqlite", "--kantor", "kantor"]) == 0

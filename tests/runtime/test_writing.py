@@ -136,7 +136,6 @@ def test_every_command_refuses_a_place_that_takes_no_files(
     assert tree(tmp_path) == {"berkas": b"milik orang"}
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not Path("/proc/self").exists(), reason="there is no /proc")
 def test_a_refusal_names_the_path_that_was_given(capsys: pytest.CaptureFixture[str]) -> None:
     assert main([*MATRIX, "--html", "/proc/m.html"]) == 2
@@ -168,7 +167,6 @@ sys.exit(main(sys.argv[2:]))
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "limit"), subset([(["prove"], 220), (["schema"], 20_000)], slice(1, 2)), ids=["prove", "schema"]
 )

@@ -1,7 +1,5 @@
 """Issuing a schedule does not turn its proposed hours into typed ones."""
 
-import pytest
-
 from pbj_rules import Office, with_values
 from tests.app.conftest import desk
 from tests.app.web.forms import load_sample
@@ -9,8 +7,6 @@ from tests.together.observations import name_papers, read_lines
 from tests.together.ways import HostNumbers
 
 __all__ = ["desk"]
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_approval_survives_issuing_the_announcement(desk):

@@ -13,8 +13,6 @@ from tests.staff import load_tender
 from tests.together.observations import read_lines
 from tests.together.office import read_profile, write_profile
 
-pytestmark = pytest.mark.slow
-
 HEADING = "sejak: 2020-04-01\ndasar_hukum: Peraturan Bupati Nomor 14\n"
 TERMS = [
     {"nama": "Pejabat Lama", "nip": "000000000000000002", "selesai": "2026-06-30"},

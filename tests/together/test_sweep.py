@@ -16,8 +16,6 @@ from tests.together.office import choose_docxtpl, customise
 from tests.trials import subset
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 FAILED_TENDER = "mulai/kuorum-gagal"
 REFUSED_FIRM = "mulai/daftar-hitam-ditolak"
 AUDIT = "mulai/audit-30-hari"

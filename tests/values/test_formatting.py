@@ -103,7 +103,6 @@ def test_a_number_is_written_in_words(number: int, words: str) -> None:
     assert formatting.terbilang(number) == words
 
 
-@pytest.mark.slow
 @examples(200, 2_000)
 @given(BELOW_THOUSAND_TRILLION)
 @example(999_999_999_999_999)
@@ -224,7 +223,6 @@ def numbers_of(*lengths: int) -> st.SearchStrategy[str]:
     return st.sampled_from(lengths).flatmap(lambda length: st.text("0123456789", min_size=length, max_size=length))
 
 
-@pytest.mark.slow
 @given(numbers_of(18).flatmap(lambda digits: st.tuples(st.just(digits), separated(digits, " .-"))))
 def test_a_nip_keeps_its_digits_however_it_was_typed(case: tuple[str, str]) -> None:
     digits, typed = case

@@ -291,7 +291,7 @@ def test_the_tests_for_windows_pass_there(portable):
     # Imported before pytest puts the checkout on the path, so that the built program is the one under test.
     code = "sys.path.append(sys.argv.pop(1)); import pbj_rules, pytest; sys.exit(pytest.main(sys.argv[1:]))"
     files = [f"tests/windows/{name}.py" for name in WINDOWS_TESTS]
-    options = ("-m", "", "-p", "no:cacheprovider", "--junitxml", report)
+    options = ("-p", "no:cacheprovider", "--junitxml", report)
     output = wine.run_python(folder / "program", code, tools, *files, *options, at=PROJECT)
     cases = list(ElementTree.parse(report).iter("testcase"))
     assert {case.get("classname").split(".")[2] for case in cases} == set(WINDOWS_TESTS), output

@@ -9,8 +9,6 @@ from tests.app.workflow.money import CLERICAL, contract, purchase, read_amounts
 from tests.documents.reading_word import whole_text
 from tests.office.answers.routes import Page
 
-pytestmark = pytest.mark.slow
-
 UNEVEN, UNKNOWN_PPN, SHORT = "nilai-bulanan-belum-pasti", "ppn-adendum-belum-pasti", "pesanan-kurang-sebesar-ppn"
 OVERHAUL = [(12, "bulan", MONTH), (1, "kali", 26_640_000)]
 HALF = [(9.5, "bulan", MONTH)]

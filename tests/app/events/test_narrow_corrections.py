@@ -22,8 +22,6 @@ from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
 
-pytestmark = pytest.mark.slow
-
 PAYMENTS = ["ba-pembayaran", "ba-pembayaran.2", "ba-pembayaran.3"]
 UNSETTLED = "selisih-sesudah-koreksi"
 TYPO = {"isian.ba-pembayaran[1].tagihan": "01/RA/2026"}

@@ -8,8 +8,6 @@ from tests.app.events.cases import RESERVE, THIRD, WINNER, leave, sanction, tend
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.money import WHO
 
-pytestmark = pytest.mark.slow
-
 UNPROVEN = "pemenang-tanpa-pembuktian"
 
 

@@ -2,14 +2,10 @@
 
 from datetime import date
 
-import pytest
-
 from pbj_rules.app.packages.work import find_work
 from tests.app.events.cases import AWARD, RESERVE, WINNER, load_sample, tender
 from tests.app.events.routes import PlainCase, StoredPackage
 from tests.app.workflow.money import WHO
-
-pytestmark = pytest.mark.slow
 
 RESULTS = ("ba-evaluasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang")
 UNDECIDED = dict.fromkeys(

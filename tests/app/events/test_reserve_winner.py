@@ -29,8 +29,6 @@ from tests.documents.reading_word import whole_text
 from tests.staff import staff_office
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 
 def award(begin, *later, changes=None):
     package = begin(tender(changes))

@@ -11,8 +11,6 @@ from tests.app.events.routes import PlainCase, StoredPackage, plain_in_trials
 from tests.app.workflow.money import CLERICAL, bond, contract
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 UNFOLLOWED = "pembayaran-tidak-mengikuti-adendum"
 UNPRINTED = "adendum-tak-menyebut"
 DIRECTOR = {"nama": "Nama Pengganti", "jabatan": "Direktur Utama"}

@@ -10,8 +10,6 @@ from tests.app.events.walk import MonthlyWalk, TenderWalk, choose_walk, count_ma
 from tests.documents.reading_word import whole_text
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 DAY = r"\d{1,2} (?:Jan|Feb|Mar|Apr|Mei|Jun|Jul|Agu|Sep|Okt|Nov|Des)[a-z]* 20\d\d"
 PAYMENTS = ("kuitansi", "ba-pembayaran", "ba-uang-muka", "pembayaran-swakelola")
 WITHOUT_STORE = Office.open()

@@ -8,8 +8,6 @@ from tests.app.packages_in_work import WHO
 from tests.app.web.forms import load_sample, open_form
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 AWARD = "ba-penetapan-pemenang"
 OF_THE_PA = ("alasan_penolakan", "batas_jawaban_pa")
 

@@ -14,8 +14,6 @@ from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY, registration
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def desk(award_desk):

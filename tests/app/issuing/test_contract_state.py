@@ -31,8 +31,6 @@ from tests.covering_samples import SAMPLES
 from tests.trials import subset
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 REPLACEMENT = bond("pelaksanaan", "JP-2", 50_000_000, "2024-04-01", "2024-12-31", sifat="pengganti")
 CASHING_TASK = "Pencairan jaminan pelaksanaan"
 

@@ -30,8 +30,6 @@ from tests.documents.bidders.tender import INPUTS, load_award
 from tests.documents.fields.payments import prepare
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 # The command and the library read the real clock.
 TODAY = date.today()
 LATER = TODAY + timedelta(2)

@@ -13,8 +13,6 @@ from tests.app.workflow.money import WHO, Story, bond, contract, read_amounts
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 DOUBT = "jaminan-perlu-dipastikan"
 CONFIRMED = {"jawaban_penerbit": "benar"}
 DISOWNED = {"jawaban_penerbit": "tidak benar"}

@@ -11,8 +11,6 @@ from pbj_rules.documents.papers import pdf
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def names(desk):

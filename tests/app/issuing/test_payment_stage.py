@@ -55,7 +55,6 @@ def begin(desk, values):
     desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-konstruksi-diulang"), values), WHO)
 
 
-@pytest.mark.slow
 def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):
     begin(desk, {**LATE, LETTER: "2026-12-14"})
     screen = open_stage(program, "?hanya=ba-pembayaran")
@@ -67,7 +66,6 @@ def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):
     assert "1.924.324" in " ".join(added.page.xpath("//main//@placeholder | //main//@value"))
 
 
-@pytest.mark.slow
 def test_a_table_is_answered_with_none(desk, program):
     begin(desk, {DEFECTS: None})
     screen = open_stage(program, "?hanya=bast-pertama")

@@ -7,8 +7,6 @@ from tests.app.issuing.awards import RESULTS, WHO
 from tests.app.issuing.stages import Screen, open_stage
 from tests.documents.bidders.tender import load_award
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def desk(award_desk):

@@ -15,7 +15,6 @@ def screen(desk, program):
     return open_stage(program)
 
 
-@pytest.mark.slow
 def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, screen):
     done, revision = screen.send(), desk.package(1).revision
     assert len(desk.package(1).left) == 5
@@ -25,7 +24,6 @@ def test_an_issue_offers_one_file_and_a_second_click_changes_nothing(desk, scree
     assert desk.package(1).revision == revision
 
 
-@pytest.mark.slow
 def test_a_value_that_changes_proposals_is_saved_and_shown_first(desk, screen):
     again = screen.send("simpan").post("terbitkan", {"penyedia[1].pkp": "tidak", "dulu": "penyedia[1].pkp=ya"})
     assert again.has("periksa"), again.text
@@ -33,7 +31,6 @@ def test_a_value_that_changes_proposals_is_saved_and_shown_first(desk, screen):
     assert desk.package(1).stored.file["penyedia"][0]["pkp"] is False
 
 
-@pytest.mark.slow
 def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):
     typed = {"penyedia[1].nama": "Toko <b>Baru</b>", "tempel:isian.hps.rincian": "Kertas\t2 rim\t50.000"}
     refused = screen.send(typed=typed | {"isian.kuitansi.tanggal": "kemarin dulu sekali"})
@@ -47,7 +44,6 @@ def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):
     assert not desk.package(1).left
 
 
-@pytest.mark.slow
 def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):
     screen = screen.send("simpan")  # stores the kind of spending
     assert "Kuitansi menyebut nomor Nota pesanan" in screen.send(typed={"naskah": "kuitansi"}).text
@@ -63,7 +59,6 @@ def test_a_row_is_added_below_the_typed_ones(desk, screen):
     assert added.has(f"isian.hps.rincian[{len(rows) + 1}].uraian")
 
 
-@pytest.mark.slow
 def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program):
     file = load_unnumbered(PURCHASE)
     desk.begin(file | {"kasus": "berikutnya", "penyedia": []}, WHO)
@@ -78,7 +73,6 @@ def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program)
     assert not desk.package(1).left
 
 
-@pytest.mark.slow
 def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, monkeypatch):
     staffed = staff_office(desk.office(), monkeypatch)
     names = [one.id for one in staffed.begin(load_unnumbered(PURCHASE), WHO).papers]

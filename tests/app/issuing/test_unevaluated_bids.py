@@ -1,12 +1,8 @@
 """Choosing "Tidak dievaluasi" on a stage's page, and taking it back."""
 
-import pytest
-
 from tests.app.issuing.stages import open_stage
 from tests.documents.bidders.ranked_bids import FAILED, tender
 from tests.documents.reading_word import whole_text
-
-pytestmark = pytest.mark.slow
 
 PASSED = [{"memenuhi": True}] * 3
 RESULT = "penyedia[4].penawaran.memenuhi"

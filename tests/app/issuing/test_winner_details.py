@@ -10,8 +10,6 @@ from tests.app.packages_in_work import SPK, WHO, load_unnumbered, read_words
 from tests.documents.bidders.tender import NAMES, load_tender
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 ACCOUNT = {"bank": "Bank Lama", "nomor": "111"}
 AGENT = {"nama": "Umar Rekaan", "jabatan": "Direktur"}
 OTHER = {"nama": "CV Lain", "npwp": "00.555.666.7-735.000", "alamat": "Paringin"}

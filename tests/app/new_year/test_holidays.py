@@ -7,8 +7,6 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.engine.regulation.calendar import national_calendar
 from tests.app.direct_contracts import build_contract, build_purchase
 
-pytestmark = pytest.mark.slow
-
 KNOWN = max(national_calendar().years)
 UNKNOWN = KNOWN + 1
 WARNING, LATE = "hari-libur-belum-dikenal", "kontrak-lebih-dari-empat-belas-hari-kerja"

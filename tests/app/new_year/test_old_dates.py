@@ -1,12 +1,8 @@
 """A January date that is typed with the old year lies far behind its series."""
 
-import pytest
-
 from tests.app.direct_contracts import build_purchase
 from tests.app.packages_in_work import WHO
 from tests.app.web.workflow.purchases import FIRST, Screen, list_issued, row
-
-pytestmark = pytest.mark.slow
 
 DOUBT = "jauh sebelum naskah terakhir dalam deretnya"
 

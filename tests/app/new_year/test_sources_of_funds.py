@@ -43,7 +43,6 @@ def test_every_year_counts_that_is_not_a_regulations(source, years):
     assert list_source_years(source) == years
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("earlier", "proposed"),
     [("APBD Kabupaten Balangan 2026", None), ("APBD 2026", None), ("APBD", "APBD"), ("DAK 2026-2028", "DAK 2026-2028")],
@@ -55,7 +54,6 @@ def test_another_years_source_is_not_proposed(desk, program, earlier, proposed):
     assert desk.package(2).stored.file["paket"]["usulan"].get("sumber_dana") == proposed
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("earlier", "copied"),
     [
@@ -75,7 +73,6 @@ def test_a_copy_moves_the_year_or_leaves_the_source_open(desk, earlier, copied):
     assert copy.case.paket.get("sumber_dana") == copied
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("earlier", "repeated"), [("APBD 2026", ""), ("BOK 2026", ""), ("APBD", "APBD")])
 def test_a_repeated_purchase_leaves_last_years_source_behind(desk, program, earlier, repeated):
     desk.begin(build_purchase("2026-12-21", earlier), WHO)
@@ -83,7 +80,6 @@ def test_a_repeated_purchase_leaves_last_years_source_behind(desk, program, earl
     assert screen.fields[SOURCE] == repeated
 
 
-@pytest.mark.slow
 def test_a_purchase_repeated_for_december_keeps_decembers_source(desk, program):
     desk.begin(build_purchase("2026-12-21", "APBD 2026"), WHO)
     screen = Screen(program, "/belanja?seperti=1")
@@ -93,7 +89,6 @@ def test_a_purchase_repeated_for_december_keeps_decembers_source(desk, program):
     assert stored["usulan"]["sumber_dana"] == "APBD 2026"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "findings"),
     [
@@ -111,7 +106,6 @@ def test_a_typed_source_of_another_year_is_found(source, findings):
     assert list_findings(build_contract(JANUARY, source)) == findings
 
 
-@pytest.mark.slow
 def test_the_work_order_that_prints_it_is_warned_and_issued(desk):
     desk.begin(build_contract(JANUARY, "APBD 2026"), WHO)
     desk.issue(1, WHO, "sppbj")
@@ -120,20 +114,17 @@ def test_the_work_order_that_prints_it_is_warned_and_issued(desk):
     assert OTHER_YEAR in [warning.pemeriksaan for warning in paper.peringatan]
 
 
-@pytest.mark.slow
 def test_a_multi_year_package_may_name_another_year():
     case = with_values(build_contract(JANUARY, "APBD 2026"), {"paket.tahun_jamak": True})
     assert list_findings(case) == {}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("source", "is_found"), [("APBD 2026", True), ("APBD 2027", False), ("APBD 2028", False)])
 def test_without_a_budget_year_only_a_past_year_is_found(source, is_found):
     case = with_values(build_contract(JANUARY, source), {"paket.tahun_anggaran": None})
     assert (OTHER_YEAR in list_findings(case)) == is_found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("source", "year"), [("APBD 2026-2040", 2040), ("DAU, Perda 5 Tahun 2025", None)])
 def test_templates_read_the_last_year(source, year):
     prepared = Office.open().prepare(build_contract(JANUARY, source))

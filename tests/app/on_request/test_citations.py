@@ -19,8 +19,6 @@ from tests.app.on_request.cases import (
     read,
 )
 
-pytestmark = pytest.mark.slow
-
 REPAIR_CITED = "Nomor 600/231/PPK-Dinkes/IX/2020 tanggal 8 September 2020"
 PROFILES_DECREE = "Nomor 800/10/Dinkes/2020 tanggal 13 Januari 2020"
 APPOINTING = {f"isian.{DECREE}": {"tanggal": "2020-07-06"}}

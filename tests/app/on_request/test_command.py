@@ -7,8 +7,6 @@ import pytest
 from pbj_rules.cli.main import main
 from tests.app.on_request.cases import ASSIGNMENT, DECREE, DECREE_NUMBER, DECREE_TITLE, load_planning, read
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def run(desk, tmp_path):

@@ -8,8 +8,6 @@ import pytest
 
 from tests.app.on_request.cases import ASSIGNMENT, DECREE, DECREE_NUMBER, DECREE_TITLE, WHO, load_planning, read
 
-pytestmark = pytest.mark.slow
-
 PAPER = f"/api/kasus/1/naskah/{DECREE}"
 
 

@@ -22,8 +22,6 @@ from tests.app.on_request.cases import (
 )
 from tests.office.one_view.hosts import Host
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def office(desk):

@@ -1,12 +1,8 @@
 """Until somebody asks for it, a paper on request is one from outside: staff type its number and attach its scan."""
 
-import pytest
-
 from pbj_rules.app.permissions.duties import Duties
 from pbj_rules.app.records.package_files import load_files
 from tests.app.on_request.cases import APPROVAL, WHO, load_preparation
-
-pytestmark = pytest.mark.slow
 
 
 def describe(desk):

@@ -24,8 +24,6 @@ from tests.app.on_request.cases import (
 )
 from tests.office.own_material.offices import build_template
 
-pytestmark = pytest.mark.slow
-
 FIELDS = "kop: perangkat-daerah\nisian:\n  catatan: {judul: catatan, tipe: teks, wajib: false}\n"
 
 

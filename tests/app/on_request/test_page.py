@@ -22,8 +22,6 @@ from tests.app.web.forms import open_form, save
 from tests.app.web.pages import words, words_of
 from tests.reviewer import Draft
 
-pytestmark = pytest.mark.slow
-
 CLAUSE = {"semula": "2 (dua) rangkap", "menjadi": "3 (tiga) rangkap"}
 
 

@@ -39,7 +39,6 @@ def desk(prepared):
     return desk
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("actor", "number", "act"),
     [
@@ -71,7 +70,6 @@ def test_another_actors_duty_needs_a_recorded_reason(desk, actor, number, act):
     assert (change.acting_for, change.reason) == (refused.value.actors[actor], "Surat kuasa 12")
 
 
-@pytest.mark.slow
 def test_old_rights_hold_until_the_switch_and_undoing_is_an_answer(desk):
     desk.accounts.separate_duties("administrator", False)
     desk.as_account("pokja-lain").answer(DISPUTE, "pokja-lain", "keputusan_pa", "menerima")
@@ -106,7 +104,6 @@ def test_the_pa_determines_the_winner_above_the_threshold(desk):
         desk.issue(TENDER, "pokja", "ba-penetapan-pemenang")
 
 
-@pytest.mark.slow
 def test_a_returned_package_is_issued_only_with_a_reason(desk):
     desk.sign(TENDER, "hukum", desk.review(TENDER).seal, agreed=False, note="Harga 512.000.000 terlalu tinggi")
     with pytest.raises(ReasonRequiredError, match="dikembalikan oleh hukum"):
@@ -115,7 +112,6 @@ def test_a_returned_package_is_issued_only_with_a_reason(desk):
     assert desk.history(TENDER)[0].reason == "Terbit meski dikembalikan hukum: Sudah disurvei ulang"
 
 
-@pytest.mark.slow
 def test_secrets_stay_out_of_state_findings_history_and_errors(desk):
     desk.fill(TENDER, "ppk", {"isian.hps.rincian[1].jumlah": 7, "paket.hps": 2_390_000_000})
     assert SECRETS.search(desk.package(TENDER).result.to_json())
@@ -134,7 +130,6 @@ def test_secrets_stay_out_of_state_findings_history_and_errors(desk):
     assert SECRETS.search(repr(desk.package(TENDER).stored))
 
 
-@pytest.mark.slow
 def test_a_hidden_value_is_no_finding_and_no_blank(desk):
     whole, seen = desk.package(TENDER), desk.as_account("ukpbj").package(TENDER)
     assert [one.id for one in seen.result.pemeriksaan] == [one.id for one in whole.result.pemeriksaan]
@@ -144,7 +139,6 @@ def test_a_hidden_value_is_no_finding_and_no_blank(desk):
         assert warned[0] <= warned[1]
 
 
-@pytest.mark.slow
 def test_an_issued_paper_that_prints_a_secret_is_withheld(desk):
     (desk.office().folder / "wewenang.yaml").write_text(
         "rahasia: {rincian-hps: {naskah: [], tempat: [isian.hps.rincian]}}"

@@ -11,8 +11,6 @@ from tests.app.packages_in_work import WHO, load_unnumbered, read_words
 from tests.app.web.accounts import connect
 from tests.staff import staff_office
 
-pytestmark = pytest.mark.slow
-
 DAY = "2026-11-02"
 BID, UNIT_PRICE = "88.800.000", "2.220.000"
 OUTSIDERS = ["bendahara", "ukpbj"]

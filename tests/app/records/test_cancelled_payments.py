@@ -7,8 +7,6 @@ from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy
 from tests.documents.fields.payments import prepare
 
-pytestmark = pytest.mark.slow
-
 CANCEL = {"keadaan": "dibatalkan", "alasan": "Dana dialihkan"}
 ADVANCE, INSTALMENT = "ba-uang-muka", "ba-pembayaran"
 BOTH = [ADVANCE, INSTALMENT]

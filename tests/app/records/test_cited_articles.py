@@ -11,8 +11,6 @@ from tests.app.web.forms import load_sample
 from tests.app.web.pages import words
 from tests.covering_samples import SAMPLES
 
-pytestmark = pytest.mark.slow
-
 CITATION = re.compile(r"Pasal \d+\w?(?:(?!Pasal|Perpres|Perbup|Peraturan)[^.;“”]){0,70}Perpres (?:46/2025|12/2021)")
 
 

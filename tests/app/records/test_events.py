@@ -19,8 +19,6 @@ from tests.docs.harness import find_blocks
 from tests.releases.fixtures import unpack
 from tests.staff import UNIT, load_tender, staff_office
 
-pytestmark = pytest.mark.slow
-
 CASE = {"kasus": "obat", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 
 

@@ -40,7 +40,6 @@ def list_amounts(entries):
     return sorted((one.nomor, one.bruto, one.ppn, one.pph, one.bersih) for one in entries)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 12))])
 def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed):
     random, files, states, paid = Random(seed), {}, {}, {}
@@ -91,7 +90,6 @@ def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed
     assert list_amounts(desk.recap.read(2026).pembayaran) == list_amounts(recap.pembayaran)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("load", "year", "payee"),
     [
@@ -127,7 +125,6 @@ def test_a_settlement_that_pays_nothing_is_no_payment():
     assert (own_template.bruto, own_template.ppn) == (5, None)
 
 
-@pytest.mark.slow
 def test_a_receipt_and_a_payment_record_of_one_payment_count_once(desk):
     contract = {"nomor": "1/K", "tanggal": "2026-10-06", "nilai": 22_200_000, "rekening": {"bank": "B", "nomor": "1"}}
     record = {"tanggal": "2026-11-02", "tagihan": "1/TAG", "kemajuan": 100}
@@ -163,7 +160,6 @@ def test_what_cannot_be_read_is_unknown_until_the_labels_fit(own_folder, desk):
     assert Desk.open(own_folder).recap.read(2026).pembayaran == (whole,)
 
 
-@pytest.mark.slow
 def test_a_case_file_counts_and_a_backup_carries_it(own_folder, tmp_path):
     (file := tmp_path / "kasus.json").write_text(
         json.dumps(prepare("01c", {"isian.belanja.jenis": "jasa boga"}).typed.to_dict())
@@ -178,7 +174,6 @@ def test_a_case_file_counts_and_a_backup_carries_it(own_folder, tmp_path):
     assert (one.bruto, one.ppn, one.pph, one.bersih) == read_file(paper.read_bytes())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("folder", ["kantor", "dipulihkan"])
 def test_a_released_office_and_its_backup(tmp_path, folder):
     home = unpack("e8163de/office.tar.xz", tmp_path)
@@ -192,7 +187,6 @@ def test_a_released_office_and_its_backup(tmp_path, folder):
     assert (one.penyedia[:9], one.perangkat_daerah) == ("CV Contoh", "Dinas Kesehatan")
 
 
-@pytest.mark.slow
 def test_filters_and_search_on_both_databases(address):
     office = Office.open(register=address)
     desk = Desk(lambda: office, lambda: NOW)
@@ -220,7 +214,6 @@ def test_filters_and_search_on_both_databases(address):
     assert (limited.recap.read(2026).jumlah.banyak, len(limited.search("toko").kasus)) == (2, 1)
 
 
-@pytest.mark.slow
 def test_callers_see_only_their_packages_and_no_secret_bidder(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
     buy(desk)
@@ -234,7 +227,6 @@ def test_callers_see_only_their_packages_and_no_secret_bidder(desk, monkeypatch)
     assert [len(desk.as_account(name).search("mebel").kasus) for name in ("ukpbj", "ppk-lain")] == [1, 0]
 
 
-@pytest.mark.slow
 def test_api_page_and_workbook_agree_and_text_stays_text(desk, program):
     name = '=HYPERLINK("x") <b>Toko</b>'
     buy(desk, changes={"penyedia[1].nama": name, "paket.nama": "@SUM(A1)", "paket.kode_rekening": "+5.2"})

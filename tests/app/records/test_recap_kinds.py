@@ -4,7 +4,6 @@ import io
 import sqlite3
 from contextlib import closing
 
-import pytest
 from openpyxl import load_workbook
 
 from pbj_rules import Desk
@@ -15,8 +14,6 @@ from tests.app.web.pages import words_of
 from tests.app.web.places import KIND
 from tests.documents.fields.payments import prepare
 from tests.releases.fixtures import unpack
-
-pytestmark = pytest.mark.slow
 
 # Of Rp20 million before PPN: 2% of the fee, and 1.5% of the parts.
 REPAIR = {KIND: "perbaikan dengan suku cadang", "isian.belanja.imbalan_jasa": 8_000_000}

@@ -18,8 +18,6 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.reviewer import Draft, load_short_case
 from tests.staff import staff_office
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def desk(tmp_path_factory, monkeypatch):

@@ -2,13 +2,10 @@
 
 from pathlib import Path
 
-import pytest
-
 from pbj_rules import Office
 from tests.app.offices import borrow_office
 from tests.staff import staff_office
 
-pytestmark = pytest.mark.slow
 INPUTS = Path(__file__).parent / "inputs"
 SAMPLE = Path(__file__).parents[3] / "samples/pengadaan-langsung/spk-lengkap-barang.yaml"
 

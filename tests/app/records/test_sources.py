@@ -1,13 +1,10 @@
 """The margin and the review sheet name the real source of what they quote."""
 
-import pytest
 from lxml.html import fromstring
 
 from tests.app.packages_in_work import WHO
 from tests.documents.reading_word import whole_text
 from tests.office.guesses.cases import load_sample
-
-pytestmark = pytest.mark.slow
 
 
 def test_a_national_rule_stands_beside_its_article(desk, program):

@@ -12,8 +12,6 @@ from tests.documents.papers.samples import load_sample
 from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft
 
-pytestmark = pytest.mark.slow
-
 TRAINING = "Penyedia melatih tiga teknisi sebelum serah terima."
 END = "sanksi daftar hitam<.>"
 

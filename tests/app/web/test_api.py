@@ -97,7 +97,6 @@ def test_a_name_of_odd_figures_is_no_position(program: TestClient) -> None:
     assert program.patch(address, json={"paket.²": "x"}).status_code == 422
 
 
-@pytest.mark.slow
 def test_an_issued_paper_stays_as_it_left(program: TestClient) -> None:
     begun = program.post("/api/kasus", json=read_file(SAMPLE).plain()).json()
     ready = [paper["id"] for paper in begun["naskah"] if paper["keadaan"] == "siap"][-1]
@@ -112,7 +111,6 @@ def test_an_issued_paper_stays_as_it_left(program: TestClient) -> None:
     assert program.post(f"{address}/naskah/{ready}/terbit").status_code == 404
 
 
-@pytest.mark.slow
 def test_a_correction_is_read_before_it_leaves(program: TestClient, desk: Desk) -> None:
     papers = program.post("/api/kasus", json=read_file(SAMPLE).plain()).json()["naskah"]
     ready = [paper["id"] for paper in papers if paper["keadaan"] == "siap"][-1]
@@ -127,7 +125,6 @@ def test_a_correction_is_read_before_it_leaves(program: TestClient, desk: Desk) 
     assert f"Koreksi atas naskah nomor {number}: tempat salah." in paragraphs_in(draft)
 
 
-@pytest.mark.slow
 def test_the_description_is_for_whoever_has_a_key(program: TestClient) -> None:
     described = program.get("/api/openapi.json").json()
     assert {"/api/sehat", "/api/kasus", "/api/kasus/{kasus}/jawaban"} <= described["paths"].keys()

@@ -44,7 +44,6 @@ def find_untyped(schema, place):
         yield from find_untyped(one, f"{place}.{name}")
 
 
-@pytest.mark.slow
 def test_every_answer_is_typed_and_ids_fit_the_paths(program):
     described = program.get("/api/openapi.json").json()
     operations, schemas = list_operations(described), described["components"]["schemas"]
@@ -88,7 +87,6 @@ def test_an_answer_that_is_not_described_fails_its_test(program, status, body):
         validate_answer(*call, status, headers, json.dumps(body))
 
 
-@pytest.mark.slow
 def test_a_taken_name_or_number_is_refused_and_a_stored_case_fits_its_schema(program):
     case = json.loads(json.dumps(load_tender(), default=str))
     first = program.post("/api/kasus", json=case).json()
@@ -240,7 +238,6 @@ def manage_the_office(call):
     call("POST /kantor/tanpa-contoh")
 
 
-@pytest.mark.slow
 def test_the_success_of_every_operation_is_validated(own_folder, monkeypatch):
     for module in ("desk", "issuing.paper_sets"):  # LibreOffice takes seconds
         monkeypatch.setattr(f"pbj_rules.app.{module}.to_pdf", lambda papers, **_: papers)

@@ -23,7 +23,6 @@ from pbj_rules.runtime.single_instance import Claim, claim_folder
 from tests.releases.fixtures import read_archive, unpack
 from tests.releases.full_office import describe_office, open_desk
 
-pytestmark = pytest.mark.slow
 posix = pytest.mark.skipif(os.name == "nt", reason="the stand-in browser is a shell script")
 
 

@@ -49,7 +49,6 @@ def connect(desk, login):
     return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {key}"})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("login", "is_named"), [("ppk-lain", False), ("pokja", True)])
 def test_a_repeated_number_names_only_a_visible_package(staffed, login, is_named):
     number = staffed.issue(1, "Staf", "hps").nomor
@@ -60,7 +59,6 @@ def test_a_repeated_number_names_only_a_visible_package(staffed, login, is_named
     assert (f"nomor “{number}” sudah dipakai" in note, SECRET in note) == (True, is_named)
 
 
-@pytest.mark.slow
 def test_a_taken_number_names_no_package_that_has_left_the_unit(staffed):
     number = staffed.issue(1, "Staf", "hps").nomor
     staffed.fill(1, "Staf", {"paket.perangkat_daerah": "Dinas Lain"})
@@ -72,7 +70,6 @@ def test_a_taken_number_names_no_package_that_has_left_the_unit(staffed):
     assert (SECRET in answer.text, "111" in answer.text) == (False, False)
 
 
-@pytest.mark.slow
 def test_a_taken_name_gives_away_no_package(staffed):
     staffed.office().render(load_purchase(SECRET, "444", UNIT) | {"kasus": "lepas"}, only=["hps"], final=True)
     client = connect(staffed, "ppk-lain")
@@ -83,7 +80,6 @@ def test_a_taken_name_gives_away_no_package(staffed):
     assert client.post("/api/kasus", json=load_purchase("Meja", "222", OTHER_UNIT)).json()["id"] == "2"
 
 
-@pytest.mark.slow
 def test_an_import_names_the_row_and_not_the_hidden_package(staffed):
     client = connect(staffed, "ppk-lain")
     started = client.post("/api/impor?ambil=semua", content=b"kd_rup,nama_paket\n111,x\n")
@@ -95,7 +91,6 @@ def test_an_import_names_the_row_and_not_the_hidden_package(staffed):
     assert list(preview.changed.values()) == [{"kode_rup": "111", "pagu": 5}]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_an_administrator_learns_of_a_duplicate_but_not_of_its_packages(staffed):
     staffed.fill(2, "Staf", {"paket.perangkat_daerah": "Dinkes"})
@@ -107,7 +102,6 @@ def test_an_administrator_learns_of_a_duplicate_but_not_of_its_packages(staffed)
     assert [one.kasus for one in staffed.as_account("auditor").series().ganda] == [(SECRET, "Meja")]
 
 
-@pytest.mark.slow
 def test_only_static_files_may_be_cached(staffed):
     client = connect(staffed, "ppk")
     for path in ("/paket/1/naskah/hps", "/api/kasus/1", "/api/kasus/1/naskah/hps.docx", "/api/kasus/2", "/masuk"):

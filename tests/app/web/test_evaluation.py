@@ -52,7 +52,6 @@ def test_a_case_is_evaluated_and_rendered_without_a_trace(program, desk):
     assert sorted(drafts.values()) == sorted(stored) != []
 
 
-@pytest.mark.slow
 def test_a_stored_package_of_that_name_changes_nothing(program):
     only = "?hanya=hps, sppbj&hanya=bahp"
     drafts, state = fetch_drafts(program, TENDER, only), compare_with_stored(program, TENDER)
@@ -63,7 +62,6 @@ def test_a_stored_package_of_that_name_changes_nothing(program):
     assert fetch_drafts(program, TENDER, only) == drafts
 
 
-@pytest.mark.slow
 def test_the_offices_rules_profile_and_blacklist_apply_but_no_attachment(own_folder):
     set_rules(own_folder, QUORUM)
     extend_template(own_folder, "daftar-hadir", "{{ gambar('Foto') }}")

@@ -69,7 +69,6 @@ def test_it_works_wherever_it_is_mounted(desk, name):
     assert f"Path={public or '/'};" in opened.headers["set-cookie"]
 
 
-@pytest.mark.slow
 def test_mounted_pages_logins_jobs_and_the_description_keep_the_path(desk):
     desk.begin(CASE, "Staf")
     desk.accounts.add("ani", "Ani", PASSWORD, ["ppk"])
@@ -97,7 +96,6 @@ def test_only_named_hosts_are_answered(desk, hosts, status):
     assert (answer.status_code, "create_app(hosts=" in answer.text) == (status, status == 421)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("give", [str, Office.open])
 def test_a_folder_or_office_follows_its_files(own_folder, give):
     client = TestClient(create_app(give(own_folder), KEY), ADDRESS, headers=BEARER)

@@ -52,7 +52,6 @@ def aimed(described: dict[str, Any]) -> dict[str, Any]:
     return narrowed
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("key", [KEY, ""], ids=["with a key", "without"])
 @pytest.mark.parametrize("requests", [60, pytest.param(10_000, marks=pytest.mark.lama)])
 @pytest.mark.usefixtures("own_folder")

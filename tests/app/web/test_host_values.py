@@ -9,7 +9,6 @@ def test_the_desk_keeps_the_offices_time(own_folder):
     assert Desk.open(own_folder).now().tzname() == "WITA"
 
 
-@pytest.mark.slow
 def test_patch_takes_host_values_and_questions_a_volume(program):
     case = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-03-31T16:00:00Z", "paket": {"lokasi": "X"}}
     number = program.post("/api/kasus", json=case).json()["id"]
@@ -31,7 +30,6 @@ def test_an_unticked_box_is_no_reason(engine, sent, kept):
     assert (case.penyedia[0]["penawaran"].get("gugur"), case.alasan.get("hps-melebihi-pagu")) == (kept, kept)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("body", ['{"paket": []}', "[]"])
 def test_phps_empty_array_merges_nothing(program, body):
     case = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01", "paket": {"lokasi": "X"}}

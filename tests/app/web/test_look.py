@@ -11,8 +11,6 @@ from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
 from tests.staff import UNIT
 
-pytestmark = pytest.mark.slow
-
 CONTROL = "*[self::input[not(@type='hidden')] or self::select or self::textarea]"
 
 

@@ -24,7 +24,6 @@ def desk(desk):
     return evolve(desk, now=lambda: NOW)
 
 
-@pytest.mark.slow
 def test_the_machines_content_types_are_ignored(program, monkeypatch):
     mimetypes.init()
     for suffix in (*TYPES, ".docx", ".xml", ".rels"):
@@ -38,7 +37,6 @@ def test_the_machines_content_types_are_ignored(program, monkeypatch):
     assert b"x-salah" not in ZipFile(BytesIO(program.get("/api/daftar.xlsx").content)).read("[Content_Types].xml")
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_without_libreoffice_every_page_offers_word_and_says_how_to_get_pdf(browser, tmp_path, monkeypatch):
     def list_links(answer):

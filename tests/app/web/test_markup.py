@@ -19,8 +19,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 # Leaves an attribute in any quotes, or a text that is none of the page's, and then is an element with an attribute.
 HOSTILE = "'\" jahat=1 ></title></textarea></script><x-jahat jahat=1>"
 CASE = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}

@@ -18,7 +18,6 @@ FAULTS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", FAULTS)
 def test_office_fault(own_folder, name, caplog):
     for part in ("aturan", "blok"):

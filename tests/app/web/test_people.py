@@ -13,8 +13,6 @@ from pbj_rules.app.desk import Desk
 from tests.app.web.accounts import PASSWORD, log_in
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 
-pytestmark = pytest.mark.slow
-
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 
 

@@ -16,8 +16,6 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 # Who is let through once duties are separated. `pemilik` has the server's own key, `tamu` none.
 ROLES = set(load_policy(Office.open()).peran)
 ACCOUNTS = ROLES | {"ppk-lain", "pokja-lain", "tanpa-peran"}

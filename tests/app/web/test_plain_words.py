@@ -22,7 +22,7 @@ SAMPLES = [
     "proses-utama/pengadaan-lengkap-barang",
     "proses-utama/pengadaan-lengkap-konsultansi",
 ]
-DEPTHS = [pytest.param(1, marks=pytest.mark.slow), pytest.param(1000, marks=pytest.mark.lama)]
+DEPTHS = [1, pytest.param(1000, marks=pytest.mark.lama)]
 
 
 @pytest.mark.parametrize(

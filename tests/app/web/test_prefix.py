@@ -22,7 +22,6 @@ def client(desk):
     return TestClient(app, ADDRESS, follow_redirects=False, raise_server_exceptions=False)
 
 
-@pytest.mark.slow
 def test_every_page_stays_under_the_prefix(client, desk):
     case = unnumbered("tender", "paket-1")
     case["isian"]["bapp"]["tempat"] = "Aula"
@@ -51,7 +50,6 @@ def test_error_pages_keep_the_prefix_even_if_the_proxy_strips_it(client):
         assert list(find_links(answer.text, PREFIX + path, PREFIX))
 
 
-@pytest.mark.slow
 def test_openapi_names_the_prefix(desk):
     client = TestClient(create_app(desk, "Staf", prefix="pbj/"), ADDRESS)
     described = client.get("/pbj/api/openapi.json", headers={"Authorization": f"Bearer {KEY}"}).json()

@@ -5,7 +5,6 @@ import pytest
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", [PURCHASE, SPK, TENDER])
 def test_a_ready_paper_has_the_warnings_of_its_draft(desk, program, sample):
     stored = desk.begin(load_unnumbered(sample), WHO).stored

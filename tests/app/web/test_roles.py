@@ -22,7 +22,6 @@ PAGES = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("role", "offered"),
     [

@@ -62,7 +62,6 @@ def test_a_retried_removal_removes_one_row(desk, program):
         assert answer.json()["kasus"]["penyedia"] == FIRMS[1:]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("inspection")
 def test_retried_answers_and_undos_happen_once(program):
     def post(path, key, body=None, **headers):
@@ -79,7 +78,6 @@ def test_retried_answers_and_undos_happen_once(program):
     assert [read_inspections(post("urung", "c")) for _ in range(2)] == [False, False]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("inspection")
 def test_an_answer_may_name_its_visit(program):
     assert read_inspections(program.post(f"{CASE}/jawaban", json=FAILED | {"kunjungan": 1})) is False

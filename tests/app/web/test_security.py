@@ -37,7 +37,6 @@ def test_a_name_that_was_led_here_gets_no_answer(program: TestClient, host: str)
         assert program.get(address, headers={"Host": host}).status_code == 421
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "sent",
     [{"Origin": "http://jahat.example"}, {"Origin": "http://["}, {"Origin": "null"}, {"Sec-Fetch-Site": "cross-site"}],
@@ -50,7 +49,6 @@ def test_a_form_on_another_page_changes_nothing(program: TestClient, sent: dict[
     assert program.post("/api/kasus", json=CASE, headers=ours).status_code == 201
 
 
-@pytest.mark.slow
 def test_what_is_too_large_is_not_read(program: TestClient) -> None:
     refused = program.post("/api/kasus", content=(b" " * 1_000_000 for _ in range(100)))
     assert (refused.status_code, refused.json()["kesalahan"][0]["kode"]) == (413, "berkas-terlalu-besar")
@@ -110,7 +108,6 @@ def test_no_address_leads_out_of_its_folder(program: TestClient) -> None:
         assert program.get(f"/static/{address}").status_code == 404
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "name",
     subset(["..%2F..%2Fetc%2Fpasswd", "%2Fetc%2Fpasswd", "%2E%2E", "..%5Cprofil.yaml", "%00"], slice(None, None, 2)),

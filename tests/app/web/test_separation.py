@@ -2,7 +2,6 @@
 
 import json
 
-import pytest
 from lxml.html import fromstring
 
 from tests.app.web.accounts import connect
@@ -31,7 +30,6 @@ def test_one_person_alone_is_not_prompted(program):
     assert "emisahan" not in program.get("/").text + program.get("/orang").text
 
 
-@pytest.mark.slow
 def test_the_administrator_is_prompted_and_old_keys_follow_the_switch(staffed):
     staffed.begin(DISPUTE, "Staf")
     admin, outsider = connect(staffed, "administrator"), connect(staffed, "pokja-lain")
@@ -63,7 +61,6 @@ def test_the_api_names_the_actor_and_takes_the_reason(staffed):
     assert {"PA/KPA", "Disposisi <7>"} <= set(map(str, pokja.get("/api/kasus/1/riwayat").json()["riwayat"][0].values()))
 
 
-@pytest.mark.slow
 def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     staffed.begin(load_tender(), "Staf")
     staffed.sign(1, "hukum", staffed.review(1).seal, agreed=False, note="Harga 512 juta")
@@ -79,7 +76,6 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     assert "512 juta" not in words_of(connect(staffed, "ukpbj").get("/paket/1").text, "main")
 
 
-@pytest.mark.slow
 def test_imports_ask_for_a_reason_too(staffed):
     staffed.accounts.separate_duties("administrator")
     client, files = connect(staffed, "ukpbj"), {"berkas": ("a.json", json.dumps(DISPUTE))}

@@ -16,7 +16,6 @@ import pytest
 from pbj_rules.cli.main import main
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_it_opens_an_office_of_ones_own_and_keeps_it(tmp_path: Path) -> None:
     command = [sys.executable, "-m", "pbj_rules.cli.main", "serve", "--port", "0"]

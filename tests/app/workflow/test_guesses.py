@@ -12,8 +12,6 @@ from pbj_rules.documents.papers.sources import is_listed, load_defaults
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import CLERICAL, NOW, THIRDS, WHO, Story, contract, half_in_advance
 
-pytestmark = pytest.mark.slow
-
 
 class WatchedStory(Story):
     """Issues every paper, and keeps what its page had proposed."""

@@ -8,8 +8,6 @@ from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.runtime.resources import samples_directory
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 
 def begin(desk, kind, **more):
     about = {"nama": "Pagar", "jenis": kind, "pagu": 850_000_000}

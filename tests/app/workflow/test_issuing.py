@@ -12,8 +12,6 @@ from tests.app.packages_in_work import TENDER, WHO, load_unnumbered, read_words
 from tests.app.web.conftest import cheap_passwords  # noqa: F401
 from tests.staff import GROUP, PASSWORD, UNIT
 
-pytestmark = pytest.mark.slow
-
 PRICE, NEXT = "isian.hps.rincian[1].harga_satuan", "dok-persiapan-pengadaan.1"
 
 

@@ -9,8 +9,6 @@ from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.editor.forms import parse, submit
 
-pytestmark = pytest.mark.slow
-
 WHO = "Staf"
 
 

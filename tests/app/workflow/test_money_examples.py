@@ -15,8 +15,6 @@ from tests.documents.checks.packages import OFFICE
 from tests.documents.reading_word import whole_text
 from tests.office.guesses.reading import UNCHOSEN, list_warned_places
 
-pytestmark = pytest.mark.slow
-
 KIND = "isian.belanja.jenis"
 UNSURE = "jenis-belanja-belum-dipastikan"
 RENT = "sewa tanah atau gedung"

@@ -22,8 +22,6 @@ from tests.app.workflow.money import (
 from tests.documents.reading_word import whole_text
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 SHORT = {"alasan.volume-kurang-tetapi-sesuai": "Sisanya tidak dikirim dan tidak dibayar"}
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
 REASON = "Disepakati pada tanggal itu, tetapi terlambat diketik"

@@ -13,8 +13,6 @@ from tests.documents.checks.packages import OFFICE, changed
 from tests.documents.fields.payments import list_findings, read
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 NOW = datetime(2027, 7, 1, 9, tzinfo=UTC)
 MONTH = 15_540_000
 EARLY, OLD_SOURCE = "pekerjaan-sebelum-tahun-anggaran", "sumber-dana-tahun-lalu"

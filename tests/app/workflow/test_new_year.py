@@ -20,8 +20,6 @@ from tests.app.workflow.money import CLERICAL, WHO, Story, contract
 from tests.documents.reading_word import whole_text
 from tests.office.issuing.cases import find_doubts
 
-pytestmark = pytest.mark.slow
-
 EARLY = "pekerjaan-sebelum-tahun-anggaran"
 OLD_BUDGET = {"paket.sumber_dana": "DAK Fisik Tahun Anggaran 2026", "paket.kode_rup": None}
 NEW_BUDGET = {"sumber_dana_beban": "DAU", "kode_rekening_beban": "5.2.04.09"}

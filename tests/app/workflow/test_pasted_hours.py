@@ -55,7 +55,6 @@ def test_a_paper_that_prints_no_zone_gets_it_with_the_hour():
     assert row["waktu"] == "sampai 11.00 WITA"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("zone", "printed"), [(None, "11.00 WITA"), ("WIT", "12.00 WIT")])
 def test_the_schedule_prints_the_hour_in_its_own_zone(desk, zone, printed):
     number = begin(desk, TENDER, {"isian.jadwal-pemilihan.zona_waktu": zone})

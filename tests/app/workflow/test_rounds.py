@@ -34,7 +34,6 @@ def test_every_ending_under_every_law_has_its_own_next_step():
     assert (covered | named) - marks == set()
 
 
-@pytest.mark.slow
 def test_every_round_that_a_sample_is_offered_leads_to_a_question(desk):
     office, tried = desk.office(), set()
     rules = desk.begin(FAILED, WHO).stored.rules
@@ -54,7 +53,6 @@ def test_every_round_that_a_sample_is_offered_leads_to_a_question(desk):
     assert {name for name, *_ in tried} >= {"tender-ulang", "evaluasi-ulang", "penawaran-ulang", "pemilihan-ulang"}
 
 
-@pytest.mark.slow
 def test_each_round_numbers_its_own_papers_and_all_stay_verifiable(desk, program):
     file = desk.office().engine.read(FAILED).to_dict()
     file["isian"]["pengumuman-tender"].pop("nomor", None)
@@ -85,7 +83,6 @@ def test_each_round_numbers_its_own_papers_and_all_stay_verifiable(desk, program
         desk.rounds.withdraw(number, WHO)
 
 
-@pytest.mark.slow
 def test_each_step_keeps_what_comes_before_it(desk, program):
     number = desk.begin(SAMPLES / "proses-utama/pengadaan-lengkap-barang.yaml", WHO).id
     for paper in ("hps", "pengumuman-tender", "ba-evaluasi"):
@@ -153,7 +150,6 @@ def test_hints_name_the_outcome_and_say_where_the_flow_ends(desk):
     assert "Gagal. Alur berakhir di sini" in hints
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "place"),
     [("tender-ulang", "pengumuman-tender"), ("penawaran-ulang", "ba-evaluasi"), ("evaluasi-ulang", "bahp")],
@@ -168,7 +164,6 @@ def test_a_new_round_is_scheduled_after_the_old_one(desk, step, place):
     assert value_at(package.case.isian, f"{place}[1].tanggal") > later.now().date()
 
 
-@pytest.mark.slow
 def test_rounds_and_closing_respect_duties_and_secrets(desk):
     file = desk.office().engine.read(SAMPLES / "proses-utama/pengadaan-lengkap-barang.yaml").to_dict()
     file["fakta"] |= {"ada_sanggah": True, "sanggah_diterima": True}

@@ -90,7 +90,6 @@ def test_a_row_is_dated_by_what_it_states(desk):
     assert "1 paket baru dianggap mulai 11 Januari 2027, karena waktu pemilihannya tidak terbaca." in told["laporan"]
 
 
-@pytest.mark.slow
 def test_the_import_page_asks_for_the_start(desk, program):
     shown = program.post("/impor", data={"tabel": "Nama Paket;Pagu\nKursi;8500000\n"}).text
     assert "dianggap mulai 25 Desember 2026, karena tabel tidak menyebut waktunya" in shown
@@ -101,7 +100,6 @@ def test_the_import_page_asks_for_the_start(desk, program):
     assert list_starts(desk) == ["2027-01-11"]
 
 
-@pytest.mark.slow
 def test_a_copy_proposes_its_dates_from_its_own_start(desk, clock, program):
     begin_purchase(desk)
     desk.fill(1, WHO, {"isian.nota-pesanan.tanggal": "2026-12-07", "isian.kuitansi.tanggal": "2026-12-09"})
@@ -123,7 +121,6 @@ def test_a_copy_proposes_its_dates_from_its_own_start(desk, clock, program):
     assert all(f"isian.{one}.tanggal" in proposed[one] for one in ("nota-pesanan", "bast-pembelian", "kuitansi"))
 
 
-@pytest.mark.slow
 def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
     begin_purchase(desk)
     after = desk.fill(1, WHO, {"paket.tahun_anggaran": 2027})
@@ -133,7 +130,6 @@ def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
     assert re.fullmatch("Tahun anggarannya 2025, tetapi .* bertanggal 28 Desember 2026.", warning)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "named", "unnamed"),
     [
@@ -151,7 +147,6 @@ def test_only_earlier_papers_that_move_are_named(desk, values, named, unnamed):
     assert [one for one in (*named, *unnamed) if f"{before.called(one)} dari" in warning] == named
 
 
-@pytest.mark.slow
 def test_the_paper_names_the_earlier_papers_that_moved(desk, program):
     begin_spk(desk, {BID: None})
     form = {"tempat": "isian.undangan-langsung.tanggal", "nilai": "5 Oktober 2026", "dulu": ""}
@@ -159,7 +154,6 @@ def test_the_paper_names_the_earlier_papers_that_moved(desk, program):
     assert "naskah lain ikut bergeser" in saved.json()["samping"]
 
 
-@pytest.mark.slow
 def test_the_schedule_page_names_the_earlier_papers_that_moved(desk, program):
     form = {"baris": "kontrak-nasional/6", "kunjungan": 1, "revisi": begin_spk(desk, {BID: None}).revision}
     assert (
@@ -172,7 +166,6 @@ def upload_spk_date(desk):
     desk.remarks.upload(1, "Sari", "spk.docx", (INPUTS / "draf-tanggal-spk.docx").read_bytes())
 
 
-@pytest.mark.slow
 def test_accepting_a_later_spk_leaves_the_invitation_before_its_bid(desk):
     begin_spk(desk, {})
     upload_spk_date(desk)
@@ -182,7 +175,6 @@ def test_accepting_a_later_spk_leaves_the_invitation_before_its_bid(desk):
     assert days == ["2026-10-08", "2026-10-15", "2026-10-26", "2026-10-26"]
 
 
-@pytest.mark.slow
 def test_a_remark_says_what_would_move_before_it_is_accepted(desk, program):
     begin_spk(desk, {})
     upload_spk_date(desk)

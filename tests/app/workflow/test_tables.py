@@ -16,8 +16,6 @@ from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumber
 from tests.app.workflow.cases import ORDER, STAGES, begin
 from tests.reviewer import Draft
 
-pytestmark = pytest.mark.slow
-
 ITEMS = [{"uraian": name, "volume": f"{at} buah", "harga_satuan": 1000} for at, name in enumerate("ABC", 1)]
 HEADINGS = "No\tNama Barang\tJumlah\tSatuan\tHarga Satuan\tTotal\n"
 STATIONERY = [

@@ -16,8 +16,6 @@ from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending,
 from tests.documents.reading_word import whole_text
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 NUMBER = r"\b\d{3}/\d+/[A-Za-z0-9/-]+/\d{4}"
 OFFICIAL = {"pangkat": "Penata (III/c)", "jabatan": "PPK", "sk": "Keputusan PA Nomor 5", "alamat": "Jalan Contoh 2"}
 

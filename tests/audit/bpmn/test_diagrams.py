@@ -12,8 +12,6 @@ from lxml import etree
 
 from pbj_rules.documents.charts.drawing import Box, Point
 
-pytestmark = pytest.mark.slow
-
 SPACES = {
     "bpmn": "http://www.omg.org/spec/BPMN/20100524/MODEL",
     "bpmndi": "http://www.omg.org/spec/BPMN/20100524/DI",

@@ -24,8 +24,6 @@ from pbj_rules.runtime.resources import rules_directory
 from tests.audit.bpmn.spiff import SPACES, Spiff
 from tests.spoiling import spoilt
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def roots(files: dict[str, bytes]) -> dict[str, etree._Element]:

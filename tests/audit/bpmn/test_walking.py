@@ -13,8 +13,6 @@ from tests.drawing import draw_case
 from tests.perbup_samples import PERBUP_SAMPLES
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 SEED = 20_200_318
 
 

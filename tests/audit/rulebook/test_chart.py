@@ -15,8 +15,6 @@ from pbj_rules.documents.charts.printed import naskah_lines, printed_table
 from pbj_rules.documents.charts.sop_flow import Sign, flow_of
 from pbj_rules.engine.regulation.model import Regulation
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture(scope="module")
 def layouts(sheets: Lampiran, regulation: Regulation, shipped: Path) -> tuple[Sheet, ...]:

@@ -26,8 +26,6 @@ from pbj_rules.engine.regulation.quotes import normal_text
 from tests.documents.reading_word import body_of, text_of, whole_text
 from tests.totals import count_printed_rows
 
-pytestmark = pytest.mark.slow
-
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 WP = "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}"
 A = "{http://schemas.openxmlformats.org/drawingml/2006/main}"

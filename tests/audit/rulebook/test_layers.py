@@ -18,8 +18,6 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.runtime.resources import rules_directory
 
-pytestmark = pytest.mark.slow
-
 AMENDED = rules_directory() / "perpres-12-2021"
 
 

@@ -21,8 +21,6 @@ from pbj_rules.runtime.resources import rules_directory
 from tests.documents.reading_word import body_of, text_of
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 LAW = rules_directory() / "perpres-12-2021"
 

@@ -48,7 +48,6 @@ def issue(case, only=None):
     return {paper.id: paper for paper in OFFICE.prepare(case).render(only, final=True)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("values", [{}, {METHOD: None}], ids=["typed", "profile"])
 def test_the_dearer_bid_cannot_win_on_lowest_price(values):
     case = load_input("dearer-wins", values)
@@ -141,7 +140,6 @@ def test_other_procedures_evaluate_every_bid(values):
     assert rank(tender([{}] * 5, values)) == "12345"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("values", "is_proposed"),
     [
@@ -177,7 +175,6 @@ def test_when_the_rest_fail_the_refusal_names_the_bid_that_was_not_evaluated():
     assert "dievaluasi" in f"{refusal.value} {find(case)}"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("later", "contradicts"),
     [
@@ -210,7 +207,6 @@ def test_no_stage_is_passed_unless_a_stated_result_implies_it():
     assert highlighted(paper.content) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", [{}, {"regulasi": "berlaku", "fakta.sebab_gagal": "tidak-ada"}])
 def test_when_every_bid_fails_the_refusal_says_how_to_record_it(law):
     with pytest.raises(InputError, match=r"semua penawaran gugur.*gagal.*isian\.ba-tender-gagal") as refusal:
@@ -218,7 +214,6 @@ def test_when_every_bid_fails_the_refusal_says_how_to_record_it(law):
     assert not re.search(r"Isi `[^`]*peringkat", str(refusal.value))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", [{}, {"regulasi": "berlaku"}])
 def test_following_that_advice_gives_the_minutes_of_a_failed_tender(law):
     case = tender([FAILED] * 3, law)

@@ -13,8 +13,6 @@ from tests.documents.checks.packages import changed
 from tests.documents.reading_word import whole_text
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 OFFICE = open_office()
 FAILURES = {
     "kualifikasi.lulus": {"kualifikasi": {"lulus": False, "alasan": "SBU habis masa berlaku"}},

@@ -43,7 +43,6 @@ def test_an_unreadable_deadline_blocks_and_does_not_revive_the_old_one(new):
     assert "isian.adendum.perubahan_jadwal[1].menjadi" in found.tempat
 
 
-@pytest.mark.slow
 @settings(max_examples=60, derandomize=True, deadline=None)
 @given(st.integers(0, 40), st.sampled_from(["Juni", "feb", "13", "0", "x"]), st.sampled_from(" /-."))
 def test_a_later_deadline_is_never_passed_in_silence(day, month, gap):

@@ -16,8 +16,6 @@ from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_
 from tests.trials import sizes
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 EXAMPLES = load_yaml((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
 ODD = load_yaml((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
 CHECKS = OFFICE.engine.regulation.pemeriksaan

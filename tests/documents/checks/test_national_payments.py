@@ -66,7 +66,6 @@ def test_an_overspent_swakelola_report_prints_no_negative_amount():
     assert "Melampaui Anggaran\n:\nRp3.500.000,00" in read(case, "laporan-swakelola")[1]
 
 
-@pytest.mark.slow
 def test_a_stored_order_is_handed_to_the_pokja(tmp_path):
     write_office(tmp_path / "kantor")
     desk = Desk.open(tmp_path / "kantor")

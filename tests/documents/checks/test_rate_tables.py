@@ -18,7 +18,6 @@ def open_office(folder, part, table, rows):
     return Office.open(folder)
 
 
-@pytest.mark.slow
 def test_new_guarantee_rate_reaches_paper_and_check(tmp_path):
     rows = (
         "{bila: {hari_akun: {sejak: 2026-12-01}}, maka: {persen: '7,5', ambang: 80}}, {maka: {persen: 5, ambang: 80}}"
@@ -42,14 +41,12 @@ def test_new_guarantee_rate_reaches_paper_and_check(tmp_path):
         assert due in next(one.pesan for one in findings if one.id == "jaminan-pelaksanaan-kurang")
 
 
-@pytest.mark.slow
 def test_hps_check_reads_the_ppn_table(tmp_path):
     office = open_office(tmp_path / "kantor", "tarif-ppn", "aturan_ppn", "{maka: {persen: 8, sumber: a, kepastian: b}}")
     findings = office.prepare(changed("jalan", {"isian.hps.ppn": 900_000_000}).to_dict()).findings
     assert "lebih dari 8% x" in next(one.pesan for one in findings if one.id == "hps-ppn-lebih")
 
 
-@pytest.mark.slow
 def test_table_with_other_conditions_is_refused(tmp_path):
     rows = "{bila: {jenis_paket: barang}, maka: {persen: 5, ambang: 80}}"
     office = open_office(tmp_path / "kantor", "jaminan", "aturan_jaminan", rows)

@@ -58,7 +58,6 @@ def test_who_does_not_ask_gets_no_checks() -> None:
     assert "pemeriksaan" not in OFFICE.engine.evaluate(changed("barang", TOO_MUCH)).to_dict()
 
 
-@pytest.mark.slow
 def test_a_final_paper_that_a_mistake_touches_waits_for_a_reason() -> None:
     case = changed("barang", {"isian.kontrak.denda": "1% sehari"})
     assert OFFICE.render(case, only=["hps"], final=True)
@@ -91,7 +90,6 @@ def test_what_rests_on_law_that_came_later_only_asks_and_says_so() -> None:
     assert found.pesan.endswith("baru berlaku 22 September 2026.)")
 
 
-@pytest.mark.slow
 def test_an_office_turns_a_check_off_and_changes_another(tmp_path: Path) -> None:
     rules = tmp_path / "aturan"
     rules.mkdir()
@@ -110,7 +108,6 @@ def test_an_office_turns_a_check_off_and_changes_another(tmp_path: Path) -> None
     assert found["rab-melebihi-pagu"] == "salah"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "elements", ["a dan b dalam penawar, c dalam penawar", "c dalam penawar, a dan b dalam penawar"]
 )
@@ -126,7 +123,6 @@ def test_a_pair_is_two_different_rows_also_beside_another_list(tmp_path: Path, e
     assert all(first != second for first, second in pairs)
 
 
-@pytest.mark.slow
 def test_an_office_is_told_where_its_check_names_nothing(tmp_path: Path) -> None:
     (tmp_path / "aturan").mkdir()
     (tmp_path / "aturan" / "pemeriksaan.yaml").write_text(

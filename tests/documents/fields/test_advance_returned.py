@@ -9,8 +9,6 @@ from tests.app.workflow.money import read_amounts
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 REMAINING = 47_520_000  # after the first instalment
 CLAIM = {"tanggal": "2020-07-27", "jenis": "uang muka", "sebab_pencairan": "lalai", "nilai_pencairan": REMAINING}
 CLAIMED = {"isian.surat-jaminan[3]": CLAIM}

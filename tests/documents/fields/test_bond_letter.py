@@ -14,8 +14,6 @@ from tests.app.workflow.money import WHO, Story, bond, contract
 from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 BONDS = [("pelaksanaan", "JP-0000202", "Rp19.800.000,00"), ("uang muka", "JUM-0000202", "Rp79.200.000,00")]
 CASHING = {"sebab_pencairan": "penyedia lalai"}
 ADVANCE = CASHING | {"jenis": "uang muka"}

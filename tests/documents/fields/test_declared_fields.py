@@ -30,7 +30,6 @@ def change(file: Path, old: str, new: str) -> None:
     file.write_text(text.replace(old, new), encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_fields_from_the_cache_are_those_that_were_checked(common: Path) -> None:
     checked = read_fields(common.parent)
     (entry,) = kept(common)
@@ -41,21 +40,18 @@ def test_fields_from_the_cache_are_those_that_were_checked(common: Path) -> None
     assert checked.papers["hps"].file == str(common.parent / "isian" / "hps.yaml")
 
 
-@pytest.mark.slow
 def test_another_folder_that_says_the_same_has_its_own_file_names(common: Path, tmp_path: Path) -> None:
     read_fields(common.parent)
     other = Path(shutil.copytree(common.parent, tmp_path / "lain"))
     assert read_fields(other).papers["hps"].file == str(tmp_path / "lain" / "isian" / "hps.yaml")
 
 
-@pytest.mark.slow
 def test_a_changed_common_file_is_read_again(common: Path) -> None:
     read_fields(common.parent)
     change(common, "  ppk: PPK\n", "  ppk: Pejabat itu\n")
     assert read_fields(common.parent).roles["ppk"] == "Pejabat itu"
 
 
-@pytest.mark.slow
 def test_a_changed_a_new_and_a_removed_paper_are_seen(common: Path) -> None:
     papers = common.parent / "isian"
     read_fields(common.parent)
@@ -68,7 +64,6 @@ def test_a_changed_a_new_and_a_removed_paper_are_seen(common: Path) -> None:
     assert "pakta-integritas" not in fields.papers
 
 
-@pytest.mark.slow
 def test_a_renamed_paper_is_another_paper(common: Path) -> None:
     papers = common.parent / "isian"
     read_fields(common.parent)
@@ -78,7 +73,6 @@ def test_a_renamed_paper_is_another_paper(common: Path) -> None:
     assert "laporan-sosialisasi" not in declared
 
 
-@pytest.mark.slow
 def test_faulty_declarations_are_never_kept(common: Path) -> None:
     change(common.parent / "isian" / "hps.yaml", "{dari: rincian, kolom: jumlah}", "{dari: rincan, kolom: jumlah}")
     for _ in range(2):
@@ -87,7 +81,6 @@ def test_faulty_declarations_are_never_kept(common: Path) -> None:
     assert kept(common) == []
 
 
-@pytest.mark.slow
 def test_a_file_that_becomes_faulty_is_refused_although_it_was_right_before(common: Path) -> None:
     read_fields(common.parent)
     change(common.parent / "isian" / "hps.yaml", "tipe: ukuran", "tipe: text")
@@ -101,7 +94,6 @@ def test_a_missing_common_file_is_said_to_be_missing(common: Path) -> None:
         read_fields(common.parent)
 
 
-@pytest.mark.slow
 def test_a_damaged_entry_is_made_anew(common: Path) -> None:
     checked = read_fields(common.parent)
     (entry,) = kept(common)
@@ -109,7 +101,6 @@ def test_a_damaged_entry_is_made_anew(common: Path) -> None:
     assert read_fields(common.parent) == checked
 
 
-@pytest.mark.slow
 def test_without_a_cache_the_fields_are_the_same(common: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     checked = read_fields(common.parent)
     monkeypatch.setenv("PBJ_CACHE", "")

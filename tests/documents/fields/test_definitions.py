@@ -49,7 +49,6 @@ def test_papers_and_checks_share_winner_and_price(tmp_path, override, bid, other
     assert [f"Rp{price}" in message for message in checked] == ([True] if price else [])
 
 
-@pytest.mark.slow
 def test_the_documented_overrides_take_effect(tmp_path):
     page = (Path(__file__).parents[3] / "docs/hukum/templat.md").read_text(encoding="utf-8")
     overrides = re.findall(r"```yaml\n# kantor/definisi.yaml\n(.*?)```", page, re.DOTALL)
@@ -95,7 +94,6 @@ def test_a_wrong_definition_is_refused_with_file_and_line(tmp_path, text, messag
     assert (problem.file, problem.line) == (str(tmp_path / "definisi.yaml"), 2)
 
 
-@pytest.mark.slow
 def test_a_template_folder_without_definitions_uses_the_shipped_ones(tmp_path):
     skipped = shutil.ignore_patterns("definisi.yaml", "*.docx")
     folder = TemplateFolder(shutil.copytree(templates_directory(), tmp_path / "lama", ignore=skipped))

@@ -104,7 +104,6 @@ def test_picked_rows_keep_their_order_and_are_those_of_the_list() -> None:
     assert all(one is other for one, other in zip(picked, (ROWS[0], ROWS[2]), strict=True))
 
 
-@pytest.mark.slow
 @given(st.lists(st.none() | st.integers(0, 10**15)))
 def test_a_sum_is_that_of_the_values_that_are_there(values: list[int | None]) -> None:
     rows = [{"hasil": value} for value in values]
@@ -438,7 +437,6 @@ def refused(tmp_path: Path) -> Refused:
 REPORT = "laporan-pelaksanaan-pemilihan"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "old", "new", "path", "said"),
     [
@@ -486,7 +484,6 @@ def test_a_derived_value_that_looks_at_nothing_is_refused_with_its_file_and_path
     assert said in str(problem)
 
 
-@pytest.mark.slow
 def test_checking_tells_of_a_wrong_declaration_once(
     refused: Refused, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

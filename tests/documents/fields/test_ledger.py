@@ -117,7 +117,6 @@ def test_one_delay_is_not_fined_twice():
         issue(prepare("04a", {"isian.perhitungan-denda": letters}))
 
 
-@pytest.mark.slow
 def test_a_fine_is_deducted_or_paid_in():
     with pytest.raises(InputError, match=r"Denda Rp2\.000\.000 belum dibayar"):
         issue(prepare("04b"))
@@ -154,7 +153,6 @@ def test_paying_after_the_budget_year():
     assert "kontrak-melewati-tahun-anggaran" not in grace
 
 
-@pytest.mark.slow
 def test_termination_settles_the_advance():
     prepared = prepare("07a")
     assert read(prepared, "bruto potongan_uang_muka diterima harus_disetor") == (59_940_000, 59_940_000, 0, 39_960_000)
@@ -421,18 +419,15 @@ def test_a_disowned_replacement_does_not_revive_the_bond_that_it_replaced():
     assert read(disowned, "retensi") == (9_990_000,)
 
 
-@pytest.mark.slow
 def test_a_small_bond_does_not_hide_an_unpaid_retention_instalment():
     check_bond_history(160)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [168, 341])
 def test_a_payment_does_not_ask_about_bonds_that_only_an_earlier_one_could_use(seed):
     check_bond_history(seed)
 
 
-@pytest.mark.slow
 def test_only_papers_that_use_a_kind_of_bond_ask_when_one_was_received():
     """Of four performance bonds the second replaces the first, so the third's place is in doubt."""
     addendum = {"nomor": "1/ADD", "tanggal": "2026-03-02", "sebab": "administrasi", "alamat_baru": "Jalan Baru 2"}
@@ -442,7 +437,6 @@ def test_only_papers_that_use_a_kind_of_bond_ask_when_one_was_received():
     check_bond_history(112)
 
 
-@pytest.mark.slow
 @sizes("seeds", range(12), range(12, 400))
 def test_random_contracts_add_up(seeds):
     for seed in seeds:

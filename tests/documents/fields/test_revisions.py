@@ -11,8 +11,6 @@ from pbj_rules.inputs.places import with_values
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 OFFICE = Office.open()
 SIGNED, AMENDED = "Rp2.768.700.000,00", "Rp2.795.100.000,00"
 FIRST, SECOND = "620/58/ADENDUM/PPK-DPUPR/VI/2020", "620/91/ADENDUM/PPK-DPUPR/IX/2020"

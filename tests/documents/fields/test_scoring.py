@@ -90,7 +90,6 @@ def test_what_somebody_typed_stands(engine: Engine) -> None:
     assert scores(engine, typed, ambang_teknis=99) == [("50,00", 1), ("50,00", 2), ("50,00", 3)]
 
 
-@pytest.mark.slow
 def test_papers_read_the_same_whether_scores_are_typed_or_follow(render: Render) -> None:
     bare = deepcopy(SELECTION)
     for bidder in bare["penyedia"]:
@@ -106,7 +105,6 @@ BID = st.fixed_dictionaries(
 )
 
 
-@pytest.mark.slow
 @settings(max_examples=10, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(st.lists(BID, min_size=1, max_size=6))
 def test_no_paper_tells_the_price_of_who_failed_the_technical_stage(render: Render, bids: list[Bid]) -> None:

@@ -96,7 +96,6 @@ def test_what_remains_to_be_typed_is_little(sample: str) -> None:
     assert sum(counts.values()) - len(answers) <= TYPED[sample][1], counts
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", TYPED)
 def test_it_is_decided_as_the_complete_sample_is(sample: str) -> None:
     (_, result, _), (_, complete, _) = made(sample), made(TYPED[sample][0])
@@ -104,7 +103,6 @@ def test_it_is_decided_as_the_complete_sample_is(sample: str) -> None:
     assert [(one.id, one.nilai) for one in result.keputusan] == [(one.id, one.nilai) for one in complete.keputusan]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", TYPED)
 def test_its_final_papers_say_the_same_but_for_numbers_and_days(sample: str) -> None:
     (*_, papers), (*_, complete) = made(sample), made(TYPED[sample][0])
@@ -113,7 +111,6 @@ def test_its_final_papers_say_the_same_but_for_numbers_and_days(sample: str) -> 
         assert words(paper) == words(other), paper.name
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", TYPED)
 def test_every_outcome_is_typed(sample: str) -> None:
     fields = office().templates.fields

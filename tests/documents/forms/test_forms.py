@@ -31,7 +31,6 @@ def form_of(office: Office, case: dict[str, Any], paper: str) -> Form:
     return office.form(read, office.engine.evaluate(read), paper)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", subset(COVERING, COVERING[3::10]))
 def test_the_page_says_what_the_paper_says_word_for_word(shipped: Office, sample: str) -> None:
     case = shipped.engine.read(SAMPLES[sample])

@@ -34,7 +34,6 @@ def box(text):
     return f"<w:r><mc:AlternateContent {namespace}>{choices}</mc:AlternateContent></w:r>"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, COVERING))
 def test_issued_papers(name, render):
     for paper in render(full_case(name), final=True):

@@ -46,7 +46,6 @@ def test_a_damaged_file_is_refused(paper: Paper) -> None:
     assert "XML yang rusak" in refusal(with_part(content, "_rels/.rels", b"<Relationships"))
 
 
-@pytest.mark.slow
 def test_a_bomb_is_refused_before_it_is_opened(paper: Paper) -> None:
     big = zipped([*parts_of(paper.content).items(), ("word/besar.xml", b" " * 30_000_000)])
     assert len(big) < 100_000
@@ -87,7 +86,6 @@ def test_a_file_that_cannot_be_read_is_named(tmp_path: Path) -> None:
         verify_paper(big)
 
 
-@pytest.mark.slow
 def test_fields_within_fields_without_end_do_not_take_for_ever(paper: Paper) -> None:
     run = '<w:r><w:fldChar w:fldCharType="{}"/></w:r>'
     begun = "".join(run.format(kind) for kind in ("begin", "separate")) * 30_000

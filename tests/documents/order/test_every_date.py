@@ -334,7 +334,6 @@ def test_every_paper_dated_before_its_act_is_found():
     assert not report.misses, describe_misses(report)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["sanggah-banding-dengan-naskah-lengkap", "kontrak-diputus", "spk-lengkap-barang"])
 def test_some_papers_dated_before_their_acts_are_found(name):
     case = load_sample(name)

@@ -7,8 +7,6 @@ from tests.app.web.forms import load_sample
 from tests.documents.checks.packages import changed
 from tests.documents.order.cases import OFFICE, build_goods, build_works, find_day, find_levels
 
-pytestmark = pytest.mark.slow
-
 FAILED = {
     "fakta.sebab_gagal": "tidak-ada-yang-lulus", "fakta.tender_ulang": False, "fakta.penawaran_ulang": False,
     "penyedia[1].penawaran.gugur": "Peralatan kurang", "penyedia[1].penawaran.tahap_gugur": "teknis",

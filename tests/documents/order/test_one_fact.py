@@ -17,8 +17,6 @@ from tests.documents.order.cases import (
     read_word,
 )
 
-pytestmark = pytest.mark.slow
-
 HANDED_OVER = {
     "fakta.hasil_sesuai": True, "isian.bast.tanggal": "2027-06-15",
     "isian.kontrak": {"tanggal": "2027-05-03", "mulai": "2027-05-03", "masa_hari": 90},

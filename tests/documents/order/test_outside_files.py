@@ -11,8 +11,6 @@ from tests.app.web.admin.imports import run_import
 from tests.app.web.forms import load_sample, open_form
 from tests.documents.order.cases import SPSE, WHO, read_word
 
-pytestmark = pytest.mark.slow
-
 MASTER, ANNOUNCED = "isian.jadwal-pemilihan.tahapan", "isian.pengumuman-tender.jadwal"
 
 

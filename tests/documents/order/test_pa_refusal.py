@@ -18,8 +18,6 @@ from tests.documents.order.cases import (
     send_answer,
 )
 
-pytestmark = pytest.mark.slow
-
 LAWS = ("perbup-balangan-21-2020", "perpres-16-2018", "perpres-12-2021", "perpres-46-2025")
 AWARD = "ba-penetapan-pemenang"
 INPUT = "//main//@name[contains(., '.jawaban_pa')]"

@@ -14,8 +14,6 @@ from tests.documents.order.cases import (
     send_answer,
 )
 
-pytestmark = pytest.mark.slow
-
 UNANSWERED = {"fakta.ada_sanggah": None, "fakta.hasil_disetujui": None, "fakta.anggaran_tersedia": None}
 QUICK = {"isian.pengumuman-pemenang.tanggal": "2026-11-10", "isian.sppbj.tanggal": "2026-11-12"}
 

@@ -7,8 +7,6 @@ from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.order.cases import SPSE, WHO, list_unused
 
-pytestmark = pytest.mark.slow
-
 PASSED = {"fakta.jumlah_peserta": 3, "isian.pengumuman-prakualifikasi.tanggal": "2026-09-07"}
 
 

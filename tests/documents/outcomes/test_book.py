@@ -13,8 +13,6 @@ from tests.documents.outcomes.showing import show_decision, show_sop
 from tests.documents.outcomes.stories import CHAPTERS, LAWS
 from tests.documents.outcomes.walks import OFFICE
 
-pytestmark = pytest.mark.slow
-
 
 class Chapter(SingleFileSnapshotExtension):
     """One Markdown file for each test."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from attrs import evolve
 
 from pbj_rules import Office
@@ -11,8 +10,6 @@ from tests.documents.outcomes.comparing import find_alike_outcomes, find_alike_p
 from tests.documents.outcomes.showing import render_case, show_decision
 from tests.documents.outcomes.walks import OFFICE
 from tests.documents.tampering import edited
-
-pytestmark = pytest.mark.slow
 
 LAW = "perbup-balangan-21-2020"
 BRANCH = "keputusan.aktivasi_akun == 'diaktifkan'"

@@ -10,8 +10,6 @@ from tests.documents.outcomes.stories import CHAPTERS, LAWS, STORIES, Story
 from tests.documents.outcomes.walks import OFFICE, search_walks
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 PREFIX = "keputusan."
 
 

@@ -13,8 +13,6 @@ from tests.documents.outcomes.showing import render_walk
 from tests.documents.outcomes.stories import CHAPTERS, LAWS
 from tests.documents.outcomes.walks import OFFICE
 
-pytestmark = pytest.mark.slow
-
 LAWFULLY_EARLIER = {
     # They say that the sequel is still open.
     ("prakualifikasi_ulang", "ba-pembuktian"),

@@ -10,8 +10,6 @@ from pbj_rules import Office
 from tests.covering_samples import FILLED, SAMPLES
 from tests.documents.reading_word import W, body_of, text_of
 
-pytestmark = pytest.mark.slow
-
 DAY, MONEY = r"\d{1,2} [A-Z][a-z]+ \d{4}", r"Rp[\d.]+,\d\d"
 # A pattern's last group is the value; a group before it says of what.
 CONSTANT = {

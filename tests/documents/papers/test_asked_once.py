@@ -77,7 +77,6 @@ def test_only_the_final_performance_report_repeats_the_figures(render):
     assert "capaian" in name_blanks(render(case)[-1])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "dated", "limit"), [("auditor", "surat-info-akun", 13), ("penyedia", "hasil-daftar-hitam", 10)]
 )
@@ -104,7 +103,6 @@ def test_the_day_of_a_second_check_of_an_auditor_is_asked(render):
     assert "isian.checklist-berkas-auditor[2].tanggal" in render(case)[-2].kosong
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "kind"), [("tender-gagal", "tender"), ("prakualifikasi-lulus-kurang", "prakualifikasi")]
 )

@@ -14,8 +14,6 @@ from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 AGREEMENTS = {"kontrak", "spk", "surat-pesanan", "kontrak-swakelola", "adendum-kontrak"}
 PAYMENTS = {"kuitansi", "ba-pembayaran", "ba-uang-muka", "pembayaran-swakelola"}
 WITH_ACTIVITY = {"hps", "sppbj", "spmk", *AGREEMENTS, *PAYMENTS} - {"adendum-kontrak"}

@@ -14,7 +14,6 @@ def texts(name: str, paper: str, render: Render) -> list[str]:
     return [whole_text(made.content) for made in render(full_case(name), final=True) if made.id == paper]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "paper", "said", "unsaid"),
     [

@@ -14,8 +14,6 @@ from tests.documents.papers.samples import load_sample, open_office
 from tests.documents.reading_word import W, body_of, parts_of, text_of, whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 
 def read(case, kind):
     """The text of one paper, which must have no blank but numbers from the register."""

@@ -14,8 +14,6 @@ from tests.documents.conftest import paper
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.releases.fixtures import unpack
 
-pytestmark = pytest.mark.slow
-
 RECIPIENT = "Inspektur Andai"
 
 

@@ -10,8 +10,6 @@ from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 DRAFT = "rancangan-kontrak"
 OPEN = "……"
 WHO = "Staf"

@@ -29,7 +29,6 @@ def list_subject_runs(file):
     return runs
 
 
-@pytest.mark.slow
 def test_the_subject_of_every_letter_is_bold():
     plain = set()
     for kind, file in SHIPPED.files.items():
@@ -85,7 +84,6 @@ def test_the_failure_that_led_to_a_repeat_is_not_the_repeat(render):
     assert not re.search(r"(?i)\bulang\b", text)
 
 
-@pytest.mark.slow
 def test_no_title_of_an_ending_is_printed_as_the_reason_for_a_round(render):
     endings = load_endings()
     titles = set()

@@ -58,7 +58,6 @@ def test_these_are_they() -> None:
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", EXTRAS)
 def test_it_is_made_where_a_case_asks_for_it_even_emptily_and_only_there(kind: str, render: Render) -> None:
     before = [paper.id for paper in render(asking("tender", {}))]
@@ -138,7 +137,6 @@ def test_a_final_paper_lists_what_it_still_needs_like_any_other(render: Render) 
     assert draft.kosong == ("isian.daftar-hadir.waktu",)
 
 
-@pytest.mark.slow
 def test_review_sheet_marks_each_and_gives_its_ground():
     prepared = Office.open().prepare(asking("tender", {kind: {} for kind in EXTRAS}))
     text = every_text(prepared.read_register().sheet().content)

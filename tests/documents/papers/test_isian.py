@@ -54,7 +54,6 @@ def test_an_error_names_file_and_line() -> None:
     assert (problem.file, problem.line) == ("kasus.yaml", 3)
 
 
-@pytest.mark.slow
 def test_the_vocabulary_for_linting_is_what_papers_are_given(engine: Engine) -> None:
     """Linting must neither know a variable that rendering lacks nor miss one that it has."""
     office, fields = Profile.from_file(default_profile(), SHIPPED), SHIPPED.fields

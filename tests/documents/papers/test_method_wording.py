@@ -85,7 +85,6 @@ def test_unit_price_is_derived_only_where_it_is_certain(office, volumes, derived
     assert ("3.750.000" in text, "harga satuan" in text.partition("Nilai SPK")[0]) == (derived, not derived)
 
 
-@pytest.mark.slow
 def test_spk_sample_cites_its_own_papers_and_no_tender(office):
     case = load_yaml((samples_directory() / "pelaksanaan-kontrak/surat-perintah-kerja.yaml").read_text("utf-8"))
     prepared = office.prepare(case)

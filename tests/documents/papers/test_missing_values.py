@@ -15,8 +15,6 @@ from pbj_rules.inputs.places import strip_indexes, values_at_places
 from tests.covering_samples import COVERING, SAMPLES
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 # Required values that these papers only mention in passing. Without one they say less, and nothing false.
 MENTIONED_IF_KNOWN = {
     # The closing time for bids, and the dates of papers that are cited.

@@ -5,7 +5,6 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
-import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
@@ -16,7 +15,6 @@ from tests.documents.reading_word import every_text
 from tests.trials import sizes
 
 
-@pytest.mark.slow
 @sizes("checked", "catatan-rapat.docx", ".")
 def test_a_copied_paper_is_free_of_faults_and_made_where_a_case_asks_for_it(
     checked, engine: Engine, office: Profile, tmp_path: Path

@@ -53,7 +53,6 @@ def test_no_paper_up_to_the_schedule_of_the_selection_knows_the_code_of_the_tend
         assert any("Kode Tender" in text for text in words)
 
 
-@pytest.mark.slow
 def test_no_table_is_wider_than_the_lines_around_it(packages: list[tuple[Paper, ...]]) -> None:
     for paper in (paper for papers in packages for paper in papers):
         document = Document(io.BytesIO(paper.content))

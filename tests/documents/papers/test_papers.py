@@ -49,7 +49,6 @@ def test_every_template_belongs_to_the_perbup_national_law_or_practice(ranked: s
     assert SHIPPED.files.keys() == SHIPPED.fields.papers.keys()
 
 
-@pytest.mark.slow
 def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
     ranked: set[str], national: set[str], render: Render
 ) -> None:
@@ -61,7 +60,6 @@ def test_every_paper_that_the_rules_rank_is_made_by_a_row_in_some_case(
     assert {paper.id for name in COVERING for paper in drafts[name]} == {paper.id for paper in made}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_a_full_case_leaves_no_blank(name: str, render: Render) -> None:
     for made in render(full_case(name), final=True):
@@ -76,7 +74,6 @@ def test_text(name: str, render: Render, paper_snapshot: SnapshotAssertion) -> N
         assert outline(made.content) == paper_snapshot(name=made.name.removesuffix(".docx"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", CASES)
 def test_a_draft_of_a_minimal_case_marks_and_lists_its_blanks(name: str, render: Render) -> None:
     for made in render(minimal_case(name)):
@@ -87,7 +84,6 @@ def test_a_draft_of_a_minimal_case_marks_and_lists_its_blanks(name: str, render:
         assert len(set(made.kosong)) == len(made.kosong)
 
 
-@pytest.mark.slow
 @every_case(COVERING, COVERING)
 def test_no_trace_of_the_machinery_is_left_in_a_paper(name: str, make: Any, render: Render) -> None:
     for made in render(make(name)):

@@ -79,7 +79,6 @@ def test_progress_is_never_assumed(instalments: Case, render: Render) -> None:
     assert "isian.ba-pembayaran[1].kemajuan" in first.kosong
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("plan", "critical"), [(54, False), (55, True), ("70,01", True), (49, False)])
 def test_a_contract_that_lags_behind_is_called_critical(
     plan: int | str, critical: bool, instalments: Case, render: Render

@@ -172,7 +172,6 @@ def test_an_interruption_leaves_nothing_behind(papers: tuple[Paper, ...], own_fo
     assert left_behind(own_folder) <= before
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not Path("/proc").is_dir(), reason="processes are looked up in /proc")
 def test_what_libreoffice_started_ends_with_it(
     papers: tuple[Paper, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -146,7 +146,6 @@ def test_the_accused_do_not_sign_the_failure(isian):
     assert [place for place in draft.kosong if "sebab" in place or "tindak_lanjut" in place] == []
 
 
-@pytest.mark.slow
 def test_a_failed_inspection_is_not_paid_in_full():
     case = load("katalog-lengkap-tanpa-hps", fakta__hasil_sesuai=False)
     assert_kept_back(case, "ba-pembayaran", "kontrak-pemeriksaan")
@@ -154,7 +153,6 @@ def test_a_failed_inspection_is_not_paid_in_full():
     assert [one.id for one in OFFICE.render(case, only=["surat-pesanan"], final=True)] == ["surat-pesanan"]
 
 
-@pytest.mark.slow
 def test_an_instalment_stays_valid_when_the_handover_fails_later():
     case = load("pengadaan-lengkap-jalan", fakta__hasil_sesuai=False)
     false = list_false(case)
@@ -177,7 +175,6 @@ def test_a_decision_that_the_case_lacks_blocks_nothing():
     assert [one.id for one in OFFICE.render(case, only=["surat-pesanan"], final=True)] == ["surat-pesanan"]
 
 
-@pytest.mark.slow
 def test_no_procurement_that_ended_badly_gets_a_contract_or_a_payment():
     ended = 0
     for file in cases_in(samples_directory()):
@@ -272,7 +269,6 @@ def folder(tmp_path, capsys):
     return tmp_path / "kantor"
 
 
-@pytest.mark.slow
 def test_an_offices_older_template_cannot_award_what_the_pa_refused(folder, capsys):
     old = read_archive("0be4d61/files.tar.xz")["doc_templates/ba-penetapan-pemenang.docx"]
     (folder / "naskah" / "ba-penetapan-pemenang.docx").write_bytes(old)
@@ -282,21 +278,18 @@ def test_an_offices_older_template_cannot_award_what_the_pa_refused(folder, caps
     assert "templat tidak membaca `keputusan.jawaban_pa`" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_an_offices_copy_of_an_older_field_file_keeps_the_premises(folder):
     (folder / "isian" / "ba-tender-gagal.yaml").write_text("fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan]")
     papers = Office.open(folder).render(load("kkn-pokja-dinyatakan-pa-kpa"))
     assert "terindikasi korupsi" in text_of_paper(papers, "ba-tender-gagal")
 
 
-@pytest.mark.slow
 def test_check_warns_an_office_of_a_premise_that_no_law_knows(folder, capsys):
     (folder / "isian" / "sppbj.yaml").write_text("premis: {ketersediaan-anggaran: [tersdia]}")
     assert main(["check", "--kantor", str(folder)]) == 0
     assert "`ketersediaan-anggaran` tidak pernah bernilai `tersdia`" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_a_misspelt_condition_of_a_premise_is_refused(folder):
     (folder / "isian" / "bast.yaml").write_text("premis: {pemeriksaan-hasil: [{nilai: sesuai, kecuali: tempt}]}")
     with pytest.raises(InputError, match="`tempt` bukan isian atau turunan naskah ini"):

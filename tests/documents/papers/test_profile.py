@@ -169,7 +169,6 @@ def test_the_emblem_is_that_of_the_profile(office: Profile, render: Render) -> N
     assert pictures == [other]
 
 
-@pytest.mark.slow
 def test_offices_that_differ_by_their_emblem_alone_share_what_is_made_of_a_template(
     office: Profile, render: Render, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

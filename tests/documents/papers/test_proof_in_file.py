@@ -7,8 +7,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import every_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 OFFICE = Office.open()
 PROOF, TITLE = "ba-pembuktian", "Berita Acara Hasil Pembuktian Kualifikasi"
 REPORTS = ["bahp", "laporan-hasil-pemilihan"]

@@ -8,8 +8,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 MINUTES = "ba-klarifikasi-negosiasi"
 ASKED = [{"hal": "Jadwal kirim", "penjelasan": "Dua tahap", "kesimpulan": "Diterima"}]
 

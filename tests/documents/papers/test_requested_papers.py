@@ -9,8 +9,6 @@ from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import highlighted, whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 PA = "Kepala Dinas Kesehatan selaku Pengguna Anggaran,"
 PPK = "Kepala Bidang Sumber Daya Kesehatan selaku Pejabat Pembuat Komitmen,"
 HEAD = "Kepala Bagian Pengadaan Barang dan Jasa,"

@@ -21,7 +21,6 @@ def disable_reuse(patch):
     patch.setattr(SkippedChecks, "set_blanks", lambda *_: None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sample", "paper"),
     [("tender-yang-diketik", "bahp"), ("pengadaan-lengkap-jalan", "hps"), ("pengadaan-lengkap-konsultansi", "kontrak")],

@@ -56,7 +56,6 @@ def test_the_scope_page_counts_them():
     assert f"| within a generated paper | {counts['naskah']} |" in page
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("output", OUTPUTS)
 def test_an_output_renders_or_has_its_origin(output):
     if output in ORIGINS:

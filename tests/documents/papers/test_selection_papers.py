@@ -125,7 +125,6 @@ def test_the_minutes_of_the_result_come_before_those_of_the_award(render: Render
     assert made.index("bahp") < made.index("ba-penetapan-pemenang") < made.index("pengumuman-pemenang")
 
 
-@pytest.mark.slow
 def test_sixty_bidders_are_all_in_the_minutes(render: Render) -> None:
     case = full_case("tender")
     first, failed = case["penyedia"][0], case["penyedia"][2]

@@ -13,8 +13,6 @@ from tests.documents.cases import COVERING, full_case
 from tests.documents.reading_word import W, parts_of, whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 POST = "Kepala Bidang Sarana"
 CAPACITIES = SHIPPED.definitions.roles.capacities
 SIGNER = "Pejabat Penandatangan Kontrak"  # the PPK's capacity in the papers of a contract

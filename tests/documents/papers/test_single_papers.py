@@ -58,7 +58,6 @@ def test_a_paper_that_the_case_does_not_make_is_refused_with_those_that_it_makes
     assert "tidak menghasilkan naskah `bapp.2`" in second
 
 
-@pytest.mark.slow
 def test_a_paper_takes_its_own_number_and_cites_others_by_theirs(tmp_path: Any, office: Profile, only: Any) -> None:
     store, case = Store(tmp_path / "berkas.sqlite"), unnumbered("tender", "paket-1")
     take(store, letter("lama", paper="ba-evaluasi", office=office.kantor.nama))

@@ -11,8 +11,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 
 def render(sample, paper, values):
     case = load_yaml((samples_directory() / f"{sample}.yaml").read_bytes())

@@ -28,7 +28,6 @@ def make_case(day, bids, **facts):
     return {"kasus": "uji", "sop": "tender-seleksi", "tanggal": day, "paket": package, "fakta": answers | facts}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [CEPAT, OWN, AGENCY, ORMAS, GROUP])
 def test_complete_sample_issues_without_foreign_words(name, tmp_path):
     shutil.copytree(samples_directory().parent / "doc_templates" / "profil", tmp_path, dirs_exist_ok=True)

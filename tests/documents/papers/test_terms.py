@@ -51,7 +51,6 @@ def test_a_gap_or_overlap_is_a_blank_that_stops_the_final_paper(holders, said):
         prepared.render(["hps"], final=True)
 
 
-@pytest.mark.slow
 def test_every_paper_renders_with_every_post_vacant():
     gone = [{"nama": "Ani Lama", "selesai": "2019-12-31"}]
     prepared = prepare({f"pejabat.{role}": gone for role in ("ppk", "pokja", "pa", "kepala_ukpbj", "pjphp_pphp")})
@@ -96,7 +95,6 @@ def test_a_conflict_of_the_successor_holds_back_only_papers_that_name_them():
     assert "ppk-anggota-pokja" not in {one.id for one in with_successor("2022-01-01").findings}
 
 
-@pytest.mark.slow
 def test_the_profile_has_terms_and_typed_details_stay_with_the_first_holder(tmp_path):
     profile = load_yaml(default_profile().read_text("utf-8"))
     values = {"perangkat_daerah[1].pejabat.ppk": [OLD, {**NEW, "mulai": "2020-08-01"}], "logo": None}

@@ -87,13 +87,11 @@ def test_the_calculator_finds_a_wrong_total(rows):
     assert any(printed != computed for _, printed, computed in list_sums(rows))
 
 
-@pytest.mark.slow
 def test_totals_of_every_kind_of_paper(render):
     checked = check_totals(paper for name in COVERING for paper in render(full_case(name), final=True))
     assert checked.keys() >= {"hps", "kontrak", "spk", "spp", "bast", "ba-pembayaran", "kuitansi", "laporan-swakelola"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(FILLED, ["pengadaan-lengkap-jalan", "kontrak-diputus"]))
 def test_totals_of_every_sample(name, render):
     check_totals(render(load_sample(name)))

@@ -16,8 +16,6 @@ from tests.documents.validators import faults
 from tests.trials import subset
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 TEMPLATE_PARTS = {
     "[Content_Types].xml", "_rels/.rels", "docProps/app.xml", "docProps/core.xml", "word/_rels/document.xml.rels",
     "word/document.xml", "word/fontTable.xml", "word/footer1.xml", "word/numbering.xml", "word/settings.xml",

@@ -31,7 +31,6 @@ def list_copies(one):
     return lines[lines.index("Tembusan:") + 1 :] if "Tembusan:" in lines else []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "fault",
     [
@@ -47,7 +46,6 @@ def test_no_paper_prints_the_workings_of_a_form(papers, fault):
     assert [(one.name, line) for one in papers for line in list_lines(one) if re.search(fault, line)] == []
 
 
-@pytest.mark.slow
 def test_no_paper_repeats_its_addressee(papers):
     pairs = [(one.name, *pair) for one in papers for pair in pairwise(list_lines(one))]
     assert [name for name, first, second in pairs if first.startswith("Yth.") and second in first] == []

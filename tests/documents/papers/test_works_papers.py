@@ -20,7 +20,6 @@ def road() -> dict[str, Any]:
     return case
 
 
-@pytest.mark.slow
 def test_the_first_addendum_takes_the_volumes_that_were_measured(road: dict[str, Any], render: Render) -> None:
     text = text_of_paper(render(road, final=True), "adendum-kontrak")
     assert "Rp2.768.700.000,00" in text
@@ -71,7 +70,6 @@ def test_repairs_that_are_not_done_keep_the_retention_back(road: dict[str, Any],
     assert "membayarkan retensi" not in text
 
 
-@pytest.mark.slow
 def test_a_contract_is_ended_after_a_notice_that_names_its_warnings(road: dict[str, Any], render: Render) -> None:
     isian = road["isian"]
     warning = isian["surat-peringatan"] | {"batas": date(2020, 8, 19)}

@@ -34,7 +34,6 @@ class Engine:
         Path(self.extracted_binaries_path).write_text("program")
 
 
-@pytest.mark.slow
 def test_it_is_unpacked_once_and_runs_from_there(cache: Path, render: Render) -> None:
     first = find_comparer()
     assert first.is_relative_to(cache)
@@ -86,7 +85,6 @@ def test_without_the_extra_the_way_to_install_it_is_said(
     assert not cache.exists() or list(cache.iterdir()) == []
 
 
-@pytest.mark.slow
 def test_a_program_that_fails_is_quoted() -> None:
     with pytest.raises(PbjError, match=r"program pembanding gagal: \w"):
         compare(b"bukan", b"Word", author="pbj-rules", day=DAY)
@@ -98,7 +96,6 @@ def test_a_program_that_takes_too_long_is_ended(render: Render) -> None:
         compare(a, b, author="pbj-rules", day=DAY, limit=0.01)
 
 
-@pytest.mark.slow
 def test_its_environment_needs_no_languages_and_leaves_no_socket(
     render: Render, monkeypatch: pytest.MonkeyPatch
 ) -> None:

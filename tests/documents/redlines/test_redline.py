@@ -32,8 +32,6 @@ from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.documents.validators import faults
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 DAY = date(2020, 5, 2)
 # Each comparison starts a program, which takes a second: most papers have theirs in the trials.
 long = pytest.mark.lama

@@ -47,7 +47,6 @@ def test_papers_are_paired_by_their_kind_and_how_manieth_they_are() -> None:
     ]
 
 
-@pytest.mark.slow
 def test_each_pair_says_what_became_of_it(bapp: Paper, other: Paper, render: Render) -> None:
     adendum, winner = (paper(render(full_case("tender")), kind) for kind in ("adendum", "ba-penetapan-pemenang"))
     found = differences(pair_papers([bapp, adendum], [other, winner]), day=DAY)
@@ -76,7 +75,6 @@ def test_what_a_file_says_of_itself_is_no_difference(render: Render, bapp: Paper
     assert [(one.state, one.paper) for one in differences(pair_papers([bapp], [renamed]), day=DAY)] == [("sama", None)]
 
 
-@pytest.mark.slow
 def test_another_look_without_another_word_is_said_and_gives_no_file(bapp: Paper) -> None:
     parts = parts_of(bapp.content)
     parts["word/theme/theme1.xml"] = parts["word/theme/theme1.xml"].replace(b"</a:theme>", b"<!-- lain --></a:theme>")
@@ -84,7 +82,6 @@ def test_another_look_without_another_word_is_said_and_gives_no_file(bapp: Paper
     assert [(one.state, one.paper) for one in differences(pair_papers([bapp], [look]), day=DAY)] == [("tampilan", None)]
 
 
-@pytest.mark.slow
 def test_papers_of_both_sides_never_get_the_same_file(bapp: Paper, other: Paper) -> None:
     before = [evolve(bapp, name="01-bapp.docx"), evolve(bapp, name="02-bapp.docx")]
     after = [evolve(other, name="02-bapp.docx")]

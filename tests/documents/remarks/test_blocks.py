@@ -1,7 +1,5 @@
 """A remark names the file in which its sentence can be edited."""
 
-import pytest
-
 from pbj_rules import Office
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import whole_text
@@ -10,7 +8,6 @@ from tests.reviewer import Draft
 from tests.staff import load_tender
 
 
-@pytest.mark.slow
 def test_a_remark_on_the_general_terms_names_their_block():
     prepared = Office.open().prepare(load_tender())
     (paper,) = prepared.render(["kontrak"])

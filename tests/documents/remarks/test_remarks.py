@@ -27,8 +27,6 @@ from tests.documents.remarks.drafts import read
 from tests.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
 from tests.staff import load_tender
 
-pytestmark = pytest.mark.slow
-
 COMMENTED = Path(__file__).parents[1] / "resaved" / "draft-commented.docx"
 BOTH = pytest.mark.parametrize("author", ["Sari", None])
 

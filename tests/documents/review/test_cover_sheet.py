@@ -66,7 +66,6 @@ def forms(value: Any) -> list[str]:
     return value.split(" pukul ") if isinstance(value, str) and len(value) > 3 else []
 
 
-@pytest.mark.slow
 @every_case(TYPICAL)
 def test_every_value_that_a_paper_prints_is_stated_with_its_origin(
     name: str, make: Any, engine: Engine, office: Profile
@@ -86,7 +85,6 @@ def test_every_value_that_a_paper_prints_is_stated_with_its_origin(
         assert all(one.hal and one.isi and one.asal for one in review.statements)
 
 
-@pytest.mark.slow
 @EVERY
 def test_a_blank_is_stated_as_not_filled_in_and_where_to_fill_it(
     name: str, make: Any, engine: Engine, office: Profile
@@ -133,7 +131,6 @@ def test_what_two_bidders_have_alike_is_stated_for_each(engine: Engine, office: 
     assert results == [("penawar 1", "Lulus"), ("penawar 2", "Lulus"), ("penawar 3", "Gugur")]
 
 
-@pytest.mark.slow
 def test_what_headers_and_footers_print_is_stated_too(engine: Engine, office: Profile, tmp_path: Path) -> None:
     folder = template_folder(tmp_path, "", "")
     parts = unpack(folder / "bapp.docx")
@@ -149,7 +146,6 @@ def test_what_headers_and_footers_print_is_stated_too(engine: Engine, office: Pr
     assert "persetujuan-ppk" in {one.isi for one in review.statements if one.asal == "aturan"}
 
 
-@pytest.mark.slow
 @every_case(TYPICAL)
 def test_the_pages_hold_every_statement(name: str, make: Any, engine: Engine, office: Profile, tmp_path: Path) -> None:
     sheet = sheet_of(engine, office, make(name))
@@ -179,7 +175,6 @@ def test_what_several_papers_say_alike_is_listed_once(engine: Engine, office: Pr
     assert rows[ShortNames(engine.regulation, {}).paper("sk-pokja")] == "2, 4–8, 10"
 
 
-@pytest.mark.slow
 def test_a_local_setting_and_a_reading_are_told_on_the_sheet(engine: Engine, office: Profile) -> None:
     shown = whole_text(sheet_of(engine, office, LOCAL).content)
     assert "Setelan Lokal Kasus Ini" in shown
@@ -241,7 +236,6 @@ print(review_sheet(case, result, office, engine.regulation, reviews, file=sys.ar
 """
 
 
-@pytest.mark.slow
 @sizes("seeds", ["1"], ["0", "1", "2"])
 def test_the_seal_is_the_same_in_every_process_and_place(seeds, engine: Engine, office: Profile) -> None:
     """Where the case lay and how this process orders its sets decides nothing."""
@@ -255,7 +249,6 @@ def test_the_seal_is_the_same_in_every_process_and_place(seeds, engine: Engine, 
     assert len(seals) == 1
 
 
-@pytest.mark.slow
 def test_the_order_of_a_case_s_keys_decides_nothing(engine: Engine, office: Profile) -> None:
     case = full_case("tender")
     turned = dict(reversed(case.items())) | {"paket": dict(reversed(case["paket"].items()))}

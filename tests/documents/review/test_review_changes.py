@@ -20,8 +20,6 @@ from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed
 
-pytestmark = pytest.mark.slow
-
 CASE = full_case("tender")
 _SHEETS: dict[tuple[int, int], ReviewSheet] = {}
 

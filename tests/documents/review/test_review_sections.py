@@ -123,7 +123,6 @@ def test_every_page_of_every_section_has_the_watermark_and_its_own_header(
             assert shown[kind] == before.get(kind, "word/header-draf.xml")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("body", "parts"), SECTIONS.values(), ids=SECTIONS)
 def test_validators_find_nothing_wrong_with_such_a_draft(body: str, parts: dict[str, str], tmp_path: Path) -> None:
     paper, draft = ordinary_and_draft(with_parts(tmp_path, body, parts))

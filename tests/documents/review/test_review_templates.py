@@ -124,7 +124,6 @@ def test_comments_stand_on_the_words_that_a_rule_decided(body: str, words: list[
     assert commented_words(template_of(tmp_path, TITLE + body)) == words
 
 
-@pytest.mark.slow
 @examples(10, 150)
 @given(
     value=st.text(
@@ -147,7 +146,6 @@ def test_any_value_goes_into_a_draft_and_comes_out_of_it_as_it_was(
     assert (words in found) if words else (words not in found)
 
 
-@pytest.mark.slow
 @examples(15, 60)
 @given(data=st.data())
 def test_branches_however_nested_come_out_of_the_draft_again(
@@ -177,7 +175,6 @@ def test_branches_however_nested_come_out_of_the_draft_again(
     assert all(one.words for one in comments_of(draft))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("make", [full_case, minimal_case])
 def test_a_value_under_another_name_is_followed_to_where_it_comes_from(
     make: Any, engine: Engine, office: Profile, tmp_path: Path

@@ -27,8 +27,6 @@ from tests.documents.review.drafts import sheet_of
 from tests.documents.tampering import edited as edited_file
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 
 def edited(data: Mapping[str, Any], change: Callable[[Any], None]) -> dict[str, Any]:
     copy = deepcopy(dict(data))

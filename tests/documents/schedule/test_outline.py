@@ -8,8 +8,6 @@ from pbj_rules.documents.schedule import in_papers, scheduling
 from tests.app.offices import borrow_office
 from tests.covering_samples import FILLED, SAMPLES
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.mark.parametrize("is_dated", [True, False])
 def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch, is_dated):

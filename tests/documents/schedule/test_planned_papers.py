@@ -86,7 +86,6 @@ def test_every_paper_prints_the_same_stages(office: Office) -> None:
     assert not any("prakualifikasi" in stage.lower() for stage in stages), "this package has none"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["konsultansi", "barang", "jalan"])
 @pytest.mark.parametrize("day", ["2020-04-13", "2020-05-18", "2020-08-14", "2020-12-21"])  # Lebaran, the year's end
 def test_planned_days_are_working_days_and_contradict_nothing(office: Office, name: str, day: str) -> None:
@@ -96,7 +95,6 @@ def test_planned_days_are_working_days_and_contradict_nothing(office: Office, na
     assert not [one.pesan for one in found if one.tingkat == "salah" or one.id == "naskah-bertanggal-hari-libur"]
 
 
-@pytest.mark.slow
 def test_a_schedule_makes_no_paper_that_nobody_asked_for(office: Office) -> None:
     data = office.engine.read(SAMPLES / "pengadaan-lengkap-jalan.yaml").to_dict()
     typed = [paper.name for paper in office.render(data)]

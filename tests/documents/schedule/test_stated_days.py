@@ -72,7 +72,6 @@ def test_an_e_purchase_follows_its_order(place):
     assert_days(isian, {"surat-pesanan": "12-07", "kontrak.mulai": "12-07", "bast": "12-16", "ba-pembayaran": "12-17"})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "values"),
     [
@@ -166,7 +165,6 @@ def schedule_subsets(sop, methods):
     return count
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sop", subset(LAW.sop, ["proses-utama", "pengadaan-langsung", "kontrak-nasional"]))
 def test_a_package_that_can_be_evaluated_can_be_scheduled(sop):
     assert schedule_subsets(sop, ["pengadaan-langsung"])

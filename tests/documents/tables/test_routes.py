@@ -83,7 +83,6 @@ def comparable(packages):
     return [{place: str(value) for place, value in one.items() if value is not None} for one in packages]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("tables", [10, pytest.param(100, marks=pytest.mark.lama)])
 def test_paste_upload_and_batch_give_the_same_rows(tmp_path, tables):
     office = Office.open()

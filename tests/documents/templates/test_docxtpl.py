@@ -29,8 +29,6 @@ from tests.documents.reading_word import W, highlighted, parts_of
 from tests.documents.templates.markup import BOLD, ROW, TABLE, line, template_of
 from tests.trials import examples, subset
 
-pytestmark = pytest.mark.slow
-
 # Parts that every paper gets anew, from the case.
 OWN = {"docProps/core.xml", "docProps/app.xml", "docProps/custom.xml"}
 

@@ -55,7 +55,6 @@ def test_a_value_cannot_grow_without_bound(tags, tmp_path):
         render(tmp_path, tags)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tags", "message"),
     [

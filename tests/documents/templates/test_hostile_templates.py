@@ -57,7 +57,6 @@ def zipped(members: Iterable[tuple[str, bytes]], method: int = zipfile.ZIP_DEFLA
     return made.getvalue()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("tags", "said"),
     [
@@ -384,7 +383,6 @@ def outcome(content: bytes, folder: Path) -> tuple[list[str], str]:
     return found, fault
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="tanpa batas memori per proses")
 @pytest.mark.parametrize(
     "name",
@@ -413,7 +411,6 @@ def test_a_block_that_contains_itself_is_refused(tmp_path: Path) -> None:
     assert any("blok `cermin` memuat dirinya sendiri" in said for said in refusals(path))
 
 
-@pytest.mark.slow
 def test_blocks_that_multiply_are_refused(tmp_path: Path) -> None:
     word_file(tmp_path / BLOCKS / "a.docx", line("{{p b }}") * 150)
     word_file(tmp_path / BLOCKS / "b.docx", line("{{p c }}") * 150)
@@ -454,7 +451,6 @@ def test_damaged_numbering_is_refused_in_words(damaged: dict[str, bytes], tmp_pa
     assert any("penomoran daftarnya rusak" in said for said in refusals(own))
 
 
-@pytest.mark.slow
 def test_a_file_without_styles_or_with_a_page_of_no_size_is_refused_in_words(office: Profile, tmp_path: Path) -> None:
     unstyled = {name: data for name, data in BASE.items() if name != "word/styles.xml"}
     assert any("tanpa gaya" in said for said in refusals(saved(tmp_path, pack(unstyled))))

@@ -33,7 +33,6 @@ def with_name(name: str) -> dict[str, Any]:
     return case
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("value", HOSTILE)
 def test_a_hostile_value_is_printed_as_it_is_written(value: str, render: Render) -> None:
     plain = {made.id: len(list(body_of(made.content).iter("{*}p"))) for made in render(with_name("Biasa"))}
@@ -63,7 +62,6 @@ def test_a_sign_that_word_cannot_hold_is_refused_with_its_field(sign: str, engin
     assert "huruf ke-6" in str(refused.value)
 
 
-@pytest.mark.slow
 @examples(20, 60, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(value=st.text(st.characters(codec="utf-8", categories=["L", "M", "N", "P", "S", "Zs"]), min_size=1, max_size=60))
 def test_any_printable_text_survives_into_the_paper(value: str, render: Render) -> None:
@@ -72,7 +70,6 @@ def test_any_printable_text_survives_into_the_paper(value: str, render: Render) 
     assert f"({value})" in text_of_paper(render(case), "surat-info-akun")
 
 
-@pytest.mark.slow
 @examples(20, 60, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(value=st.text(st.characters(), min_size=1, max_size=30))
 def test_any_text_at_all_is_printed_as_it_is_or_refused_with_its_field(

@@ -56,7 +56,6 @@ def related(*items):
     return {"word/_rels/document.xml.rels": relations(*items)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "change", "shown", "gone"),
     [
@@ -77,7 +76,6 @@ def test_ordinary_files_print_and_report_their_changes(folder, name, change, sho
     assert normalise_template(once.data) == (once.parts, ())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["landscape", "wps-styles"])
 def test_own_template_keeps_page_and_styles(folder, name):
     def describe(data):

@@ -50,7 +50,6 @@ def issue_and_compare(path):
     return paper.content
 
 
-@pytest.mark.slow
 @BOTH_RENDERERS
 def test_reference_follows_its_bookmark(template, more):
     body = line(stale("REF n \\h \\* Upper")) + line("Paket ", bookmark("n", run("{{ nama_paket }}")))
@@ -58,14 +57,12 @@ def test_reference_follows_its_bookmark(template, more):
     assert read_word(issue_and_compare(template))[:2] == ["GEDUNG {{ A }}", "Paket Gedung {{ A }}"]
 
 
-@pytest.mark.slow
 def test_reference_without_a_bookmark_is_shown_and_reported(template):
     shutil.copy(FILES / "templat-rujukan-pasal.docx", template)
     assert "menurut Pasal 1 paling lambat" in read_word(issue_and_compare(template))[1]
     assert "`REF pasal \\h` tidak dapat diisi ulang dan menjadi teks tetap “Pasal 1”" in str(list_changes(template)[0])
 
 
-@pytest.mark.slow
 def test_reference_to_an_unprinted_clause_stops_issuing(template):
     clause = line("{%p if pagu == 1 %}") + line(bookmark("p", run("Pasal 9"))) + line("{%p endif %}")
     word_file(template, HEAD + clause + line(stale("REF p")))
@@ -158,7 +155,6 @@ def test_pasted_emblem_keeps_its_picture_and_a_workbook_is_refused():
         normalise_template(pack(parts))
 
 
-@pytest.mark.slow
 def test_justified_break_notes_in_a_loop_and_bold(template):
     shutil.copy(FILES / "templat-rata-dan-catatan-kaki.docx", template)
     content = issue_and_compare(template)

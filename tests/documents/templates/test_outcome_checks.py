@@ -10,8 +10,6 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.outcome_checks import check_premises, find_undeclared
 from pbj_rules.runtime.resources import rules_directory
 
-pytestmark = pytest.mark.slow
-
 ANCHOR = "                - id: pemilik-manfaat\n                  judul:"
 DECISION = """\
                 - id: uji-baru

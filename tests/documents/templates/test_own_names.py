@@ -23,8 +23,6 @@ from tests.documents.libreoffice import convert
 from tests.documents.reading_word import whole_text
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 ANNOUNCEMENT = "pengumuman-pemenang"
 PRINTED = {
     "{% if keputusan.penetap_pemenang != 'pokja' %}PA{% else %}Pokja{% endif %}": "Pokja",

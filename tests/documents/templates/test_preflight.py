@@ -16,8 +16,6 @@ from tests.documents.tampering import edited
 from tests.documents.templates.preflight import BOTH_RENDERERS, FILES, HEAD, issue, refuse
 from tests.documents.writing_word import cell, line, relations, row, table, word_file, word_parts
 
-pytestmark = pytest.mark.slow
-
 NO_ROWS = table(row("{%tr if pagu == 1 %}"), row("a", "b"), row("{%tr endif %}"))
 
 

@@ -14,7 +14,7 @@ from pbj_rules.runtime.resources import templates_directory
 from tests.documents.libreoffice import convert
 from tests.trials import sizes
 
-pytestmark = [pytest.mark.slow, pytest.mark.needs("LibreOffice")]
+pytestmark = pytest.mark.needs("LibreOffice")
 
 SHIPPED = templates_directory()
 EVERY_FILE = sorted([*SHIPPED.glob("[!~]*.docx"), *SHIPPED.glob("blok/[!~]*.docx")])

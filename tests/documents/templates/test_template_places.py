@@ -131,7 +131,6 @@ def retype(path: Path, old: str, new: str) -> None:
     path.write_bytes(pack({**parts, "word/document.xml": page.replace(old, new, 1).encode()}))
 
 
-@pytest.mark.slow
 def test_a_misspelt_field_of_a_block_is_reported_once_for_the_block(shipped: Path) -> None:
     block = shipped / BLOCKS / "kop.docx"
     retype(block, "{{ kop.nama }}", "{{ kop.namaa }}")
@@ -142,7 +141,6 @@ def test_a_misspelt_field_of_a_block_is_reported_once_for_the_block(shipped: Pat
     assert problem.remedy == "mungkin maksudnya `nama`"
 
 
-@pytest.mark.slow
 def test_a_misspelt_part_of_what_a_block_is_given_is_said_in_the_words_of_the_block(shipped: Path) -> None:
     block = shipped / BLOCKS / "tanda_tangan(pejabat).docx"
     retype(block, "{{ pejabat.jabatan }}", "{{ pejabat.jabatann }}")
@@ -151,7 +149,6 @@ def test_a_misspelt_part_of_what_a_block_is_given_is_said_in_the_words_of_the_bl
     assert problem.message == "`pejabat.jabatann` tidak dikenal"
 
 
-@pytest.mark.slow
 def test_a_tag_that_does_not_parse_in_a_block_is_reported_once_for_the_block(shipped: Path) -> None:
     block = shipped / BLOCKS / "kaki.docx"
     retype(block, "{{ kode_verifikasi }}", "{{ kode_verifikasi | }}")
@@ -160,7 +157,6 @@ def test_a_tag_that_does_not_parse_in_a_block_is_reported_once_for_the_block(shi
     assert "tanda templat salah" in problem.message
 
 
-@pytest.mark.slow
 def test_a_fault_of_a_block_that_only_other_blocks_call_is_reported_once_for_it(shipped: Path) -> None:
     block = shipped / BLOCKS / "tembusan.docx"
     retype(block, "{%p endfor %}", "{%p endif %}")
@@ -169,7 +165,6 @@ def test_a_fault_of_a_block_that_only_other_blocks_call_is_reported_once_for_it(
     assert "`endif` tanpa `if`" in problem.message
 
 
-@pytest.mark.slow
 def test_a_block_that_is_no_word_file_is_reported_once_and_stops_only_papers_that_use_it(shipped: Path) -> None:
     block = shipped / BLOCKS / "tanda_tangan_peserta.docx"
     block.write_bytes(b"rusak")
@@ -182,7 +177,6 @@ def test_a_block_that_is_no_word_file_is_reported_once_and_stops_only_papers_tha
     assert fault.value.place == "blok tanda_tangan_peserta.docx"
 
 
-@pytest.mark.slow
 def test_a_name_that_only_some_papers_know_is_reported_with_those_that_do_not(shipped: Path) -> None:
     retype(shipped / BLOCKS / "kop.docx", "{{ kop.nama }}", "{{ kop.nama }} {{ tempat }}")
     problems = [problem for problem in check_templates(shipped) if problem.file == str(shipped / BLOCKS / "kop.docx")]
@@ -209,7 +203,6 @@ def test_a_misspelt_official_of_a_block_is_a_fault_of_the_template(shipped: Path
     assert problems[0].remedy == "mungkin maksudnya `ppk`"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("call", "message"),
     [
@@ -229,7 +222,6 @@ def test_a_block_that_is_called_wrongly_is_found_at_its_paragraph(call: str, mes
         compile_template(shipped / "surat-info-akun.docx")
 
 
-@pytest.mark.slow
 def test_a_block_that_nothing_uses_is_found(shipped: Path) -> None:
     word_file(shipped / BLOCKS / "lama.docx", line("{{ kantor.nama }}"))
     (problem,) = check_templates(shipped)
@@ -237,7 +229,6 @@ def test_a_block_that_nothing_uses_is_found(shipped: Path) -> None:
     assert problem.file == str(shipped / BLOCKS / "lama.docx")
 
 
-@pytest.mark.slow
 def test_a_parameter_that_its_block_does_not_use_is_found(shipped: Path) -> None:
     word_file(shipped / BLOCKS / "salam(pejabat, siapa).docx", line("Kepada {{ siapa.nama }}"))
     retype(shipped / "surat-info-akun.docx", SIGNED, "{{p salam(ppk, kpa) }}")
@@ -255,14 +246,12 @@ def test_blocks_that_contain_each_other_are_found(shipped: Path) -> None:
     assert "bersarang terlalu dalam" in fault.value.message
 
 
-@pytest.mark.slow
 def test_a_block_whose_tag_word_has_split_still_gets_what_it_is_given(shipped: Path) -> None:
     block = shipped / BLOCKS / "tanda_tangan(pejabat).docx"
     retype(block, "{{ pejabat.jabatan }}", "{{ peja</w:t></w:r><w:r><w:t>bat.jabatan }}")
     assert check_templates(shipped) == []
 
 
-@pytest.mark.slow
 def test_a_paper_without_a_verification_code_is_found(tmp_path: Path) -> None:
     problems = check_templates(word_file(tmp_path / "bapp.docx", line("{{ nomor }}")))
     assert "kode verifikasi tidak dicetak di halaman" in [problem.message for problem in problems]
@@ -271,7 +260,6 @@ def test_a_paper_without_a_verification_code_is_found(tmp_path: Path) -> None:
     assert "kode verifikasi tidak dicetak di halaman" not in [problem.message for problem in problems]
 
 
-@pytest.mark.slow
 def test_a_block_can_be_checked_by_itself(shipped: Path) -> None:
     block = shipped / BLOCKS / "kop.docx"
     assert check_templates(block) == []
@@ -280,7 +268,6 @@ def test_a_block_can_be_checked_by_itself(shipped: Path) -> None:
     assert [problem.message for problem in check_templates(block)] == ["`kop.namaa` tidak dikenal"]
 
 
-@pytest.mark.slow
 def test_a_changed_copy_of_a_shipped_block_is_checked_in_the_shipped_papers(tmp_path: Path) -> None:
     block = tmp_path / "pengawas_pekerjaan(pengawas).docx"  # few papers use these two blocks
     shutil.copy(templates_directory() / BLOCKS / block.name, block)
@@ -300,7 +287,6 @@ def test_a_file_that_is_not_there_is_said(tmp_path: Path) -> None:
     assert check_templates(tmp_path / "tidak-ada.docx")[0].message == "berkas tidak ada"
 
 
-@pytest.mark.slow
 def test_the_command_checks_a_folder_of_templates_and_one_of_blocks(
     shipped: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -28,12 +28,10 @@ def changed(folder: Path, old: str, new: str, paper: str = "bapp") -> Path:
     return path
 
 
-@pytest.mark.slow
 def test_the_shipped_templates_have_no_fault() -> None:
     assert check_templates(SHIPPED) == []
 
 
-@pytest.mark.slow
 def test_an_offices_template_that_was_right_is_checked_again_once_it_was_changed(tmp_path: Path) -> None:
     (tmp_path / "naskah").mkdir()
     for new, faults in ((PLACE, []), (PLACE + "{{ salah }}", ["`salah` tidak dikenal"]), (PLACE, [])):
@@ -42,7 +40,6 @@ def test_an_offices_template_that_was_right_is_checked_again_once_it_was_changed
         assert [problem.message for problem in problems] == faults
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("new", "message", "remedy"),
     [
@@ -135,7 +132,6 @@ def own_fields(folder: Path, old: str, new: str) -> Path:
     return file
 
 
-@pytest.mark.slow
 def test_a_template_is_checked_by_the_fields_of_its_own_folder(tmp_path: Path) -> None:
     template = changed(tmp_path, PLACE, "bertempat di {{ ruang_rapat }}")
     assert any("`ruang_rapat` tidak dikenal" in problem.message for problem in check_templates(tmp_path))
@@ -144,7 +140,6 @@ def test_a_template_is_checked_by_the_fields_of_its_own_folder(tmp_path: Path) -
     assert check_templates(template) == []
 
 
-@pytest.mark.slow
 def test_what_a_template_does_not_read_is_reported_against_the_fields_of_its_own_folder(tmp_path: Path) -> None:
     template = changed(tmp_path, PLACE, PLACE)
     file = own_fields(tmp_path, "isian:\n", "isian:\n  ruang_rapat: {judul: ruang, tipe: teks}\n")
@@ -200,7 +195,6 @@ def test_a_template_is_read_again_when_its_file_changes(tmp_path: Path) -> None:
     assert compile_template(path) is not first
 
 
-@pytest.mark.slow
 def test_quotes_that_an_editor_wrote_as_entities_are_read_as_quotes(tmp_path: Path) -> None:
     path = changed(tmp_path, "== 'tanpa-perubahan'", "== &apos;tanpa-perubahan&apos;")
     assert check_templates(path) == []

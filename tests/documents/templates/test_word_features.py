@@ -45,7 +45,6 @@ BODIES = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("body", "expected"), BODIES.values(), ids=BODIES)
 def test_prints_and_passes_the_check(tmp_path, body, expected):
     path = word_file(tmp_path / "bapp.docx", body)
@@ -68,7 +67,6 @@ def read_as_dotx(file):
     return pack(parts | {TYPES: parts[TYPES].replace(b"document.main", b"template.main")})
 
 
-@pytest.mark.slow
 def test_dotx_in_the_folder_is_issued_as_docx(folder):
     file = install(folder, "Surat {{ 1 }}").templates.files["uji"]
     file.with_suffix(".dotx").write_bytes(read_as_dotx(file))
@@ -80,7 +78,6 @@ def test_dotx_in_the_folder_is_issued_as_docx(folder):
     assert any(".dotx" in one.message for one in templates_of(office)["uji"].list_changes())
 
 
-@pytest.mark.slow
 def test_uploaded_dotx_is_stored_as_docx_and_reset_removes_both(folder):
     office = Office.open(folder)
     template = templates_of(office)["bapp"]

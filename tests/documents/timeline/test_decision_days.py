@@ -105,7 +105,6 @@ def import_list(folder, day, firm):
     return Desk.open(folder)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_issued", [False, True])
 def test_a_newer_list_serves_the_second_visit_and_leaves_the_first(tmp_path, is_issued):
     folder = tmp_path / "kantor"

@@ -7,7 +7,6 @@ import pytest
 from tests.documents.checks.packages import OFFICE, changed
 from tests.documents.timeline.cases import load, read_day
 
-pytestmark = pytest.mark.slow
 TOO_EARLY = "pa-dianggap-setuju-terlalu-dini"
 
 
@@ -48,7 +47,6 @@ def test_a_second_check_of_the_blacklist_follows_the_first_checklist(run):
     assert run(load("second-visit", {"isian.checklist-penyedia.tanggal": "2020-09-18"})).blocking
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("day", "levels"), [("2020-10-21", []), ("2020-10-22", ["periksa"])])
 def test_an_administrative_inspection_does_not_cite_a_later_order_unasked(day, levels):
     case = changed("jalan", {"isian.sp-pemeriksaan-administratif.tanggal": day})

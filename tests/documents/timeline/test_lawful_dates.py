@@ -11,10 +11,8 @@ from pbj_rules import with_values
 from pbj_rules.inputs.places import value_at
 from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, load
 
-pytestmark = pytest.mark.slow
-
 CASES = [SPSE_TENDER, "spse-selection", "early-delivery"]
-SEEDS = [1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 13))]
+SEEDS = range(1, 13)
 TABLES = ("tahapan", "jadwal", "jadwal_lain")  # typed or left out whole
 BIDS_CLOSE = "isian.jadwal-pemilihan.tahapan[4].selesai"
 OBJECTIONS_END = "isian.pengumuman-pemenang.sanggah_akhir"

@@ -9,8 +9,6 @@ from pbj_rules import InputError
 from pbj_rules.values.periods import find_last_day
 from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, WHO, load, read_day, view_package
 
-pytestmark = pytest.mark.slow
-
 DAY = r"\d+ [A-Z][a-z]+ \d{4}"
 STAGES = "isian.jadwal-pemilihan.tahapan"
 LATE_BID = "penawaran-setelah-batas-akhir"

@@ -60,7 +60,6 @@ def laws():
     return OFFICE.engine.regulations.values()
 
 
-@pytest.mark.slow
 def test_every_blocking_check_of_dates_has_a_spacing_or_a_reason(laws):
     dated, spaced = set(), set()
     for law in laws:
@@ -96,7 +95,6 @@ def test_every_check_stage_and_row_exists(terms, laws):
     assert rows <= {row.id for law in laws for row in law.rows()}
 
 
-@pytest.mark.slow
 def test_every_date_and_entry_exists(terms, laws):
     dates = {"tahun_anggaran.mulai", "pekerjaan.belum_selesai", "penyedia.penawaran.tanggal", "penyedia.keluar.tanggal"}
     for stage in (*terms.phrases, "batas-penawaran"):

@@ -36,7 +36,7 @@ def samples():
 
 
 @pytest.mark.parametrize(
-    "group", [pytest.param(group, marks=pytest.mark.slow if group in SEEDED else pytest.mark.lama) for group in GROUPS]
+    "group", [pytest.param(group, marks=() if group in SEEDED else pytest.mark.lama) for group in GROUPS]
 )
 def test_a_typed_value_acts_or_is_reported(samples, group):
     trials = list(try_group(samples, group))

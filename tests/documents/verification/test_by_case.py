@@ -67,7 +67,6 @@ def sealed_anew(content: bytes) -> bytes:
     return zipped({**done, SEAL_PART: seal_part(seal)}.items())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "given", [full_case("tender"), minimal_case("tender"), full_case("prakualifikasi-lulus-kurang")]
 )
@@ -79,14 +78,12 @@ def test_a_paper_of_the_case_is_proven(given: dict[str, Any], made: Made) -> Non
         assert (found.putusan, found.terbukti, found.alasan) == ("asli", True, ())
 
 
-@pytest.mark.slow
 @sizes("name", "auditor", "tender")
 def test_a_paper_of_the_qr_code_is_proven(name, made: Made, office: Profile) -> None:
     papers, case = made(full_case(name), bearing_qr(office))
     assert all(verify_paper(paper.content, case).terbukti for paper in papers)
 
 
-@pytest.mark.slow
 def test_a_forger_who_seals_anew_deceives_the_seal_but_not_the_case(made: Made) -> None:
     papers, case = made(full_case("tender"))
     forged = sealed_anew(edited(bapp_of(papers), BODY, "Rp12.000.000.000,00", "Rp21.000.000.000,00"))
@@ -125,7 +122,6 @@ def test_parts_that_differ_from_the_case_are_named(made: Made) -> None:
     assert (surplus.putusan, surplus.terbukti) == ("tulisan-sama", False)
 
 
-@pytest.mark.slow
 def test_a_forged_style_is_noticed_by_the_case_alone(made: Made) -> None:
     papers, case = made(full_case("tender"))
     forged = sealed_anew(edited(bapp_of(papers), STYLES, '<w:sz w:val="', '<w:sz w:val="1'))
@@ -133,7 +129,6 @@ def test_a_forged_style_is_noticed_by_the_case_alone(made: Made) -> None:
     assert verify_paper(forged, case).putusan == "tulisan-sama"
 
 
-@pytest.mark.slow
 def test_a_paper_that_the_case_does_not_make_is_not_proven(made: Made) -> None:
     papers, _ = made(full_case("kontrak"))
     _, other = made(full_case("tender"))
@@ -150,7 +145,6 @@ def test_another_office_makes_another_paper(made: Made, office: Profile) -> None
     assert "profil kantor" in found.alasan[-1]
 
 
-@pytest.mark.slow
 def test_the_likest_of_several_papers_of_a_kind_counts(made: Made) -> None:
     given = full_case("tender")
     papers, case = made(given)
@@ -173,7 +167,6 @@ def store(tmp_path: Path) -> Store:
     return Store(tmp_path / "berkas.sqlite")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(["tender", "kontrak", "auditor"], slice(1, 3)))
 def test_numbers_of_a_register_come_from_it_or_are_read_off_the_paper(name: str, made: Made, store: Store) -> None:
     for other in ("lain", "lagi"):
@@ -191,7 +184,6 @@ def test_numbers_of_a_register_come_from_it_or_are_read_off_the_paper(name: str,
         assert (proven.putusan, proven.terbukti, proven.alasan) == ("asli", True, ())
 
 
-@pytest.mark.slow
 def test_a_pattern_may_name_the_running_number_twice(made: Made, office: Profile, store: Store) -> None:
     twice = evolve(office, nomor=evolve(office.nomor, pola="{urut}/{kode}/{urut}/{tahun}", pola_naskah={}))
     with store.numbering() as numbers:
@@ -201,7 +193,6 @@ def test_a_pattern_may_name_the_running_number_twice(made: Made, office: Profile
     assert not verify_paper(sealed_anew(edited(bapp_of(papers), BODY, "1/BAPP/1", "1/BAPP/2")), case).terbukti
 
 
-@pytest.mark.slow
 def test_a_forged_number_stands_against_all_but_the_register(made: Made, store: Store) -> None:
     with store.numbering() as numbers:
         papers, case = made(without_numbers("tender", made), final=True, numbers=numbers)
@@ -215,7 +206,6 @@ def test_a_forged_number_stands_against_all_but_the_register(made: Made, store: 
     assert any("027/7/BAPP" in reason and "menurut kasus “Nomor: 027/1/BAPP" in reason for reason in found.alasan)
 
 
-@pytest.mark.slow
 def test_a_number_that_the_case_states_and_the_register_never_gave_proves_nothing(made: Made, store: Store) -> None:
     given = without_numbers("tender", made)
     given["isian"]["bapp"]["nomor"] = "027/41/BAPP/PBJ/IV/2020"
@@ -229,7 +219,6 @@ def test_a_number_that_the_case_states_and_the_register_never_gave_proves_nothin
     assert any("nomor urut 41 tidak tercatat di register" in reason for reason in found.alasan)
 
 
-@pytest.mark.slow
 def test_a_finished_paper_is_proven_while_others_of_its_case_are_not(made: Made, store: Store) -> None:
     given = without_numbers("tender", made)
     del given["isian"]["adendum"]
@@ -238,7 +227,6 @@ def test_a_finished_paper_is_proven_while_others_of_its_case_are_not(made: Made,
     assert verify_paper(bapp_of(papers), case).terbukti
 
 
-@pytest.mark.slow
 def test_a_word_changed_beside_a_number_is_still_found(made: Made, store: Store) -> None:
     with store.numbering() as numbers:
         papers, case = made(without_numbers("tender", made), final=True, numbers=numbers)
@@ -255,7 +243,6 @@ def test_a_file_without_a_seal_is_not_looked_for_in_the_case(made: Made) -> None
     assert (found.putusan, found.terbukti) == ("bukan-naskah", None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "added",
     [

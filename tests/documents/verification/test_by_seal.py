@@ -40,7 +40,6 @@ def with_qr(render: Render, office: Profile) -> bytes:
     return next(paper for paper in render(full_case("tender"), by=bearing_qr(office)) if paper.id == "bapp").content
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", subset(CASES, TYPICAL))
 def test_every_paper_is_what_was_rendered(name: str, render: Render, office: Profile) -> None:
     for by in (office, bearing_qr(office)):
@@ -289,7 +288,6 @@ def test_a_picture_that_holds_the_bytes_of_the_mark_by_chance_is_left_alone() ->
     assert swapped("word/footer1.xml", CODE_MARK.encode(), CODE_MARK, "kode") == b"kode"
 
 
-@pytest.mark.slow
 def test_a_review_draft_has_the_words_of_its_paper_and_a_seal_that_vouches_for_its_comments(
     engine: Engine, office: Profile
 ) -> None:

@@ -107,14 +107,12 @@ def test_removed_rows_are_passed(amended):
     assert result.jalur[-2:] == ("pelaksanaan-kontrak/14", "pelaksanaan-kontrak/20")
 
 
-@pytest.mark.slow
 def test_a_check_starts_on_its_day(office):
     for day in (EVE, FIRST_DAY):
         findings = office.check(load_sample(TENDER) | {"tanggal": day})
         assert ("pagu-besar" in [finding.id for finding in findings]) == (day == FIRST_DAY)
 
 
-@pytest.mark.slow
 def test_national_law_keeps_its_own_limit_and_takes_the_new_row(shipped):
     case = load_sample("tender-seleksi/pedoman-tanpa-sanggah") | {"paket": {"jenis": "barang", "pagu": 60_000_000_000}}
     result = shipped.evaluate(case)
@@ -122,7 +120,6 @@ def test_national_law_keeps_its_own_limit_and_takes_the_new_row(shipped):
     assert result.jalur[-1] == "tender-seleksi/11z"
 
 
-@pytest.mark.slow
 def test_amendments_follow_their_dates_and_not_their_file_names(tmp_path):
     engine = Engine.default(write_rules(tmp_path, a=LATER, b=AMENDMENT))
     assert decide_audit(engine, date(2020, 12, 31)).kutipan == WORDS
@@ -144,7 +141,6 @@ sop: [{sop: tender-seleksi, baris: [{label: 12z, kegiatan: Melapor, dokumen: [{i
     assert "nota" in [paper.id for paper in result.dokumen]
 
 
-@pytest.mark.slow
 def test_its_paper_is_issued_from_a_stored_package(office):
     desk, case = Desk.open(office.folder), load_sample("mulai/pemenang-oleh-pa")
     package = desk.begin(case, "Staf")
@@ -154,7 +150,6 @@ def test_its_paper_is_issued_from_a_stored_package(office):
     assert desk.verify(paper.content).catatan_kantor == "terbit"
 
 
-@pytest.mark.slow
 def test_the_paper_and_the_review_sheet_cite_it(office):
     prepared = office.prepare(load_sample(AUDIT))
     letter, sheet = read_text(prepared.render()[-1].content), read_text(prepared.reference.sheet().content)
@@ -165,7 +160,6 @@ def test_the_paper_and_the_review_sheet_cite_it(office):
     assert WORDS in sheet
 
 
-@pytest.mark.slow
 def test_the_rule_book_and_the_lampiran_cite_it(office):
     regulation = office.engine.on(FIRST_DAY).regulation
     for file in rule_book(Departures(regulation), rules_directory() / PERBUP).word:
@@ -174,7 +168,6 @@ def test_the_rule_book_and_the_lampiran_cite_it(office):
             assert words in text, file.id
 
 
-@pytest.mark.slow
 def test_a_single_dated_entry_is_cited_by_its_basis_alone(tmp_path):
     entry = f"parameter: [{{id: masa_audit_hari, nilai: 14, sejak: 2020-04-01, dasar_hukum: {BASIS}}}]"
     prepared = create_office(tmp_path / "kantor", parameter=entry).prepare(load_sample(AUDIT))

@@ -27,7 +27,6 @@ def office(tmp_path_factory):
     return create_office(tmp_path_factory.mktemp("district") / "kantor", regulasi=HEAD, parameter=DAYS)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", [None, ID, "berlaku"])
 def test_its_number_holds_and_is_cited_as_its_own(office, law):
     result = office.engine.evaluate(load_sample(AUDIT) | {"regulasi": law})
@@ -41,7 +40,6 @@ def test_its_decision_does_not_quote_the_number_that_it_replaced(office):
     assert "30 hari" not in office.engine.evaluate(load_sample(AUDIT)).get_decision("masa-audit").kutipan
 
 
-@pytest.mark.slow
 def test_the_review_sheet_says_whose_words_it_quotes(office):
     prepared = office.prepare(load_sample(AUDIT))
     sheet = read_text(prepared.reference.sheet().content)
@@ -67,7 +65,6 @@ def test_an_unknown_base_is_refused(tmp_path):
         load_rules(tmp_path, regulasi=f"{HEAD}dasar: perbup-lain")
 
 
-@pytest.mark.slow
 def test_a_stored_package_keeps_the_districts_rules(tmp_path):
     folder = create_office(tmp_path / "kantor", regulasi=HEAD, parameter=DAYS).folder
     package = Desk.open(folder).begin(load_sample(AUDIT) | {"regulasi": ID}, "Staf")
@@ -77,7 +74,6 @@ def test_a_stored_package_keeps_the_districts_rules(tmp_path):
     assert result.get_decision("masa-audit").parameter["masa_audit_hari"] == 14
 
 
-@pytest.mark.slow
 def test_a_whole_copy_is_not_discarded_in_silence(tmp_path):
     folder = shutil.copytree(rules_directory() / PERBUP, tmp_path / "aturan")
     engine = Engine.default(write_rules(folder, regulasi=HEAD))

@@ -15,8 +15,6 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.runtime.resources import holds_whole_regulation, rules_directory, samples_directory
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 PERBUP, LATEST = "perbup-balangan-21-2020", "peraturan-lkpp-3-2026"
 HEAD = {"sejak": "2020-01-01", "dasar_hukum": "Pasal I Peraturan Bupati Nomor 30 Tahun 2020"}
 PAPER = {"id": "pernyataan", "judul": "Pernyataan", "jenis": "surat"}

@@ -17,8 +17,6 @@ from tests.engine.amendments.limit_probes import APPEAL, LAW, LEAST, MOST, PROBE
 from tests.trials import subset
 from tests.yaml_files import dump_yaml
 
-pytestmark = pytest.mark.slow
-
 RULES = OFFICE.library[LAW]
 PARAMETERS = RULES.parameter
 DECIDING = [parameter.id for parameter in RULES.list_deciding_parameters()]

@@ -16,8 +16,6 @@ from tests.engine.amendments.authoring import HEADING, LAWS, NEWEST, PERBUP, loa
 from tests.trials import subset
 from tests.yaml_files import dump_yaml
 
-pytestmark = pytest.mark.slow
-
 STEP = "99z"
 MOST_ROWS = 30
 POSITIONS = [(law, position) for law in LAWS for position in range(MOST_ROWS)]

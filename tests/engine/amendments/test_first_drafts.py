@@ -12,8 +12,6 @@ from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.runtime.resources import rules_directory
 from tests.engine.amendments.authoring import INPUTS, PERBUP, write_rules, write_template
 
-pytestmark = pytest.mark.slow
-
 TOY, NPWP, SUBMISSION = (
     (INPUTS / f"first-drafts/{name}.yaml").read_text(encoding="utf-8") for name in ("toy", "npwp", "submission")
 )

@@ -59,7 +59,6 @@ def test_a_removed_row_never_leaves_a_branch_that_leads_to_itself(tmp_path):
         amend(tmp_path, 'sop: laporan-pemilihan\nhapus: ["3"]')
 
 
-@pytest.mark.slow
 def test_a_contract_cites_the_amendment_for_its_fine(tmp_path):
     amend(tmp_path / "aturan", "parameter: [{id: denda_harian_permil, nilai: 2}]")
     case = full_case("kontrak-barang")

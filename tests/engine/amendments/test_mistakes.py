@@ -97,7 +97,6 @@ def test_a_mistake_is_refused_at_its_line(tmp_path, name, text, line, word):
     assert (problem.file, problem.line) == (str(tmp_path / f"{name}.yaml"), line)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("text", MALFORMED)
 def test_a_malformed_amendment_is_refused_at_its_line(tmp_path, text):
     with pytest.raises(RuleError) as refusal:
@@ -110,7 +109,6 @@ def test_an_amount_may_be_abbreviated(tmp_path):
     assert regulation.parameter["ambang_pa_umum"].nilai == 50_000_000_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("condition", "word"), [("paket.jenis = kontruksi", "kontruksi"), ("kontrak.nilia > paket.hps", "nilia")]
 )

@@ -22,7 +22,6 @@ CONSULTANCY = "tender-seleksi/seleksi-satu-penawaran-dinegosiasi"
 REFUSED = "tender-seleksi/pa-menolak-ditender-ulang"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", ['sebelum: "12"', 'sesudah: "11"'])
 def test_a_step_that_no_branch_names_misses_nothing(tmp_path, engine, place):
     regulation = load_rules(tmp_path, NEWEST, fakta=FACT, tender=STEP.replace('sebelum: "12"', place))
@@ -32,7 +31,6 @@ def test_a_step_that_no_branch_names_misses_nothing(tmp_path, engine, place):
     assert list_warnings(regulation, tmp_path) == []
 
 
-@pytest.mark.slow
 def test_a_step_wired_by_hand_is_reported_with_cases_that_show_it(tmp_path):
     regulation = load_rules(tmp_path, NEWEST, fakta=FACT, tender=STEP + BY_HAND)
     consultancy = Engine(regulation).evaluate(load_sample(CONSULTANCY))
@@ -54,7 +52,6 @@ def test_a_step_wired_by_hand_is_asked_under_the_perbup(tmp_path):
     assert list_warnings(regulation, tmp_path) == []
 
 
-@pytest.mark.slow
 def test_a_new_step_that_jumps_over_a_national_one_is_reported_at_the_offices_line(tmp_path):
     step = STEP.replace('sebelum: "12"', 'sebelum: "11a"').replace('lanjut: "11"', 'lanjut: "11a"')
     regulation = load_rules(tmp_path, NEWEST, fakta=FACT, tender=step)
@@ -62,7 +59,6 @@ def test_a_new_step_that_jumps_over_a_national_one_is_reported_at_the_offices_li
     assert places == {(str(tmp_path / "tender.yaml"), 10)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("after", "target"), [("10", "11"), ("14", "15")])
 def test_a_step_may_name_the_row_that_follows_it_in_the_perbup(tmp_path, after, target):
     step = STEP.replace('lanjut: "11"', f'lanjut: "{after}"').replace('lanjut: "12"', f'lanjut: "{target}"')
@@ -71,14 +67,12 @@ def test_a_step_may_name_the_row_that_follows_it_in_the_perbup(tmp_path, after, 
     assert {"tender-seleksi/10a", "tender-seleksi/11z"} <= set(result.jalur)
 
 
-@pytest.mark.slow
 def test_a_step_may_end_the_case(tmp_path):
     step = STEP.replace('lanjut: "11"', 'lanjut: "16", status: ditolak')
     regulation = load_rules(tmp_path, NEWEST, perubahan=HEADING + FACT + step)
     assert Engine(regulation).evaluate(load_sample(CONSULTANCY, sekda_setuju=False)).status == "ditolak"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [

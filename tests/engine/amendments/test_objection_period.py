@@ -8,8 +8,6 @@ from pbj_rules import with_values
 from tests.engine.amendments.authoring import HEADING, create_office, load_sample
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 PAPER = "pengumuman-pemenang"
 DEADLINE = "tenggat: [{id: masa-sanggah, lama: %d}]"
 CHECK = "pemeriksaan: [{id: masa-sanggah-kurang, bila: lama < %d dan banyaknya p dalam penawar != 1}]"

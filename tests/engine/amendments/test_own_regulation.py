@@ -20,12 +20,10 @@ def office(tmp_path_factory):
     return Office.open(folder)
 
 
-@pytest.mark.slow
 def test_a_row_names_its_successor_by_label_alone(office):
     assert office.evaluate(CASE).jalur == tuple(f"ubah-npwp/{label}" for label in "12412356")
 
 
-@pytest.mark.slow
 def test_a_shipped_name_does_not_hide_an_own_field(office):
     paper = office.prepare(CASE).render()[-1]
     assert "NPWP CV Contoh menjadi 00.222.333.4-735.000." in read_text(paper.content)
@@ -38,7 +36,6 @@ def test_usual_durations_count_without_a_file_of_units(office):
     assert (schedule.selesai - schedule.mulai).days >= 2
 
 
-@pytest.mark.slow
 def test_the_pages_say_nothing_of_procurement(office):
     desk = Desk.open(office.folder)
     client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})

@@ -3,8 +3,6 @@
 import re
 from pathlib import Path
 
-import pytest
-
 from pbj_rules import Engine
 from tests.engine.amendments.authoring import NEWEST, PERBUP, write_rules
 
@@ -18,7 +16,6 @@ def has_quorum(engine, law, day, bids):
     return engine.evaluate(case).get_decision("kuorum-penawaran").nilai == "terpenuhi"
 
 
-@pytest.mark.slow
 def test_only_the_perbups_quorum_changes_and_returns(tmp_path):
     rules = re.search(r"(# kantor/aturan/kuorum\.yaml.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL)[1]
     engine = Engine.default(write_rules(tmp_path, kuorum=rules))

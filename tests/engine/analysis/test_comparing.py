@@ -141,7 +141,6 @@ def test_a_point_says_under_which_laws_it_holds_and_where_each_has_it(engine: En
     assert said["pjphp-pphp-dihapus"].keys() == {AMENDED, "perpres-46-2025", "peraturan-lkpp-3-2026"}
 
 
-@pytest.mark.slow
 def test_conflicts_on_the_screen_and_as_json_name_the_same_points(capsys: pytest.CaptureFixture[str]) -> None:
     data = json.loads(said(capsys, "conflicts", "--json"))
     text = said(capsys, "conflicts")
@@ -168,7 +167,6 @@ def test_conflicts_as_a_word_file_hold_both_texts_in_the_order_of_the_sops(
         assert all(f"“{normal_text(article.kutipan)}”" in text for article in each.pokok.menurut)
 
 
-@pytest.mark.slow
 def test_notes_that_a_lawyer_wrote_into_the_paper_are_kept(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     file = tmp_path / "pertentangan.docx"
     for _ in range(2):

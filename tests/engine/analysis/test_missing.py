@@ -24,8 +24,6 @@ from tests.drawing import draw_answer, draw_case
 from tests.engine.analysis.samples import OF_ONE_SOP, PATHS, mostly_long
 from tests.spoiling import spoilt
 
-pytestmark = pytest.mark.slow
-
 ROUNDS = 60  # of answering; loops are left long before
 
 

@@ -95,7 +95,6 @@ def assert_nothing_can_be_left_out(
             assert outcome not in set({one.id: one.nilai for one in result.keputusan}.items())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", mostly_long(OF_ONE_SOP))
 def test_for_a_sample_nothing_smaller_gives_the_value(oracle: Engine, name: str) -> None:
     check_against_all_smaller_changes(oracle, read_file(PATHS[name]).plain())
@@ -107,7 +106,6 @@ def test_for_a_whole_procurement_nothing_smaller_gives_the_value(oracle: Engine,
     check_against_all_smaller_changes(oracle, read_file(PATHS[name]).plain())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sop", ["prakualifikasi", "tender-seleksi", "registrasi-auditor", "registrasi-penyedia"])
 @pytest.mark.parametrize("number", [1, pytest.param(8, marks=pytest.mark.lama)])
 def test_for_cases_drawn_at_random_nothing_smaller_gives_the_value(oracle: Engine, sop: str, number: int) -> None:
@@ -255,7 +253,6 @@ def test_without_a_list_the_answer_is_asked(engine: Engine) -> None:
     assert told(ask(engine, case, "daftar-hitam=tidak-masuk")) == [{"fakta.masuk_daftar_hitam": False}]
 
 
-@pytest.mark.slow
 def test_a_long_blacklist_takes_no_longer_than_people_wait(engine: Engine) -> None:
     entry = {"nama": "PT B", "mulai": "2019-01-01", "selesai": "2021-01-01"}
     others = [{**entry, "npwp": f"{number:016}"} for number in range(10, 1000)]

@@ -242,7 +242,6 @@ def test_ambiguous_volume(office, bare, volume, kept, warning):
         assert found == ([True] if warning else [])
 
 
-@pytest.mark.slow
 def test_papers_print_what_was_meant(office):
     file = load_yaml(next(samples_directory().glob("*/spk-lengkap-barang.yaml")).read_text("utf-8"))
     (paper,) = office.render(with_values(file, {"paket.sumber_dana": Mixed.A}), final=True, only=["hps"])

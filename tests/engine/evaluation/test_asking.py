@@ -102,7 +102,6 @@ def test_an_answer_that_does_not_fit_is_refused_by_its_place(engine: Engine, val
     assert [problem.path for problem in refused.value.problems] == ["fakta.jumlah_peserta"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", subset(range(6), slice(1)))
 def test_answering_what_is_asked_ends_every_case_of_every_sop(engine: Engine, seed: int) -> None:
     """Under every regulation; what is asked is what the result says that it waits for, and each state can be stored."""

@@ -175,7 +175,6 @@ def test_evaluators_agree_with_a_naive_fixpoint_in_any_order(tmp_path, seed):
         assert evolve(other, versi=result.versi, peringatan=result.peringatan) == result
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", [0, 1, *(pytest.param(n, marks=pytest.mark.lama) for n in range(2, 30))])
 def test_missing_and_why_not_see_through_derived_facts(tmp_path, seed):
     rng = random.Random(seed)

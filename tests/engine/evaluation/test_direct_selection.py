@@ -12,8 +12,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.documents.validators import faults
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 OFFICE = Office.open()
 PROFILES = samples_directory().parent / "doc_templates" / "profil"
 PERIODS = {"2021-02-01": 0, "2021-02-02": 1, "2025-04-29": 1, "2025-04-30": 2, "2026-09-22": 2}

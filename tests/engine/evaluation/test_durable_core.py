@@ -229,7 +229,6 @@ class TestSessions:
 
 
 class TestCases:
-    @pytest.mark.slow
     @pytest.mark.parametrize(("matching", "status"), [(True, "ditolak"), (False, "selesai")])
     def test_ten_thousand_blacklist_entries(self, durable: Engine, oracle: Engine, matching: bool, status: str) -> None:
         entries = [

@@ -59,7 +59,6 @@ def open_office(folder, **files):
     return Office.open(folder)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("evaluator", ["plain", None])
 @pytest.mark.parametrize("day", LAWS)
 def test_thresholds(day, evaluator):
@@ -173,7 +172,6 @@ def test_list_methods():
         list_methods(OFFICE.engine, "2025-04-29", {"jenis": "barang"})
 
 
-@pytest.mark.slow
 def test_office_overrides_a_threshold_everywhere(tmp_path):
     office = open_office(tmp_path, parameter="parameter: [{id: batas_langsung_barang, nilai: 40000000}]")
     (fit,) = office.engine.evaluate(plan(DIRECT)).keputusan
@@ -193,7 +191,6 @@ baris: [{{label: "1", kegiatan: Berkontrak, panggil: [{{sop: pelaksanaan-kontrak
 """
 
 
-@pytest.mark.slow
 def test_procedure_joins_another_sop_at_a_row(tmp_path):
     files = {name: OWN.format(name=name, least=least, row=11) for name, least in (("kecil", 0), ("besar", JUTA))}
     engine = open_office(tmp_path, **files).engine
@@ -217,7 +214,6 @@ def test_why_not_changes_the_value_that_counts(more, place):
     assert [(one.place, one.menjadi) for one in way.perubahan] == [(place, 50 * JUTA)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("day", LAWS)
 def test_every_lawful_method_has_exactly_one_procedure(day):
     kinds, forms = f"{GOODS} konstruksi konsultansi".split(), ("paling-sederhana", "spk", "surat-perjanjian")

@@ -75,7 +75,6 @@ def test_a_narrow_core_gives_way_with_one_warning(door, narrowing, calls, caplog
         evaluator_named("durable")
 
 
-@pytest.mark.slow
 def test_version_and_dev_tell_which_one_runs(tmp_path, monkeypatch, capsys):
     def tell_version():
         command = [sys.executable, "-m", "pbj_rules.cli.main", "version"]

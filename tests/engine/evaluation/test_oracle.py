@@ -11,8 +11,6 @@ from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from tests.drawing import draw_case
 from tests.programs import create_durable_evaluator
 
-pytestmark = pytest.mark.slow
-
 SEED = 20_200_318
 SOPS = (
     "proses-utama",

@@ -64,7 +64,6 @@ def test_each_limit_changes_the_route_one_rupiah_above_it(day):
         assert [row in one.jalur for one in evaluate_around(day, metode, limit)] == [False, True]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [SHOP, RECEIPT, SMALL_ORDER, LARGE_ORDER])
 def test_complete_samples_are_final_without_findings_or_tender_wording(name):
     prepared = OFFICE.prepare(load_sample(name))

@@ -89,7 +89,6 @@ def test_thirty_two_threads_may_begin_with_a_cold_engine(cold: Engine, cases: di
     assert found == [True] * 32
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="no fork on this system")
 @pytest.mark.filterwarnings("ignore:.*multi-threaded.*fork:DeprecationWarning")
 @pytest.mark.parametrize("effort", EFFORT)

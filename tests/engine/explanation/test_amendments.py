@@ -6,16 +6,12 @@ import re
 import shutil
 from pathlib import Path
 
-import pytest
-
 from pbj_rules import Engine
 from pbj_rules.audit.mutation.mutants import TARGET, Mutant, mutants
 from pbj_rules.engine.explanation.amendments import Amendment, amendments
 from pbj_rules.engine.regulation.citations import Basis
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
-
-pytestmark = pytest.mark.slow
 
 LEAVE = Path(__file__).parents[3] / "docs" / "contoh" / "kecamatan-misal" / "aturan"
 NEW_ROW = """\

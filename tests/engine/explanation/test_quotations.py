@@ -46,7 +46,6 @@ def assert_attributed(regulation, row, quotation, attribution):
         assert normal_text(quotation) in normal_text(" ".join(list_cells(PERBUP.row(row)))), (row, attribution)
 
 
-@pytest.mark.slow
 @EVERY_LAW
 def test_the_margin_and_the_gallery(regulation):
     """Both print the same macro, for a decision and for the reason why a paper exists."""
@@ -61,7 +60,6 @@ def test_the_margin_and_the_gallery(regulation):
             assert_attributed(regulation, row.id, paper.citation.kutipan, source)
 
 
-@pytest.mark.slow
 @EVERY_LAW
 def test_the_review_sheet(regulation):
     pages = SheetPages(None, None, OFFICE.profile, regulation, ())
@@ -70,7 +68,6 @@ def test_the_review_sheet(regulation):
         assert_attributed(regulation, decision.baris, decision.kutipan, f"{line['baris']} {line['dasar']}")
 
 
-@pytest.mark.slow
 @EVERY_LAW
 def test_the_demo(regulation, capsys):
     demo = {"__file__": str(samples_directory() / "demo.py")}
@@ -83,7 +80,6 @@ def test_the_demo(regulation, capsys):
         assert_attributed(regulation, decision.baris, words, source)
 
 
-@pytest.mark.slow
 @EVERY_LAW
 def test_pbj_explain(regulation):
     for decision in list_decisions(regulation):

@@ -44,7 +44,6 @@ def test_list_covers_every_item_and_every_transcribed_article(layer, items):
     assert printed - set(law.amended) == {"Pasal 1"}
 
 
-@pytest.mark.slow
 def test_check_names_rules_whose_amended_text_is_missing_but_the_folder_loads(rules, capsys):
     replace_section(rules / FIRST, "Pasal 41 ayat (3)")
     replace_section(rules / FIRST, "Pasal 26 ayat (5)", "### Pasal 26 ayat (5)\n[huruf b tidak dimuat]\n")

@@ -136,7 +136,6 @@ def told(engine: Engine, *given: Any, **more: Any) -> list[tuple[str | None, str
 # The law of the day.
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("day", "law", "offers"),
     [
@@ -152,7 +151,6 @@ def test_a_case_is_decided_by_the_law_in_force_on_its_day(future: Engine, day: s
     assert ("belum ada hukum nasional" in "".join(result.peringatan)) == (law == DEFAULT_REGULATION)
 
 
-@pytest.mark.slow
 def test_a_running_selection_waits_for_its_day_and_keeps_the_older_law(future: Engine) -> None:
     running = future.read(case("pelaksanaan-kontrak", "2031-02-01", CONTRACT, regulasi="berlaku"))
     (question,) = future.questions(running)
@@ -259,7 +257,6 @@ def test_differences_are_in_a_result_only_where_they_were_asked_for(future: Engi
     assert isinstance((result.perbedaan or ())[0], Perbedaan)
 
 
-@pytest.mark.slow
 def test_where_a_case_takes_the_same_way_only_other_decisions_are_differences(engine: Engine) -> None:
     """Of every sample of the Perbup on three days: nothing is told without a cause, and nothing is passed over."""
     compared = 0
@@ -306,7 +303,6 @@ def test_such_an_answer_is_checked_and_its_misspelt_name_is_refused_with_the_nea
 # As people meet it.
 
 
-@pytest.mark.slow
 def test_an_office_has_the_law_in_force_with_its_own_rules_over_it(tmp_path: Path) -> None:
     """What the office added is no difference."""
     (tmp_path / "aturan").mkdir()
@@ -340,7 +336,6 @@ def test_the_screen_says_what_was_decided_and_what_the_law_says(
     assert words in " ".join(capsys.readouterr().out.split())
 
 
-@pytest.mark.slow
 def test_the_pages_that_people_read_and_sign_say_the_same(tmp_path: Path) -> None:
     file = tmp_path / "diperpanjang.json"
     given = case("tender-seleksi", "2023-04-01", {**TENDER, "jumlah_penawaran_perpanjangan": 3})

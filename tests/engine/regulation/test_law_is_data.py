@@ -59,7 +59,6 @@ def find_ids(source, ids):
     return {part for path in paths for part in re.findall(r"[\w-]+", path)} & ids
 
 
-@pytest.mark.slow
 def test_the_source_names_no_shipped_id(ids):
     found = {(file.name, name) for file in SOURCE.rglob("*.py") for name in find_ids(file.read_bytes(), ids)}
     assert found == EXCEPTIONS.keys(), "declare it in rules/ or doc_templates/definisi.yaml"

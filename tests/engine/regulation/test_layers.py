@@ -177,7 +177,6 @@ def test_every_anomaly_that_names_another_law_is_a_point_of_a_layer(engine: Engi
     assert departing <= named
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("directory", regulation_directories(), ids=lambda directory: directory.name)
 def test_every_quotation_stands_in_the_text_of_whoever_said_it(directory: Path) -> None:
     assert quote_problems(load_regulation(directory), directory) == []
@@ -221,7 +220,6 @@ def test_an_unknown_regulation_is_refused_with_the_nearest(engine: Engine) -> No
         engine.read({"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01", "regulasi": "perpres-16"})
 
 
-@pytest.mark.slow
 def test_an_engine_of_one_folder_knows_that_regulation_alone(engine: Engine) -> None:
     alone = Engine.from_directory(rules_directory() / NATIONAL)
     assert alone.evaluate({"kasus": "x", "sop": "prakualifikasi", "tanggal": "2020-04-01"}).regulasi == NATIONAL
@@ -247,7 +245,6 @@ def test_a_broken_layer_stops_only_who_chooses_it(tmp_path: Path) -> None:
         engine.evaluate({**case, "regulasi": NATIONAL})
 
 
-@pytest.mark.slow
 def test_a_layer_is_found_from_inside_its_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(rules_directory() / AMENDED)
     assert load_regulation(Path()).id == AMENDED
@@ -276,7 +273,6 @@ def refusal(rules: Path, layer: str) -> tuple[Problem, ...]:
     return refused.value.problems
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("layer", "old", "new", "said"),
     [
@@ -346,7 +342,6 @@ def test_a_point_whose_article_was_amended_is_not_passed_over(rules: Path) -> No
     assert Path(text).read_text(encoding="utf-8").split("\n")[int(line) - 1] == "### Pasal 51 ayat (5)"
 
 
-@pytest.mark.slow
 def test_a_mistake_in_a_condition_is_told_at_its_line_of_the_layer(rules: Path) -> None:
     spoil(rules, NATIONAL, "perpanjangan >= 1", "perpanjangan >= satu")
     (problem,) = refusal(rules, NATIONAL)
@@ -355,7 +350,6 @@ def test_a_mistake_in_a_condition_is_told_at_its_line_of_the_layer(rules: Path) 
     assert "perpanjangan >= satu" in lines[(problem.line or 0) - 1]
 
 
-@pytest.mark.slow
 def test_a_decision_keeps_a_branch(rules: Path) -> None:
     rule = "kuorum-peserta-perpanjangan"
     spoil(
@@ -381,7 +375,6 @@ def test_a_base_file_does_not_speak_for_a_layer(rules: Path) -> None:
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [
@@ -405,7 +398,6 @@ def test_a_file_beside_a_layer_that_nothing_reads_is_named(rules: Path) -> None:
     assert [Path(problem.file or "").name for problem in refusal(rules, AMENDED)] == ["catatan.yaml"]
 
 
-@pytest.mark.slow
 def test_the_row_before_one_that_falls_away_goes_on_to_the_next_that_is_left(rules: Path) -> None:
     spoil(rules, AMENDED, "      sop:\n", '      sop:\n        - {sop: perencanaan-pengadaan, hapus: ["3"]}\n')
     row = load_regulation(rules / AMENDED).row("perencanaan-pengadaan/2")
@@ -450,7 +442,6 @@ dicabut:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("day", "value"), [("2021-02-01", "kurang"), ("2021-02-02", "terpenuhi")])
 def test_a_layer_asks_what_the_tables_beneath_forgot_and_decides_by_it(rules: Path, day: str, value: str) -> None:
     spoil(rules, AMENDED, "\ndicabut:\n", TRANSITION)

@@ -77,7 +77,6 @@ def lowered(tmp_path_factory: pytest.TempPathFactory) -> Engine:
     return Engine.default(office(tmp_path_factory.mktemp("aturan"), **{"parameter.yaml": QUORUM}))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("regulation", [folder.name for folder in regulation_directories()])
 def test_a_number_of_the_office_decides_under_whatever_regulation_a_case_chooses(
     lowered: Engine, regulation: str
@@ -127,7 +126,6 @@ baris:
     assert approved.dasar == "tersurat"
 
 
-@pytest.mark.slow
 def test_a_row_with_its_fact_role_and_paper_stands_where_its_label_says(tmp_path: Path) -> None:
     own = office(tmp_path, **APPROVAL)
     regulation = load_regulation(SHIPPED, own)
@@ -144,7 +142,6 @@ def test_a_row_with_its_fact_role_and_paper_stands_where_its_label_says(tmp_path
     assert [paper.judul for paper in result.dokumen].count("Nota hasil pemilihan") == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("word", "place"), [("sebelum", 1), ("sesudah", 2)])
 def test_a_row_can_stand_beside_another_whatever_its_label(tmp_path: Path, word: str, place: int) -> None:
     row = f'{{label: "90", {word}: "2", kegiatan: Mencatat permintaan}}'

@@ -64,7 +64,6 @@ def test_the_copy_that_the_tests_spoil_is_good(tmp_path: Path, tables: tuple[str
     assert len(load_regulation(excerpt(tmp_path / "peraturan", *tables)).sop) == len(tables)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "old", "new", "said"),
     [
@@ -205,7 +204,6 @@ def test_a_spoilt_rule_file_is_refused_at_its_line(rules: Path, file: str, old: 
         assert abs(problems[0].line - line) <= 12, f"line {problems[0].line} is far from {line}"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "old", "new", "row", "said"),
     [

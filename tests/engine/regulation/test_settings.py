@@ -18,8 +18,6 @@ from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_directory
 from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
 
-pytestmark = pytest.mark.slow
-
 LAWS = [DEFAULT_REGULATION, "berlaku"]
 
 

@@ -49,7 +49,6 @@ def test_officer_settles_a_doubt_for_that_sanction_alone(firms, check, level):
     assert levels({**denied, "daftar_hitam": [ENTRY]}) == listed
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sample", "held", "earlier"),
     [

@@ -86,7 +86,6 @@ def test_a_namesake_whose_sanction_has_ended_draws_no_warning():
     assert screen({"nama": NAME, "npwp": "71.234.561.8-735.000"}, ended).peringatan == ()
 
 
-@pytest.mark.slow
 def test_a_winner_with_swapped_digits_is_asked_about_and_a_namesake_is_warned_of():
     case = OFFICE.engine.read(samples_directory() / "mulai/pemenang-oleh-pokja.yaml").to_dict()
     case["daftar_hitam"] = [{**FIRM, "mulai": "2020-03-14", "selesai": "2021-03-14"}]

@@ -37,7 +37,6 @@ def evaluate(case):
     return OFFICE.engine.evaluate(OFFICE.engine.read(case)).to_dict()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "verdicts", "quoted"),
     [
@@ -145,7 +144,6 @@ def list_slips(random, name):
     ]
 
 
-@pytest.mark.slow
 def test_one_slip_is_never_cleared_and_few_unrelated_firms_are_asked_about():
     random = Random(46)
     names = draw_names(random, 6000)

@@ -18,8 +18,6 @@ from pbj_rules.office.offices import Offices
 from tests.app.web.answers import validate_answers
 from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, upload, verdict
 
-pytestmark = pytest.mark.slow
-
 CHECKED = {"hasil-daftar-hitam": {"jam": "09.30", "tangkapan_layar": "bukti.png"}}
 
 

@@ -23,7 +23,7 @@ def page(desk):
     return Page(desk)
 
 
-@pytest.fixture(params=["library", pytest.param("desk", marks=pytest.mark.slow)])
+@pytest.fixture(params=["library", "desk"])
 def issue(request, office, desk):
     """A function by which a program issues some papers of a new case, or all. It returns them by id."""
 

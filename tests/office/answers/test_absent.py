@@ -40,7 +40,6 @@ def test_a_last_payment_without_a_handover_warns_a_program(issue, values):
     assert "belum ada serah terima" in paper.catatan
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("schedule", [{}, {"isian.jadwal": {}}], ids=["typed", "scheduled"])
 def test_a_person_gives_a_reason_and_the_true_handover_follows(desk, page, schedule):
     story = Story(desk, prepay())
@@ -56,7 +55,6 @@ def test_a_person_gives_a_reason_and_the_true_handover_follows(desk, page, sched
     assert not desk.package(1).pending
 
 
-@pytest.mark.slow
 def test_a_termination_without_notice_warns(issue):
     letter = {"tanggal": "2026-08-24", "tahap": "pemutusan", "sebab": "tidak mampu menyelesaikan", "uraian": "Berhenti"}
     case = contract("Lemari", 111_000_000, {"isian.pemutusan-kontrak": letter | {"prestasi": 0}})
@@ -75,7 +73,6 @@ def test_the_command_names_the_blocked_checklist(tmp_path, capsys):
     assert "masih tertahan" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_the_page_asks_why_a_blocked_checklist_is_passed(desk, page):
     desk.begin(BLOCKED, WHO)
     assert "masih tertahan" in page.read_doubts(ACCOUNT)
@@ -83,13 +80,11 @@ def test_the_page_asks_why_a_blocked_checklist_is_passed(desk, page):
     assert page.issue(ACCOUNT, alasan_terbit="Formulir sudah diterima lewat surel")
 
 
-@pytest.mark.slow
 def test_appointing_the_firm_whose_negotiation_failed_warns(issue):
     paper = issue(SECOND_FIRM, ["sppbj"])["sppbj"]
     assert "CV Contoh Mebel, padahal pemilihan dengannya gagal" in paper.catatan
 
 
-@pytest.mark.slow
 def test_the_page_asks_about_the_firm_whose_negotiation_failed(desk, page):
     desk.begin(SECOND_FIRM, WHO)
     assert "pemilihan dengannya gagal" in page.read("/tahap?hanya=sppbj")
@@ -102,7 +97,6 @@ def test_urgency_leaves_a_warning_on_the_award(issue):
     assert "“mendesak”" in notes
 
 
-@pytest.mark.slow
 def test_urgency_leaves_a_warning_on_the_review_sheet(tmp_path):
     (tmp_path / "kasus.yaml").write_text(case_text(blacklist_winner("mendesak")), "utf-8")
     assert main(["review", str(tmp_path / "kasus.yaml"), "--out", str(tmp_path / "tinjauan")]) == 0
@@ -110,7 +104,6 @@ def test_urgency_leaves_a_warning_on_the_review_sheet(tmp_path):
     assert "alasan tidak mencabut sanksi" in whole_text(sheet.read_bytes())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("reason", ["mendesak", "Mendesak, penetapan harus selesai 30 Juni"])
 def test_the_page_asks_for_the_decision_that_lifted_the_sanction(desk, page, reason):
     desk.begin(blacklist_winner(reason), WHO)

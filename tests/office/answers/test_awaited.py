@@ -19,7 +19,6 @@ def test_a_program_issues_and_hears_the_question(office, issue, name, papers, fa
     assert [one.id for one in issue(load(name)).values() if fact in one.catatan] == papers
 
 
-@pytest.mark.slow
 def test_the_page_issues_the_award_only_after_the_answer(desk, page):
     (question,) = desk.begin(load("award"), WHO).questions
     desk.paper_sets.issue(1, WHO, BEFORE_AWARD)
@@ -30,14 +29,12 @@ def test_the_page_issues_the_award_only_after_the_answer(desk, page):
     assert page.issue(AWARD)
 
 
-@pytest.mark.slow
 def test_the_page_asks_before_paying_for_goods_that_nobody_accepted(desk, page):
     (question,) = desk.begin(load("payment", CHOSEN), WHO).questions
     assert question.pertanyaan in page.read_doubts(PAYMENT)
     assert not page.issue(PAYMENT)
 
 
-@pytest.mark.slow
 def test_a_refusal_is_a_task_and_a_finding_until_the_award_is_corrected(desk, page):
     desk.begin(load("award"), WHO)
     desk.paper_sets.issue(1, WHO, [*BEFORE_AWARD, AWARD])
@@ -53,7 +50,6 @@ def test_a_refusal_is_a_task_and_a_finding_until_the_award_is_corrected(desk, pa
     assert "koreksi" not in list_tasks(desk, 1)
 
 
-@pytest.mark.slow
 def test_a_file_that_gains_the_refusal_gets_its_old_award_with_a_note(office):
     old = office.render(load("award"), only=[*BEFORE_AWARD, AWARD], final=True)[-1]
     (again,) = office.render(load("award", {"fakta.jawaban_pa": "menolak"}), only=[AWARD], final=True)
@@ -61,7 +57,6 @@ def test_a_file_that_gains_the_refusal_gets_its_old_award_with_a_note(office):
     assert "koreksi" in again.catatan.lower()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "fact", "answer", "refuted"),
     [
@@ -78,7 +73,6 @@ def test_only_a_contradicting_answer_calls_for_a_correction(desk, name, fact, an
     assert not list_levels(package.result, AWAITED_ANSWER)
 
 
-@pytest.mark.slow
 def test_an_answer_that_no_bid_passed_overrules_an_issued_ranking(desk):
     desk.begin(load("award", {"fakta.sebab_gagal": None}), WHO)
     assert desk.issue(1, WHO, "ba-evaluasi").catatan == ""

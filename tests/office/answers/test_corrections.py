@@ -23,7 +23,6 @@ def story(desk):
     return story
 
 
-@pytest.mark.slow
 def test_correcting_the_invoice_number_keeps_the_amount(desk, page, story):
     desk.fill(story.id, WHO, {INVOICE: "21/RJ"})
     assert page.issue(PAYMENT)
@@ -34,7 +33,6 @@ def test_correcting_the_invoice_number_keeps_the_amount(desk, page, story):
     assert story.pay("2026-09-04").total == 57_720_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "values", [{f"isian.{PAYMENT}[1].tanggal": "2026-08-13"}, {"isian.kontrak.rekening.nomor": "8"}]
 )
@@ -43,7 +41,6 @@ def test_correcting_a_day_or_an_account_keeps_the_amount(story, values):
     assert story.issue_payment(PAYMENT).total == 31_080_000
 
 
-@pytest.mark.slow
 def test_correcting_the_invoice_number_in_a_file_keeps_the_amount(office, desk, story):
     file = desk.package(story.id).typed.to_dict()
     case = with_values(file, {"kasus": "berkas", f"isian.{PAYMENT}[1].koreksi": None})
@@ -54,7 +51,6 @@ def test_correcting_the_invoice_number_in_a_file_keeps_the_amount(office, desk, 
     assert read_amounts(new.content).total == 31_080_000
 
 
-@pytest.mark.slow
 def test_a_changed_amount_warns_a_program(desk, story):
     desk.fill(story.id, WHO, {f"isian.{PAYMENT}[1].kemajuan": 60})
     paper = desk.issue(1, WHO, PAYMENT)
@@ -62,7 +58,6 @@ def test_a_changed_amount_warns_a_program(desk, story):
     assert MORE_PAID in paper.catatan
 
 
-@pytest.mark.slow
 def test_a_person_confirms_a_changed_amount(desk, page, story):
     desk.fill(story.id, WHO, {f"isian.{PAYMENT}[1].kemajuan": 60})
     assert MORE_PAID in page.read_doubts(PAYMENT)
@@ -70,7 +65,6 @@ def test_a_person_confirms_a_changed_amount(desk, page, story):
     assert page.issue(PAYMENT, pasti="nilai-berubah")
 
 
-@pytest.mark.slow
 def test_two_corrections_issue_singly_the_older_first(desk):
     values = {"paket.pagu": 130_000_000, "isian.kontrak.barang[1].harga_satuan": 2_000_000}
     story = Story(desk, contract("Lemari", [("Lemari", 50, 2_220_000)], values, start="2026-10-05", end="2026-11-13"))

@@ -26,7 +26,6 @@ LONG = [
 SHORT = ["mulai/audit-30-hari", "mulai/daftar-hitam-bersih", "e-purchasing/katalog-lengkap-tanpa-hps"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("answers", [UPHELD, {"fakta.jawaban_pa": "menolak"}], ids=["upheld", "refused"])
 def test_a_leftover_report_does_not_block_the_failure_minutes(issue, answers):
     case = load("award", answers | {f"isian.{FAILURE}": MINUTES})
@@ -54,7 +53,6 @@ def test_a_later_papers_error_holds_back_only_that_paper(office, issue):
     assert issue(case, [*BEFORE_AWARD, AWARD])[AWARD].nomor
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", SHORT + [pytest.param(one, marks=pytest.mark.lama) for one in LONG])
 def test_a_person_who_issues_each_step_before_the_next_answer_is_asked_nothing(office, desk, sample):
     whole = office.prepare(load(sample))

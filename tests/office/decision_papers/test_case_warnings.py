@@ -49,7 +49,7 @@ SMALL_PURCHASE = {
     },
 }
 
-drafts_and_finals = pytest.mark.parametrize("final", [False, pytest.param(True, marks=pytest.mark.slow)])
+drafts_and_finals = pytest.mark.parametrize("final", [False, True])
 
 
 def add_gap(case, code):
@@ -118,7 +118,6 @@ def test_an_old_list_does_not_concern_an_auditor():
         assert list_blacklist_codes(draft) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("code", GAPS)
 def test_a_stored_package_warns_its_signer_too(tmp_path, code):
     desk = Desk.open(create_office(tmp_path).folder)
@@ -129,7 +128,6 @@ def test_a_stored_package_warns_its_signer_too(tmp_path, code):
     assert GAPS[code][1] in get_warning(desk.issue(tender, WHO, AWARD), code).pesan
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("final", [False, True])
 def test_a_lapsed_law_reaches_every_paper(final):
     prepared = prepare_hosted({**AUDIT, "regulasi": "perpres-16-2018"})
@@ -140,13 +138,11 @@ def test_a_lapsed_law_reaches_every_paper(final):
         assert warning.tempat == ("regulasi",)
 
 
-@pytest.mark.slow
 def test_a_law_that_is_not_yet_in_force_reaches_the_paper():
     (draft,) = prepare_hosted({**AUDIT, "regulasi": "peraturan-lkpp-3-2026"}).render([ACCOUNT])
     assert "mendahului berlakunya" in get_warning(draft, "hukum-tak-berlaku").pesan
 
 
-@pytest.mark.slow
 def test_office_rules_that_the_law_in_force_discards_reach_the_paper(tmp_path):
     shutil.copytree(rules_directory() / PERBUP, tmp_path / "aturan")
     office = create_office(tmp_path, regulasi="id: perbup-andai-7-2020\njudul: Peraturan Bupati Andai 7/2020\n")
@@ -156,7 +152,6 @@ def test_office_rules_that_the_law_in_force_discards_reach_the_paper(tmp_path):
         assert "`perbup-andai-7-2020` tidak dipakai" in get_warning(paper, "aturan-kantor-tak-dipakai").pesan
 
 
-@pytest.mark.slow
 def test_a_case_without_a_law_is_warned_that_the_law_of_the_profile_would_ask_more(tmp_path):
     office = create_office(tmp_path, "regulasi: berlaku\n")
     prepared = prepare_hosted(SMALL_PURCHASE, office=office)
@@ -171,7 +166,6 @@ def test_a_case_without_a_law_is_warned_that_the_law_of_the_profile_would_ask_mo
     assert "hukum-kantor" not in list_codes(chosen.render()[0])
 
 
-@pytest.mark.slow
 def test_an_ambiguous_volume_reaches_the_paper_that_prints_it():
     item = {"uraian": "Kursi", "volume": "40.000", "harga_satuan": 1000}
     papers = render_by_id(prepare_hosted(with_values(SMALL_PURCHASE, {"isian.hps.rincian": [item]})))
@@ -181,7 +175,6 @@ def test_an_ambiguous_volume_reaches_the_paper_that_prints_it():
     assert "nilai-bermakna-ganda" not in list_codes(papers["sk-pokja"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_a_first_sample_is_warned_only_of_being_an_example(sample):
     prepared = Office.open().prepare(FOLDER / f"{sample}.yaml")

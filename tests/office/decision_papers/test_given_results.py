@@ -80,7 +80,6 @@ def test_the_edited_case_decides(edit):
     assert (result.keputusan, result.jalur, result.menunggu) == (expected.keputusan, expected.jalur, expected.menunggu)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("edit", EDITS)
 def test_the_edited_case_overrules_a_result_of_other_rules_and_says_so(edit, other):
     before, after, decision, value = EDITS[edit]
@@ -93,7 +92,6 @@ def test_the_edited_case_overrules_a_result_of_other_rules_and_says_so(edit, oth
         assert get_warning(draft, "hasil-usang").pesan in prepared.result.peringatan
 
 
-@pytest.mark.slow
 def test_a_raised_budget_names_the_pa_on_every_route():
     stored = store_result(EXAMPLE, TENDER)
     prepared = prepare_hosted(RAISED, stored)
@@ -103,7 +101,6 @@ def test_a_raised_budget_names_the_pa_on_every_route():
     assert_names_the_pa(EXAMPLE.render(RAISED, stored, [AWARD])[0])
 
 
-@pytest.mark.slow
 def test_a_raised_budget_names_the_pa_after_an_unrelated_amendment(amended):
     prepared = prepare_hosted(RAISED, store_result(EXAMPLE, TENDER), amended)
     assert_names_the_pa(render_by_id(prepared)[AWARD])
@@ -118,7 +115,6 @@ def test_a_newly_listed_firm_is_not_cleared(final):
     assert "01.234.561.8-735.000 masuk dalam daftar hitam" in read_text(letter)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "days"), [("2025-12-15", "2026-03-09", 45), ("2026-03-09", "2025-12-15", 30)]
 )
@@ -129,21 +125,18 @@ def test_a_date_moved_across_an_amendment_takes_the_rules_of_that_date(amended, 
     assert "hasil-usang" in list_codes(render_by_id(prepared)[ACCOUNT])
 
 
-@pytest.mark.slow
 def test_a_moved_date_moves_the_period_that_other_rules_computed(other):
     moved = {**AUDIT, "tanggal": "2026-04-06"}
     prepared = prepare_hosted(moved, store_result(other, AUDIT))
     assert prepared.result.keputusan == prepare_hosted(moved).result.keputusan
 
 
-@pytest.mark.slow
 def test_a_result_of_another_case_does_not_stand(other):
     prepared = prepare_hosted(AUDIT, store_result(other, {**AUDIT, "kasus": "lain"}))
     assert prepared.result.kasus == "uji"
     assert prepared.result.get_decision("masa-audit").parameter["masa_audit_hari"] == 30
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("final", [False, True])
 def test_a_result_of_other_rules_stands_for_an_unedited_case_and_says_so(other, final):
     prepared = prepare_hosted(AUDIT, store_result(other, AUDIT))
@@ -155,7 +148,6 @@ def test_a_result_of_other_rules_stands_for_an_unedited_case_and_says_so(other, 
     assert "hasil-usang" not in list_codes(letter)
 
 
-@pytest.mark.slow
 def test_a_result_that_agrees_draws_no_warning(other):
     for office in (EXAMPLE, other):
         prepared = prepare_hosted(TENDER, store_result(office, TENDER))

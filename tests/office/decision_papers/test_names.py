@@ -43,7 +43,6 @@ def list_names(result):
     return [decision.naskah for decision in result.keputusan]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("sample", "decision_id", "names"), FIRST_SAMPLES)
 def test_a_first_sample_gives_the_papers_of_its_decision(sample, decision_id, names):
     prepared = prepare_hosted(FOLDER / f"{sample}.yaml")
@@ -118,7 +117,6 @@ def test_each_visit_has_its_own_paper():
         assert prepared.render(visit) == prepared.render([name])
 
 
-@pytest.mark.slow
 def test_a_final_call_warns_of_the_triggered_paper_that_it_leaves_out():
     prepared = prepare_hosted(FAILED)
     papers = render_by_id(prepared, final=True)
@@ -130,7 +128,6 @@ def test_a_final_call_warns_of_the_triggered_paper_that_it_leaves_out():
         assert FAILURE not in read_text(paper)
 
 
-@pytest.mark.slow
 def test_a_call_that_leaves_out_nothing_unasked_does_not_warn():
     filled = with_values(FAILED, {f"isian.{FAILURE}": FAILURE_ENTRIES})
     finals = prepare_hosted(filled).render(final=True)

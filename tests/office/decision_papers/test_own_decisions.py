@@ -14,8 +14,6 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.office.own_material.offices import write_folder
 
-pytestmark = pytest.mark.slow
-
 SUBDISTRICT = Path(__file__).parents[3] / "docs/contoh/kecamatan-misal"
 RULES = """
 fakta:

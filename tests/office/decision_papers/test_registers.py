@@ -20,8 +20,6 @@ from tests.office.decision_papers.cases import (
     write_letter,
 )
 
-pytestmark = pytest.mark.slow
-
 WHOLE_NUMBER = "B-55/LPSE/III/2026"
 NUMBERED = with_values(AUDIT, {f"isian.{ACCOUNT}.nomor": WHOLE_NUMBER})
 UNITS = (

@@ -21,8 +21,6 @@ from tests.office.decision_papers.cases import (
     write_letter,
 )
 
-pytestmark = pytest.mark.slow
-
 CASE = with_values(TENDER, {"paket.perangkat_daerah": "PU & Tata Ruang", "paket.hps": None, "paket.pagu": 850_000_001})
 NO_HPS = "[HPS (termasuk PPN) ............]"
 TAGS = {

@@ -71,7 +71,6 @@ def choose_samples():
     return chosen
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("paper", EXAMPLE.templates.files)
 def test_every_template_gives_the_text_of_its_draft(paper, tmp_path):
     prepared = EXAMPLE.prepare(SAMPLES[choose_samples()[paper]])
@@ -81,7 +80,6 @@ def test_every_template_gives_the_text_of_its_draft(paper, tmp_path):
 
 
 # The sample for CI has no firm, so its evaluation compares one blank name with another.
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", subset(COVERING, ["spk-konstruksi-2022"]))
 def test_every_paper_of_a_sample_gives_the_text_of_its_draft(sample):
     prepared = EXAMPLE.prepare(SAMPLES[sample])
@@ -116,7 +114,6 @@ def test_the_text_of_a_case_is_printed_as_in_the_draft(name):
     assert whole_text(content) == whole_text(draft.content)
 
 
-@pytest.mark.slow
 def test_it_follows_the_issued_papers():
     issued = prepare_hosted(TENDER).render(final=True)
     edited = with_values(TENDER, {"penyedia[1].penawaran.harga": 700_000_000})

@@ -109,14 +109,12 @@ def test_a_stated_law_draws_no_warning(tmp_path):
         assert "hukum-tak-dipilih" not in list_codes(minutes)
 
 
-@pytest.mark.slow
 def test_an_empty_legal_basis_warns(tmp_path):
     (minutes,) = prepare_hosted(FAILED, office=create_office(tmp_path)).render([FAILURE])
     assert get_warning(minutes, "dasar-hukum-kosong").tempat == ("profil.dasar_hukum",)
     assert "dasar-hukum-kosong" not in list_codes(prepare_hosted(FAILED).render([FAILURE])[0])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("sample", sorted(samples_directory().glob("mulai/[!h]*.yaml")), ids=lambda file: file.stem)
 def test_the_first_samples_state_their_day_and_law(sample):
     codes = {code for paper in EXAMPLE.prepare(sample).render(final=True) for code in list_codes(paper)}
@@ -134,7 +132,6 @@ def test_a_typed_announcement_answers_the_question_about_its_date():
     )
 
 
-@pytest.mark.slow
 def test_the_error_asks_for_the_pa_who_serves_both_laws(tmp_path):
     case = with_values(NATIONAL, {"regulasi": PERBUP, "pejabat.pa": None})
     with pytest.raises(InputError) as raised:

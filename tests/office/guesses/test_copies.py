@@ -17,8 +17,6 @@ from tests.office.guesses.reading import (
 )
 from tests.office.guesses.stage import Stage
 
-pytestmark = pytest.mark.slow
-
 ITEMS = "isian.nota-pesanan.rincian"
 EXEMPTION = "isian.kuitansi.perlakuan_pph"
 SIGNER = "isian.kuitansi.wakil"

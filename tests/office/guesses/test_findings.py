@@ -31,8 +31,6 @@ from tests.office.guesses.reading import (
 )
 from tests.office.guesses.stage import Stage
 
-pytestmark = pytest.mark.slow
-
 PAYMENT = "ba-pembayaran"
 SCHOOL_FUNDS = "isian.belanja.dana_bos"
 HPS_PPN = "isian.hps.ppn"

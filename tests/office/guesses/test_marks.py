@@ -14,8 +14,6 @@ from tests.office.guesses.cases import ACCOUNT, KIND, WHO, load_sample, order, p
 from tests.office.guesses.reading import COPIED, UNCHOSEN
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 MOST_ANSWERS = 3
 
 

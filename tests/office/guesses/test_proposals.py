@@ -15,8 +15,6 @@ from tests.office.guesses.exemptions import is_exempted
 from tests.office.guesses.stage import Stage
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 PRODUCTS = "isian.penilaian-katalog.produk"
 # A sample for each way to buy and to pay.
 IN_CI = (

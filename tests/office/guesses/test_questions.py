@@ -16,8 +16,6 @@ from tests.office.guesses.reading import (
 )
 from tests.office.guesses.stage import Stage
 
-pytestmark = pytest.mark.slow
-
 each_question = pytest.mark.parametrize("question", QUESTIONS.values(), ids=QUESTIONS)
 
 

@@ -7,8 +7,6 @@ from tests.office.guesses.cases import WHO, purchase
 from tests.office.guesses.reading import read_words
 from tests.office.guesses.stage import Stage
 
-pytestmark = pytest.mark.slow
-
 NAME = "penyedia[1].nama"
 NPWP = "penyedia[1].npwp"
 OLD_NPWP = "00.222.333.4-735.000"

@@ -1,12 +1,9 @@
 """What a paper takes from a plan, a copy or a default is on the screen before it is issued."""
 
-import pytest
 from lxml import html
 
 from tests.office.guesses.cases import WHO, order, purchase
 from tests.office.guesses.stage import Stage
-
-pytestmark = pytest.mark.slow
 
 EXEMPTION = "surat keterangan bebas"
 

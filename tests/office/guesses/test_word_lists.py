@@ -12,8 +12,6 @@ from tests.office.guesses.exemptions import EXEMPTIONS, is_exempted
 from tests.office.guesses.questions import PLAIN, QUESTIONS
 from tests.office.guesses.word_lists import collect_word_lists, describe_harm, draft
 
-pytestmark = pytest.mark.slow
-
 NAMES = collect_word_lists()
 # Every payment reads these dozens of lists, so each is flipped only in the first case that reads it.
 FLIPPED_ONCE = ("teks:", "sumber_dana:")

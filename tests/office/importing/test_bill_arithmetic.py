@@ -214,7 +214,6 @@ def generate(random):
     return "\n".join("|".join(one if isinstance(one, str) else write(one) for one in row) for row in cells), total, flaw
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "seeds", [(*range(150), 2639, 2873, 2919), pytest.param(range(150, 3000), marks=pytest.mark.lama)]
 )

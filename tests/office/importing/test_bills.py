@@ -118,7 +118,6 @@ def test_a_pasted_column_keeps_its_gaps():
     assert paste("1.000\n\n3.000", cursor="harga_satuan") == [(1000,), (), (3000,)]
 
 
-@pytest.mark.slow
 def test_a_bill_past_the_limit_is_refused():
     with pytest.raises(InputError, match=r"1\.000 baris"):
         paste(HEAD + ROW * 1001)
@@ -127,7 +126,6 @@ def test_a_bill_past_the_limit_is_refused():
 NAMES = st.sampled_from(["Total Station", 'Pipa 3/4"', "Besi; polos, 8 mm", "Satuan", "Jumlah titik", "2 pintu"])
 
 
-@pytest.mark.slow
 @settings(max_examples=25, deadline=None, derandomize=True)
 @given(st.lists(st.tuples(NAMES, st.integers(1, 999), st.integers(1, 10**9)), min_size=1), st.permutations(range(4)))
 def test_clipboard_and_workbook_agree(items, order):

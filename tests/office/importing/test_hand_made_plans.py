@@ -15,8 +15,6 @@ from pbj_rules.office.importing.headings import Headings
 from pbj_rules.office.importing.incoming import load_source, read_rows
 from pbj_rules.office.importing.targets import target_named
 
-pytestmark = pytest.mark.slow
-
 INPUTS = Path(__file__).with_name("inputs")
 JUTA = 1_000_000
 ASKED = "ditanyakan"

@@ -18,7 +18,6 @@ from tests.office.issuing.cases import (
 )
 
 
-@pytest.mark.slow
 def test_a_new_paper_waits_for_the_correction_of_a_paper_that_it_would_contradict(kept):
     (order,) = issue_first(kept, purchase(), ORDER)
     changed = with_values(
@@ -71,7 +70,6 @@ def forget(issued, entry):
     return evolve(issued, values=evolve(issued.values, stated=stated, settled=settled))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sample", "paper", "entry", "cited"),
     [

@@ -111,7 +111,6 @@ def test_only_the_papers_after_a_blocked_step_need_a_reason():
     )
 
 
-@pytest.mark.slow
 def test_a_supplementary_paper_follows_a_blocked_step_only_if_it_rests_on_that_decision():
     papers = {"isian.surat-peringatan.tanggal": "2026-10-26", "isian.bast-akhir.tanggal": "2026-12-03"}
     doubts = find_doubts(BLOCKED_STEP, load(CATALOGUE, FAULTY | papers), "surat-peringatan", "bast-akhir")
@@ -149,7 +148,6 @@ def test_ordering_from_a_listed_firm_needs_the_decree_that_lifted_the_sanction(l
         assert f"Alasan yang ditulis: “{reason}”" in doubt.text
 
 
-@pytest.mark.slow
 def test_older_rules_doubt_a_check_that_is_dated_within_a_sanction():
     """They decide on the day of the case, before the sanction began."""
     older = OFFICE.pins.resolve("")  # the rules of the release that stored no pins

@@ -61,7 +61,6 @@ def test_a_paid_purchase_counts_with_its_receipt_and_not_its_order(kept, line):
     assert doubts == [(Level.JUSTIFY, "Belanja Rp5.000.001,00 melebihi sisa rencana, Rp5.000.000,00")]
 
 
-@pytest.mark.slow
 def test_an_overdraft_is_justified_once_unless_its_amount_rises(kept, line):
     draw(kept, line, purchase(7_000_000, "pertama"))
     case = purchase(4_000_000)

@@ -10,7 +10,7 @@ def office(tmp_path_factory):
         yield office
 
 
-@pytest.fixture(params=["records", pytest.param("store", marks=pytest.mark.slow)])
+@pytest.fixture(params=["records", "store"])
 def keeper(request):
     """Each of the two places where a plain case's issued papers are kept."""
     if request.param == "records":

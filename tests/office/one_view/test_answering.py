@@ -63,7 +63,7 @@ def test_facts_one_by_one_give_the_same_papers(sample):
         assert (paper, paper.usulan) == (expected, expected.usulan)
 
 
-@pytest.mark.parametrize("source", [pytest.param("typed", marks=pytest.mark.slow), "case"])
+@pytest.mark.parametrize("source", ["typed", "case"])
 def test_the_schedule_survives_the_answers(source):
     file = save(answer_singly(TENDER, source).typed)
     assert Host().issue(file) == Host().issue(TENDER)
@@ -80,7 +80,6 @@ def test_edits_start_from_what_was_typed():
     assert with_values(prepared.case, {})["isian"]["bapp"]["tempat"] == "Aula"
 
 
-@pytest.mark.slow
 def test_a_package_begun_from_a_planned_case_keeps_its_schedule(office):
     prepared = office.prepare(TENDER)
     assert Desk.open(office.folder).begin(prepared.case, WHO).typed.isian == prepared.typed.isian
@@ -109,6 +108,5 @@ def test_a_chosen_law_or_an_equal_decision_draws_no_warning(national):
     assert EXAMPLE.evaluate(TWO_BIDS).peringatan == ()
 
 
-@pytest.mark.slow
 def test_a_batch_warns_of_the_profiles_law_too(national, tmp_path):
     assert tuple(run_batch(national, TWO_BIDS, tmp_path)["peringatan"]) == national.evaluate(TWO_BIDS).peringatan

@@ -59,7 +59,6 @@ def test_a_case_that_only_asks_for_decisions_may_hold_unusable_bids():
     assert EXAMPLE.evaluate(with_values({**TENDER, "isian": {}, "fakta": {}}, ranks)).status == "menunggu"
 
 
-@pytest.mark.slow
 def test_outcomes_are_withheld_with_the_bids(office, monkeypatch):
     desk = staff_office(office, monkeypatch)
     number = desk.begin(LISTED, WHO).id
@@ -74,7 +73,6 @@ def test_outcomes_are_withheld_with_the_bids(office, monkeypatch):
     assert desk.as_account("ukpbj").package(number).result.pemenang.nama == SECOND
 
 
-@pytest.mark.slow
 def test_a_papers_warnings_quote_no_withheld_bid(office, monkeypatch):
     desk = staff_office(office, monkeypatch)
     number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.harga": 612_345_000}), WHO).id

@@ -28,7 +28,6 @@ from tests.office.one_view.hosts import (
 )
 from tests.users import ordinary_user, public_folder
 
-pytestmark = pytest.mark.slow
 RELEASES = Path(__file__).parents[2] / "releases"
 
 

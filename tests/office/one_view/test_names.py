@@ -39,7 +39,6 @@ def test_a_wrong_argument_is_refused(call):
     assert raised.value.problems[0].kode in ("argumen-salah", "bukan-kasus")
 
 
-@pytest.mark.slow
 def test_public_objects_have_a_readable_repr(office):
     prepared, waiting = office.prepare(TENDER), {**TENDER, "fakta": {}}
     (draft,) = prepared.render([AWARD])
@@ -66,7 +65,6 @@ def test_a_papers_fields_are_listed():
         EXAMPLE.fields("bappp")
 
 
-@pytest.mark.slow
 def test_a_rule_on_the_hps_is_not_pointed_to_the_budget(tmp_path):
     (tmp_path / "aturan").mkdir()
     fact = "{id: besar, judul: Besar, tipe: ya-tidak, turunan: {jika: paket.hps > 500000000, kutipan: tender}}"
@@ -87,6 +85,5 @@ print(yaml.safe_dump(Engine.default().evaluate(case).keputusan[0].fakta))
 """
 
 
-@pytest.mark.slow
 def test_a_host_may_extend_yaml_before_the_import():
     assert "jumlah_peserta: 5" in subprocess.check_output([sys.executable, "-c", OWN_REPRESENTER], text=True)

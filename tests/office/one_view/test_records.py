@@ -34,7 +34,6 @@ def test_records_give_the_stores_bytes_through_a_whole_tender(office):
         assert host.issue(case, [kind]) == office.render(case, only=[kind], final=True)
 
 
-@pytest.mark.slow
 def test_a_rollback_leaves_nothing(tmp_path):
     host = Host(create_office(tmp_path))
     files = set(tmp_path.rglob("*"))
@@ -49,7 +48,6 @@ def test_a_rollback_leaves_nothing(tmp_path):
     assert set(tmp_path.rglob("*")) == files
 
 
-@pytest.mark.slow
 def test_one_prepared_case_may_issue_twice():
     host = Host()
     prepared = host.prepare(TENDER)
@@ -92,7 +90,6 @@ def test_records_do_not_go_with_the_offices_numbers(records, office):
     assert not office.numbers()
 
 
-@pytest.mark.slow
 def test_own_numbers_warn_of_papers_in_the_offices_store(office):
     office.render(TENDER, only=EARLIER[:1], final=True)
     (paper,) = office.render(TENDER, only=EARLIER[:1], final=True, numbers=Host().number)

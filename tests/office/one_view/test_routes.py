@@ -30,8 +30,6 @@ from tests.office.one_view.hosts import (
 )
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]", re.IGNORECASE)
 SAMPLES = [
     "mulai/audit-30-hari",

@@ -37,7 +37,6 @@ def test_draft_and_final_name_the_winner_of_the_issued_minutes(keeper, issued, c
         assert "mengikuti-yang-terbit" in list_codes(paper)
 
 
-@pytest.mark.slow
 def test_every_reader_sees_the_issued_value(keeper):
     keeper.issue(TENDER, EARLIER)
     prepared = keeper.prepare(MOVED)
@@ -53,7 +52,6 @@ def test_every_reader_sees_the_issued_value(keeper):
         assert case.penyedia[0]["alamat"] == "Jalan Lain 9"
 
 
-@pytest.mark.slow
 def test_the_offices_shortcuts_read_the_store(office):
     office.render(LISTED, only=EARLIER, final=True)
     prepared = office.prepare(UNLISTED)
@@ -64,7 +62,6 @@ def test_the_offices_shortcuts_read_the_store(office):
     assert office.evaluate(UNLISTED, issued=()).pemenang.nama == FIRST
 
 
-@pytest.mark.slow
 def test_a_prepared_case_sees_what_was_issued_since(office):
     prepared = office.prepare(CHEAPER)
     assert read_winner(prepared.render([AWARD])[0]) == prepared.result.pemenang.nama == SECOND
@@ -73,7 +70,6 @@ def test_a_prepared_case_sees_what_was_issued_since(office):
     assert prepared.result.pemenang.nama == FIRST
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "change",
     [
@@ -97,7 +93,6 @@ def test_an_issued_paper_never_changes(keeper, change):
     assert keeper.prepare(case).verify(first[2].content).catatan_kantor == "terbit"
 
 
-@pytest.mark.slow
 def test_an_unchanged_case_is_not_said_to_differ(keeper):
     keeper.issue(TENDER, EARLIER)
     prepared = keeper.prepare(TENDER)
@@ -113,7 +108,6 @@ def test_a_draft_says_that_its_winner_has_failed_since(keeper):
     assert catch_code(keeper.issue, failed, [AWARD]) == "koreksi-tertunda"
 
 
-@pytest.mark.slow
 def test_a_correction_is_drafted_reviewed_and_replaces_the_paper(keeper):
     old = keeper.issue(TENDER, EARLIER[:2])[-1]
     edited = with_values(TENDER, {"isian.bapp.waktu": "10.00 WITA"})
@@ -132,7 +126,6 @@ def test_a_correction_is_drafted_reviewed_and_replaces_the_paper(keeper):
     assert prepared.verify(draft.content).putusan == "asli"
 
 
-@pytest.mark.slow
 def test_issuing_spoils_no_draft_or_signed_sheet(keeper, tmp_path):
     files = []
     for names in EARLIER[:2], EARLIER[2:], None:
@@ -150,7 +143,6 @@ def test_issuing_spoils_no_draft_or_signed_sheet(keeper, tmp_path):
     assert changed.verify(files[3]).putusan == "berubah"
 
 
-@pytest.mark.slow
 def test_a_sheet_lapses_when_another_winner_was_issued_than_it_approved(keeper):
     sheet = keeper.prepare(UNLISTED).reference.sheet()
     keeper.issue(LISTED, EARLIER)

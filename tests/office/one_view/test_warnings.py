@@ -53,7 +53,6 @@ JANUARY = {"tanggal": "2026-02-02", "tagihan": "1/TAG"}
 FEBRUARY = {"tanggal": "2026-03-02", "tagihan": "2/TAG"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "bills",
     [[JANUARY, JANUARY], [JANUARY | {"bruto": 7_770_000}, FEBRUARY]],

@@ -59,7 +59,6 @@ def open_with_condition(home, condition):
     return Office.open(write_folder(home, rules))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("condition", subset(CONDITIONS, slice(1)))
 def test_a_rule_names_an_outcome_of_any_law(tmp_path, condition):
     engine = open_with_condition(tmp_path, condition).engine
@@ -71,7 +70,6 @@ def test_a_rule_names_an_outcome_of_any_law(tmp_path, condition):
         assert ("memo" in [one.id for one in result.dokumen]) == (outcome in CONDITIONS[condition])
 
 
-@pytest.mark.slow
 def test_an_outcome_of_another_decision_is_refused(tmp_path):
     with pytest.raises(InputError, match="masuk"):
         open_with_condition(tmp_path, "= masuk").evaluate(TENDER)

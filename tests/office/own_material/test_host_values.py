@@ -37,7 +37,6 @@ def office(tmp_path_factory):
     return Office.open(write_folder(tmp_path_factory.mktemp("kantor")))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("call", CALLS)
 def test_a_decimal_context_changes_nothing(office, call):
     with localcontext(HOSTILE):
@@ -52,7 +51,6 @@ def test_one_sen_above_the_threshold_with_twelve_digits(office):
         assert office.evaluate(ONE_SEN_ABOVE).get_decision("penetap-pemenang").nilai == "pa-kpa"
 
 
-@pytest.mark.slow
 def test_a_decimal_context_changes_no_recap(desk):
     with localcontext(HOSTILE):
         for name in "ab":
@@ -62,7 +60,6 @@ def test_a_decimal_context_changes_no_recap(desk):
     assert found == desk.recap.read(2026).to_dict(["penyedia"])
 
 
-@pytest.mark.slow
 def test_a_decimal_context_changes_no_imported_budget(desk):
     table = "Nama Paket;Pagu;Jenis Pengadaan;Metode\n"
     table += "Meja;1.234.567.890,12;Barang;Tender\nKursi;987.654.321,09;Barang;Tender"

@@ -18,8 +18,6 @@ from tests.office.own_material.offices import AUDIT, EXTRA, LISTED, TENDER, desc
 from tests.trials import subset
 from tests.yaml_files import load_yaml
 
-pytestmark = pytest.mark.slow
-
 UNRELATED = (AUDIT, LISTED, samples_directory() / "mulai/pemenang-oleh-pa.yaml")
 WHOLE = (
     samples_directory() / "proses-utama/tender-menurut-perpres-46-2025.yaml",

@@ -45,7 +45,6 @@ def office(tmp_path_factory):
     return Office.open(write_folder(tmp_path_factory.mktemp("kantor")))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("law", subset([None, "berlaku"], [None]))
 @pytest.mark.parametrize("name", CASES)
 def test_the_first_error_is_enough(office, name, law):

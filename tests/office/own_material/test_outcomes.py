@@ -21,8 +21,6 @@ from tests.office.own_material.offices import (
 )
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 SERVES = "melayani: {daftar-hitam: [tidak-masuk]}\n"
 FIELDS = {
     "none": "",

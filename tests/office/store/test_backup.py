@@ -48,7 +48,6 @@ def execute(statement, *values):
         database.execute(statement, values)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("initialised", [False, True])
 def test_office_files_come_back(initialised):
     for name in OWN:
@@ -66,7 +65,6 @@ def test_office_files_come_back(initialised):
     assert read_files("baru") == expected
 
 
-@pytest.mark.slow
 def test_office_remembers_its_store_and_a_backup_does_not(address, capsys):
     address += "&password=sandi-rahasia" if "://" in address else ""
     assert main(["backup", "a", "--kantor", "k"]) == 0
@@ -103,7 +101,6 @@ def test_reading_creates_no_store(address):
     assert list(Path().iterdir()) == [Path("k")]
 
 
-@pytest.mark.slow
 def test_lost_store_is_restored_without_overwriting_edits():
     remember_store(Path("k"), Office.open("k").store)
     back_up(Office.open("k"), "b")
@@ -128,7 +125,6 @@ DAMAGE = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("damage", DAMAGE)
 def test_damaged_backup_is_refused_and_left_alone(damage):
     back_up(Office.open("k"), "b")
@@ -156,14 +152,12 @@ def test_restore_stays_inside_the_folder(tmp_path):
     assert not any(Path("luar").iterdir())
 
 
-@pytest.mark.slow
 def test_backup_is_a_working_store():
     back_up(Office.open("k"), "b")
     assert take(Store("b"), letter("kedua")) == ["2"]
     assert restore("b", "baru").counts["nomor"] == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("old", ["office/store/lama/register-2.sqlite", "releases/0be4d61/kantor/berkas.sqlite"])
 def test_earlier_backup_restores_and_stays_unchanged(old, address):
     original = (Path(__file__).parents[2] / old).read_bytes()
@@ -199,7 +193,6 @@ def test_released_functions_still_work():
     assert take(Store("c"), letter("kedua")) == ["2"]
 
 
-@pytest.mark.slow
 def test_new_table_is_copied_without_loading_it_whole(address, request):
     columns = Column("id", Integer, primary_key=True), Column("isi", LargeBinary), Column("data", JSON)
     table = Table("uji", TABLES, *columns)
@@ -232,7 +225,6 @@ def pin_rules(name):
     return Desk.open("k").begin({"kasus": name, "sop": "prakualifikasi", "tanggal": "2020-04-01"}, "Staf").stored.rules
 
 
-@pytest.mark.slow
 def test_stray_files_are_harmless():
     write("k/aturan/parameter.yaml", b"parameter: [{id: kuorum_penawaran, nilai: 2}]")
     version, rules = Office.open("k").version, pin_rules("sebelum")

@@ -87,7 +87,6 @@ def test_undo_never_takes_back_what_somebody_else_wrote_since(desk: Desk, packag
         desk.undo(package.stored.id, BUDI)
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 def test_the_history_tells_who_issued_a_paper_once(desk: Desk, address: str) -> None:
     number = desk.begin(unnumbered("tender", "paket-1"), BUDI).stored.id
@@ -106,7 +105,6 @@ def test_a_package_goes_out_as_a_file_and_comes_in_again(desk: Desk, package: Pa
     assert again.stored.file == {**package.stored.file, "kasus": "b"}
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 def test_a_renamed_package_keeps_its_numbers_and_one_that_was_run_before_brings_them(desk: Desk, address: str) -> None:
     Office.open(register=address).render(unnumbered("tender", "paket-1"), only=["bapp"], final=True)

@@ -14,8 +14,6 @@ from pbj_rules.cli.init import write_office
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import load_tender
 
-pytestmark = pytest.mark.slow
-
 CHANGED = "sampai koreksinya terbit"
 
 

@@ -16,7 +16,6 @@ from tests.office.store.letters import letter, take, unnumbered
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 
 
-@pytest.mark.slow
 def test_all_of_an_office_is_backed_up_and_restored(
     address: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

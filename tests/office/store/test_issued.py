@@ -18,8 +18,6 @@ from tests.office.processes import RENDER, child, finish, kill, until
 from tests.office.store.conftest import Render, quick_on
 from tests.office.store.letters import numbers_in, unnumbered
 
-pytestmark = pytest.mark.slow
-
 FIRST, SECOND = "027/1/BAPP/PBJ/IV/2020", "027/2/BAPP/PBJ/IV/2020"
 
 

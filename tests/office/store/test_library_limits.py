@@ -47,7 +47,6 @@ def test_other_files_are_copied_and_left_alone(tmp_path, content):
         assert (tmp_path / "copy").read_bytes() == data
 
 
-@pytest.mark.slow
 def test_the_address_sets_the_connect_timeout():
     with socket.create_server(("127.0.0.1", 0)) as silent:
         store = Store(f"postgresql://pbj@127.0.0.1:{silent.getsockname()[1]}/a?connect_timeout=2")

@@ -15,8 +15,6 @@ from tests.office.stores import SPLIT, read_tables
 from tests.releases.fixtures import unpack
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 # Forks a migration for every nth statement that writes, and kills it there; then one just before its commit.
 KILL = """
 import itertools, os, signal, sys

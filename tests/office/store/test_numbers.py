@@ -29,7 +29,6 @@ OURS = "Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kabupaten Balangan"
 # Papers
 
 
-@pytest.mark.slow
 def test_a_final_paper_without_a_number_gets_the_next_one(store: Store, finally_rendered: Render) -> None:
     take(store, letter("lama", office=OURS))
     with store.numbering() as numbers:
@@ -47,7 +46,6 @@ def test_a_later_paper_cites_the_number_that_an_earlier_one_got(store: Store, fi
     assert "027/1/BA-PENETAPAN/PBJ/IV/2020" in text_of_paper(papers, "laporan-hasil-pemilihan")
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 def test_rendering_a_case_again_gives_the_same_bytes_and_takes_no_number(
     store: Store, finally_rendered: Render
@@ -93,7 +91,6 @@ def test_a_pattern_without_a_running_number_takes_none(store: Store, finally_ren
     assert store.numbers() == ()
 
 
-@pytest.mark.slow
 def test_a_paper_stands_in_the_register_of_the_office_whose_letterhead_it_bears(
     store: Store, finally_rendered: Render
 ) -> None:
@@ -129,7 +126,6 @@ def of_package(case: dict[str, Any], **stated: str | None) -> dict[str, Any]:
     return case | {"paket": {name: value for name, value in package.items() if value is not None}}
 
 
-@pytest.mark.slow
 def test_a_copied_case_that_kept_its_name_is_refused(store: Store, finally_rendered: Render, tmp_path: Path) -> None:
     with store.numbering() as numbers:
         finally_rendered(unnumbered("tender", "paket-1"), numbers)
@@ -189,7 +185,6 @@ def test_what_is_learnt_of_a_package_later_stands_for_all_its_papers(store: Stor
     assert {line.letter.package for line in store.numbers()} == {renamed}
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize(
     ("sample", "applicant", "codes"),
@@ -246,7 +241,6 @@ def typed(name: str, number: str) -> dict[str, Any]:
     return case
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize(
     "number", ["027/1/BAPP/PBJ/IV/2020", "027 / 001 / bapp / PBJ / IV / 2020", "027/1/BAPP/PBJ/III/2020"]
@@ -284,7 +278,6 @@ def test_a_typed_number_that_nobody_has_is_printed(number: str, store: Store, fi
     assert number in text_of_paper(papers, "bapp")
 
 
-@pytest.mark.slow
 def test_a_case_may_state_the_number_that_it_was_given(store: Store, finally_rendered: Render) -> None:
     made = []
     for case in (unnumbered("tender", "paket-1"), typed("paket-1", "027/1/BAPP/PBJ/IV/2020")):
@@ -297,7 +290,6 @@ def test_a_case_may_state_the_number_that_it_was_given(store: Store, finally_ren
         finally_rendered(copied, numbers)
 
 
-@pytest.mark.slow
 def test_a_number_that_is_only_cited_may_be_another_case_s(store: Store, finally_rendered: Render) -> None:
     """The award was made, and numbered, by the case of the tender; the case of the contract cites it."""
     with store.numbering() as numbers:
@@ -308,7 +300,6 @@ def test_a_number_that_is_only_cited_may_be_another_case_s(store: Store, finally
     assert "027/1/BA-PENETAPAN/PBJ/IV/2020" in text_of_paper(papers, "laporan-hasil-pemilihan")
 
 
-@pytest.mark.slow
 def test_a_typed_number_is_given_to_nobody_else(store: Store, finally_rendered: Render) -> None:
     with store.numbering() as numbers:
         finally_rendered(typed("paket-1", "027/7/BAPP/PBJ/IV/2020"), numbers)
@@ -319,7 +310,6 @@ def test_a_typed_number_is_given_to_nobody_else(store: Store, finally_rendered: 
         finally_rendered(typed("paket-3", "027/7/BAPP/PBJ/IV/2020"), numbers)
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 def test_a_typed_number_stays_when_it_is_changed_or_left_out(store: Store, finally_rendered: Render) -> None:
     """The paper has left with it."""
@@ -402,7 +392,6 @@ def test_an_integrator_supplies_numbers_of_its_own(finally_rendered: Render) -> 
     assert agenda.ended == "berhasil"
 
 
-@pytest.mark.slow
 def test_an_integrator_may_know_whose_a_typed_number_is(finally_rendered: Render) -> None:
     case = typed("paket-1", "027/045.2/BAPP/PBJ/IV/2020")
     assert finally_rendered(case, Agenda())

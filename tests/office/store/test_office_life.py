@@ -173,7 +173,6 @@ def databases(address, request):
         yield create(cleanup)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("seed", "rounds"), subset([(1, 1), (2, 5), (3, 5), (4, 5)], slice(1)))
 def test_nothing_issued_or_decided_changes(tmp_path, databases, seed, rounds):
     life = OfficeLife(tmp_path, databases, seed)

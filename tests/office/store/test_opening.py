@@ -155,7 +155,6 @@ def test_a_server_that_does_not_answer_is_named_without_its_password(tmp_path: P
     assert "rahasia" not in str(refused.value)
 
 
-@pytest.mark.slow
 def test_drafts_need_no_database(tmp_path: Path) -> None:
     """It takes as long to import as a paper to make."""
     case = samples_directory() / "prakualifikasi" / "gagal-hanya-dua-yang-lulus.yaml"

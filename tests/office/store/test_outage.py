@@ -34,7 +34,6 @@ def interrupt(store, request):
         server.execute(f"ALTER DATABASE {name} ALLOW_CONNECTIONS true")
 
 
-@pytest.mark.slow
 def test_server_answers_503_and_recovers(address, tmp_path, request, caplog):
     store = Store(address + ("&password=rahasia" if "://" in address else ""))
     take(store, letter())

@@ -40,7 +40,6 @@ def test_a_key_lets_in_until_its_day_or_until_it_is_void(store: Store, budi: Per
         assert kept.people.find_key(second, NOW) is None
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize("change", ["password", "inactive"])
 def test_who_leaves_or_changes_the_password_has_no_key_any_more(change: str, store: Store, budi: Person) -> None:
@@ -53,7 +52,6 @@ def test_who_leaves_or_changes_the_password_has_no_key_any_more(change: str, sto
         assert (kept.people.with_password("budi", "yang baru") == budi) is (change == "password")
 
 
-@pytest.mark.slow
 def test_nobody_takes_the_name_of_another(store: Store, budi: Person) -> None:
     with store.writing() as kept:
         siti = kept.people.add("siti", "Siti Contoh", "sandi lain")

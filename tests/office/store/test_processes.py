@@ -46,7 +46,6 @@ with store.numbering() as numbers:
 # Failures
 
 
-@pytest.mark.slow
 def test_a_failed_rendering_takes_no_number(store: Store, finally_rendered: Render) -> None:
     incomplete = unnumbered("tender", "paket-1")
     del incomplete["isian"]["bapp"]["tanya_jawab"]
@@ -95,7 +94,6 @@ def test_an_error_gives_back_the_new_numbers_and_leaves_the_earlier(error: BaseE
     assert take(store, letter("d")) == ["3"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("limit", subset([20_000, 0], [0]))
 @pytest.mark.posix
 def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: Path) -> None:
@@ -110,7 +108,6 @@ def test_a_full_disk_leaves_no_papers_and_takes_no_number(limit: int, tmp_path: 
     assert [number for *_, number in numbers_in(Store(address))] == [1] * len(TENDER)
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_a_store_that_cannot_grow_refuses_before_anything_is_rendered(tmp_path: Path) -> None:
     limit = "import resource; resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))\n"
@@ -149,7 +146,6 @@ def test_a_waiting_process_gets_the_number_that_the_other_gives_back(address: st
     assert numbers_in(Store(address)) == [("b", "bapp", 1)]
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 def test_numbers_may_be_read_while_another_process_gives_some(address: str, tmp_path: Path) -> None:
     take(Store(address), letter("a"))
@@ -168,7 +164,6 @@ def test_processes_that_hurry_together_use_every_number_once(each: int, address:
     assert len(numbers_in(Store(address))) == 4 * each
 
 
-@pytest.mark.slow
 @quick_on("sqlite")
 @pytest.mark.parametrize("place", subset(["merender", "belum ditetapkan"], ["belum ditetapkan"]))
 @pytest.mark.posix
@@ -241,7 +236,6 @@ def test_whenever_processes_are_killed_no_number_is_used_twice_or_lost(runs: int
     assert {file.name for file in folder.iterdir()} == {*written, "terakhir"}
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_a_store_that_stays_busy_is_an_error_that_says_so(address: str, tmp_path: Path) -> None:
     process = child(WRITE, address, "a", tmp_path)

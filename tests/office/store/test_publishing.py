@@ -23,8 +23,6 @@ from tests.app.rule_edits import WHO, open_desk
 from tests.app.web.admin.letters import LETTER
 from tests.office.stores import read_tables
 
-pytestmark = pytest.mark.slow
-
 RECEIPT = (templates_directory() / "kuitansi.docx").read_bytes()
 
 

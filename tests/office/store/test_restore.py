@@ -72,7 +72,6 @@ def list_events(store):
         return [(one.jenis, one.oleh) for one in kept.events.read(None, 100).peristiwa]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("room", "initialised"), [(0, False), (100_000, False), (100_000, True)])
 @pytest.mark.posix
 def test_full_disk_leaves_nothing_to_serve(office, room, initialised):
@@ -87,7 +86,6 @@ def test_full_disk_leaves_nothing_to_serve(office, room, initialised):
     assert take(Office.open("baru").store, letter("kedua")) == ["2"]
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.parametrize("step", ["record_restore", "remember_store"])
 @pytest.mark.posix
@@ -111,7 +109,6 @@ def test_failed_restore_leaves_a_working_office_alone(office):
     assert take(Office.open("k").store, letter("kedua")) == ["2"]
 
 
-@pytest.mark.slow
 def test_log_of_a_removed_store_is_not_replayed(office):
     back_up(office, "b")
     with office.store.reading() as kept:
@@ -125,7 +122,6 @@ def test_log_of_a_removed_store_is_not_replayed(office):
     assert Path("k/berkas.sqlite-wal.lama").read_bytes() == log != b""
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, capsys):
     with office.store.writing() as kept:
@@ -148,7 +144,6 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     assert [file for file in files if file.stat().st_mode & 0o077] == []
 
 
-@pytest.mark.slow
 def test_each_series_warns_once_unless_it_was_continued(office, address):
     issue(office, "senin", HEALTH)
     back_up(office, "b")
@@ -160,7 +155,6 @@ def test_each_series_warns_once_unless_it_was_continued(office, address):
     assert warned == [True, False, True, False]
 
 
-@pytest.mark.slow
 def test_page_asks_and_api_warns_after_a_restore(office):
     back_up(office, "b")
     restore("b", "baru")
@@ -175,7 +169,6 @@ def test_page_asks_and_api_warns_after_a_restore(office):
     assert list_events(desk.office().store)[-1] == ("cadangan", "Staf Contoh")
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_health_fails_without_room_and_recovers():
     client = TestClient(create_app(Desk.open("k")), ADDRESS)
@@ -191,7 +184,6 @@ def test_health_fails_for_a_read_only_file(monkeypatch):
     assert TestClient(create_app(Desk.open("k")), ADDRESS).get("/api/sehat").status_code == 503
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("address", ["postgresql"], indirect=True)
 def test_health_of_a_read_only_or_full_database(address):
     import psycopg
@@ -220,7 +212,6 @@ def rotate(office, keep=2):
     return backup.back_up_rotating(office, Path("harian"), keep)[0]
 
 
-@pytest.mark.slow
 @pytest.mark.posix
 def test_retention_spares_foreign_files_and_the_last_good_backup(office):
     first = rotate(office)
@@ -239,7 +230,6 @@ def test_retention_spares_foreign_files_and_the_last_good_backup(office):
     assert main(["backup", "harian", "--simpan", "0", "--kantor", "k"]) == 2
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.posix
 def test_next_backup_removes_what_a_killed_one_left_but_not_a_running_one(office):
@@ -278,7 +268,6 @@ def test_a_restore_names_the_templates_that_it_leaves_in_force(office):
     assert any("naskah/hps.docx" in note for note in restore("b", "baru").notes)
 
 
-@pytest.mark.slow
 def test_verification_tells_of_the_restore_that_lost_a_paper(office):
     back_up(office, "b")
     (paper,) = office.prepare(CASE).render(final=True, only=["hps"])

@@ -88,7 +88,6 @@ def test_profile_separates_what_was_taken_for_a_rename(folder):
     assert take_next(Office.open(folder), HEALTH, "Dinas Baru", "UKPBJ") == [2, 3, 1]
 
 
-@pytest.mark.slow
 def test_alias_merges_series_and_rename_keeps_them(folder, address):
     office = Office.open(folder, register=address)
     take_next(office, HEALTH, "Dinkes", "Dinkes")
@@ -142,7 +141,6 @@ def test_series_returns_from_a_corrected_number_and_later_skips_it(store):
     assert [keep("g", 2025), keep("h")] == [2025, 2027]  # a later jump beside the mistyped number counts
 
 
-@pytest.mark.slow
 def test_register_fits_its_columns_and_sets_series(folder, capsys):
     papers = ("laporan-pelaksanaan-pemilihan", "hps", "bapp")
     take(Office.open(folder).store, *(letter("[/b]" + "panjang-" * 11, paper=one, office=HEALTH) for one in papers))

@@ -18,7 +18,6 @@ from tests.app.web.admin.imports import SIRUP, fields
 from tests.office.store.conftest import quick_on
 from tests.office.stores import PATTERN, poll
 
-pytestmark = pytest.mark.slow
 postgresql_only = pytest.mark.parametrize("address", ["postgresql"], indirect=True)
 
 

@@ -47,14 +47,12 @@ def check_migration(store, runs):
     return after
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("archive", STORES)
 def test_every_stored_version_takes_the_next_step(archive, runs, tmp_path):
     after = check_migration(Store(unpack(archive, tmp_path) / STORES[archive]), runs)
     assert any(row["putaran"] for row in after["terbit"]) == archive.startswith("e8163de")
 
 
-@pytest.mark.slow
 def test_both_databases_take_two_steps_at_once(old_store, runs):
     check_migration(old_store, runs)
 

@@ -24,7 +24,6 @@ from tests.databases import postgresql_program
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.skipif(not hasattr(os, "fork"), reason="no fork on this system"),
     pytest.mark.filterwarnings("ignore:.*multi-threaded.*fork:DeprecationWarning"),
 ]

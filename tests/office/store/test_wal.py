@@ -71,7 +71,6 @@ def test_upgrade_copies_what_the_wal_held(crashed):
     assert len(Store("salinan/mati/berkas.sqlite").numbers()) == 1
 
 
-@pytest.mark.slow
 def test_restore_ignores_the_wal_of_a_lost_store(store, crashed):
     take(store, letter("b"))
     back_up(Office.open("k"), "b")

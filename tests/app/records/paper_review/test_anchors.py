@@ -18,8 +18,6 @@ from tests.together.observations import read_lines
 from tests.together.office import choose_docxtpl, read_profile, write_profile
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 SPK = "pengadaan-langsung/spk-lengkap-barang"
 DECREE = "sk-pejabat-pengadaan"
 LOST, COUNTED = "perubahan-kata-tidak-tercetak", "perubahan-kata-dapat-bergeser"

@@ -16,8 +16,6 @@ from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft, load_short_case
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 REPORT = "laporan-reviu-spek-rab"
 PAGE = "/paket/1/tinjauan?hanya=hps"
 MOVED = {"paket.lokasi": "Gudang Dinas Kesehatan, Jalan Contoh Nomor 2, Lampihong"}

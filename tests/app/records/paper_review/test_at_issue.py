@@ -7,8 +7,6 @@ from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
 from tests.staff import load_tender
 
-pytestmark = pytest.mark.slow
-
 OPEN = "catatan peninjau masih terbuka"
 
 

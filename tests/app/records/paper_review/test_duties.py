@@ -15,8 +15,6 @@ from tests.app.web.pages import words_of
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.reviewer import load_short_case
 
-pytestmark = pytest.mark.slow
-
 PLACE = "isian.hps.ubah_kata"
 REFUSAL = "hanya diterima oleh bagian hukum"
 

@@ -10,8 +10,6 @@ from tests.app.web.forms import load_sample, open_form
 from tests.app.web.pages import words_of
 from tests.reviewer import Draft
 
-pytestmark = pytest.mark.slow
-
 DISTRICT = "Pemerintah Provinsi Andai c.q. "
 
 

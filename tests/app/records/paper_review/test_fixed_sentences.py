@@ -4,8 +4,6 @@ import pytest
 
 from tests.app.records.paper_review.wordings import SPK, find_refusal
 
-pytestmark = pytest.mark.slow
-
 TENDER = "proses-utama/pengadaan-lengkap-barang"
 PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"
 

@@ -6,8 +6,6 @@ from lxml.html import fromstring
 from tests.app.records.paper_review.steps import log_in, propose, sign
 from tests.app.web.forms import load_sample
 
-pytestmark = pytest.mark.slow
-
 
 def list_verdicts(client):
     page = client.get("/paket/1/riwayat")

@@ -10,7 +10,7 @@ from tests.app.records.paper_review.steps import list_warnings, log_in, propose,
 from tests.app.web.pages import words_of
 from tests.reviewer import load_short_case
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("hps")]
+pytestmark = pytest.mark.usefixtures("hps")
 
 TEAM = "bagian-hukum"
 MENDED = {"isian.hps.tanggal": "2020-07-08"}

@@ -15,8 +15,6 @@ from tests.app.web.forms import load_sample
 from tests.reviewer import Draft, create_mark
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 SAMPLES = [
     "pembelian-langsung/pembelian-lengkap-kuitansi",
     "pengadaan-langsung/spk-lengkap-barang",

@@ -14,8 +14,6 @@ from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft, load_short_case
 
-pytestmark = pytest.mark.slow
-
 PAGE = "/paket/1/tinjauan?hanya=hps"
 NEW = HEADING["menjadi"]
 

@@ -7,8 +7,6 @@ from tests.app.records.paper_review.steps import propose
 from tests.app.records.paper_review.wordings import SPK, find_refusal
 from tests.app.web.forms import load_sample
 
-pytestmark = pytest.mark.slow
-
 NO_RETENTION = "tanpa masa pemeliharaan, sehingga tidak ada retensi yang ditahan"
 
 

@@ -23,7 +23,6 @@ def given(name):
     return (INPUTS / name).read_bytes()
 
 
-@pytest.mark.slow
 def test_spse_packages(program, desk):
     take(program, "/impor", given("spse-paket.csv"))
     packages = [one.case.paket for one in reversed(desk.packages())]
@@ -91,7 +90,6 @@ def test_a_paper_takes_the_chosen_sheet_with_its_typed_cells(program, desk):
     assert "Lembar “RAB” tidak dibaca: tidak dipilih" in program.post(address, data=other).text
 
 
-@pytest.mark.slow
 def test_pastes_reach_the_paper(program, desk):
     facts = {"spek_rab_disetujui": True, "perlu_pendampingan": True}
     begun(program, sop="persiapan-pengadaan", tanggal="2026-02-03", fakta=facts)

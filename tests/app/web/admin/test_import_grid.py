@@ -19,8 +19,6 @@ from tests.office.importing.workbooks import DETAILS, LAYOUTS
 from tests.reviewer import load_short_case
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def package(desk):

@@ -15,8 +15,6 @@ from tests.app.web.editor.forms import Clerk
 from tests.app.web.forms import load_sample, open_form
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 AMOUNTS = [150_000_000, 80_000_000, 45_000_000]  # the cells show them in thousands, and the last is struck through
 BILL = "Uraian\tVolume\tSatuan\tHarga Satuan\nMeja\t10\tunit\t2000000"
 DISCOUNTED = "Uraian\tVolume\tSatuan\tHarga Satuan\tJumlah\nMeja\t10\tunit\t2000000\t20000000\nDiskon\t\t\t\t-750000"

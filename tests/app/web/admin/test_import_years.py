@@ -11,8 +11,6 @@ from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.app.workflow.money import WHO, purchase
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 DECEMBER, JANUARY = datetime(2026, 12, 14, 3, tzinfo=UTC), datetime(2027, 1, 4, 3, tzinfo=UTC)
 PAPER = "Belanja kertas"
 NEXT_YEAR = {"Kode RUP": "73000001", "Tahun Anggaran": "2027"}

@@ -47,7 +47,6 @@ def test_packages_come_from_sirup_and_never_twice(program: TestClient, desk: Des
     assert (package["kode_rup"], package["pagu"], package["jenis"]) == ("45000001", 1_250_000_000, "konstruksi")
 
 
-@pytest.mark.slow
 def test_a_table_that_several_bring_at_once_comes_once(desk: Desk) -> None:
     into = Importing(desk, PACKAGES_PLACE)
     records = [Record(row, {"nama": f"Meja Contoh {row}", "kode_rup": str(row)}) for row in range(1, 200)]
@@ -108,7 +107,6 @@ def test_one_paper_of_several_is_named_by_its_number(program: TestClient, desk: 
     ]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) -> None:
     table = "Pekerjaan\tUang\nMeja Contoh\t1.500.000\n"
@@ -124,7 +122,6 @@ def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) 
     assert fields(shown(program, "/impor", table))["kolom"] == ["nama", "pagu"]
 
 
-@pytest.mark.slow
 def test_a_package_leaves_as_a_file_and_comes_in_again(program: TestClient, desk: Desk) -> None:
     sample = samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml"
     for file in (sample.read_bytes(), None):
@@ -138,7 +135,6 @@ def test_a_package_leaves_as_a_file_and_comes_in_again(program: TestClient, desk
     assert (wrong.status_code, "tidak-ada" in wrong.text) == (422, True)
 
 
-@pytest.mark.slow
 def test_a_package_begins_like_an_earlier_one(desk: Desk) -> None:
     sample = load_yaml((samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml").read_text())
     file = like_earlier(desk.begin(sample, "Staf Contoh"), "jalan-2021", date(2021, 3, 1))
@@ -163,7 +159,6 @@ cells = (
 )
 
 
-@pytest.mark.slow
 @given(st.lists(st.lists(cells, min_size=3, max_size=3), max_size=6))
 def test_a_table_is_read_as_it_was_written(rows: list[list[str]]) -> None:
     written = io.StringIO(newline="")
@@ -260,7 +255,6 @@ def test_a_formula_is_no_value(program: TestClient) -> None:
     assert "1 paket baru" in page
 
 
-@pytest.mark.slow
 def test_a_long_table_may_be_pasted(program: TestClient) -> None:
     long = "Nama Paket\tLokasi\n" + "".join(f"Meja Contoh {number}\t{'Desa Contoh ' * 80}\n" for number in range(1500))
     page = program.post("/impor", data={"tabel": long}, files={"berkas": ("", b"")})

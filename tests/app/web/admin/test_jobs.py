@@ -50,7 +50,6 @@ def test_a_program_follows_its_import(desk, program):
     assert (failed["keadaan"], len(failed["kesalahan"])) == ("gagal", 1)
 
 
-@pytest.mark.slow
 def test_a_refusal_in_a_later_batch_stores_nothing(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
     desk.accounts.separate_duties("administrator")

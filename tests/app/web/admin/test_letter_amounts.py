@@ -21,8 +21,6 @@ from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
 
-pytestmark = pytest.mark.slow
-
 TENDER = "proses-utama/pengadaan-lengkap-barang"
 WORKS = "proses-utama/pengadaan-lengkap-jalan"
 PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"

@@ -17,8 +17,6 @@ from tests.app.rule_edits import WHO, open_desk
 from tests.app.web.admin.letters import PLAN, field, read_lines, runs
 from tests.staff import create_staffed_desk
 
-pytestmark = pytest.mark.slow
-
 BAST = {"ganti": "bast"}
 CONTRACT = "seratus dua puluh delapan juta tujuh ratus enam puluh ribu rupiah"
 # For each mark: its field, "+" for a new field, "?" for a question, or "^" where it follows an unchosen mark.

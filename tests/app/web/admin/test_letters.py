@@ -15,8 +15,6 @@ from tests.app.rule_edits import QUORUM, WHO, open_desk, set_rules
 from tests.app.web.admin.letters import LETTER, PLAN, create_letter, field, read_lines, runs
 from tests.staff import create_staffed_desk, load_tender
 
-pytestmark = pytest.mark.slow
-
 NAME = "Meja & <Kursi>"
 
 

@@ -3,13 +3,9 @@
 import shlex
 from datetime import UTC, datetime
 
-import pytest
-
 from pbj_rules.cli.main import main
 from tests.app.web.admin.import_guide import COMMANDS, follow_guide
 from tests.releases.office import open_office
-
-pytestmark = pytest.mark.slow
 
 
 def test_exports_reach_cited_decisions_and_final_papers(tmp_path, monkeypatch):

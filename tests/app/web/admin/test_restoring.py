@@ -23,8 +23,6 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.releases.fixtures import read_archive
 from tests.releases.full_office import describe_office, open_desk
 
-pytestmark = pytest.mark.slow
-
 RELEASED = read_archive("e8163de/office.tar.xz")
 BACKUP, EXPECTED = RELEASED["cadangan.sqlite"], json.loads(RELEASED["expected.json"])
 KILLED = """

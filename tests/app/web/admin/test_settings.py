@@ -17,8 +17,6 @@ from tests.app.web.admin.settings_forms import ANSWERS, connect, submit
 from tests.app.web.pages import words_of
 from tests.documents.cases import COVERING, full_case, minimal_case
 
-pytestmark = pytest.mark.slow
-
 FOREIGN = re.compile(
     r"(?i).{0,20}(?:balangan(?! Nomor 21 Tahun 2020| 21/2020)|paringin|contoh|ambulans|bermotor|\bWITA\b)"
 )

@@ -11,8 +11,6 @@ from tests.app.web.admin.letters import create_letter, runs
 from tests.documents.reading_word import whole_text
 from tests.office.own_material.offices import CHECK, CLEAN, CLEARANCE, FAILED, LISTED, build_template
 
-pytestmark = pytest.mark.slow
-
 ASKS = "Satu langkah lagi"
 PAGE = f"/templat/{CHECK}"
 ONLY_CLEAN = {"hasil.daftar-hitam": "tidak-masuk"}

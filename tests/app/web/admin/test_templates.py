@@ -34,7 +34,6 @@ def changed(words: str, others: str) -> bytes:
     return pack({**parts, BODY: parts[BODY].replace(words.encode(), others.encode(), 1)})
 
 
-@pytest.mark.slow
 def test_a_template_is_downloaded_changed_uploaded_and_put_back(program: TestClient, desk: Desk) -> None:
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
     own = changed("{{ nama_paket }}", "{{ nama_paket }} yang dimaksud")
@@ -45,7 +44,6 @@ def test_a_template_is_downloaded_changed_uploaded_and_put_back(program: TestCli
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
 
 
-@pytest.mark.slow
 def test_a_fault_is_told_in_its_paragraph_and_nothing_is_kept(program: TestClient) -> None:
     wrong = program.post("/templat/sppbj", files={"berkas": changed("{{ nama_paket }}", "{{ nama_pakett }}")})
     assert wrong.status_code == 422
@@ -54,7 +52,6 @@ def test_a_fault_is_told_in_its_paragraph_and_nothing_is_kept(program: TestClien
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
 
 
-@pytest.mark.slow
 def test_a_block_that_papers_share_is_checked_in_those_that_use_it(program: TestClient) -> None:
     (block,) = templates_directory().glob("blok/para_pihak*.docx")
     parts = unpack(block)
@@ -82,7 +79,6 @@ HOSTILE = {
 }
 
 
-@pytest.mark.slow
 def test_a_hostile_template_is_refused_in_words(program: TestClient) -> None:
     for content, words in HOSTILE.items():
         refused = program.post("/templat/sppbj", files={"berkas": ("../sppbj.docx", content)})
@@ -97,7 +93,6 @@ def test_no_address_leads_out_of_the_templates(program: TestClient) -> None:
         assert program.post(f"/templat/{name}", files={"berkas": SHIPPED.read_bytes()}).status_code == 404
 
 
-@pytest.mark.slow
 def test_the_page_lists_what_loading_changes(program: TestClient) -> None:
     date = '<w:p><w:fldSimple w:instr="DATE"><w:r><w:t>&lt;i&gt;2 April</w:t></w:r></w:fldSimple></w:p>'
     page = program.post("/templat/sppbj", files={"berkas": changed("<w:body>", f"<w:body>{date}")}).text

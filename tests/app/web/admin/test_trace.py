@@ -19,8 +19,6 @@ from pbj_rules.office.store.tables import KEYS
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import GROUP, PASSWORD, UNIT
 
-pytestmark = pytest.mark.slow
-
 CASE = {"kasus": "kursi", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 ADMIN, SARI, AUDITOR = 1, 2, 3
 BLACKLIST = b"nama,npwp,mulai,selesai\nCV Contoh,01.234.567.8-901.000,2020-01-01,2021-01-01\n"

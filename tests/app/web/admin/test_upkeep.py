@@ -15,8 +15,6 @@ from tests.app.workflow.money import Story, purchase
 from tests.engine.sanctions.firms import FIRM, upload
 from tests.staff import staff_office
 
-pytestmark = pytest.mark.slow
-
 NOW = datetime(2027, 1, 4, 3, tzinfo=UTC)
 UNREVIEWED = "tabel-pajak-belum-ditinjau"
 TAX, HOLIDAYS, BLACKLIST = "tinjauan pajak", "hari libur", "daftar hitam"

@@ -11,8 +11,6 @@ from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert
 from tests.app.web.places import KIND, find_value
 from tests.staff import UNIT
 
-pytestmark = pytest.mark.slow
-
 STATED, PROPOSED = "Uang, tenggat, dan pihak", "Diusulkan program"
 USER_ID = "isian.surat-info-akun.user_id"
 AUDITOR = {

@@ -18,8 +18,6 @@ from tests.app.web.editor.forms import parse, submit
 from tests.app.web.workflow.drafts import TYPED, WHO, begin
 from tests.trials import sizes
 
-pytestmark = pytest.mark.slow
-
 CONTRACT = "/paket/1/tahap?hanya=kontrak"
 
 

@@ -9,8 +9,6 @@ from tests.app.web.accounts import connect
 from tests.app.web.forms import load_bidders, open_form, save
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
 
-pytestmark = pytest.mark.slow
-
 
 def test_a_form_with_130_bidders_is_saved(desk, program):
     desk.begin(load_bidders(130), WHO)

@@ -7,8 +7,6 @@ from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.forms import find_namesakes, load_sample, open_form, save
 from tests.totals import count_totals
 
-pytestmark = pytest.mark.slow
-
 SAMPLES = (
     "analisa-pelaku-usaha/dua-pelaku-usaha-memenuhi",
     "e-purchasing/katalog-lengkap-berjaminan",

@@ -9,8 +9,6 @@ from tests.app.web.accounts import connect
 from tests.app.web.forms import load_bidders, open_form, read_alert, save
 from tests.staff import load_tender
 
-pytestmark = pytest.mark.slow
-
 OTHER = "Rina Rekan"
 HOURS = "isian.bapp.waktu"
 FAILURE = {

@@ -1,12 +1,8 @@
 """A check page whose package its own reader has changed since."""
 
-import pytest
-
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.forms import open_form, save
 from tests.reviewer import load_short_case
-
-pytestmark = pytest.mark.slow
 
 
 def test_an_edit_in_another_tab_is_shown_before_it_issues(desk, program):

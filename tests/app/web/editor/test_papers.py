@@ -29,7 +29,6 @@ def clerk(desk: Desk, program: TestClient) -> Clerk:
     return Clerk(program, f"/paket/{desk.begin(file, 'Staf Contoh').id}/naskah/bahp")
 
 
-@pytest.mark.slow
 def test_a_blank_is_typed_as_people_write_and_the_sheet_comes_back(clerk: Clerk) -> None:
     assert "isian lagi" in clerk.sees()
     answer = clerk.types("isian.bahp.tanggal", "7 ags 2020")
@@ -92,7 +91,6 @@ def test_rows_are_pasted_under_their_headings(clerk: Clerk) -> None:
     assert values["isian.bahp.ringkasan[2].tanggal"]["isi"] == "31 Juli 2020"
 
 
-@pytest.mark.slow
 def test_a_row_is_added_taken_away_and_taken_back(clerk: Clerk) -> None:
     rows = "isian.bahp.hal_khusus"
     clerk.types(f"{rows}[1].uraian", "hujan lebat")
@@ -105,7 +103,6 @@ def test_a_row_is_added_taken_away_and_taken_back(clerk: Clerk) -> None:
     assert "listrik padam" in clerk.sees()
 
 
-@pytest.mark.slow
 def test_a_bidder_is_added_with_or_without_a_name(clerk: Clerk) -> None:
     assert "salah" not in clerk.does("baris", baris="penyedia[4]", buat="tambah").json()
     clerk.does("urung")
@@ -132,7 +129,6 @@ def test_a_paper_that_waits_for_the_goods_of_the_contract_leads_to_them(program:
     assert "salah" not in answer.json()
 
 
-@pytest.mark.slow
 def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) -> None:
     at = clerk.at("bapp")
     assert "Menunggu naskah lain" in at.sees()
@@ -151,7 +147,6 @@ def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) ->
     assert at.values()
 
 
-@pytest.mark.slow
 def test_what_a_check_calls_wrong_leaves_with_a_reason_alone(clerk: Clerk) -> None:
     at = clerk.at("bapp")
     at.types("isian.sk-pokja.nomor", "47 Tahun 2020")
@@ -198,7 +193,6 @@ def test_without_a_print_view_the_word_file_helps(
     assert "Unduh berkas Word naskah ini, lalu lihat cetakannya" in refused.text
 
 
-@pytest.mark.slow
 def test_a_save_that_takes_the_paper_away_says_so_and_can_be_undone(desk: Desk, program: TestClient) -> None:
     clerk = Clerk(program, f"/paket/{desk.begin(DIRECT, 'Staf Contoh').id}/naskah/hps")
 

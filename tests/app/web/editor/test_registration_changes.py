@@ -9,8 +9,6 @@ from pbj_rules.app.workflow.copying import like_earlier
 from tests.app.packages_in_work import WHO
 from tests.app.web.forms import load_sample, open_form, read_alert
 
-pytestmark = pytest.mark.slow
-
 AUDIT = "mulai/audit-30-hari"
 
 

@@ -13,8 +13,6 @@ from tests.app.web.outcomes.plans import choose_plans, drop_cause, find_plan, li
 from tests.app.web.outcomes.reports import describe_failure, write_walk
 from tests.app.web.outcomes.stories import NOW, PROCEDURES
 
-pytestmark = pytest.mark.slow
-
 # One walk of each procedure, mostly adverse and short. The direct procurement goes on to payment.
 IN_CI = (
     "perbup-analisa-pelaku-usaha-usual.",

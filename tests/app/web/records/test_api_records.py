@@ -32,7 +32,6 @@ def test_list_pages_as_the_contract_says(program, desk):
         assert (refused.status_code, refused.json()["kesalahan"][0]["tempat"]) == (422, name)
 
 
-@pytest.mark.slow
 def test_home_page_searches_and_pages(program, desk):
     cases = [Case(kasus=f"meja & <b> {number}", sop=CASE["sop"], tanggal=NOW.date()) for number in range(51)]
     with desk.office().store.writing() as kept:
@@ -98,7 +97,6 @@ def test_a_saved_case_file_revises_its_calendar(tmp_path):
     assert_revised(*(one.read_bytes() for one in calendars))
 
 
-@pytest.mark.slow
 def test_a_lawyer_signs_what_they_read(program, desk):
     desk.begin(CASE, "Staf")
     with desk.office().store.writing() as kept:
@@ -118,7 +116,6 @@ def test_a_lawyer_signs_what_they_read(program, desk):
     assert program.get(f"{address}.docx").content.startswith(b"PK")
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_register_equals_the_command(program, desk, capsys):
     ready = [one.id for one in desk.begin(SAMPLE, "Staf").papers if one.keadaan == "siap"]

@@ -63,7 +63,6 @@ def test_the_stored_name_is_safe_and_fits_the_content(name, content, stored):
     assert validate_file(name, content)[0] == stored
 
 
-@pytest.mark.slow
 def test_limits_refuse_and_store_nothing(desk, program, monkeypatch):
     desk.begin({"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}, WHO)
     monkeypatch.setattr("pbj_rules.app.records.attachments.MAX_PACKAGE_MB", 20)
@@ -83,7 +82,6 @@ def test_limits_refuse_and_store_nothing(desk, program, monkeypatch):
     assert "akan melebihi 20 MB" in program.post("/paket/1/lampiran", files={"berkas": ("b.pdf", PDF)}).text
 
 
-@pytest.mark.slow
 def test_an_attachment_is_downloaded_backed_up_and_removed_with_a_reason(desk, program, tmp_path):
     begin_failed(desk)
     for _ in range(2):
@@ -103,7 +101,6 @@ def test_an_attachment_is_downloaded_backed_up_and_removed_with_a_reason(desk, p
     assert Desk.open(tmp_path / "pulih").attachments.read(1, photo.id) == (photo, PNG)
 
 
-@pytest.mark.slow
 def test_the_zip_holds_every_round_and_links_all_its_files(desk, program):
     first = begin_failed(desk)
     page = program.post("/paket/1/lampiran", data={"untuk": "dok-penawaran"}, files={"berkas": ("CV #1 50%.pdf", PDF)})
@@ -141,7 +138,6 @@ def test_a_broken_package_still_gives_its_files(desk, program):
     assert "a.pdf" in program.get("/paket/1/lampiran").text
 
 
-@pytest.mark.slow
 def test_bids_and_the_hps_stay_secret_in_lists_history_and_zip(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
     desk.begin(load_tender(), WHO)
@@ -162,7 +158,6 @@ def test_bids_and_the_hps_stay_secret_in_lists_history_and_zip(desk, monkeypatch
         assert [word in text for word in (b"tersegel", b"512000000", b"2318000000")] == [sees] * 3
 
 
-@pytest.mark.slow
 def test_the_register_is_searched_paged_and_exported_as_text(desk, program, monkeypatch):
     monkeypatch.setattr("pbj_rules.app.records.numbers._PAGE_SIZE", 1)
     first = begin_failed(desk, nama="=1+1 Meja")

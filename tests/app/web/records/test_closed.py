@@ -12,7 +12,6 @@ from pbj_rules.cli.main import main
 from tests.app.web.records.cases import CASE
 
 
-@pytest.mark.slow
 def test_papers_are_marked_while_their_package_is_cancelled(desk, program, tmp_path, capsys):
     paper = desk.issue(desk.begin(CASE, "Ani").id, "Ani", "hps")
     other = desk.issue(desk.begin(CASE | {"kasus": "lain"}, "Ani").id, "Ani", "hps")

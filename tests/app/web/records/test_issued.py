@@ -36,7 +36,6 @@ def forge(values):
     return Office.open().render(with_values(CASE, values), only=["hps"], final=True)[0].content
 
 
-@pytest.mark.slow
 def test_an_issued_paper_outlasts_every_change_to_its_package(desk, program, issued):
     before = read_sheet(program.get(PAGE))
     assert issued.nomor == "027/1/HPS/2020"
@@ -67,7 +66,6 @@ def test_an_issued_paper_outlasts_every_change_to_its_package(desk, program, iss
     assert_unchanged()
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_a_superseded_paper_stays_listed_and_names_its_correction(desk, program, issued, capsys):
     Filling(desk, 1, "hps", "Ani").correct("salah ketik")
@@ -84,7 +82,6 @@ def test_a_superseded_paper_stays_listed_and_names_its_correction(desk, program,
     assert "SUDAH DIGANTI" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_the_store_gives_the_verdict(desk, program, issued):
     parts = unpack(issued.content)
     unsealed = {name: data for name, data in parts.items() if name != SEAL_PART}
@@ -107,7 +104,6 @@ def test_the_store_gives_the_verdict(desk, program, issued):
         assert "Ambulans" not in str(hidden)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_the_command_asks_the_store_before_the_case(desk, issued, tmp_path, monkeypatch, capsys):
     change = {"pejabat.ppk": NEW}
@@ -147,7 +143,6 @@ def test_a_code_is_read_in_any_plain_spelling(text):
     assert read_code(text) == "9825-4912-9acd-c303"
 
 
-@pytest.mark.slow
 def test_a_post_is_handed_over_on_the_page_and_by_programs(desk, program):
     desk.begin(CASE, "Ani")
     form = {"peran": "ppk", "mulai": "2 Juli 2020", "kolom": ["nip", "nama"], "nilai": ["", "Budi Baru"]}

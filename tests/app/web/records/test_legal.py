@@ -54,7 +54,6 @@ def test_what_is_unusual_in_a_package_comes_first(program: TestClient, package: 
     assert "Dapat juga dibaca" in page
 
 
-@pytest.mark.slow
 def test_a_signature_lapses_when_an_answer_changes_and_says_what_did(program: TestClient, package: str) -> None:
     assert "Disetujui Staf Contoh" in signed(program, package, putusan="setuju")
     address = f"/api/kasus/{package.rpartition('/')[2]}"
@@ -66,7 +65,6 @@ def test_a_signature_lapses_when_an_answer_changes_and_says_what_did(program: Te
     assert "Disetujui" in signed(program, package, putusan="setuju")
 
 
-@pytest.mark.slow
 def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, program):
     desk = Desk.open(own_folder)
     desk.begin(CASE, "Ani")
@@ -97,7 +95,6 @@ def rename_official(desk, name):
     desk.settings.change({"perangkat_daerah": [health, *others]})
 
 
-@pytest.mark.slow
 def test_a_closed_package_keeps_the_state_of_its_approval(own_folder):
     desk = Desk.open(own_folder)
     for number in (1, 2):
@@ -115,7 +112,6 @@ def test_a_closed_package_keeps_the_state_of_its_approval(own_folder):
     assert desk.review(1).has_changed
 
 
-@pytest.mark.slow
 def test_an_approval_closed_by_an_earlier_release_is_not_compared(own_folder):
     clock = (datetime(2020, 7, 1, tzinfo=UTC) + timedelta(minutes=at) for at in count())
     desk = evolve(Desk.open(own_folder), now=clock.__next__)
@@ -127,7 +123,6 @@ def test_an_approval_closed_by_an_earlier_release_is_not_compared(own_folder):
     assert "Harga Perkiraan Sendiri (HPS)" in desk.review(1).unchecked
 
 
-@pytest.mark.slow
 def test_only_papers_issued_as_approved_are_spared_a_later_profile(own_folder):
     desk = Desk.open(own_folder)
     for number in (1, 2):
@@ -139,7 +134,6 @@ def test_only_papers_issued_as_approved_are_spared_a_later_profile(own_folder):
     assert [desk.review(number).has_changed for number in (1, 2)] == [False, True]
 
 
-@pytest.mark.slow
 def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, package: str) -> None:
     seal = {"segel": "apa saja", "putusan": "kembali", "catatan": " "}
     refused = program.post(f"{package}/tinjauan", data=seal)
@@ -150,7 +144,6 @@ def test_a_package_is_returned_with_a_note_and_not_without(program: TestClient, 
     assert "HPS belum bertanggal" in program.get(package).text
 
 
-@pytest.mark.slow
 def test_nobody_signs_what_has_changed_since_they_read_it(program: TestClient, package: str) -> None:
     seal = fromstring(program.get(f"{package}/tinjauan").text).xpath("//input[@name='segel']/@value")[0]
     program.patch(f"/api/kasus/{package.rpartition('/')[2]}", json={"fakta.jumlah_penawaran": 7})

@@ -10,8 +10,6 @@ from pbj_rules.app.packages.repeats import NumberForecast
 from tests.app.web.records.cases import CASE
 from tests.office.series import HEALTH, LETTERHEAD, NAME, edit_profile
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def desk(desk):

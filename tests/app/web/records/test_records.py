@@ -16,7 +16,6 @@ from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile,
 from tests.staff import load_tender, staff_office
 
 
-@pytest.mark.slow
 def test_upgrade_reports_the_migration_and_no_cited_number(tmp_path, capsys):
     folder = copytree(Path(__file__).parents[3] / "releases/0be4d61/kantor", tmp_path / "k")
     for migrates in (True, False):
@@ -35,7 +34,6 @@ def test_backup_without_a_store_warns(desk, tmp_path, capsys):
     assert "tanpa data" in said.err
 
 
-@pytest.mark.slow
 def test_repeated_number_is_announced_before_issuing(program, desk):
     first = desk.issue(desk.begin(make_case("a"), "Ani").id, "Ani", REQUEST)
     repeat = {"nomor": first.nomor, "unit": HEALTH, "sederet": False}
@@ -51,7 +49,6 @@ def test_repeated_number_is_announced_before_issuing(program, desk):
     assert len(desk.office().numbers()) == 1
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 @pytest.mark.parametrize("guessed", [False, True])
 def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(desk, guessed):
@@ -92,7 +89,6 @@ def test_api_verifies_a_file_however_curl_sends_it(program, desk):
     assert program.post("/api/verifikasi", files=[file, file]).status_code == 422
 
 
-@pytest.mark.slow
 def test_withheld_papers_are_listed_without_a_link(desk, monkeypatch):
     desk = staff_office(desk.office(), monkeypatch)
     desk.begin(load_tender(), "Staf")
@@ -107,7 +103,6 @@ def test_withheld_papers_are_listed_without_a_link(desk, monkeypatch):
         assert "/paket/1/naskah/hps" not in links
 
 
-@pytest.mark.slow
 def test_returned_report_sample_can_be_issued():
     case = samples_directory() / "laporan-pemilihan/laporan-dikembalikan-lalu-disahkan.yaml"
     assert len({paper.nomor for paper in Office.open().render(case, final=True)}) == 5

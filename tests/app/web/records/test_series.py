@@ -8,7 +8,6 @@ from tests.office.series import HEALTH, REQUEST, make_case
 from tests.releases.fixtures import read_archive
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_series_are_continued_and_units_named(program, desk):
     assert program.post("/api/deret/lanjut", json={"berikut": 147}).json()["deret"][0]["berikut"] == 147
@@ -32,7 +31,6 @@ def test_series_are_continued_and_units_named(program, desk):
     )
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_old_number_is_not_issued_until_its_original_is_declared_lost(program, desk):
     (desk.office().folder / "berkas.sqlite").write_bytes(read_archive("ca2de4e/files.tar.xz")["register.sqlite"])

@@ -2,13 +2,11 @@
 
 from io import BytesIO
 
-import pytest
 from docx import Document
 
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 
 
-@pytest.mark.slow
 def test_its_own_findings_are_no_remarks(desk):
     number = desk.begin(load_unnumbered(PURCHASE), WHO).id
     package = desk.fill(number, WHO, {"isian.kuitansi.jumlah_pembayaran": 99_000_000})

@@ -14,8 +14,6 @@ from tests.app.web.sittings.conftest import NOW, connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
 from tests.staff import PASSWORD
 
-pytestmark = pytest.mark.slow
-
 PURCHASE = {
     "penyedia[1].nama": "Toko Pena Uji",
     "penyedia[1].npwp": "01.234.567.4-735.000",

@@ -4,8 +4,6 @@ import pytest
 
 from tests.app.web.sittings.walker import Walker, load_walk
 
-pytestmark = pytest.mark.slow
-
 ORDERED = "isian.nota-pesanan.rincian"
 
 

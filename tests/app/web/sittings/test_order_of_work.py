@@ -24,8 +24,6 @@ from tests.documents.papers.tenders import (
     make_tender,
 )
 
-pytestmark = pytest.mark.slow
-
 EVALUATION = "ba-evaluasi"
 MINUTES = {EVALUATION, NEGOTIATION, PROOF}
 

@@ -4,8 +4,6 @@ import pytest
 
 from tests.app.web.sittings.walker import Walker, load_walk
 
-pytestmark = pytest.mark.slow
-
 FIRST = {"nilai": "tidak-tersedia", "lalu:dokumen_lengkap": "ya", "lalu:informasi_harga_tersedia": "tidak"}
 NOT_STORED = "tidak disimpan"
 

@@ -7,8 +7,6 @@ from tests.app.web.sittings.conftest import connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
 from tests.staff import PASSWORD
 
-pytestmark = pytest.mark.slow
-
 PAYMENT = "ba-pembayaran"
 
 

@@ -6,8 +6,6 @@ from tests.app.packages_in_work import WHO
 from tests.app.web.sittings.answers import ANSWERS, answer_screen
 from tests.app.web.sittings.walker import UNIT
 
-pytestmark = pytest.mark.slow
-
 DAY = "2026-12-01"
 
 

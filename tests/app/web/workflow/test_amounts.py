@@ -11,8 +11,6 @@ from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, row
 from tests.documents.fields.payments import prepare
 
-pytestmark = pytest.mark.slow
-
 REPAID = "isian.kontrak.disetor"
 PRICE = "isian.nota-pesanan.rincian[1].harga_satuan"
 OVER_BUDGET = "pesanan-melebihi-anggaran"

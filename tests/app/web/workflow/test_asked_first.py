@@ -13,8 +13,6 @@ from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.documents.fields.payments import prepare
 
-pytestmark = pytest.mark.slow
-
 RECEIPT = "/paket/1/naskah/kuitansi"
 ADDENDUM = "/paket/1/naskah/adendum-kontrak"
 NEW_VALUE, NEW_END = "isian.adendum-kontrak.nilai_baru", "isian.adendum-kontrak.selesai_baru"

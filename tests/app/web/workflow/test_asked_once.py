@@ -15,8 +15,6 @@ from tests.app.web.workflow.known_values import BLACKLIST, CLEAN, LISTED, RANK, 
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
 from tests.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT
 
-pytestmark = pytest.mark.slow
-
 VERIFIER = {"pejabat.verifikator_lpse.nama": "Vera Rekaan", "pejabat.verifikator_lpse.nip": "199001012015032001"}
 
 

@@ -11,8 +11,6 @@ from tests.app.web.workflow.purchases import Screen
 from tests.app.workflow.cases import load_tender
 from tests.app.workflow.money import WHO
 
-pytestmark = pytest.mark.slow
-
 NOW = datetime(2026, 12, 14, 3, tzinfo=UTC)
 NEW = {"nama": "Ambulans baru", "jenis": "barang", "pagu": "100 juta", "perangkat_daerah": "Dinas Kesehatan"}
 SOURCES, REQUEST = "isian.hps.sumber_data", "isian.permohonan-pemilihan"

@@ -17,8 +17,6 @@ from tests.app.web.application import NOW
 from tests.app.web.pages import words_of
 from tests.staff import load_tender, staff_office
 
-pytestmark = pytest.mark.slow
-
 HOLIDAY = "naskah-bertanggal-hari-libur"
 WAITING = {"sop": "prakualifikasi", "tanggal": "2026-04-13", "fakta": {"jumlah_peserta": 5}}
 

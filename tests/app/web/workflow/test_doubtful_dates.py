@@ -28,7 +28,6 @@ def begin(desk, monkeypatch):
     return begin_on
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("today", "year", "doubt"), DOUBTS)
 def test_the_page_issues_only_with_that_date_confirmed(desk, program, begin, today, year, doubt):
     begin(today, year)
@@ -41,7 +40,6 @@ def test_the_page_issues_only_with_that_date_confirmed(desk, program, begin, tod
     assert [one.number.split("/")[1] for one in desk.package(1).left] == ["1"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("today", "year", "doubt"), DOUBTS)
 def test_the_api_issues_and_warns(desk, program, begin, today, year, doubt):
     begin(today, year)
@@ -56,7 +54,6 @@ def test_today_needs_no_confirmation(desk, program, begin):
     assert desk.issue(1, WHO, "hps").catatan == ""
 
 
-@pytest.mark.slow
 def test_the_command_issues_and_warns(own_folder, tmp_path, capsys):
     (tmp_path / "kasus.yaml").write_text(case_text(load_unnumbered(PURCHASE)).replace("2026", "2096"))
     arguments = ["--kantor", str(own_folder), "--final", "--only", PAPER, "--out", str(tmp_path / "jadi")]

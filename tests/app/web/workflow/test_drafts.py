@@ -20,7 +20,6 @@ def test_contract_and_payment_come_and_go_with_their_steps(desk):
     assert "ba-pembayaran" not in desk.answer(1, WHO, "administrasi_sesuai", True).produced
 
 
-@pytest.mark.slow
 def test_a_package_past_its_steps_is_offered_contract_and_payment(desk, program):
     file = begin(desk, anggaran_tersedia=True, hasil_sesuai=True).stored.file
     assert "" not in papers_by_sop(desk.package(1))
@@ -37,7 +36,6 @@ def test_only_a_single_payment_takes_the_date_of_the_handover(desk):
     assert [one.get("tanggal") for one in payments] == [None, None]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("route", ["page", "api"])
 def test_the_stage_of_a_failed_bid_may_come_before_its_reason(desk, program, route):
     begin(desk, anggaran_tersedia=True)
@@ -58,7 +56,6 @@ def test_the_stage_of_a_failed_bid_may_come_before_its_reason(desk, program, rou
         assert (bid.get("tahap_gugur"), bid.get("gugur")) == expected
 
 
-@pytest.mark.slow
 def test_papers_are_added_again_and_drafts_removed(desk, program):
     begin(desk, anggaran_tersedia=True)
     for name in ("daftar-hadir", "daftar-hadir.2", "daftar-hadir.3"):

@@ -24,7 +24,6 @@ def test_the_first_page_names_the_product_and_leads_to_a_sample(program):
     assert fromstring(first).xpath("//main//*[contains(@class, 'utama')]/@href") == ["/contoh/kuorum"]
 
 
-@pytest.mark.slow
 def test_the_first_page_of_a_new_office_says_what_the_product_is(tmp_path):
     create_blank_office(tmp_path / "kantor")
     app = create_app(Desk.open(tmp_path / "kantor"))
@@ -32,7 +31,6 @@ def test_the_first_page_of_a_new_office_says_what_the_product_is(tmp_path):
     assert words_of(first, "tentang").startswith("Aplikasi PBJ ")
 
 
-@pytest.mark.slow
 def test_using_today_keeps_what_was_just_typed(program):
     (form,) = fromstring(program.get("/contoh/kuorum").text).xpath("//main//form[@method='get']")
     form.fields["fakta.jumlah_penawaran"] = "5"
@@ -43,7 +41,6 @@ def test_using_today_keeps_what_was_just_typed(program):
     assert form.xpath(".//button")[0].get("name") is None  # the one that Enter presses
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("sample", "answers"),
     [
@@ -57,7 +54,6 @@ def test_the_practice_buttons_say_what_they_open(program, sample, answers):
     assert buttons == [f"Buka paket dengan jawaban “{answer}”" for answer in answers]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("start", "days"), [("14 September 2020", 30), ("13 September 2027", 45)])
 def test_the_headline_of_an_audit_says_the_days_in_force(own_folder, start, days):
     (own_folder / "aturan").mkdir(exist_ok=True)

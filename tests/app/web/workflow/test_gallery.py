@@ -41,7 +41,6 @@ def test_every_method_has_a_scenario(desk):
     assert methods == set(desk.office().engine.on(TODAY).national.regulation.fakta["paket.metode"].nilai) - {"lainnya"}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [card.id for card in list_scenarios().values() if card.tanya])
 def test_a_scenario_opens_today_at_its_question(today, name):
     scenario = list_scenarios()[name]
@@ -53,7 +52,6 @@ def test_a_scenario_opens_today_at_its_question(today, name):
     assert [one.id for one in package.result.pemeriksaan if one.tingkat == "salah"] == []
 
 
-@pytest.mark.slow
 def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert 'href="/contoh"' in client.get("/").text
     assert 'href="/contoh/kuorum"' in client.get("/contoh").text
@@ -67,7 +65,6 @@ def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert client.get("/contoh/tidak-ada").status_code == 404
 
 
-@pytest.mark.slow
 def test_each_outcome_shows_its_filled_paper_and_downloads_it(client, today):
     links = fromstring(client.get("/").text).xpath("//*[@class='galeri']//p/a/@href")
     assert links == [f"/contoh/{name}/{case}" for name, cases in ADDRESSES.items() for case in cases]
@@ -86,7 +83,6 @@ def test_each_outcome_shows_its_filled_paper_and_downloads_it(client, today):
     assert client.get("/contoh/kuorum/audit-30-hari").status_code == 404
 
 
-@pytest.mark.slow
 def test_the_office_opens_on_the_gallery_until_it_has_its_own_package(client, today):
     tasks = find_work(example(today, "Staf Contoh")).tasks
     assert tasks
@@ -105,7 +101,6 @@ def try_values(client, scenario, values):
     return response.status_code, fromstring(response.text)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "values", "verdict", "printed"),
     [
@@ -135,7 +130,6 @@ def test_a_trial_gives_its_own_paper_and_stores_nothing(client, today, scenario,
     assert (today.packages(), today.office().store.numbers()) == ((), ())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "values"),
     [
@@ -163,7 +157,6 @@ def test_bad_input_gets_its_message_at_the_field(client, scenario, values):
     assert not page.xpath("//a[.='Unduh Word']")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("count", "extended", "differs"), [(0, 0, False), (2, 2, True), (2, 4, False), (3, "", False)])
 def test_a_line_says_where_national_law_decides_otherwise(client, count, extended, differs):
     _, page = try_values(client, "kuorum", {BIDS: count, EXTENDED: extended})

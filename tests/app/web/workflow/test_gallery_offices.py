@@ -17,8 +17,6 @@ from tests.app.web.admin.settings_forms import connect
 from tests.app.web.workflow.cards import list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
 
-pytestmark = pytest.mark.slow
-
 TODAY = date(2026, 12, 28)
 MARK = "CONTOH, bukan naskah resmi"
 AMENDMENT = """

@@ -9,8 +9,6 @@ from tests.app.issuing.stages import ANSWERS, BIDDERS, Screen
 from tests.app.packages_in_work import WHO, list_pending
 from tests.app.web.forms import load_bidders, open_form, read_alert
 
-pytestmark = pytest.mark.slow
-
 STARTS = ("persiapan-pemilihan", "prakualifikasi", "tender-seleksi")
 LAWS = ("perbup-balangan-21-2020", "berlaku")
 SMOOTH = ANSWERS | {"jumlah_*": "3"}

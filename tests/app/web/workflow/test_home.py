@@ -30,7 +30,6 @@ def read_rows(response):
     return list(load_workbook(BytesIO(response.content)).active.rows)[1:]
 
 
-@pytest.mark.slow
 def test_views_of_a_working_day(program, desk):
     days = {
         "minggu": date(2020, 4, 5),
@@ -81,7 +80,6 @@ def test_imported_packages_start_like_new_ones_and_feed_no_suggestions(desk):
         assert access.kept.listing.count(Filter(diketik=True), 9) == 0
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_a_real_office_refuses_the_sample(desk):
     real = Desk.open(desk.office().folder)
@@ -91,7 +89,6 @@ def test_a_real_office_refuses_the_sample(desk):
     assert real.search().kasus == ()
 
 
-@pytest.mark.slow
 def test_the_report_fills_itself(program, desk):
     program.post("/contoh")
     for method in ("e-purchasing", "tender-cepat"):
@@ -115,7 +112,6 @@ def test_the_report_fills_itself(program, desk):
     assert "mendahului" in program.post("/laporan", data={"periode": "Mei", "tahun": 2020, "dari": "1/6/2020"}).text
 
 
-@pytest.mark.slow
 def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk):
     program.post("/contoh")
     assert desk.reports.list_rows(*YEAR, only_issued=True) == []
@@ -125,7 +121,6 @@ def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk)
     assert desk.reports.list_rows(date(2020, 12, 1), date(2020, 12, 31)) == []
 
 
-@pytest.mark.slow
 def test_nothing_comes_from_hidden_packages_or_secret_bids(staffed):
     staffed.begin(load_tender(), "Staf")
     staffed.accounts.separate_duties("administrator")

@@ -16,8 +16,6 @@ from tests.app.web.workflow.purchases import FIRST, NOW, Screen
 from tests.documents.bidders.tender import INPUTS, load_tender
 from tests.staff import UNIT
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def desk(own_folder):

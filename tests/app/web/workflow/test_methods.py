@@ -27,7 +27,6 @@ def offered(response):
     return set(re.findall(r'type="radio" name="metode" value="([^"]+)"', response.text))
 
 
-@pytest.mark.slow
 def test_new_package_offers_lawful_methods(program, desk):
     new = program.post("/baru", data={"nama": "ATK", "jenis": "barang", "pagu": "45 juta"})
     assert {"pengadaan-langsung", "e-purchasing", "lainnya"} <= offered(new)
@@ -63,7 +62,6 @@ def test_store_failure_is_not_shown_on_the_form(program, monkeypatch):
     assert "kantor.sqlite" not in answer.text.lower()
 
 
-@pytest.mark.slow
 def test_running_package_previews_the_change_and_can_return(program, desk):
     program.post("/contoh")
     before, choice = desk.package(1), {"metode": "e-purchasing"}
@@ -108,7 +106,6 @@ def test_method_spellings():
     assert {text: parse_method(text, spellings) for text in expected} == expected
 
 
-@pytest.mark.slow
 def test_the_method_that_fits_comes_first_and_nothing_is_asked_before_it(program, desk):
     for kind, budget, method in (
         ("barang", "8,5 juta", "pengadaan-langsung"),

@@ -9,8 +9,6 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.inputs.places import value_at
 
-pytestmark = pytest.mark.slow
-
 BIDS, OPENING = "tender-seleksi/7", "tender-seleksi/8"
 TABLES = ("jadwal-pemilihan.tahapan", "pengumuman-tender.jadwal")
 CLOSING = f"isian.{TABLES[0]}[3].selesai"

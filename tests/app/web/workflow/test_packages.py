@@ -30,7 +30,6 @@ def answered(program: TestClient, address: str, fact: str, value: str, visit: in
     return words(program.post(f"{address}/jawaban", data=sent).text)
 
 
-@pytest.mark.slow
 def test_the_full_sample_opens_once(program: TestClient) -> None:
     opened = words(program.post("/contoh").text)
     assert "Giliran Pokja Pemilihan" in opened
@@ -39,7 +38,6 @@ def test_the_full_sample_opens_once(program: TestClient) -> None:
     assert words(program.post("/contoh").text) == opened  # clicked twice
 
 
-@pytest.mark.slow
 def test_a_new_package_asks_its_first_question(program: TestClient) -> None:
     assert words(program.get("/baru").text).count("Pekerjaan Konstruksi") == 1
     refused = program.post("/baru", data={"nama": "", "pagu": "banyak"})
@@ -53,7 +51,6 @@ def test_a_new_package_asks_its_first_question(program: TestClient) -> None:
     assert "Apakah PPK memerlukan asistensi" in words(program.post("/paket/1/metode", data={"metode": "tender"}).text)
 
 
-@pytest.mark.slow
 def test_a_new_package_takes_over_what_an_earlier_one_prepared(program: TestClient, desk: Desk) -> None:
     program.post("/contoh")
     assert '<option value="1" selected>Pengadaan Mobil Ambulans' in program.get("/baru?seperti=1").text
@@ -64,7 +61,6 @@ def test_a_new_package_takes_over_what_an_earlier_one_prepared(program: TestClie
     assert not copied.fakta
 
 
-@pytest.mark.slow
 def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     program: TestClient, desk: Desk, qualifying: str
 ) -> None:
@@ -94,7 +90,6 @@ def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     assert "lulus pembuktian kualifikasi" in words(program.get("/").text)
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("own_folder")
 def test_the_list_follows_a_package_to_new_rules(desk: Desk) -> None:
     desk.begin({**QUALIFYING, "fakta": {"jumlah_peserta": 2}}, "Staf Contoh")
@@ -134,7 +129,6 @@ def test_a_question_that_a_colleague_answered_is_not_answered_twice(program: Tes
     assert "baru saja dijawab" in answered(program, qualifying, "jumlah_peserta", "2")
 
 
-@pytest.mark.slow
 def test_another_answer_first_says_what_it_would_change(program: TestClient, desk: Desk, qualifying: str) -> None:
     answered(program, qualifying, "jumlah_peserta", "5")
     answered(program, qualifying, "jumlah_lulus", "4")
@@ -152,7 +146,6 @@ def test_another_answer_first_says_what_it_would_change(program: TestClient, des
     assert desk.package(number).case.fakta["jumlah_peserta"] == (2,)
 
 
-@pytest.mark.slow
 def test_every_answer_that_a_page_lets_change_is_asked_again(program: TestClient) -> None:
     links = set(re.findall(r"/paket/1/ubah/[^\"]+", program.post("/contoh").text))
     assert {"/paket/1/ubah/paket.pagu/1", "/paket/1/ubah/jumlah_penawaran/1"} <= links
@@ -202,7 +195,6 @@ def test_the_schedule_is_a_page_and_three_files(program: TestClient, qualifying:
         assert program.get(f"{qualifying}/jadwal.{kind}").content.startswith(start)
 
 
-@pytest.mark.slow
 def test_no_page_of_any_sample_says_what_only_programs_know(program: TestClient, desk: Desk) -> None:
     for file in cases_in(samples_directory())[::20]:
         package = desk.begin(desk.office().engine.read(file).to_dict(), "Staf Contoh")

@@ -7,8 +7,6 @@ from pbj_rules.app.workflow.known_values import list_presets
 from tests.app.packages_in_work import WHO
 from tests.office.issuing.cases import CATALOGUE, PURCHASE, load
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.mark.parametrize("sample", [CATALOGUE, PURCHASE])
 def test_only_a_typed_entry_of_the_single_sheet_is_unused(desk, sample):

@@ -7,8 +7,6 @@ from tests.app.packages_in_work import read_words
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, NOW, PAPERS, Screen, list_issued, row
 
-pytestmark = pytest.mark.slow
-
 REAMS = FIRST | {"tempelan": "", "aksi": "terbit"} | row("Kertas HVS", "50 rim", "55.500")
 
 

@@ -1,7 +1,5 @@
 """What earlier packages know of a supplier and a unit is not asked again."""
 
-import pytest
-
 from pbj_rules.app.issuing.check_page import CheckPage
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered, read_words
@@ -18,7 +16,6 @@ def begin(desk, sample, name, firm, values=None):
     return desk.fill(package.id, WHO, {"penyedia": [firm], **(values or {})})
 
 
-@pytest.mark.slow
 def test_a_bank_account_follows_its_supplier_as_a_proposal_and_the_latest_wins(desk):
     firm = {"nama": "CV Maju", "npwp": "00.555.666.7-735.000", "pkp": True}
     begin(desk, SPK, "satu", firm, {"isian.kontrak.rekening": ACCOUNT})
@@ -40,7 +37,6 @@ def test_a_bank_account_follows_its_supplier_as_a_proposal_and_the_latest_wins(d
     assert desk.parties.get("penyedia", party.kunci).isi == firm | {"pkp": False, "rekening": {"tertulis": "BRI 777"}}
 
 
-@pytest.mark.slow
 def test_a_new_account_does_not_keep_the_holder_of_the_old(desk):
     firm = {"nama": "CV Maju", "npwp": "00.555.666.7-735.000"}
     old_account = {"bank": "Bank Lama", "nomor": "111", "atas_nama": "Rina Rekaan"}
@@ -71,7 +67,6 @@ def test_a_supplier_is_remembered_as_its_addenda_left_it(desk):
     assert "Bank Kalsel 001.02.03" in read_words(desk, 2, "kuitansi")
 
 
-@pytest.mark.slow
 def test_a_picked_supplier_takes_nothing_from_the_addendum_of_another(desk):
     begin(desk, SPK, "satu", {"nama": "CV Lain"}, {"isian.kontrak.rekening": {"bank": "BNI", "nomor": "555"}})
     addendum = {"rekening_baru": ACCOUNT, "alamat_baru": "Jalan Maju"}
@@ -90,7 +85,6 @@ def test_namesakes_without_an_npwp_stay_two(desk):
     assert [desk.parties.get("penyedia", one.kunci).isi for one in found] == firms[::-1]
 
 
-@pytest.mark.slow
 def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
     about = {"perangkat_daerah": "Dinas Kesehatan", "pagu": "8 juta", "metode": "pengadaan-langsung"}
     about["tanggal"] = "2026-03-02"
@@ -115,7 +109,6 @@ def test_a_new_package_gets_the_year_and_the_usual_account_as_proposals(desk):
     assert "5.1.02.01" not in read_words(desk, package.id, "kuitansi")
 
 
-@pytest.mark.slow
 def test_a_catalogue_order_follows_the_product_that_was_found(desk):
     about = {"jenis": "barang", "pagu": "35 juta", "metode": "e-purchasing", "tanggal": "2026-10-05"}
     new_package(desk, WHO, nama="Laptop", **about)

@@ -9,8 +9,6 @@ from pbj_rules.documents.checks.checking import Checks
 from tests.app.web.application import NOW
 from tests.documents.checks.packages import package
 
-pytestmark = pytest.mark.slow
-
 CASE = {
     "kasus": "baik",
     "sop": "tender-seleksi",

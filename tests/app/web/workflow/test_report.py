@@ -10,8 +10,6 @@ from tests.app.packages_in_work import PURCHASE, TENDER, WHO, load_unnumbered, r
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.documents.reading_word import highlighted
 
-pytestmark = pytest.mark.slow
-
 YEAR = date(2026, 1, 1), date(2026, 12, 31)
 REPORT = "laporan-pelaksanaan-pemilihan"
 DRAFT = f"isian.{REPORT}[1]"

@@ -9,8 +9,6 @@ from tests.app.web.workflow.purchases import FIRST, NOW, PAPERS, Screen, draw, l
 from tests.app.workflow.money import WHO, Story, purchase
 from tests.trials import subset
 
-pytestmark = pytest.mark.slow
-
 SPLIT = "transaksi yang dipecah"
 
 

@@ -15,8 +15,6 @@ from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.office.issuing.cases import purchase
 from tests.staff import UNIT
 
-pytestmark = pytest.mark.slow
-
 CODE = "pejabat-berganti"
 RANK, LOW_RANK = "Penata (III/c)", "Pengatur (II/c)"
 ANI = {"nama": "Ani Awal", "nip": "198001012005012001", "jabatan": "Pejabat Contoh"}

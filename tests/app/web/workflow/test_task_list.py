@@ -1,12 +1,9 @@
 """A package's page has one list of work, and leads to few other places."""
 
-import pytest
 from lxml.html import fromstring
 
 from tests.app.packages_in_work import WHO
 from tests.app.web.pages import words_of
-
-pytestmark = pytest.mark.slow
 
 CASE = {"kasus": "uji", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
 

@@ -11,7 +11,6 @@ from tests.app.web.workflow.drafts import WHO, issue
 ANSWERS = ("kasus", "sop", "tanggal", "fakta")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "sample",
     [

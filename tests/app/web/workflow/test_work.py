@@ -42,7 +42,6 @@ def list_turns(desk):
     return [actor for actor in ("ppk", "pejabat-pengadaan", "bendahara") if desk.search(pelaku=actor).kasus]
 
 
-@pytest.mark.slow
 def test_a_purchase_is_finished_when_its_papers_are(desk):
     desk = on_day(desk, 2026, 10, 13)
     desk.begin(load_unnumbered(PURCHASE), WHO)
@@ -83,7 +82,6 @@ def test_a_skipped_paper_holds_up_nothing(desk):
     ]
 
 
-@pytest.mark.slow
 def test_retention_becomes_due_and_overdue_without_an_edit(desk):
     desk = on_day(desk, 2026, 12, 1)
     desk.begin(load_unnumbered(CONSTRUCTION), WHO)
@@ -122,7 +120,6 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
     assert june.search().kasus[0].keadaan == "selesai"
 
 
-@pytest.mark.slow
 def test_retention_waits_for_the_last_instalment(desk):
     desk, file = on_day(desk, 2026, 12, 1), load_unnumbered(CONSTRUCTION)
     file["isian"]["ba-pembayaran"] = {"tagihan": "15/TAG/2026", "persen": 60}
@@ -144,7 +141,6 @@ def test_retention_waits_for_the_last_instalment(desk):
     assert list_payments() == [("ba-pembayaran.3", False, 16_095_000)]
 
 
-@pytest.mark.slow
 def test_a_terminated_contract_waits_for_no_inspection(desk):
     desk = on_day(desk, 2020, 9, 20)
     desk.begin(load_unnumbered("pelaksanaan-kontrak/kontrak-diputus"), WHO)
@@ -170,7 +166,6 @@ def test_an_exempt_purchase_need_not_be_repeated(desk):
         assert "diulang" not in read(desk, address)
 
 
-@pytest.mark.slow
 def test_a_clerk_types_but_decides_and_issues_only_for_someone(staffed):
     staffed.accounts.separate_duties("administrator")
     file, clerk = load_unnumbered(PURCHASE), staffed.as_account("staf")
