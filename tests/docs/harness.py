@@ -27,6 +27,8 @@ PAGES = {
 }
 FENCE = re.compile(r"^(?:<!-- tested by (\S+) -->\n)?```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 SAMPLES = ROOT / "samples" / "proses-utama"
+GUIDE = "docs/integration/guide.md"
+FIRST_PAGES = ("README.md", "docs/concepts.md", GUIDE)
 CASES = {
     "scheduled": ("tender-yang-diketik.yaml", {}),
     "typed-dates": ("pengadaan-lengkap-barang.yaml", {}),

@@ -1,4 +1,4 @@
-"""Every example of the manual works as shown."""
+"""Every example of the manual works as shown. Those of its first pages are in test_first_examples.py."""
 
 import subprocess
 import sys
@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import InputError
-from tests.docs.harness import CASES, PAGES, ROOT, PageRunner, find_blocks, find_runnable
+from tests.docs.harness import CASES, FIRST_PAGES, GUIDE, PAGES, ROOT, PageRunner, find_blocks, find_runnable
 
-GUIDE = "docs/integration/guide.md"
 # Their examples on the guide's `kasus.yaml` are type-checked with the guide's own.
 GUIDE_SEQUELS = ("docs/integration/applications.md", "docs/reference/api.md", "docs/reference/dates.md")
 
@@ -27,19 +26,10 @@ def _empty_folder(tmp_path, monkeypatch):
 
 @pytest.mark.parametrize(
     ("page", "case"),
-    [(page, case) for page in PAGES if page != GUIDE and find_runnable(page) for case in list_cases(page)],
+    [(page, case) for page in PAGES if page not in FIRST_PAGES and find_runnable(page) for case in list_cases(page)],
 )
 def test_page_runs(page, case):
     PageRunner(page, case).run()
-
-
-@pytest.mark.parametrize("case", CASES)
-def test_guide_issues_papers_unless_a_check_fails(case):
-    runner = PageRunner(GUIDE, case)
-    runner.run()
-    codes = {problem.kode for problem in runner.variables.get("problems", ())}
-    issued = any(Path("terbit").glob("*.docx"))
-    assert (codes, issued) == (({"pemeriksaan-salah"}, False) if case == "failing-check" else (set(), True))
 
 
 def test_guide_passes_mypy(tmp_path):

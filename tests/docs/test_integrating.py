@@ -28,7 +28,10 @@ def data(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     with pytest.MonkeyPatch.context() as patch:
         patch.syspath_prepend(str(DOCS / "contoh"))
         patch.setattr(sys, "dont_write_bytecode", True)  # the folder is an example to be copied
-        patch.setenv("DATA", str(folder := tmp_path_factory.mktemp("data")))
+        # A worker may come back to this module, and the applications keep the folder that they first saw.
+        folder = tmp_path_factory.getbasetemp() / "applications"
+        folder.mkdir(exist_ok=True)
+        patch.setenv("DATA", str(folder))
         yield folder
 
 
@@ -39,6 +42,7 @@ def fastapi() -> Iterator[Any]:
     app = import_module("fastapi_app")
     with TestClient(app.app) as client, app.WORKERS:
         yield client
+    del sys.modules["fastapi_app"]  # its workers are shut down
 
 
 @pytest.fixture(scope="module")
