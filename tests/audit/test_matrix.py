@@ -19,8 +19,9 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import rules_directory, samples_directory, templates_directory
+from tests.frozen_regulation import FROZEN
 from tests.perbup_samples import PERBUP_SAMPLES
-from tests.spoiling import SHIPPED, excerpt, reword, spoilt, spoilt_table
+from tests.spoiling import SHIPPED, reword, spoilt, spoilt_table
 from tests.totals import count_totals
 from tests.trials import subset
 
@@ -235,8 +236,8 @@ def test_a_list_that_no_fact_is_derived_from_is_an_orphan(capsys: pytest.Capture
 
 
 def test_a_derived_fact_that_no_row_reads_is_an_orphan(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
-    rules = excerpt(tmp_path / "aturan", "11-laporan-pemilihan.yaml")
-    found = found_in(matrix_of(capsys, "--rules", rules, "--samples", FEW_SAMPLES, status=1))
+    (tmp_path / "kasus.yaml").write_text("{kasus: a, sop: laporan-pemilihan, tanggal: 2020-04-01}", encoding="utf-8")
+    found = found_in(matrix_of(capsys, "--rules", FROZEN, "--samples", tmp_path, status=1))
     assert ("fakta-tak-terpakai", "masuk_daftar_hitam", None) in found
 
 

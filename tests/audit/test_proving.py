@@ -21,15 +21,10 @@ from pbj_rules.engine.regulation.loading import survey_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.runtime.resources import rules_directory
-from tests.spoiling import SHIPPED, decisions_of, excerpt, spoilt_table, with_branches
+from tests.frozen_regulation import CONTRACT, QUORUM, REPORT, TENDER, spoil_frozen
+from tests.spoiling import SHIPPED, decisions_of, excerpt, with_branches
 from tests.totals import count_totals
 from tests.yaml_files import dump_yaml, load_yaml
-
-PREPARATION = "04-persiapan-pemilihan.yaml"
-QUORUM = "05-prakualifikasi.yaml"
-TENDER = "06-tender-seleksi.yaml"
-REPORT = "11-laporan-pemilihan.yaml"
-PROVIDER = "13-registrasi-penyedia.yaml"
 
 
 def proof_of(rules: Path, capsys: pytest.CaptureFixture[str], status: int = 1) -> dict[str, Any]:
@@ -121,7 +116,7 @@ def test_the_cases_of_the_findings_are_written_as_files_that_run(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     change = ("jika: jumlah_lulus >= kuorum_lulus", "jika: jumlah_lulus > 5")
-    rules = spoilt_table(tmp_path / "aturan", QUORUM, change, beside=[PREPARATION, TENDER])
+    rules = spoil_frozen(tmp_path / "aturan", QUORUM, change)
     out = tmp_path / "kasus"
     assert main(["prove", "--rules", str(rules), "--out", str(out)]) == 1
     shown = capsys.readouterr().out
@@ -139,7 +134,7 @@ def test_a_gap_behind_other_decisions_and_other_sops_is_shown_by_a_case_that_get
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     change = ("paket.pagu <= ambang_pa_konsultansi) atau", "paket.pagu < ambang_pa_konsultansi) atau")
-    rules = spoilt_table(tmp_path / "aturan", TENDER, change, beside=[PREPARATION])
+    rules = spoil_frozen(tmp_path / "aturan", TENDER, change)
     (gap,) = proof_of(rules, capsys)["celah"]
     assert gap["baris"] == "tender-seleksi/11"
     limit = as_surveyed(rules).regulation.parameter["ambang_pa_konsultansi"].nilai
@@ -150,7 +145,7 @@ def test_a_gap_behind_other_decisions_and_other_sops_is_shown_by_a_case_that_get
 
 def test_an_overlap_names_both_rules(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     change = ("jika: jumlah_peserta < kuorum_peserta", "jika: jumlah_peserta <= kuorum_peserta")
-    rules = spoilt_table(tmp_path / "aturan", QUORUM, change)
+    rules = spoil_frozen(tmp_path / "aturan", QUORUM, change)
     (overlap,) = proof_of(rules, capsys)["tumpang_tindih"]
     assert overlap["baris"] == "prakualifikasi/6"
     assert overlap["cabang"] == ["kuorum-peserta-terpenuhi", "kuorum-peserta-kurang"]
@@ -166,7 +161,7 @@ def test_a_branch_that_never_holds_and_the_row_behind_it_are_told(
         "jika: jumlah_peserta < kuorum_peserta",
         "jika: jumlah_peserta < kuorum_peserta dan jumlah_peserta > 999999",
     )
-    rules = spoilt_table(tmp_path / "aturan", QUORUM, change)
+    rules = spoil_frozen(tmp_path / "aturan", QUORUM, change)
     found = proof_of(rules, capsys)
     # The table alone does not show it: there is a branch that leads to row 7.
     assert found["kesalahan"] == []
@@ -185,7 +180,7 @@ def test_a_row_that_only_a_setting_can_reach_is_reached(tmp_path: Path, capsys: 
             "jika: jumlah_peserta >= kuorum_peserta atau kuorum_peserta <= 50",
         ),
     )
-    assert proof_of(spoilt_table(tmp_path / "aturan", QUORUM, *changes), capsys, status=0)["tuntas"]
+    assert proof_of(spoil_frozen(tmp_path / "aturan", QUORUM, *changes), capsys, status=0)["tuntas"]
 
 
 def test_a_loop_that_no_answer_leaves_is_told(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -194,7 +189,7 @@ def test_a_loop_that_no_answer_leaves_is_told(tmp_path: Path, capsys: pytest.Cap
         ("jika: laporan_disetujui = ya", "jika: laporan_disetujui = ya dan laporan_disetujui = tidak"),
         ("jika: laporan_disetujui = tidak", "jika: laporan_disetujui = tidak atau laporan_disetujui = ya"),
     )
-    found = proof_of(spoilt_table(tmp_path / "aturan", REPORT, *changes), capsys)
+    found = proof_of(spoil_frozen(tmp_path / "aturan", REPORT, *changes), capsys)
     assert [trap["baris"] for trap in found["buntu"]] == [f"laporan-pemilihan/{label}" for label in "1234"]
     assert {"baris": "laporan-pemilihan/5", "cabang": None} in found["tak_terjangkau"]
 
@@ -205,7 +200,7 @@ def test_a_loop_that_some_package_can_never_leave_is_told(tmp_path: Path, capsys
         ("jika: hasil_sesuai = ya", "jika: hasil_sesuai = ya dan paket.jenis != barang"),
         ("jika: hasil_sesuai = tidak", "jika: hasil_sesuai = tidak atau paket.jenis = barang"),
     )
-    rules = spoilt_table(tmp_path / "aturan", "07-pelaksanaan-kontrak.yaml", *changes, beside=[PREPARATION, TENDER])
+    rules = spoil_frozen(tmp_path / "aturan", CONTRACT, *changes)
     found = proof_of(rules, capsys)
     assert "pelaksanaan-kontrak/12" in [trap["baris"] for trap in found["buntu"]]
     assert found["celah"] == found["tumpang_tindih"] == []
@@ -218,7 +213,7 @@ def test_rules_that_do_not_load_are_proved_as_far_as_they_can_be_read(
         ("jika: jumlah_peserta >= kuorum_peserta", "jika: jumlah_pesert >= kuorum_peserta"),
         ("jika: jumlah_lulus >= kuorum_lulus", "jika: jumlah_lulus > kuorum_lulus"),
     )
-    found = proof_of(spoilt_table(tmp_path / "aturan", QUORUM, *changes), capsys)
+    found = proof_of(spoil_frozen(tmp_path / "aturan", QUORUM, *changes), capsys)
     assert [gap["baris"] for gap in found["celah"]] == ["prakualifikasi/9"]
     assert len(found["kesalahan"]) == 1
     assert "nama `jumlah_pesert` tidak dikenal" in found["kesalahan"][0]
@@ -227,8 +222,8 @@ def test_rules_that_do_not_load_are_proved_as_far_as_they_can_be_read(
 def test_a_condition_that_looks_into_a_list_is_told_and_not_guessed_at(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    change = ("jika: berkas_sesuai = ya", "jika: ada e dalam daftar_hitam dengan (e.npwp = pemohon.npwp)")
-    found = proof_of(spoilt_table(tmp_path / "aturan", PROVIDER, change), capsys)
+    change = ("jika: laporan_disetujui = ya", "jika: ada e dalam daftar_hitam dengan (e.npwp = pemohon.npwp)")
+    found = proof_of(spoil_frozen(tmp_path / "aturan", REPORT, change), capsys)
     assert "hanya dipakai dalam `turunan`" in found["kesalahan"][0]
 
 
@@ -299,7 +294,7 @@ def test_what_a_layer_settles_is_no_longer_open_in_the_wording(shipped: dict[str
 
 def test_a_layer_that_leaves_a_gap_is_found_with_the_case(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     shipped, layer = rules_directory() / "perpres-16-2018", tmp_path / "perpres-16-2018" / "lapisan.yaml"
-    base = excerpt(tmp_path / SHIPPED.name, QUORUM)
+    base = excerpt(tmp_path / SHIPPED.name, "05-prakualifikasi.yaml")
     layer.parent.mkdir()
     shutil.copy(shipped / "naskah.txt", layer.parent)
     law = load_yaml((shipped / layer.name).read_bytes())

@@ -24,12 +24,10 @@ from pbj_rules.audit.mutation.mutants import Mutant
 from pbj_rules.audit.mutation.scenarios import Scenarios
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.loading import load_regulation
-from tests.spoiling import spoilt, spoilt_table
+from tests.frozen_regulation import ANALYSIS, QUORUM, REPORT, TENDER, spoil_frozen
+from tests.spoiling import spoilt
 
-QUORUM = "05-prakualifikasi.yaml"
-TENDER = "06-tender-seleksi.yaml"
-ANALYSIS = "08-analisa-pelaku-usaha.yaml"
-REPORT = "11-laporan-pemilihan.yaml"
+SHIPPED_QUORUM = "05-prakualifikasi.yaml"  # the scenarios are the samples of the shipped law
 ENOUGH, FEW = "jika: jumlah_peserta >= kuorum_peserta", "jika: jumlah_peserta < kuorum_peserta"
 BY_PA = """\
           - aturan: penetap-pemenang-pa-kpa
@@ -42,7 +40,7 @@ REPEATED = f"""\
             nilai: terpenuhi
             {ENOUGH}
             lanjut: "8"
-            kutipan: Jika peserta yang menawar 3 atau lebih maka dilanjutkan dengan evaluasi
+            kutipan: jika 3 atau lebih dievaluasi
           - aturan: kuorum-peserta-kurang
 """
 DROPPED = """\
@@ -50,7 +48,7 @@ DROPPED = """\
             nilai: gagal
             jika: jumlah_lulus < kuorum_lulus
             lanjut: "10"
-            kutipan: Jika peserta yang dinyatakan lulus kurang dari 3 maka prakualifikasi dinyatakan gagal
+            kutipan: jika kurang gagal
 """
 
 
@@ -94,7 +92,7 @@ def test_loading_finds_names_and_targets(
     row: str,
     said: str,
 ) -> None:
-    rules = spoilt_table(tmp_path / "aturan", file, *changes)
+    rules = spoil_frozen(tmp_path / "aturan", file, *changes)
     status, _, problems = run(capsys, "check", str(rules))
     assert status == 2
     assert row in problems
@@ -106,7 +104,7 @@ def test_loading_finds_names_and_targets(
 
 
 def test_a_dangling_target_is_told_with_the_row_that_has_it(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    rules = spoilt_table(tmp_path / "aturan", QUORUM, ('lanjut: "7"', 'lanjut: "77"'))
+    rules = spoil_frozen(tmp_path / "aturan", QUORUM, ('lanjut: "7"', 'lanjut: "77"'))
     _, found, _ = run(capsys, "prove", "--rules", str(rules), "--json")
     assert any("baris prakualifikasi/6.keputusan[1].cabang[2].lanjut" in problem for problem in found["kesalahan"])
 
@@ -118,7 +116,7 @@ def test_a_wording_that_no_longer_differs_from_the_reading_is_told(
             - nilai: terpenuhi
               jika: jumlah_peserta_perpanjangan > kuorum_peserta
 """
-    rules = spoilt_table(tmp_path / "aturan", QUORUM, (wording, wording.replace(" > ", " >= ")))
+    rules = spoil_frozen(tmp_path / "aturan", QUORUM, (wording, wording.replace(" > ", " >= ")))
     status, found, _ = run(capsys, "prove", "--rules", str(rules), "--json")
     assert (status, found["tuntas"], found["celah"]) == (1, False, [])
     (problem,) = found["kesalahan"]
@@ -198,7 +196,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
     row: str,
     facts: dict[str, Any] | None,
 ) -> None:
-    rules = spoilt_table(tmp_path / "aturan", file, *changes, beside=["04-persiapan-pemilihan.yaml"])
+    rules = spoil_frozen(tmp_path / "aturan", file, *changes)
     status, found, _ = run(capsys, "prove", "--rules", str(rules), "--json")
     assert (status, found["tuntas"]) == (1, False)
     assert [finding["baris"] for finding in found[kind]] == [row]
@@ -211,7 +209,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
     ("file", "changes", "decision", "found", "expected"),
     [
         pytest.param(
-            QUORUM,
+            SHIPPED_QUORUM,
             [(ENOUGH, ENOUGH.replace(">=", ">")), (FEW, FEW.replace("<", "<="))],
             "kuorum-peserta",
             "kurang",
@@ -237,7 +235,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
             marks=pytest.mark.lama,
         ),
         pytest.param(
-            QUORUM,
+            SHIPPED_QUORUM,
             [(ENOUGH, "jika: TUKAR"), (FEW, ENOUGH), ("jika: TUKAR", FEW)],
             "kuorum-peserta",
             "kurang",
@@ -246,7 +244,7 @@ def test_the_prover_finds_conditions_that_do_not_fit_each_other(
             marks=pytest.mark.lama,
         ),
         pytest.param(
-            QUORUM,
+            SHIPPED_QUORUM,
             [('lanjut: "10"', 'lanjut: "8"')],
             "kuorum-peserta-perpanjangan",
             "prakualifikasi/8",

@@ -12,6 +12,7 @@ from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.runtime.resources import rules_directory, samples_directory
+from tests.frozen_regulation import FROZEN
 from tests.yaml_files import load_yaml
 
 PERBUP = "perbup-balangan-21-2020"
@@ -54,6 +55,11 @@ def write_rules(folder, **files):
 def load_rules(folder, law=PERBUP, **files):
     """Return a law under these files, with every amendment in force."""
     return load_regulation(rules_directory() / law, write_rules(folder, **files), day=date.max)
+
+
+def load_frozen(folder, **files):
+    """As `load_rules`, over the frozen regulation."""
+    return load_regulation(FROZEN, write_rules(folder, **files), day=date.max)
 
 
 def create_office(folder, **files):

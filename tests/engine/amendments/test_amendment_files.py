@@ -96,7 +96,7 @@ def test_a_new_row_asks_its_own_fact(amended):
 
 
 def test_a_branch_leads_elsewhere(amended):
-    case = {"kasus": "a", "sop": "laporan-pemilihan", "tanggal": FIRST_DAY, "fakta": {"laporan_disetujui": [False]}}
+    case = load_sample("laporan-pemilihan/laporan-dikembalikan-koreksi-ditunggu") | {"tanggal": FIRST_DAY}
     result = amended.evaluate(case)
     assert result.jalur.count("laporan-pemilihan/2") == 2
     assert result.get_decision("pengesahan-laporan").kutipan == "laporan disusun ulang"

@@ -12,6 +12,7 @@ from pbj_rules.errors import RuleError
 from pbj_rules.runtime.resources import regulation_directories
 from tests.documents.cases import full_case
 from tests.documents.order.cases import read_word
+from tests.frozen_regulation import FROZEN
 
 SHIPPED = regulation_directories()[0]
 HEADING = "sejak: 2020-03-19\ndasar_hukum: Pasal 3 Perbup 9/2020\n"
@@ -33,10 +34,10 @@ baris:
 """
 
 
-def amend(folder, changes):
+def amend(folder, changes, beneath=SHIPPED):
     folder.mkdir(exist_ok=True)
     (folder / "perubahan.yaml").write_text(HEADING + changes, encoding="utf-8")
-    return load_regulation(SHIPPED, folder, day=date.max)
+    return load_regulation(beneath, folder, day=date.max)
 
 
 @pytest.mark.parametrize(
@@ -56,7 +57,7 @@ def test_half_a_change_is_reported_in_its_file(tmp_path, changes, words):
 
 def test_a_removed_row_never_leaves_a_branch_that_leads_to_itself(tmp_path):
     with pytest.raises(RuleError, match="ia dihapus di"):
-        amend(tmp_path, 'sop: laporan-pemilihan\nhapus: ["3"]')
+        amend(tmp_path, 'sop: laporan-pemilihan\nhapus: ["3"]', FROZEN)
 
 
 def test_a_contract_cites_the_amendment_for_its_fine(tmp_path):

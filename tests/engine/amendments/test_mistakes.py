@@ -18,10 +18,12 @@ from tests.engine.amendments.authoring import (
     create_office,
     evaluate_example,
     list_warnings,
+    load_frozen,
     load_rules,
     load_sample,
     write_template,
 )
+from tests.frozen_regulation import FROZEN
 
 PARAMETER = "parameter:\n  - id: %s\n    nilai: %s\n"
 CHANGE = PARAMETER % ("masa_audit_hari", 14)
@@ -92,7 +94,7 @@ MALFORMED = [
 @pytest.mark.parametrize(("name", "text", "line", "word"), MISTAKES.values(), ids=MISTAKES)
 def test_a_mistake_is_refused_at_its_line(tmp_path, name, text, line, word):
     with pytest.raises(RuleError, match=word) as refusal:
-        load_rules(tmp_path, **{name: text})
+        load_frozen(tmp_path, **{name: text})
     problem = refusal.value.problems[0]
     assert (problem.file, problem.line) == (str(tmp_path / f"{name}.yaml"), line)
 
@@ -105,7 +107,7 @@ def test_a_malformed_amendment_is_refused_at_its_line(tmp_path, text):
 
 
 def test_an_amount_may_be_abbreviated(tmp_path):
-    regulation = load_rules(tmp_path, parameter=PARAMETER % ("ambang_pa_umum", "50 M"))
+    regulation = load_frozen(tmp_path, parameter=PARAMETER % ("ambang_pa_umum", "50 M"))
     assert regulation.parameter["ambang_pa_umum"].nilai == 50_000_000_000
 
 
@@ -121,7 +123,7 @@ def test_a_misspelt_check_is_refused(tmp_path, condition, word):
 
 @pytest.mark.parametrize(("text", "word"), [(GAP, "celah"), (OVERLAP, "tumpang tindih")], ids=["gap", "overlap"])
 def test_a_broken_decision_is_shown_with_a_case(tmp_path, text, word):
-    regulation = load_rules(tmp_path, a=text)
+    regulation = load_frozen(tmp_path, a=text)
     warning = list_warnings(regulation, tmp_path)[-1]
     assert word in warning.message
     assert (warning.file, warning.line) == (str(tmp_path / "a.yaml"), 7)
@@ -132,7 +134,7 @@ def test_a_broken_decision_is_shown_with_a_case(tmp_path, text, word):
 def test_a_hidden_output_and_an_unknown_duration_are_reported(tmp_path):
     output = "[{teks: Laporan, dokumen: laporan-pelaksanaan-pemilihan}, {teks: BAHP, dokumen: bahp}]"
     text = ROW + f"    output: {output}\n    waktu: secepatnya\n"
-    hidden, duration = list_warnings(load_rules(tmp_path, a=text), tmp_path)
+    hidden, duration = list_warnings(load_frozen(tmp_path, a=text), tmp_path)
     assert "`dokumen` menutupi `output`" in hidden.message
     assert "tidak dihitung" in duration.message
     assert (hidden.line, duration.line) == (4, 5)
@@ -150,10 +152,10 @@ def test_a_condition_reads_a_field_of_the_case(tmp_path):
 
 
 def test_a_misquotation_points_to_the_offices_file(tmp_path):
-    regulation = load_rules(tmp_path, a=BRANCH % "kutipan: bila ditolak dikembalikan")
-    (problem,) = quote_problems(regulation, rules_directory() / PERBUP, tmp_path)
+    regulation = load_frozen(tmp_path, a=BRANCH % "kutipan: bila ditolak dikembalikan")
+    (problem,) = quote_problems(regulation, FROZEN, tmp_path)
     assert (problem.file, problem.line) == (str(tmp_path / "a.yaml"), 7)
-    assert str(rules_directory()) not in str(problem)
+    assert str(FROZEN) not in str(problem)
 
 
 def test_the_tutorials_parameter_is_quoted_rightly(tmp_path):

@@ -22,6 +22,7 @@ from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.resources import regulation_directories
 from tests.drawing import draw_answer, draw_case
 from tests.engine.analysis.samples import OF_ONE_SOP, PATHS, mostly_long
+from tests.frozen_regulation import FROZEN
 from tests.spoiling import spoilt
 
 ROUNDS = 60  # of answering; loops are left long before
@@ -220,7 +221,8 @@ def test_a_fact_that_decides_at_a_later_row_is_not_marked(engine: Engine) -> Non
     assert kind.menentukan, "not at tender-seleksi/11, but between SPP and SPMK"
 
 
-def test_a_loop_asks_for_the_answer_of_its_next_visit(engine: Engine) -> None:
+def test_a_loop_asks_for_the_answer_of_its_next_visit() -> None:
+    engine = Engine.from_directory(FROZEN)
     found = ask(engine, case_of("laporan-pemilihan", fakta={"laporan_disetujui": [False, False]}))
     (needed,) = found.kurang
     assert (needed.kunjungan, needed.berulang, needed.sekarang) == (3, True, True)

@@ -19,6 +19,7 @@ from pbj_rules.bulk import evaluate_batches
 from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
+from tests.frozen_regulation import FROZEN
 from tests.yaml_files import load_yaml
 
 HEAD = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01"}
@@ -101,9 +102,8 @@ def test_yes_and_no(office, schema, value, meant):
     file = HEAD | {"fakta": {"ada_sanggah": value}}
     assert office.engine.read(file).fakta["ada_sanggah"][0] is meant
     assert schema.is_valid(file)
-    assert office.engine.answer(HEAD | {"sop": "laporan-pemilihan"}, "laporan_disetujui", value).fakta == {
-        "laporan_disetujui": (meant,)
-    }
+    answered = Engine.from_directory(FROZEN).answer(HEAD | {"sop": "laporan-pemilihan"}, "laporan_disetujui", value)
+    assert answered.fakta == {"laporan_disetujui": (meant,)}
 
 
 @pytest.mark.parametrize("blank", [None, ""])

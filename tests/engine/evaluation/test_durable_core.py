@@ -25,6 +25,7 @@ from pbj_rules.engine.evaluation.durable_core import (
     Reference,
     RuleBase,
 )
+from tests.frozen_regulation import FROZEN
 
 NPWP = "01.234.567.8-901.000"
 
@@ -251,7 +252,9 @@ class TestCases:
         bidders = [{"nama": f"PT {n}", "npwp": f"{n + 1:015d}"} for n in range(5000)]
         both(durable, oracle, case("registrasi-penyedia", {}, penyedia=bidders, daftar_hitam=[]))
 
-    def test_a_thousand_answers(self, durable: Engine, oracle: Engine) -> None:
+    def test_a_thousand_answers(self) -> None:
+        durable = Engine.from_directory(FROZEN, evaluator="durable")
+        oracle = Engine.from_directory(FROZEN, evaluator="plain")
         result = both(durable, oracle, case("laporan-pemilihan", {"laporan_disetujui": [False] * 999 + [True]}))
         assert result.status == "selesai"
         assert len(result.keputusan) == 1000

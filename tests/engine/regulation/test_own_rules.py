@@ -13,6 +13,7 @@ from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, regulation_directories, rules_directory
+from tests.frozen_regulation import FROZEN
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 LEAVE = Path(__file__).parents[3] / "docs" / "contoh" / "kecamatan-misal" / "aturan"
@@ -61,15 +62,15 @@ def tender(engine: Engine, facts: dict[str, Any], **more: Any) -> Result:
     return engine.evaluate({**case, "fakta": facts, **more})
 
 
-def refusal(own: Path) -> tuple[Problem, ...]:
+def refusal(own: Path, beneath: Path = SHIPPED) -> tuple[Problem, ...]:
     with pytest.raises(RuleError) as refused:
-        load_regulation(SHIPPED, own)
+        load_regulation(beneath, own)
     for problem in refused.value.problems:
         assert problem.remedy or problem.expected, f"no way out of: {problem}"
     return refused.value.problems
 
 
-# Over a shipped regulation.
+# Over another regulation.
 
 
 @pytest.fixture(scope="module")
@@ -121,7 +122,7 @@ baris:
     )
     facts = {"laporan_disetujui": [False, True]}
     case = {"kasus": "x", "sop": "laporan-pemilihan", "tanggal": "2020-04-01", "fakta": facts}
-    returned, approved = Engine.default(own).evaluate(case).keputusan
+    returned, approved = Engine.with_regulations(FROZEN, over=[own]).evaluate(case).keputusan
     assert (returned.lanjut, returned.dasar) == ("laporan-pemilihan/1", "setelan-lokal")
     assert approved.dasar == "tersurat"
 
@@ -146,7 +147,7 @@ def test_a_row_with_its_fact_role_and_paper_stands_where_its_label_says(tmp_path
 def test_a_row_can_stand_beside_another_whatever_its_label(tmp_path: Path, word: str, place: int) -> None:
     row = f'{{label: "90", {word}: "2", kegiatan: Mencatat permintaan}}'
     own = office(tmp_path, **{"laporan.yaml": f"sop: laporan-pemilihan\nbaris: [{row}]\n"})
-    rows = list(load_regulation(SHIPPED, own).sop["laporan-pemilihan"].baris)
+    rows = list(load_regulation(FROZEN, own).sop["laporan-pemilihan"].baris)
     assert rows.index("90") == place
 
 
@@ -158,7 +159,7 @@ def test_a_row_and_a_whole_sop_can_go(tmp_path: Path) -> None:
             "auditor.yaml": "sop: registrasi-auditor\nhapus: semua\n",
         },
     )
-    regulation = load_regulation(SHIPPED, own)
+    regulation = load_regulation(FROZEN, own)
     assert "registrasi-auditor" not in regulation.sop
     onward = regulation.row("laporan-pemilihan/1").lanjut
     assert onward is not None
@@ -198,7 +199,8 @@ def test_a_table_of_the_office_is_one_more_sop(tmp_path: Path) -> None:
     ],
 )
 def test_a_change_that_finds_nothing_to_change_is_refused(tmp_path: Path, file: str, text: str, said: str) -> None:
-    problems = [problem for problem in refusal(office(tmp_path, **{file: text})) if said in str(problem)]
+    own = office(tmp_path, **{file: text})
+    problems = [problem for problem in refusal(own, FROZEN) if said in str(problem)]
     assert problems
     assert problems[0].file == str(tmp_path / file)
     assert problems[0].line is not None
@@ -206,14 +208,14 @@ def test_a_change_that_finds_nothing_to_change_is_refused(tmp_path: Path, file: 
 
 def test_a_shipped_rule_that_still_needs_what_is_gone_names_who_took_it(tmp_path: Path) -> None:
     own = office(tmp_path, **{"laporan.yaml": 'sop: laporan-pemilihan\nhapus: ["3"]\n'})
-    (problem,) = refusal(own)
-    assert Path(problem.file or "").parent == SHIPPED
+    (problem,) = refusal(own, FROZEN)
+    assert Path(problem.file or "").parent == FROZEN
     assert f"{own / 'laporan.yaml'}, baris 2" in problem.remedy
 
 
 def test_all_faults_of_the_office_are_told_at_once(tmp_path: Path) -> None:
     files = {"parameter.yaml": QUORUM.replace("penawaran", "penawar"), "laporan.yaml": "sop: laporan\nhapus: semua\n"}
-    assert {Path(problem.file or "").name for problem in refusal(office(tmp_path, **files))} == set(files)
+    assert {Path(problem.file or "").name for problem in refusal(office(tmp_path, **files), FROZEN)} == set(files)
 
 
 # A regulation of its own.

@@ -8,15 +8,8 @@ import pytest
 
 from pbj_rules import Problem, RuleError
 from pbj_rules.engine.regulation.loading import load_regulation
-from tests.spoiling import SHIPPED, excerpt, read_rule_file
+from tests.frozen_regulation import AUDIT, FROZEN, MAIN, QUORUM, REPORT, TENDER, copy_frozen
 
-REPORT = "11-laporan-pemilihan.yaml"
-AUDIT = "12-registrasi-auditor.yaml"
-QUORUM = "05-prakualifikasi.yaml"
-TENDER = "06-tender-seleksi.yaml"
-MAIN = "01-proses-utama.yaml"
-USUAL = ("04-persiapan-pemilihan.yaml", QUORUM, REPORT, AUDIT)
-CALLED = tuple(sorted(file.name for file in SHIPPED.glob("0[1-7]-*.yaml")))
 APPROVED = '            lanjut: "5"\n'
 ARCHIVE = "    waktu: N/A\n"
 REQUEST = "    waktu: 30 Menit\n"
@@ -36,15 +29,13 @@ def onward(label: str) -> str:
 
 
 @pytest.fixture
-def rules(tmp_path: Path, request: pytest.FixtureRequest) -> Path:
-    """The tables that the test's ``file`` needs."""
-    file = request.getfixturevalue("file") if "file" in request.fixturenames else REPORT
-    return excerpt(tmp_path / "peraturan", *(CALLED if file in (MAIN, TENDER) else USUAL))
+def rules(tmp_path: Path) -> Path:
+    return copy_frozen(tmp_path / "peraturan")
 
 
 def spoil(rules: Path, file: str, old: str, new: str) -> int:
     """Replaces the first occurrence in a file; returns its line."""
-    text = read_rule_file(rules / file)
+    text = (rules / file).read_text(encoding="utf-8")
     assert old in text, f"{file} no longer holds {old!r}"
     (rules / file).write_text(text.replace(old, new, 1), encoding="utf-8")
     return text[: text.index(old)].count("\n") + 1
@@ -59,9 +50,9 @@ def refusal(rules: Path) -> tuple[Problem, ...]:
     return refused.value.problems
 
 
-@pytest.mark.parametrize("tables", [USUAL, CALLED])
-def test_the_copy_that_the_tests_spoil_is_good(tmp_path: Path, tables: tuple[str, ...]) -> None:
-    assert len(load_regulation(excerpt(tmp_path / "peraturan", *tables)).sop) == len(tables)
+def test_the_copy_that_the_tests_spoil_is_good(rules: Path) -> None:
+    tables = list(FROZEN.glob("[0-9]*.yaml"))
+    assert len(load_regulation(rules).sop) == len(tables)
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,5 @@
+# A made-up regulation for tests of the engine: see tests/frozen_regulation.py. It does not follow the shipped law.
+
+id: peraturan-uji
+judul: Peraturan uji
+sisipan_di_setiap_jalan: ya
