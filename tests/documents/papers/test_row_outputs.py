@@ -1,14 +1,14 @@
-"""Every output of every row, under every law, renders in a sample or says where it comes from."""
+"""Every output of every row, under every law, has a template or says where it comes from.
+
+`tests/office/decision_papers/test_shipped_templates.py` renders every template.
+"""
 
 from collections import Counter
-from functools import cache
 
 import pytest
 
 from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.covering_samples import COVERING, FILLED, SAMPLES
-from tests.documents.reading_word import whole_text
 from tests.totals import SCOPE
 
 OFFICE = Office.open()
@@ -29,16 +29,6 @@ def list_outputs():
 OUTPUTS = list_outputs()
 
 
-@cache
-def choose_samples():
-    """Return a sample for each paper, a filled one where there is one."""
-    chosen = {}
-    for sample in dict.fromkeys([*FILLED, *COVERING]):
-        for paper in OFFICE.prepare(SAMPLES[sample]).productions:
-            chosen.setdefault(paper.id, sample)
-    return chosen
-
-
 def test_exactly_the_outputs_without_a_template_have_an_origin():
     assert ORIGINS.keys() == set(OUTPUTS) - SHIPPED.files.keys()
 
@@ -56,13 +46,8 @@ def test_the_scope_page_counts_them():
     assert f"| within a generated paper | {counts['naskah']} |" in page
 
 
-@pytest.mark.parametrize("output", OUTPUTS)
-def test_an_output_renders_or_has_its_origin(output):
-    if output in ORIGINS:
-        origin = ORIGINS[output]
-        assert bool(origin.papers) == (origin.kind == "naskah")
-        assert set(origin.papers) <= SHIPPED.files.keys()
-        return
-    prepared = OFFICE.prepare(SAMPLES[choose_samples()[output]])
-    (paper,) = prepared.render([f"{output}.1"])
-    assert whole_text(paper.content)
+@pytest.mark.parametrize("output", sorted(ORIGINS))
+def test_an_origin_within_a_paper_names_its_templates(output):
+    origin = ORIGINS[output]
+    assert bool(origin.papers) == (origin.kind == "naskah")
+    assert set(origin.papers) <= SHIPPED.files.keys()

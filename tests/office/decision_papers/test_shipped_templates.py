@@ -74,8 +74,10 @@ def choose_samples():
 @pytest.mark.parametrize("paper", EXAMPLE.templates.files)
 def test_every_template_gives_the_text_of_its_draft(paper, tmp_path):
     prepared = EXAMPLE.prepare(SAMPLES[choose_samples()[paper]])
+    content = compare_with_draft(prepared, f"{paper}.1")
+    assert whole_text(content)
     file = tmp_path / "naskah.docx"
-    file.write_bytes(compare_with_draft(prepared, f"{paper}.1"))
+    file.write_bytes(content)
     assert faults(file) == []
 
 
