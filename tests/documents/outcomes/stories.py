@@ -10,11 +10,11 @@ from attrs import frozen
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.runtime.resources import rules_directory
 from tests.yaml_files import load_yaml
 
 _FILE = load_yaml(Path(__file__).with_name("stories.yaml").read_text(encoding="utf-8"))
 LAWS: dict[str, dict[str, Any]] = _FILE["laws"]
-CHAPTERS: list[str] = _FILE["chapters"]
 NEEDS: dict[str, dict[str, Any]] = _FILE["needs"]
 RULED_OUT: dict[str, list[str]] = _FILE["ruled_out"]
 CAUSES: dict[str, str] = _FILE["causes"]
@@ -84,4 +84,28 @@ class Story:
         return all(case.fakta.get(earlier) == (value,) for earlier, value in needed.items())
 
 
-STORIES = tuple(Story(**one) for one in _FILE["stories"])
+def list_deciding_sops() -> list[str]:
+    """Return the SOPs that decide something under some law. Reading the files spares collection the loading of laws."""
+    sops = set()
+    for file in rules_directory().glob("*/*.yaml"):
+        text = file.read_text(encoding="utf-8")
+        if "cabang:" not in text:  # parsing the checks would take longest
+            continue
+        for table in _list_tables(load_yaml(text)):
+            if any("keputusan" in row for row in table.get("baris", ())):
+                sops.add(table["sop"])
+    return sorted(sops)
+
+
+def _list_tables(rule_file: dict[str, Any]) -> list[dict[str, Any]]:
+    """Return the table that a file is, or those that it changes as an amendment or a layer."""
+    if isinstance(rule_file.get("sop"), str):
+        return [rule_file]
+    tables = list(rule_file.get("sop", ()))
+    for point in rule_file.get("pengecualian", ()):
+        tables += point.get("ubah", {}).get("sop", ())
+    return tables
+
+
+STORIES = tuple(Story(**story) for story in _FILE["stories"])
+CHAPTERS = list_deciding_sops()

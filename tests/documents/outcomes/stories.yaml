@@ -8,12 +8,6 @@ laws:
   perpres-46-2025: {name: Perpres 46/2025, day: 2025-06-02, vat: 11}
   peraturan-lkpp-3-2026: {name: Peraturan LKPP 3/2026, day: 2026-10-01, vat: 11}
 
-# The SOPs that decide something: one chapter each.
-chapters: [perencanaan-pengadaan, persiapan-pengadaan, persiapan-pemilihan, prakualifikasi, tender-seleksi, pelaksanaan-kontrak,
-           analisa-pelaku-usaha, pengelolaan-kinerja, pengelolaan-risiko, laporan-pemilihan, registrasi-auditor, registrasi-penyedia,
-           penentuan-metode, metode-tanpa-prosedur, kontrak-nasional, pembelian-langsung, pengadaan-langsung, e-purchasing,
-           penunjukan-langsung, tender-cepat, swakelola]
-
 # The most ordinary package of each SOP comes first.
 stories:
   - {sop: perencanaan-pengadaan, kind: barang, ceiling: 2_000_000_000}
