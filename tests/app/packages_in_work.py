@@ -3,6 +3,7 @@
 from pbj_rules import InputError, Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
+from tests.perbup_samples import APPROVED_REPORT, read_answers
 
 WHO = "Staf"
 PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"
@@ -18,6 +19,13 @@ def load_unnumbered(sample):
         for entries in file["isian"][paper] if isinstance(file["isian"][paper], list) else [file["isian"][paper]]:
             entries.pop("nomor", None)
     return file
+
+
+def approve_report(desk, number):
+    """Give the answers that take a periodic report to its approval. Return the package."""
+    for fact, answer in read_answers(APPROVED_REPORT).items():
+        desk.answer(number, WHO, fact, answer)
+    return desk.package(number)
 
 
 def read_words(desk, number, paper, *, draft=False):

@@ -9,6 +9,7 @@ from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import WHO
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
+from tests.perbup_samples import RETURNED_REPORT, read_answers
 from tests.staff import UNIT
 
 CONTROL = "*[self::input[not(@type='hidden')] or self::select or self::textarea]"
@@ -43,7 +44,7 @@ def test_a_small_purchase_lists_omissions_only_once_something_is_sent(program):
 @pytest.fixture
 def returned_report(desk, program):
     """The form of a report whose draft was returned once, so that there are several copies."""
-    facts = {"laporan_disetujui": [False, True]}
+    facts = read_answers(RETURNED_REPORT)
     desk.begin({"kasus": "uji", "sop": "laporan-pemilihan", "tanggal": "2020-04-01", "fakta": facts}, WHO)
     return program.get("/paket/1/tahap").text
 

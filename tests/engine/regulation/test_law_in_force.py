@@ -19,7 +19,7 @@ from pbj_rules.engine.regulation.library import in_force, shipped_regulations
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
 from tests.documents.reading_review import comments_of
 from tests.documents.reading_word import whole_text
-from tests.perbup_samples import PERBUP_SAMPLES
+from tests.perbup_samples import APPROVED_REPORT, PERBUP_SAMPLES, read_answers
 
 # A law, and a guideline that carries it out, made up so that each kind of difference is there.
 LAW = """
@@ -309,7 +309,7 @@ def test_an_office_has_the_law_in_force_with_its_own_rules_over_it(tmp_path: Pat
     own = "sop: laporan-pemilihan\nbaris:\n  - {label: 2b, kegiatan: Mengarsipkan laporan}\n"
     (tmp_path / "aturan" / "laporan.yaml").write_text(own, encoding="utf-8")
     engine = Office.open(tmp_path).engine
-    given = case("laporan-pemilihan", "2023-04-01", {"laporan_disetujui": True})
+    given = case("laporan-pemilihan", "2023-04-01", read_answers(APPROVED_REPORT))
     here, there = engine.evaluate(given, perbedaan=True), engine.evaluate({**given, "regulasi": "berlaku"})
     assert "laporan-pemilihan/2b" in here.jalur
     assert (here.jalur, here.perbedaan, there.regulasi) == (there.jalur, (), "perpres-12-2021")

@@ -14,6 +14,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.office.store.package_list.filters import Filter
 from pbj_rules.office.store.package_list.tasks import Task
 from pbj_rules.runtime.jobs import ignore_progress
+from tests.app.packages_in_work import approve_report
 from tests.app.web.accounts import connect
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.staff import load_tender
@@ -101,7 +102,8 @@ def test_the_report_fills_itself(program, desk):
     assert (running["metode"], running["jenis"]) == ("Tender Cepat", "Pekerjaan Konstruksi")
     assert "hasil" not in desk.reports.list_rows(sample.tanggal, sample.tanggal)[0]
     assert program.post("/laporan", data={"periode": "Tahun", "tahun": 2020}).url.path == "/paket/4"
-    papers = [one.id for one in desk.answer(4, "Staf", "laporan_disetujui", True).papers[1:]]
+    approved = approve_report(desk, 4)
+    papers = [paper.id for paper in approved.papers if paper.id.startswith("laporan-pelaksanaan-pemilihan")]
     assert len(papers) == 2  # the draft, and the approved sheet, which is also archived
     assert "tidak ada dalam formulir laporan: E-purchasing (1)" in program.get("/paket/4").text
     for paper in papers:

@@ -6,7 +6,7 @@ import pytest
 from attrs import evolve
 from lxml.html import fromstring
 
-from tests.app.packages_in_work import PURCHASE, TENDER, WHO, load_unnumbered, read_words
+from tests.app.packages_in_work import PURCHASE, TENDER, WHO, approve_report, load_unnumbered, read_words
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.documents.reading_word import highlighted
 
@@ -30,7 +30,7 @@ def purchase(program):
 
 def create_approved(desk):
     number = desk.reports.create(WHO, *YEAR).id
-    desk.answer(number, WHO, "laporan_disetujui", True)
+    approve_report(desk, number)
     return number
 
 
