@@ -268,19 +268,21 @@ def place(regulation: Regulation, row: Row, number: int) -> tuple[Row, int, Deci
 @pytest.mark.parametrize(
     ("layer", "size"),
     [
-        ("perpres-16-2018", (45, 169)),
-        ("perpres-12-2021", (44, 164)),
-        ("perpres-46-2025", (45, 165)),
-        ("peraturan-lkpp-3-2026", (57, 176)),
+        ("perpres-16-2018", (9, 9)),
+        ("perpres-12-2021", (8, 4)),
+        ("perpres-46-2025", (9, 5)),
+        ("peraturan-lkpp-3-2026", (21, 16)),
     ],
 )
 def test_the_shipped_layers_leave_nothing_open(layer: str, size: tuple[int, int]) -> None:
-    """``size``: the decisions and rows in the SOPs of the Perbup; the national SOPs come on top."""
+    """``size``: the decisions and rows that the layer adds to the SOPs of the Perbup; the national SOPs come on top."""
     _, proof = proved(rules_directory() / layer)
     assert proof.tuntas
     engine = Engine.default()
     national = [row for row in engine.regulations[layer].rows() if row.sop not in engine.regulation.sop]
-    assert (proof.keputusan - sum(len(row.keputusan) for row in national), proof.baris - len(national)) == size
+    decisions = proof.keputusan - sum(len(row.keputusan) for row in national)
+    rows = proof.baris - len(national)
+    assert (decisions - count_totals()["decisions"], rows - count_totals()["rows"]) == size
 
 
 def test_what_a_layer_settles_is_no_longer_open_in_the_wording(shipped: dict[str, Any], engine: Engine) -> None:

@@ -103,6 +103,7 @@ def test_a_package_of_every_method_is_reported_or_counted_as_left_out(desk, prog
     page = program.get(f"/paket/{number}").text
     assert "E-purchasing (1)" in page
     assert "Swakelola (1)" in page
+    approve_report(desk, number)
     words = read_report(desk, number)
     assert "Nilai Hasil Pemilihan : Rp14.922.360.000,00 Efisiensi" in words
     assert "[" not in words[words.index("B. Rekapitulasi") : words.index("E. Masalah")]
