@@ -6,7 +6,7 @@ import pytest
 from attrs import evolve
 from lxml.html import fromstring
 
-from tests.app.packages_in_work import PURCHASE, TENDER, WHO, load_unnumbered, read_words
+from tests.app.packages_in_work import PURCHASE, TENDER, WHO, approve_report, load_unnumbered, read_words
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.documents.reading_word import highlighted
 
@@ -30,7 +30,7 @@ def purchase(program):
 
 def create_approved(desk):
     number = desk.reports.create(WHO, *YEAR).id
-    desk.answer(number, WHO, "laporan_disetujui", True)
+    approve_report(desk, number)
     return number
 
 
@@ -103,6 +103,7 @@ def test_a_package_of_every_method_is_reported_or_counted_as_left_out(desk, prog
     page = program.get(f"/paket/{number}").text
     assert "E-purchasing (1)" in page
     assert "Swakelola (1)" in page
+    approve_report(desk, number)
     words = read_report(desk, number)
     assert "Nilai Hasil Pemilihan : Rp14.922.360.000,00 Efisiensi" in words
     assert "[" not in words[words.index("B. Rekapitulasi") : words.index("E. Masalah")]
