@@ -7,7 +7,6 @@ import re
 import shutil
 import subprocess
 import sys
-import zipfile
 from pathlib import Path
 
 import pytest
@@ -15,35 +14,13 @@ import pytest
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.runtime.resources import samples_directory
+from tests.cli.cases import KUORUM_KURANG, QUALIFICATION
 from tests.covering_samples import COVERING, SAMPLES
 from tests.documents.cases import full_case
 from tests.documents.reading_word import whole_text
 from tests.totals import count_totals
 from tests.trials import subset
 from tests.yaml_files import load_yaml
-
-KUORUM_KURANG = """\
-kasus: kuorum-kurang
-sop: prakualifikasi
-tanggal: 2020-04-01
-paket: {nama: Perencanaan Gedung Contoh, jenis: konsultansi, pagu: 12000000000}
-fakta: {jumlah_peserta: 2, jumlah_peserta_perpanjangan: 3, jumlah_lulus: 3}
-"""
-# The papers of this case, in their order.
-QUALIFICATION = (
-    "pengumuman-prakualifikasi",
-    "ba-evaluasi-kualifikasi",
-    "ba-pembuktian",
-    "ba-penetapan-kualifikasi",
-    "pengumuman-kualifikasi",
-)
-
-
-@pytest.fixture
-def case_file(tmp_path: Path) -> Path:
-    file = tmp_path / "kasus.yaml"
-    file.write_text(KUORUM_KURANG, encoding="utf-8")
-    return file
 
 
 def test_run_with_json_prints_one_object_a_line(case_file: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -389,17 +366,6 @@ def test_a_register_is_for_final_papers(case_file: Path, capsys: pytest.CaptureF
     assert "--final" in capsys.readouterr().err
 
 
-@pytest.mark.needs("LibreOffice")
-def test_papers_are_written_as_pdf_with_an_index_page(case_file: Path, tmp_path: Path) -> None:
-    assert main(["run", str(case_file), "--json", "--pdf", "--index", "--out", str(tmp_path / "keluaran")]) == 0
-    written = {path.name: path.read_bytes() for path in (tmp_path / "keluaran").iterdir()}
-    names = {f"{order:02}-{kind}.{ending}" for order, kind in enumerate(QUALIFICATION, 1) for ending in ("docx", "pdf")}
-    assert set(written) == {"indeks.html", *names}
-    for name in names:
-        assert name.encode() in written["indeks.html"]
-        assert written[name].startswith(b"%PDF-" if name.endswith(".pdf") else b"PK")
-
-
 def test_explain_gives_a_reason_that_is_true_of_the_case(capsys: pytest.CaptureFixture[str]) -> None:
     sample = samples_directory() / "proses-utama" / "pengadaan-lengkap-konsultansi.yaml"
     assert main(["explain", str(sample)]) == 0
@@ -424,19 +390,6 @@ def test_a_case_is_written_as_one_zip_whose_page_leads_to_its_papers(
     links = set(re.findall('href="([^"#]+)"', (opened / "indeks.html").read_text(encoding="utf-8")))
     assert links == {file.name for file in opened.glob("*.docx")}
     assert main(["verify", *map(str, opened.glob("*.docx")), "--kasus", str(case_file)]) == 0
-
-
-@pytest.mark.needs("LibreOffice")
-def test_a_zip_holds_pdf_too_and_is_the_same_each_time(case_file: Path, tmp_path: Path) -> None:
-    for folder in ("satu", "dua"):
-        assert main(["run", str(case_file), "--out", str(tmp_path / folder), "--zip", "--pdf"]) == 0
-    first, second = ((tmp_path / folder / "kuorum-kurang.zip").read_bytes() for folder in ("satu", "dua"))
-    assert first == second
-    with zipfile.ZipFile(tmp_path / "satu" / "kuorum-kurang.zip") as archive:
-        names = archive.namelist()
-    assert {name.removesuffix(".pdf") for name in names if name.endswith(".pdf")} == {
-        name.removesuffix(".docx") for name in names if name.endswith(".docx")
-    }
 
 
 def test_several_cases_are_a_zip_each_and_none_where_one_fails(
