@@ -6,9 +6,11 @@ from io import BytesIO
 
 import docx
 import pytest
+from attrs import evolve
 
 from pbj_rules import InputError, Office, restore
 from pbj_rules.cli.main import main
+from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.issuing.consent import Caller, Consent, Demand
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import (
@@ -22,6 +24,7 @@ from tests.releases.full_office import (
     list_papers,
     open_desk,
 )
+from tests.together.office import read_profile, write_profile
 
 EVERY_RELEASE = pytest.mark.parametrize(
     "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c"]
@@ -82,6 +85,28 @@ def test_ended_rounds_stay_ended_and_numbers_continue(home, next_number):
     assert (ended.ended_round, current.ended_round) == (1, 0)
     assert desk.download(1, "pengumuman-tender") == current.paper.content
     assert desk.issue(2, WHO, "pengumuman-tender").nomor.split("/")[1] == next_number
+
+
+@EVERY_RELEASE
+@pytest.mark.parametrize("pattern", [None, "027/{urut}/PBJ"], ids=["own patterns", "one book"])
+def test_the_next_numbers_repeat_none_of_its_own(home, pattern):
+    folder = home / "kantor"
+    if pattern:
+        write_profile(folder, read_profile(folder) | {"nomor": {"pola": pattern}})
+    office = Office.open(folder)
+    issued = [paper for paper in office.store.issued() if paper.number]
+    printed = [paper.number for paper in issued]
+    highest = max(given.number for given in office.numbers())
+    with office.store.numbering() as numbers:
+        numbers.use_profile(office.profile)
+        for position, paper in enumerate(issued):
+            letter = evolve(paper.letter, case=f"baru-{position}", corrects="", ended_round=0)
+            running = numbers.write(letter, letter.day.year)
+            number = spell_number(office.profile, letter.paper, letter.day, str(running), letter.office)
+            assert number not in printed
+            assert not pattern or "/PBJ/" in number or running > highest  # some kinds add the unit
+            printed.append(number)
+    assert len(printed) > len(issued)
 
 
 def test_decisions_payments_and_events_are_the_same(home, folder):

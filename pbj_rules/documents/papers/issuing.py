@@ -6,7 +6,7 @@ Whatever its case says by then is told beside it. To correct it is to issue anot
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from attrs import evolve, frozen
@@ -48,7 +48,7 @@ class Issuing:
             return cls(source, {}, profile)
         store = source if isinstance(source, SeriesSource) else None
         if store is not None:
-            store.use_profile(profile)
+            store.use_profile(profile, case)
         before = {one.letter.place: one for one in source.issued_of(case.kasus, Package.of(case))}
         return cls(source, before, profile, store)
 
@@ -88,6 +88,8 @@ class Issuing:
             issued = IssuedPaper(letter, printed, paper.kode, reasons, values=values, payment=payment)
             if self.store is not None:
                 return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
+            if not isinstance(number, str):
+                paper = _warn_of_repeat(paper, issued, self.source.issued_of(letter.case, letter.package))
             self.source.keep_paper(issued, paper.content)
             return paper
         return hand_back(standing, self.source.content_of(standing), paper)
@@ -101,7 +103,7 @@ class Issuing:
             note = f"Berkas ini ({issued.number}) dibuat ulang dan tidak disimpan sebagai naskah terbit"
             warning = Peringatan("dibuat-ulang", f"{problem.message}. {note}; {problem.remedy}")
             return evolve(paper, dibuat_ulang=True).add_warnings(warning)
-        other, same_series = store.find_repeat(letter, issued.number) or (None, False)
+        other, same_series = store.find_repeat(letter, issued.number, typed=typed) or (None, False)
         if other is not None:
             message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
             if same_series and (typed or has_running_number(self.profile, letter.paper, letter.office)):
@@ -120,6 +122,16 @@ class Issuing:
         paper = evolve(paper, nomor_diragukan=store.question_number(letter, self.profile, typed=typed))
         store.keep_paper(issued, paper.content, may_repeat=same_series)
         return paper
+
+
+def _warn_of_repeat(paper: Paper, issued: IssuedPaper, earlier: Iterable[IssuedPaper]) -> Paper:
+    """A host's register may count apart what the office's pattern prints alike."""
+    for other in earlier:
+        if issued.number and other.number == issued.number:
+            message = f"nomor “{issued.number}” sudah dipakai `{other.letter.paper}` kasus ini"
+            advice = "Beri pola nomor {kode} dan {unit}, atau hitung naskah-naskah itu bersama dalam register Anda"
+            return paper.add_warnings(Peringatan("nomor-ganda", f"{message}. {advice}"))
+    return paper
 
 
 def hand_back(issued: IssuedPaper, content: bytes, now: Paper) -> Paper:

@@ -3,21 +3,40 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from itertools import product
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
+from pbj_rules.documents.fields.blanks import Blank, Blanks, PartlyBlank
 from pbj_rules.documents.papers.profile import RUNNING, Profile
 from pbj_rules.values.formatting import bulan_romawi
+from pbj_rules.values.names import fold_number
 
-__all__ = ["has_running_number", "paper_number", "running_number"]
+__all__ = [
+    "NumberForm",
+    "find_form",
+    "group_by_form",
+    "has_running_number",
+    "paper_number",
+    "running_number",
+    "spell_number",
+]
 
 # How the pieces of a number look that differ from paper to paper.
 _LOOKS: Final = {"urut": ".+?", "pokja": "[^/]+?", "bulan": "[0-9]{2}", "bulan_romawi": "[IVX]+", "tahun": "[0-9]{4}"}
 _GROUP: Final = "{pokja}"
 _GROUP_WITH_SEPARATOR: Final = re.compile(r"[-/.]\{pokja\}|\{pokja\}[-/.]?")
+# They stand for every day and running number. No pattern has such digits of its own.
+_ANY_DAY: Final = date(9876, 1, 1)
+_ANY_NUMBER: Final = "9876543210"
+
+
+class NumberForm(NamedTuple):
+    """What all numbers of a kind of paper have in common under one letterhead."""
+
+    key: str
+    has_year: bool
 
 
 def paper_number(
@@ -45,6 +64,38 @@ def paper_number(
         else:
             pieces.append(text)
     return PartlyBlank(tuple(pieces))
+
+
+def spell_number(profile: Profile, paper: str, day: date, running: str, unit: str, group: str = "") -> str:
+    """Return the whole number that a running number gives."""
+    missing = Blanks().blank("nomor", "nomor")
+    return str(paper_number(profile, paper, missing, day, lambda _: running, unit, group))
+
+
+def find_form(profile: Profile, paper: str, unit: str) -> NumberForm | None:
+    """Return the form of a paper's numbers; None if its pattern does not count.
+
+    The month and the working group tell no papers apart, because any two may share them.
+    """
+    pieces = _pieces(profile, paper, unit)
+    if not any(map(RUNNING.fullmatch, pieces)):
+        return None
+    number = spell_number(profile, paper, _ANY_DAY, _ANY_NUMBER, unit)
+    return NumberForm(fold_number(number), "{tahun}" in pieces)
+
+
+def group_by_form(profile: Profile, unit: str) -> Mapping[NumberForm, frozenset[str]]:
+    """Return the kinds of paper that can bear the letterhead of the office or a unit, by the form of their numbers."""
+    if unit not in profile.number_forms:
+        is_office = unit == profile.kantor.nama
+        groups: dict[NumberForm, frozenset[str]] = {}
+        for paper, declared in profile.templates.fields.papers.items():
+            can_bear = any((letterhead == "kantor") == is_office for letterhead in declared.letterheads)
+            form = find_form(profile, paper, unit) if can_bear else None
+            if form is not None:
+                groups[form] = groups.get(form, frozenset()) | {paper}
+        profile.number_forms[unit] = groups
+    return profile.number_forms[unit]
 
 
 def running_number(profile: Profile, paper: str, written: str, day: Any, unit: str = "") -> tuple[int, str] | None:

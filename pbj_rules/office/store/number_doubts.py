@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
-from sqlalchemy import Column, ColumnElement, Connection, Integer, Table, Text, exists, func, insert, select
+from sqlalchemy import Column, ColumnElement, Connection, Integer, Row, Table, Text, exists, func, insert, select
 
 from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.office.store.counting.counters import SharedCounter, find_counter, read_starts
 from pbj_rules.office.store.positions import SAME_PAPER, find_corrected, find_position, is_far
-from pbj_rules.office.store.series import find_start, match_series
-from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, STARTS, TABLES, UNIT_NAMES
+from pbj_rules.office.store.series import match_series
+from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, STARTS, TABLES
 from pbj_rules.office.store.units import Roster
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.names import fold_name
@@ -55,31 +56,33 @@ def describe_doubts(
     unit = roster.add(letter.office)
     own = NUMBERS.c.kasus.in_(select(CASES.c.id).where(CASES.c.nama == letter.case))
     being_issued = own & (NUMBERS.c.asal == "") & ~exists().where(SAME_PAPER).correlate(NUMBERS)
-    series, start = (
-        match_series(unit, letter.paper, year) & ~being_issued,
-        find_start(connection, unit, letter.paper, year),
-    )
+    counter = find_counter(roster, profile, letter.office, letter.paper, year)
+    series = counter.match_numbers() & ~being_issued
+    starts = counter.select_starts(read_starts(connection), roster)
+    start = counter.find_start(starts, roster)
+    own_series = match_series(unit, letter.paper, year) & ~being_issued
+    guesses = roster.list_guesses(unit, profile)
     doubts = (
-        *_describe_restore(connection, unit, letter.paper, year, number),
+        *_describe_restore(connection, counter, starts, number),
         *_describe_jump(connection, series, start, letter, number, typed=typed),
-        *_describe_guess(connection, series, roster.list_guesses(unit, profile), letter, roster.list_names(unit)[0]),
+        *_describe_guess(connection, own_series, guesses, letter, roster.list_names(unit)[0]),
     )
     return ". ".join(doubts)
 
 
-def _describe_restore(connection: Connection, unit: int, paper: str, year: int, number: int) -> Iterator[str]:
+def _describe_restore(
+    connection: Connection, counter: SharedCounter, starts: Sequence[Row[Any]], number: int
+) -> Iterator[str]:
     """Asked once in each series: a clerk knows only the archive of their own unit."""
     last = connection.execute(_LAST_RESTORE).first()
-    if last is None or year > (when := datetime.fromisoformat(last.kapan)).year:
+    if last is None:
         return
-    issued = exists().where(match_series(unit, paper, year), SAME_PAPER, ISSUED.c.id > last.terbit)
-    continued = exists().where(
-        STARTS.c.id > last.awal,
-        STARTS.c.tahun == year,
-        STARTS.c.naskah.is_(None) | (STARTS.c.naskah == paper),
-        STARTS.c.unit.is_(None) | STARTS.c.unit.in_(select(UNIT_NAMES.c.kunci).where(UNIT_NAMES.c.unit == unit)),
-    )
-    if not connection.scalar(select(issued | continued)):
+    when = datetime.fromisoformat(last.kapan)
+    if counter.year is not None and counter.year > when.year:
+        return
+    issued = exists().where(counter.match_numbers(), SAME_PAPER, ISSUED.c.id > last.terbit)
+    is_continued = any(start.id > last.awal for start in starts)
+    if not is_continued and not connection.scalar(select(issued)):
         yield (
             f"Kantor dipulihkan dari cadangan pada {tanggal_panjang(when.date())}, sehingga nomor urut {number} dan "
             "sesudahnya mungkin sudah pernah terbit. Cocokkan dengan arsip; bila nomor itu terpakai, lanjutkan "

@@ -25,7 +25,8 @@ REPLACED: Final = exists().where(
     _LATER.c.id > ISSUED.c.id,
 )
 _CORRECTIONS: Final = (
-    select(NUMBERS.c.urut, ISSUED.c.id, ISSUED.c.kasus, ISSUED.c.pembuatan, ISSUED.c.putaran, REPLACED.label("diganti"))
+    select(NUMBERS.c.urut, ISSUED.c.id, ISSUED.c.kasus, ISSUED.c.naskah, ISSUED.c.pembuatan, ISSUED.c.putaran)
+    .add_columns(REPLACED.label("diganti"))
     .join_from(NUMBERS, ISSUED, SAME_PAPER)
     .where(REPLACED | (ISSUED.c.koreksi != ""))
 )
@@ -70,10 +71,10 @@ def _find_mistyped(connection: Connection, series: ColumnElement[bool]) -> Itera
     A correction outside the series says less, so it only withdraws a number that stands alone.
     """
     rows = connection.execute(_CORRECTIONS.where(series)).all()
-    standing = {(row.kasus, row.pembuatan, row.putaran): row for row in rows if not row.diganti}
+    standing = {(row.kasus, row.naskah, row.pembuatan, row.putaran): row for row in rows if not row.diganti}
     numbers = select(NUMBERS.c.urut).outerjoin_from(NUMBERS, ISSUED, SAME_PAPER).where(series)
     for row in (row for row in rows if row.diganti):
-        correction = standing.get((row.kasus, row.pembuatan, row.putaran))
+        correction = standing.get((row.kasus, row.naskah, row.pembuatan, row.putaran))
         if correction is None:
             if connection.scalar(numbers.where(NUMBERS.c.urut.in_((row.urut - 1, row.urut + 1)))) is None:
                 yield row.urut

@@ -5,16 +5,21 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from attrs import asdict, frozen
-from sqlalchemy import ColumnElement, Connection, Row, Table, and_, exists, func, insert, select, update
+from sqlalchemy import ColumnElement, Connection, Row, Table, and_, exists, func, insert, select, tuple_, update
 
 from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.documents.papers.printed_values import PrintedValues
+from pbj_rules.office.store.counting.counters import SharedCounter, choose_start, find_counter, read_starts
 from pbj_rules.office.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
-from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, PRINTED, STARTS, UNIT_NAMES
+from pbj_rules.office.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED, STARTS
 from pbj_rules.office.store.units import Roster, find_unit
 from pbj_rules.values.names import fold_name, fold_number
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.papers.profile import Profile
 
 __all__ = [
     "MISSING_ORIGINAL",
@@ -23,13 +28,10 @@ __all__ = [
     "SeriesBook",
     "describe_printed",
     "find_next",
-    "find_start",
-    "has_printed",
     "match_series",
     "select_printed",
 ]
 
-_ANY_PRINTED: Final = select(PRINTED.c.terbit).limit(1)
 # The numbers of an old register whose paper was neither adopted nor declared lost.
 MISSING_ORIGINAL: Final = and_(NUMBERS.c.asal != "", NUMBERS.c.tanpa_asli == "", ~exists().where(SAME_PAPER))
 
@@ -51,8 +53,9 @@ class Series:
 
 @frozen
 class Duplicate:
-    """Papers of one series that share a number: ``nomor`` and ``kasus`` hold one entry for each.
+    """Papers that share a number: ``nomor`` and ``kasus`` hold one entry for each.
 
+    ``unit`` and ``naskah`` list them with commas where they differ.
     ``dikoreksi``: corrections have replaced all of them but one.
     """
 
@@ -75,35 +78,59 @@ class Duplicate:
 
 @frozen
 class SeriesBook:
-    """The series of one transaction, grouped by the units of ``roster``, which need not be stored yet."""
+    """The series of one transaction, grouped by the units of ``roster``, which need not be stored yet.
+
+    ``profile``: its patterns say which series share a counter.
+    """
 
     connection: Connection
     roster: Roster
+    profile: Profile | None = None
 
     def list_series(self) -> tuple[Series, ...]:
-        """Return every series that has a number or a starting point, the latest year first."""
-        of, names = NUMBERS.c, self.roster.names
-        starts = self.connection.execute(select(STARTS).order_by(STARTS.c.id)).all()
-        last = {(None if one.unit is None else names[one.unit].unit, one.naskah, one.tahun): 0 for one in starts}
-        highest = select(of.kantor, of.naskah, of.tahun, func.max(of.urut)).group_by(of.kantor, of.naskah, of.tahun)
-        written = defaultdict(list)
-        for name, paper, year, number in self.connection.execute(highest):
-            key = self.roster.find(name), paper, year
-            last[key] = max(number, last.get(key, 0))
-            written[key].append(name)
-        replaced = select(of.kantor, of.naskah, of.tahun).join_from(NUMBERS, ISSUED, SAME_PAPER).where(REPLACED)
-        corrected = {(self.roster.find(name), paper, year) for name, paper, year in self.connection.execute(replaced)}
+        """Return every series that has a number or a starting point, the latest year first.
+
+        Series that share a counter all show its last and next number.
+        """
+        starts = read_starts(self.connection)
+        numbered = self._read_numbered()
+        keys: dict[tuple[int | None, str | None, int], None] = {}
+        for start in starts:
+            unit = None if start.unit is None else self.roster.names[start.unit].unit
+            keys[unit, start.naskah, start.tahun] = None
+        keys |= dict.fromkeys(numbered)
         found = []
-        for (unit, paper, year), number in last.items():
-            own = (one for one in starts if one.tahun == year and (one.unit is None or names[one.unit].unit == unit))
+        positions: dict[object, tuple[int, int]] = {}
+        for unit, paper, year in keys:
             name = None if unit is None else self.roster.list_names(unit)[0]
-            start = _choose_start(own, paper)
-            position = number, max(number + 1, start)
-            if (unit, paper, year) in corrected:
-                series = and_(of.kantor.in_(written[unit, paper, year]), of.naskah == paper, of.tahun == year)
-                position = find_position(self.connection, series, start)
-            found.append(Series(name, paper, year, *position))
-        return tuple(sorted(found, key=lambda one: (-one.tahun, one.unit or "", one.naskah or "")))
+            if name is None or paper is None:
+                found.append(Series(name, paper, year, 0, choose_start(starts, self.roster, unit, paper, year)))
+                continue
+            counter = find_counter(self.roster, self.profile, name, paper, year)
+            key = frozenset(counter.papers.items()), counter.year
+            if key not in positions:
+                rows = [row for series, own in numbered.items() if counter.has(*series) for row in own]
+                positions[key] = self._find_position(rows, counter.find_start(starts, self.roster))
+            found.append(Series(name, paper, year, *positions[key]))
+        return tuple(sorted(found, key=lambda series: (-series.tahun, series.unit or "", series.naskah or "")))
+
+    def _read_numbered(self) -> dict[tuple[int, str, int], list[Row[Any]]]:
+        """Return, by unit, kind and year, a row for each name that the unit was written with."""
+        series = NUMBERS.c.kantor, NUMBERS.c.naskah, NUMBERS.c.tahun
+        corrected = func.count(ISSUED.c.id).label("dikoreksi")
+        statement = select(*series, func.max(NUMBERS.c.urut).label("terakhir"), corrected).group_by(*series)
+        numbered = defaultdict(list)
+        for row in self.connection.execute(statement.outerjoin_from(NUMBERS, ISSUED, and_(SAME_PAPER, REPLACED))):
+            numbered[self.roster.add(row.kantor), row.naskah, row.tahun].append(row)
+        return numbered
+
+    def _find_position(self, rows: Sequence[Row[Any]], start: int) -> tuple[int, int]:
+        """The rows are matched by name, because the stored units may not be those of the roster yet."""
+        if not any(row.dikoreksi for row in rows):
+            last = max((row.terakhir for row in rows), default=0)
+            return last, max(last + 1, start)
+        written = tuple_(NUMBERS.c.kantor, NUMBERS.c.naskah, NUMBERS.c.tahun)
+        return find_position(self.connection, written.in_([tuple(row[:3]) for row in rows]), start)
 
     def set_start(self, unit: str | None, paper: str | None, year: int, number: int, who: str, when: datetime) -> None:
         """Record the next number of the series that match."""
@@ -111,7 +138,7 @@ class SeriesBook:
         self.connection.execute(insert(STARTS).values(**series, berikut=number, oleh=who, kapan=when.isoformat()))
 
     def find_duplicates(self) -> tuple[Duplicate, ...]:
-        """Return the papers that share a running number, or a printed number, within a series."""
+        """Return the papers that share a running number, within a series, or a printed number."""
         found: dict[frozenset[tuple[Any, ...]], Duplicate] = {}
         for table in (NUMBERS, PRINTED):
             groups = defaultdict(list)
@@ -123,7 +150,36 @@ class SeriesBook:
                     numbers = tuple(row.nomor or f"nomor urut {row.kunci}" for row in rows)
                     name, corrected = self.roster.list_names(unit)[0], sum(not row.diganti for row in rows) < 2
                     found[papers] = Duplicate(name, paper, year, numbers, tuple(row.nama for row in rows), corrected)
+        for rows in self._group_printed_alike():
+            papers = frozenset((row.nama, row.naskah, row.pembuatan, row.koreksi, row.putaran) for row in rows)
+            if len(papers) > 1 and not any(papers <= known for known in found):
+                found[papers] = self._describe_printed_alike(rows)
         return tuple(found.values())
+
+    def _group_printed_alike(self) -> list[list[Row[Any]]]:
+        """Return the numbered papers of any units, kinds and years that print one number, without annexes."""
+        repeated = select(PRINTED.c.kunci).group_by(PRINTED.c.kunci).having(func.count() > 1)
+        paper = (ISSUED.c[name] for name in ("naskah", "pembuatan", "koreksi", "putaran", "nomor", "kantor"))
+        statement = (
+            select(*paper, PRINTED.c.kunci, PRINTED.c.tahun, CASES.c.nama, ISSUED_VALUES.c.nilai)
+            .add_columns(REPLACED.label("diganti"))
+            .select_from(PRINTED.join(ISSUED).join(CASES).outerjoin(ISSUED_VALUES))
+            .where(PRINTED.c.kunci.in_(repeated), exists().where(SAME_PAPER))
+        )
+        groups: dict[str, list[Row[Any]]] = defaultdict(list)
+        for row in self.connection.execute(statement.order_by(ISSUED.c.id)):
+            follows_own_case = any(earlier.nama == row.nama for earlier in groups[row.kunci])
+            if not (follows_own_case and _was_typed(row)):
+                groups[row.kunci].append(row)
+        return list(groups.values())
+
+    def _describe_printed_alike(self, rows: Sequence[Row[Any]]) -> Duplicate:
+        units = dict.fromkeys(self.roster.list_names(self.roster.add(row.kantor))[0] for row in rows)
+        kinds = dict.fromkeys(row.naskah for row in rows)
+        numbers = tuple(row.nomor for row in rows)
+        cases = tuple(row.nama for row in rows)
+        is_corrected = sum(not row.diganti for row in rows) < 2
+        return Duplicate(", ".join(units), ", ".join(kinds), rows[0].tahun, numbers, cases, is_corrected)
 
     def _read_candidates(self, table: Table) -> Sequence[Row[Any]]:
         """Read the numbers that are marked as repeated, and those of units that the roster regroups."""
@@ -154,8 +210,15 @@ class SeriesBook:
         self.connection.execute(waived)
 
 
+def _was_typed(row: Row[Any]) -> bool:
+    """Return whether the case of an issued paper stated its number."""
+    if row.nilai is None:
+        return False
+    return PrintedValues.from_json(row.nilai).stated.get(f"isian.{row.naskah}[{row.pembuatan}].nomor") is not None
+
+
 def match_series(unit: int | None, paper: str, year: int) -> ColumnElement[bool]:
-    """Return the condition for the rows of a series in `NUMBERS`; an unknown unit has none."""
+    """Return the condition for the rows of one unit, kind and year in `NUMBERS`; an unknown unit has none."""
     return and_(NUMBERS.c.unit == unit, NUMBERS.c.naskah == paper, NUMBERS.c.tahun == year)
 
 
@@ -168,29 +231,11 @@ def find_latest_day(connection: Connection, office: str, paper: str, today: date
     return day
 
 
-def find_next(connection: Connection, unit: int, paper: str, year: int, letter: Letter | None = None) -> int:
-    """Return the next running number of a series; for ``letter``, which may correct a mistyped one."""
-    series = match_series(unit, paper, year)
-    corrected = None if letter is None else find_corrected(connection, series, letter)
-    return find_position(connection, series, find_start(connection, unit, paper, year), corrected)[1]
-
-
-def find_start(connection: Connection, unit: int, paper: str, year: int) -> int:
-    """Return the number from which a series was told to continue, else 1."""
-    own = STARTS.c.unit.is_(None) | STARTS.c.unit.in_(select(UNIT_NAMES.c.kunci).where(UNIT_NAMES.c.unit == unit))
-    return _choose_start(connection.execute(select(STARTS).where(own, STARTS.c.tahun == year)), paper)
-
-
-def _choose_start(starts: Iterable[Row[Any]], paper: str | None) -> int:
-    """The most specific setting counts, then the latest."""
-    own = [one for one in starts if one.naskah in (None, paper)]
-    start = max(own, key=lambda one: (one.naskah is not None, one.unit is not None, one.id), default=None)
-    return int(start.berikut) if start else 1
-
-
-def has_printed(connection: Connection) -> bool:
-    """Return whether any paper was issued with a number."""
-    return connection.scalar(_ANY_PRINTED) is not None
+def find_next(connection: Connection, counter: SharedCounter, roster: Roster, letter: Letter, least: int = 1) -> int:
+    """Return the next running number of a counter, for a letter that may correct a mistyped one."""
+    series = counter.match_numbers()
+    start = max(least, counter.find_start(read_starts(connection), roster))
+    return find_position(connection, series, start, find_corrected(connection, series, letter))[1]
 
 
 def select_printed(connection: Connection, numbers: Iterable[str]) -> set[str]:

@@ -1,0 +1,1 @@
+"""Which numbers share a counter, and which of them a paper gets."""
