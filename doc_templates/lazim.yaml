@@ -37,6 +37,7 @@ semua:
       - {uraian: spesifikasi dan lingkup pekerjaan}
       - {uraian: tata cara penyampaian penawaran}
   ba-penjelasan-kualifikasi:
+    tempat: aplikasi SPSE
     pokok_penjelasan:
       - {uraian: persyaratan kualifikasi}
       - {uraian: tata cara penyampaian dokumen kualifikasi}

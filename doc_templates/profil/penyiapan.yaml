@@ -45,7 +45,7 @@ di_kantor_unit: # naskah yang `tempat`-nya kantor perangkat daerah
 nomor:
   pola: "027/{urut}/{kode}/{unit}/{bulan_romawi}/{tahun}"
   unit: PBJ
-  kode: {
+  kode: { # bersama `kode` dalam contoh.yaml, inilah yang dirujuk `kode_bawaan: ya`
     penilaian-katalog: KATALOG, survei-harga: SURVEI, sk-pejabat-pengadaan: SK-PP, justifikasi-penunjukan: JUSTIFIKASI,
     undangan-langsung: UND, ba-hasil-langsung: BAHPL, pengumuman-penunjukan: PENG-PENUNJUKAN, nota-pesanan: NP, surat-pesanan: SP,
     laporan-reviu-spek-rab: LAP-REVIU, dok-persiapan-pengadaan: DPP, permohonan-pemilihan: MOHON-PEMILIHAN, sk-tim-swakelola: SK-SWA,

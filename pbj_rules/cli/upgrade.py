@@ -6,6 +6,7 @@ import argparse
 from functools import partial
 from pathlib import Path
 
+from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.app.admin.upgrading import migrate_store, validate_office
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.documents.fields.template_folder import TemplateFolder
@@ -53,7 +54,7 @@ def _upgrade_store(office: Office) -> int:
         office.pins.pin_release_packages()
         if is_old:
             print(f"Simpanan {office.store.name} dimutakhirkan; pbj-rules versi lama tidak dapat membukanya lagi.")
-        for warning in read_report(office).list_warnings():
+        for warning in (*read_report(office).list_warnings(), *list_draft_notes(office)):
             print(f"Catatan: {warning}.")
     except InputError as error:
         print(f"Catatan: basis data belum dimutakhirkan atau diperiksa; ulangi perintah ini: {error.problems[0]}")

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.documents.papers.examples import list_example_values, load_setup_data
+from pbj_rules.documents.papers.profile_lists import ALL_LAWS, NATIONAL_LAWS, SHIPPED_CODES, SHIPPED_LAWS
 from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import InputError
@@ -55,6 +56,7 @@ def apply_setup(profile: dict[str, Any], given: Mapping[str, Any]) -> None:
     profile["kantor"] = {"nama": name, "tempat": given["tempat"], "laman_spse": given["laman_spse"]}
     parents = [f"Pemerintah {district}".upper(), data["induk"].upper()]
     profile["kop"] = {"induk": parents, "nama": section.upper(), "alamat": list(given["alamat"])}
+    _refer_to_shipped_laws(profile)
     remove_examples(profile, district)
     for part in profile.keys() & {"lazim", "tembusan"}:
         profile[part] = _map_texts(profile[part], lambda text: text.replace(data["bagian"], section))
@@ -76,7 +78,13 @@ def unify_numbers(profile: dict[str, Any]) -> None:
     """Replace the example's number patterns, if untouched, with one pattern for all papers of a package."""
     if profile.get("nomor") == load_setup_data(default_profile().name)["nomor"]:
         apply_patch(profile, {"nomor": {"pola_naskah": None}})
-        apply_patch(profile, {"nomor": load_setup_data()["nomor"]})
+        apply_patch(profile, {"nomor": load_setup_data()["nomor"] | {"kode": None, SHIPPED_CODES: True}})
+
+
+def _refer_to_shipped_laws(profile: dict[str, Any]) -> None:
+    """Replace an untouched copy of the example's legal bases, which later papers and laws would never join."""
+    if profile.get("dasar_hukum") == load_setup_data(default_profile().name)["dasar_hukum"]:
+        profile["dasar_hukum"] = [{SHIPPED_LAWS: ALL_LAWS}]
 
 
 def build_first_profile() -> bytes:
@@ -84,6 +92,7 @@ def build_first_profile() -> bytes:
     content = default_profile().read_bytes()
     profile = parse_profile(content)
     unify_numbers(profile)
+    _refer_to_shipped_laws(profile)
     return rewrite_profile(content, profile)
 
 
@@ -100,7 +109,8 @@ def remove_examples(profile: dict[str, Any], district: str = "") -> None:
     renamed = {}
     if fold_name(district) != fold_name(data["daerah"]):
         local = list_example_values("khas_daerah")
-        profile["dasar_hukum"] = [one for one in profile.get("dasar_hukum") or () if one["teks"] not in local]
+        laws = [law for law in profile.get("dasar_hukum") or () if law.get("teks") not in local]
+        profile["dasar_hukum"] = [{SHIPPED_LAWS: NATIONAL_LAWS} if SHIPPED_LAWS in law else law for law in laws]
         for text in local:
             new = text.replace(data["daerah"], district).replace(data["daerah"].upper(), district.upper())
             renamed[text] = new.replace(_name_head(data["daerah"]), _name_head(district))

@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterator
 from pathlib import Path
 
+from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.inputs.migrations.folders import upgrade_folder
 from pbj_rules.office.backup import back_up_unmigrated
@@ -71,6 +72,7 @@ def upgrade_files(folder: Path, database: str | None, *, is_new_here: bool) -> I
             office = Office.open(folder, register=database)
             office.pins.pin_release_packages()
             yield from (f"{warning}." for warning in report_series(office).list_warnings())
+            yield from (f"{note}." for note in list_draft_notes(office))
     except InputError as error:
         yield f"Berkas kantor belum dimutakhirkan atau diperiksa: {error.problems[0]}"
     except OSError as error:

@@ -80,15 +80,11 @@ class _Passage(NamedTuple):
 
 @define
 class Wording:
-    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was.
-
-    ``anchors``: where each counted change was made.
-    """
+    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was."""
 
     paragraphs: list[Paragraph]
     locked: LockedWords
     outcomes: list[tuple[Rewording, str]] = Factory(list)
-    anchors: dict[Rewording, str] = Factory(dict)
 
     @cached_property
     def _landmarks(self) -> Landmarks:
@@ -101,8 +97,6 @@ class Wording:
         except NotChangeableError as error:
             self.outcomes.append((change, str(error)))
             return
-        if change.is_counted:
-            self.anchors[change] = self._make_anchor(change)
         for passage, text in edits:
             _replace(passage, text)
         if edits:

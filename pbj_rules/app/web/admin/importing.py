@@ -33,7 +33,7 @@ from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.engine.case.writer import case_text
 from pbj_rules.errors import InputError, Problem, Refusal, reraise_outage
-from pbj_rules.inputs import read_text
+from pbj_rules.inputs.files import read_text, text_in
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.importing.exports import TENDER
 from pbj_rules.office.importing.headings import Headings, choose_places, list_places
@@ -141,7 +141,7 @@ def undo(request: Request, who: Asking, number: int) -> Response:
 
 def _case_file(request: Request, who: str, desk: Desk, name: str, content: bytes) -> Response:
     with Refusal() as refusal:
-        file = read_text(content.decode("utf-8-sig", "replace"), name, is_json=name.lower().endswith(".json")).plain()
+        file = read_text(text_in(content, name), name, is_json=name.lower().endswith(".json")).plain()
         begun = desk.begin(file if isinstance(file, dict) else {}, who)
         return RedirectResponse(f"/paket/{begun.stored.id}", 303)
     return _choosing(request, Importing(desk, PACKAGES_PLACE), refusal.problems)

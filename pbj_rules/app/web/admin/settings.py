@@ -17,6 +17,7 @@ from pbj_rules.app.web.rendering import page
 from pbj_rules.documents.fields.declared import MEMBERS, OFFICIALS
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.profile import MAX_LOGO_BYTES
+from pbj_rules.documents.papers.profile_lists import list_shipped_codes
 from pbj_rules.documents.papers.sources import load_defaults
 from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.engine.case.terms import TEAM, Post, list_people
@@ -226,6 +227,9 @@ def submit_patterns(request: Request, form: Sent) -> Response:
 
     def change(profile: dict[str, Any]) -> None:
         codes, own = ({one: form[f"nomor.{part}.{one}"] or None for one in papers} for part in ("kode", "pola_naskah"))
+        if desk_of(request).office().profile.nomor.kode_bawaan:  # the form shows them, but the profile gets no copy
+            shipped = list_shipped_codes()
+            codes = {paper: None if code == shipped.get(paper) else code for paper, code in codes.items()}
         numbers = {"pola": form.require("nomor.pola"), "kode": codes, "pola_naskah": None if form["seragam"] else own}
         apply_patch(profile, {"nomor": numbers})
 

@@ -10,6 +10,7 @@ import docx
 import pytest
 
 from pbj_rules import Desk, NotAllowedError, Office
+from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.markup import w
 from tests.app.web.forms import load_sample
@@ -216,7 +217,7 @@ def begin_with_counted_edit(desk):
 
 
 @pytest.mark.parametrize("has_separated_duties", [False, True])
-def test_a_counted_edit_is_reported_until_the_next_save_anchors_it(desk, has_separated_duties):
+def test_a_counted_edit_stays_reported_after_a_save(desk, has_separated_duties):
     line = begin_with_counted_edit(desk)
     if has_separated_duties:
         desk.accounts.separate_duties("administrator")
@@ -226,12 +227,28 @@ def test_a_counted_edit_is_reported_until_the_next_save_anchors_it(desk, has_sep
     desk.as_account("ppk").fill(2, "ppk", ACTIVITY)
 
     package = desk.package(2)
-    assert package.stored.file["isian"]["hps"]["ubah_kata"][0]["jangkar"]
-    assert {COUNTED, LOST}.isdisjoint(finding.id for finding in package.result.pemeriksaan)
-    assert line in read_lines(desk.download(2, "hps", draft=True))
+    assert "jangkar" not in package.stored.file["isian"]["hps"]["ubah_kata"][0]
+    assert COUNTED in [finding.id for finding in package.result.pemeriksaan]
 
 
-def test_staff_can_undo_the_save_that_anchored_an_edit(desk):
+@pytest.mark.parametrize("is_anchored", [False, True], ids=["counted", "anchored by a save of 0.8.0"])
+def test_the_upgrade_names_a_draft_with_a_counted_edit(desk, is_anchored):
+    begin_with_counted_edit(desk)
+    if is_anchored:
+        (row,) = desk.package(1).stored.file["isian"]["hps"]["ubah_kata"]
+        desk.fill(2, "Staf", {"isian.hps.ubah_kata[1].jangkar": row["jangkar"], **ACTIVITY})
+    (note,) = [note for note in list_draft_notes(desk.office()) if "bergeser" in note]
+    assert "konsep hps (kasus lama)." in note
+
+
+def test_a_counted_edit_issues_with_its_warning(desk):
+    begin_with_counted_edit(desk)
+    desk.fill(2, "Staf", ACTIVITY)
+    paper = desk.issue(2, "Staf", "hps")
+    assert any("dapat bergeser" in warning.pesan for warning in paper.peringatan)
+
+
+def test_staff_can_undo_a_save_beside_a_counted_edit(desk):
     line = begin_with_counted_edit(desk)
     desk.accounts.separate_duties("administrator")
     clerk = desk.as_account("ppk")

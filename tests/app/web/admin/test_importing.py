@@ -122,6 +122,13 @@ def test_the_office_says_once_what_a_column_is(program: TestClient, desk: Desk) 
     assert fields(shown(program, "/impor", table))["kolom"] == ["nama", "pagu"]
 
 
+def test_a_case_file_in_another_encoding_is_refused(program: TestClient, desk: Desk) -> None:
+    text = "kasus: pipa\nsop: tender-seleksi\ntanggal: 2026-03-02\npaket:\n  nama: Pipa Ø 4” Hulu – Hilir\n"
+    refused = program.post("/impor", files={"berkas": ("kasus.yaml", text.encode("cp1252"))})
+    assert (refused.status_code, "UTF-8" in refused.text) == (422, True)
+    assert not desk.packages()
+
+
 def test_a_package_leaves_as_a_file_and_comes_in_again(program: TestClient, desk: Desk) -> None:
     sample = samples_directory() / "proses-utama" / "pengadaan-lengkap-jalan.yaml"
     for file in (sample.read_bytes(), None):
