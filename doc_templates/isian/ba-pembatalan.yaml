@@ -6,6 +6,6 @@ pelengkap:
   dipicu: {ketersediaan-anggaran: [tidak-tersedia], kontrak-anggaran: [tidak-tersedia]}
   diminta: tidak
 kop: perangkat-daerah
-mungkin: [ketersediaan-anggaran, kontrak-reviu]
+mungkin: [kontrak-reviu]
 isian:
   keterangan: {judul: keterangan lain, tipe: paragraf, wajib: false}

@@ -20,9 +20,7 @@ kop_menurut:
   keputusan-pa: {tender-ulang: perangkat-daerah}
   cepat-verifikasi: {gagal-oleh-pa-kpa: perangkat-daerah}
 kop_sesudah_pemenang_keluar: perangkat-daerah # PA/KPA yang menyatakannya
-mungkin: [kuorum-penawaran-perpanjangan, cepat-penawaran, cepat-perpanjangan, cepat-verifikasi, pernyataan-gagal, jawaban-pa,
-          hasil-sanggah, sanggah-banding, negosiasi-biaya, keputusan-pa, tindak-lanjut-gagal, penetap-pemenang, tender-ulang,
-          penunjukan-langsung]
+mungkin: [tindak-lanjut-gagal, penetap-pemenang, tender-ulang, penunjukan-langsung]
 lanjutan: [penawaran-ulang, tindak-lanjut-dokumen-salah, tindak-lanjut-penolakan-pa] # di halaman, naskah ini menunggu jawabannya
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, sebab_gagal_tender_cepat]
 premis: # tanpa pemicu, naskah ini mencatat kegagalan karena sebab yang tidak ditanyakan aturan

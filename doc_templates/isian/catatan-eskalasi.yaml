@@ -5,7 +5,6 @@ pelengkap:
   kapan: setiap kali risiko yang dieskalasi diputuskan pada pengelolaan-risiko/13
   dipicu: {keputusan-eskalasi: [penanganan-lanjutan, ditolerir]}
   diminta: tidak
-mungkin: [keputusan-eskalasi]
 isian:
   risiko: {judul: risiko yang dieskalasi, tipe: paragraf, wajib: false} # bila tidak diketik: yang diusulkan laporan konsolidasi
   pertimbangan: {judul: pertimbangan keputusan, tipe: paragraf, dinilai: true, wajib: false}

@@ -19,8 +19,6 @@ pelengkap:
   status: kembali # sejak 2025 Swakelola Tipe II berjalan juga tanpa kesepakatan
   diminta: tidak
 kop: perangkat-daerah
-mungkin: [e-purchasing, pembelian-katalog, spk-katalog, penunjukan-katalog, cepat-katalog, pengadaan-langsung, katalog-ketersediaan,
-          penunjukan-kriteria, penunjukan-persetujuan, penunjukan-berulang, cepat-syarat, swakelola-kesepakatan]
 isian:
   keterangan: {judul: keterangan lain, tipe: paragraf, wajib: false}
 turunan:

@@ -5,7 +5,7 @@ pelengkap:
   kapan: "setelah jawaban sanggah pekerjaan konstruksi, bila ada sanggah banding"
   dipicu: {sanggah-banding: [ditolak, diterima]}
 kop: perangkat-daerah
-mungkin: [sanggah, sanggah-banding]
+mungkin: [sanggah]
 tahap: pemenang
 premis:
   sanggah: [ada, {nilai: tidak-ada, kecuali: menerima}]

@@ -4,7 +4,7 @@ pelengkap:
   judul: Jawaban sanggah
   kapan: "setelah tender-seleksi/14, bila ada sanggah"
   dipicu: {hasil-sanggah: [ditolak, diterima]}
-mungkin: [sanggah, hasil-sanggah]
+mungkin: [sanggah]
 tahap: pemenang
 premis:
   sanggah: [ada, {nilai: tidak-ada, kecuali: menerima}]

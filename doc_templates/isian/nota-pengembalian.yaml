@@ -14,11 +14,10 @@ kop_menurut:
   persetujuan-adendum: {ditolak: perangkat-daerah}
   swakelola-hasil: {diperbaiki: perangkat-daerah}
   pelaksana-pemilihan: {pejabat-pengadaan: perangkat-daerah}
-mungkin: [persetujuan-adendum, persetujuan-rencana-kinerja, spk-reviu, penunjukan-reviu, swakelola-hasil]
 isian:
   uraian: {judul: alasan penolakan atau hal yang harus diperbaiki, tipe: paragraf, dinilai: true}
 turunan:
-  dikembalikan_ppk:
+  dikembalikan_ppk: # salinan lama milik kantor masih memakainya
     judul: yang mengembalikan adalah PPK
     tabel:
       baris:

@@ -16,10 +16,11 @@ from pbj_rules.audit.proofs.rule_effects import find_rule_effects
 from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.lint.linting import list_unused_fields
-from pbj_rules.documents.lint.outcome_checks import check_premises, find_added_outcomes, find_undeclared
+from pbj_rules.documents.lint.outcome_checks import check_premises, check_triggers, find_added_outcomes, find_undeclared
 from pbj_rules.engine.regulation.in_force import IN_FORCE, describe_discarded
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
+from pbj_rules.office.checking.fixed_letterheads import list_block_warnings
 from pbj_rules.office.checking.idle_settings import list_idle_settings
 from pbj_rules.office.checking.own_templates import list_template_warnings
 from pbj_rules.office.model import Office
@@ -151,6 +152,7 @@ def _check_effects(office: Office, report: Report) -> None:
     report.effects += effects.changes
     report.warnings += map(str, effects.doubts)
     report.warnings += list_unused_fields(office.templates)
+    report.warnings += list_block_warnings(office.templates)
     report.warnings += list_idle_settings(office.profile)
     if not office.stands_alone:
         report.warnings += list_template_warnings(office.profile)
@@ -160,8 +162,10 @@ def _check_outcomes(office: Office, report: Report) -> None:
     """Report decision outcomes that no paper records, and outcomes that papers declare but laws or templates lack.
 
     Without an office folder these are problems. For an office they are warnings, and its own decisions need no paper.
+    An outcome that triggers a paper and borrows another's words is always a problem.
     """
     regulations = report.regulations
+    report.problems += check_triggers(office.templates)
     if office.folder is None:
         undeclared = find_undeclared(regulations, office.templates.fields)
         report.problems += [*undeclared, *check_premises(regulations, office.templates)]

@@ -9,11 +9,12 @@ from pbj_rules.documents.fields.declared import Fields, PaperFields, key_of
 from pbj_rules.documents.fields.outcomes import Premises
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.lint.linting import read_template
+from pbj_rules.documents.lint.trigger_checks import describe_borrowing, list_borrowing
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.shapes import nearest
 
-__all__ = ["check_premises", "find_added_outcomes", "find_undeclared"]
+__all__ = ["check_premises", "check_triggers", "find_added_outcomes", "find_undeclared"]
 
 _DECLARE: Final = (
     "sebut di `premis` atau `pelengkap.dipicu` naskah yang mencatatnya (isian/<id>.yaml), "
@@ -70,6 +71,14 @@ def check_premises(regulations: Sequence[Regulation], templates: TemplateFolder)
             problems += _find_unknown(paper.off_row.after, known, paper.file, "di_luar_baris.sesudah")
         problems += _find_missing_branches(paper, templates)
     return problems
+
+
+def check_triggers(templates: TemplateFolder) -> Iterator[Problem]:
+    """Yield a problem for each outcome that triggers a paper and has no words of its own there."""
+    for paper in templates.fields.papers.values():
+        for outcome in list_borrowing(paper.id, templates):
+            message, remedy = describe_borrowing(paper.id, outcome)
+            yield Problem(message, paper.file, path="pelengkap.dipicu", remedy=remedy)
 
 
 def _list_values(premises: Premises) -> dict[str, list[str]]:

@@ -119,6 +119,25 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
             yield Pemeriksaan(check, level, f"{message} {ending}", (place,), grounds, None)
 
 
+def find_borrowed_words(graph: ValueGraph) -> Iterator[Pemeriksaan]:
+    """Yield a finding for each paper that an outcome triggers for which its template has no words."""
+    templates = graph.profile.templates
+    if templates.own is None:
+        return
+    for paper in graph.papers:
+        declared, shipped = templates.fields.papers[paper.id], SHIPPED.fields.papers.get(paper.id)
+        if declared.extra is None or not declared.extra.triggers or (shipped and shipped.extra == declared.extra):
+            continue
+        from pbj_rules.documents.lint.trigger_checks import describe_borrowing, list_borrowing
+
+        for decision, value in list_borrowing(paper.id, templates):
+            if paper.conclusions.decisions.get(decision) == value:
+                fault, remedy = describe_borrowing(paper.id, (decision, value))
+                message = f"Periksa isi dan penanda tangan {paper.title}: {fault}. Administrator: {remedy}."
+                place = graph.typed.locate(paper.id, paper.number)
+                yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
+
+
 def _list_ignored_entries(graph: ValueGraph, paper: Production) -> Iterator[str]:
     """Yield a sentence where a template prints the package's value although its paper has another."""
     node = graph.get_paper(paper.id, paper.number)
