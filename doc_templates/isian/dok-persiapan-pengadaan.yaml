@@ -32,19 +32,24 @@ turunan:
         - bila: {sebelumnya.rancangan_kontrak.bentuk: {ada: ya}, sebelumnya.rancangan_kontrak.nomor: {ada: ya}}
           maka: "{sebelumnya.rancangan_kontrak.tanggal}"
         - {maka: "{sebelumnya.hps.tanggal}"}
+  # Bila HPS dikembalikan dan ditetapkan lagi, lembar sebelumnya tidak lagi menjadi dasar.
+  banyak_hps: {banyak: {dari: sebelumnya.hps}}
+  hps_ke: {tabel: {baris: [{bila: {banyak_hps: {ada: ya, di_atas: 0}}, maka: "{banyak_hps}"}, {maka: 1}]}}
+  menyambung: {tabel: {baris: [{bila: {naskah_ke_seputaran: {di_atas: 1}}, maka: 1}]}}
+  isi_lalu: {setiap: {dari: sebelumnya.dok_persiapan_pengadaan.isi_bundel, bila_ada: menyambung, turunan: {disambung: {pakai: {yang_ada: [menyambung]}}}}}
   ditetapkan:
     baris:
       isi:
-        - {dokumen: "{spesifikasi}", nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.1"}
-        - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke}.2",
+        - {dokumen: "{spesifikasi}", nomor: "{tanpa_nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke_seputaran}.1"}
+        - {dokumen: Harga Perkiraan Sendiri, nomor: "{sebelumnya.hps.nomor}", tanggal: "{sebelumnya.hps.tanggal}", bagian: "{naskah_ke_seputaran}.2",
            kewajiban: "{keputusan.kewajiban_hps}"}
-        - {dokumen: Rancangan kontrak, nomor: "{nomor_rancangan}", tanggal: "{tanggal_rancangan}", bagian: "{naskah_ke}.3"}
+        - {dokumen: Rancangan kontrak, nomor: "{nomor_rancangan}", tanggal: "{tanggal_rancangan}", bagian: "{naskah_ke_seputaran}.3"}
   berkewajiban: {setiap: {dari: ditetapkan, turunan: {kewajiban: {kalimat: {bunyi: wajib}}}}} # daftar milik kantor boleh tanpa kolom ini
   diperlukan: {saring: {dari: berkewajiban, kolom: kewajiban, selain: [tidak-wajib]}}
   isi_bundel:
     setiap:
       dari: isi_bundel
-      dengan: {lalu: sebelumnya.dok_persiapan_pengadaan.isi_bundel, baku: diperlukan}
+      dengan: {lalu: isi_lalu, baku: diperlukan}
       turunan:
         dokumen: {pakai: {yang_ada: [lalu.dokumen, baku.dokumen]}}
         nomor: {pakai: {yang_ada: [lalu.nomor, baku.nomor]}}

@@ -214,6 +214,9 @@ class PaperNode(Node):
         for name in self.entries.keys() - {"nomor"}:  # first, so that a paper which is refused takes no number
             self.read_given(name)
         context = {**variables, "sebelumnya": self.read("sebelumnya"), **{name: self.read(name) for name in self.names}}
+        for name in graph.profile.templates.definitions.papers.by_round:
+            if name in read and (setting := self._find_replaced(name)):
+                context[name] = setting()
         if "berkas_terdahulu" in read or graph.numbers is not None:  # the register takes note of all earlier numbers
             context["berkas_terdahulu"] = self.read("berkas_terdahulu")
         for name in sorted({*read, *(name for one in self._derived for name in one.variables)} - context.keys()):
@@ -229,6 +232,8 @@ class PaperNode(Node):
         """Return a variable as its template reads it; None for an unknown name."""
         if name in self.graph.fields.shared and name not in self.names:
             return self._memo.get((name, "cetak"), partial(self.graph.read_amended, printed=True), name, self._reader)
+        if setting := self._find_replaced(name):
+            return setting()
         if name not in self.names and name in (variables := self.get_variables()):
             self.graph.note_variable_origins(name, self._reader)
             return variables[name]  # whoever caches by the template notes how that depends on it
@@ -236,6 +241,18 @@ class PaperNode(Node):
             return self.read(name)
         except KeyError:
             return None
+
+    def _find_replaced(self, name: str) -> Callable[[], Any] | None:
+        """Return what reads a package's value as this paper's round set it, if a later round has set it anew."""
+        graph = self.graph
+        source = graph.profile.templates.definitions.papers.by_round.get(name)
+        if source is None or name in self.names or self.made is None:
+            return None
+        paper, value = source
+        number = self.number if paper == self.paper else self.made.earlier.get(paper, 0)
+        if not 0 < number < graph.typed.made.get(paper, 0) or value not in graph.get_paper(paper, number).names:
+            return None
+        return partial(graph.get_paper(paper, number).read, value)
 
     def read_later_number(self) -> Any:
         """Return its number as an earlier paper sees it."""
@@ -326,7 +343,8 @@ class PaperNode(Node):
         return LazyRecord([one.name for one in graph.fields.common], partial(self._cite, paper, number))
 
     def _read_package(self, key: str, variable: str) -> Any:
-        value = self._read_outer(variable)
+        setting = self._find_replaced(variable)
+        value = setting() if setting else self._read_outer(variable)
         if key == "metode" and value is None:
             return self.graph.profile.templates.definitions.find_running_method(self.graph.case)
         return value
