@@ -140,6 +140,10 @@ class OfficeError(InputError):
 class RuleError(OfficeError):
     """The rule files are invalid or unreadable, so nothing is evaluated."""
 
+    def __init__(self, problems: Iterable[Problem]) -> None:
+        super().__init__(problems)
+        self.__suppress_context__ = True  # rules load on first use, within the handling of a missing attribute
+
 
 class StoreUnavailableError(OfficeError):
     """The store is unreachable, missing, damaged, full or busy. The input is not at fault: answer with HTTP 503."""

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, Protocol
 
 from attrs import evolve, frozen
 
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.documents.papers.production import Production, productions
+from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.redlines.pairing import pair_papers
 from pbj_rules.engine.analysis.comparing import Comparison, compared
@@ -20,14 +20,23 @@ from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import EvaluationError, InputError
-from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["Effect", "Effects", "Version", "assign_laws", "describe_effect", "try_versions"]
 
 _NAMED: Final = 3  # cases that an effect names; a list of all would hide it
-# Renders some drafts of a case under an engine's rules.
-Render = Callable[[Engine, Case, Collection[str]], tuple[Paper, ...]]
+
+
+class CaseWithPapers(Protocol):
+    """What a comparison needs of a prepared case."""
+
+    @property
+    def productions(self) -> Sequence[Production]: ...
+
+    def render(self, only: Collection[str], /) -> tuple[Paper, ...]: ...
+
+
+Prepare = Callable[[Engine, Case], CaseWithPapers]
 
 
 @frozen
@@ -121,7 +130,7 @@ def assign_laws(case: Case, old: Version, new: Version) -> tuple[Case, Case]:
     return old.adopt(case), new.adopt(case)
 
 
-def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile: Profile, render: Render) -> Effects:
+def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile: Profile, prepare: Prepare) -> Effects:
     """What becomes of cases, by their names."""
     found, outside = [], 0
     for name, case in cases.items():
@@ -132,7 +141,7 @@ def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile:
             outside += 1
             continue
         difference = compared(before.result, after.result)
-        papers = _list_reworded(before, after, profile, render)
+        papers = _list_reworded(before, after, profile, prepare)
         if papers or not difference.sama:
             sentence = describe_effect(difference, before.regulation, after.regulation)
             found.append(Effect(name, difference, sentence, papers))
@@ -156,23 +165,20 @@ class _Side:
             raise InputError.of(f"SOP `{case.sop}` tidak ada dalam `{ruling.regulation.id}`")
         return cls(engine, case, ruling.regulation, engine.evaluate(case))
 
-    def list_papers(self, profile: Profile) -> dict[PaperKey, Production]:
-        templates = profile.templates
-        papers = productions(self.result, templates.fields, frozenset(templates.files), self.case.isian)
-        return {paper.key: paper for paper in papers}
 
-
-def _list_reworded(before: _Side, after: _Side, profile: Profile, render: Render) -> tuple[str, ...]:
+def _list_reworded(before: _Side, after: _Side, profile: Profile, prepare: Prepare) -> tuple[str, ...]:
     """Return the titles of the papers that both sides make, and word differently."""
-    old, new = before.list_papers(profile), after.list_papers(profile)
+    old_case, new_case = prepare(before.engine, before.case), prepare(after.engine, after.case)
+    old = {paper.key: paper for paper in old_case.productions}
+    new = {paper.key: paper for paper in new_case.productions}
     suspects = old.keys() & new.keys()
     if not before.case.isian:  # with entries, periods and limits also reach its dates and sentences
         suspects = {key for key in suspects if _stated(old[key], profile) != _stated(new[key], profile)}
     if not suspects:
         return ()
     only = {key.id for key in suspects}
-    old_drafts = render(before.engine, before.case, only)
-    new_drafts = render(after.engine, after.case, only)
+    old_drafts = old_case.render(only)
+    new_drafts = new_case.render(only)
     pairs = (pair for pair in pair_papers(old_drafts, new_drafts) if (pair.id, pair.number) in suspects)
     return tuple(pair.title for pair in pairs if pair.a and pair.b and pair.a.kode != pair.b.kode)
 

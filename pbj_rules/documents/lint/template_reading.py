@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import partial
 from pathlib import Path
+from typing import cast
 
 from attrs import define, field
 
@@ -45,11 +46,34 @@ class ReadTemplate:
     whole: bool = True
 
 
+class _NotedNames(Mapping[str, Meaning]):
+    """A vocabulary that notes which names a template asks for. ``asked``: None once it has gone through all."""
+
+    def __init__(self, names: Mapping[str, Meaning]) -> None:
+        self._names = names
+        self.asked: set[str] | None = set()
+
+    def __getitem__(self, name: str) -> Meaning:
+        if self.asked is not None:
+            self.asked.add(name)
+        return self._names[name]
+
+    def __iter__(self) -> Iterator[str]:
+        self.asked = None
+        return iter(self._names)
+
+    def __len__(self) -> int:
+        return len(self._names)
+
+
 def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: BlockFaults) -> ReadTemplate:
-    """A template; what shows in its blocks goes to ``faults``. ``vocabulary``: None where any name may be used."""
+    """A template; what shows in its blocks goes to ``faults``. ``vocabulary``: None where any name may be used.
+
+    A faultless reading holds for as long as the names that it asked for mean the same, whatever else rules add.
+    """
     shelf = faults.shelf
-    names = "" if vocabulary is None else Parts(vocabulary).digest
-    key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), names.encode(), make_file_key(path)])
+    file_key = shelf.key and cache.make_key([b"baca", shelf.key.encode(), make_file_key(path)])
+    key = _make_reading_key(file_key, vocabulary, cache.get(file_key))
     if entry := cache.get(key):
         used, always, blocks, calls = entry
         faults.calls.update(calls)
@@ -61,13 +85,26 @@ def read_parts(path: Path, vocabulary: Mapping[str, Meaning] | None, faults: Blo
         expected = "templat Word (.docx) yang aman"
         return ReadTemplate([Problem(fault.message, str(path), path=fault.place, expected=expected)], whole=False)
     own = BlockFaults(shelf)
-    read = _Reader(path, parts, vocabulary, own, Signs(dict(shelf.signs.places))).read()
+    noted = None if vocabulary is None else _NotedNames(vocabulary)
+    read = _Reader(path, parts, noted, own, Signs(dict(shelf.signs.places))).read()
     faults.merge(own)
     # Problems name their files, so only a faultless reading holds for a copy elsewhere.
     if read.whole and not read.problems and not own.found:
+        asked = None if noted is None else noted.asked
+        key = _make_reading_key(file_key, vocabulary, asked)
         with cache.pin(key):
+            cache.put(file_key, asked)
             cache.put(key, (read.used, read.always, read.blocks, dict(own.calls)))
     return read
+
+
+def _make_reading_key(file_key: str, vocabulary: Mapping[str, Meaning] | None, asked: set[str] | None) -> str:
+    """Return the key of a reading that asked for these names; for None, of one that depends on all."""
+    described = ""
+    if vocabulary is not None:
+        names = vocabulary if asked is None else {name: vocabulary[name] for name in sorted(asked & vocabulary.keys())}
+        described = f"{sorted(asked or ())} {Parts(names).digest}"
+    return file_key and cache.make_key([cast(cache.Key, file_key), described.encode()])
 
 
 @define

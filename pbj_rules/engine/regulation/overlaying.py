@@ -160,7 +160,8 @@ class Overlay:
                     record.value[key] = evolve(record.value[key], value=listed)
                     break
             else:
-                if gone not in record.value and (name, gone) not in self.list_foreign():
+                was_paper = _drop_paper(record, gone)
+                if gone not in record.value and not was_paper and (name, gone) not in self.list_foreign():
                     remedy = nearest(gone, known) or _UPGRADED
                     message = f"`{gone}` tidak ada di `{name}`, jadi tidak dapat dihapus"
                     self.problems.append(here.problem(message, remedy=remedy))
@@ -222,6 +223,26 @@ class Overlay:
         if (name, key) in self.changed:
             self.problems.append(at.problem(f"`{key}` dari `{name}` diubah dua kali", remedy="gabungkan perubahannya"))
         self.changed.add((name, key))
+
+
+def _drop_paper(row: Node, paper: str) -> bool:
+    """Take a paper out of a row's own list, else out of its Output column; return whether it stood there."""
+    if "label" not in row.value:
+        return False
+    was_added = _drop_items(row, "tambah_output", "dokumen", paper)
+    return _drop_items(row, "dokumen", "id", paper) or _drop_items(row, "output", "dokumen", paper) or was_added
+
+
+def _drop_items(record: Node, key: str, naming: str, name: str) -> bool:
+    items = record.value.get(key, Node(None)).value
+    if not isinstance(items, list):
+        return False
+    kept = []
+    for item in items:
+        if not isinstance(item.value, dict) or item.value.get(naming, Node(None)).value != name:
+            kept.append(item)
+    record.value[key] = evolve(record.value[key], value=kept)
+    return len(kept) < len(items)
 
 
 def _list_missing(entry: Node, entries: Entries) -> str:
