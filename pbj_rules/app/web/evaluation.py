@@ -12,7 +12,7 @@ from pbj_rules.app.web.access import desk_of
 from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import SENDING, gives, gives_file, takes
 from pbj_rules.app.web.files import send_download
-from pbj_rules.app.workflow.unstored import bundle_drafts, describe_case
+from pbj_rules.app.workflow.unstored import bundle_drafts, describe_case, describe_decision
 from pbj_rules.inputs.shapes import Anything, MapOf
 
 __all__ = ["ROUTES"]
@@ -27,6 +27,12 @@ Only = Annotated[tuple[str, ...], Query(description="id naskah, dipisah koma; `I
 def evaluate_case(request: Request, file: CaseFile) -> JSONResponse:
     """Return the result, questions and papers of a case file. Nothing is stored."""
     return JSONResponse(describe_case(desk_of(request).office(), file))
+
+
+@ROUTES.post("/evaluasi/keputusan/{keputusan}", responses=gives("keputusan") | SENDING, openapi_extra=takes("nilai_kasus"))
+def take_decision(request: Request, keputusan: str, file: CaseFile) -> JSONResponse:
+    """Return one decision, from the day and the values that it reads. Nothing is stored."""
+    return JSONResponse(describe_decision(desk_of(request).office(), keputusan, file))
 
 
 @ROUTES.post(

@@ -77,10 +77,11 @@ class Issuing:
         reasons: Mapping[str, str],
         values: PrintedValues,
         payment: Payment | None = None,
+        decisions: Mapping[str, str] | None = None,
     ) -> Paper:
         """The paper as it leaves: as it left before, or as it was made now, which is then kept.
 
-        ``number``: a string if the case states it, else the filled pattern.
+        ``number``: a string if the case states it, else the filled pattern. ``decisions``: as for `hand_back`.
         """
         assert self.source is not None  # else nothing leaves
         if (standing := self.before.get(letter.place)) is None:
@@ -92,7 +93,7 @@ class Issuing:
                 paper = _warn_of_repeat(paper, issued, self.source.issued_of(letter.case, letter.package))
             self.source.keep_paper(issued, paper.content)
             return paper
-        return hand_back(standing, self.source.content_of(standing), paper)
+        return hand_back(standing, self.source.content_of(standing), paper, decisions)
 
     def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:
         """Refuse a number that its series has printed, and question one that another series has."""
@@ -134,11 +135,30 @@ def _warn_of_repeat(paper: Paper, issued: IssuedPaper, earlier: Iterable[IssuedP
     return paper
 
 
-def hand_back(issued: IssuedPaper, content: bytes, now: Paper) -> Paper:
-    """Return a paper as it was issued, with a warning if its case would ``now`` print other words."""
+def hand_back(issued: IssuedPaper, content: bytes, now: Paper, decisions: Mapping[str, str] | None = None) -> Paper:
+    """Return a paper as it was issued, with a warning if its case would ``now`` print other words.
+
+    ``decisions``: the outcomes that stand now. One that has reversed since is told before all else.
+    """
     note = "" if content == now.content else _left_behind(issued, content, now)
     paper = evolve(now, content=content, kode=issued.code, nomor=issued.number, kosong=(), usulan=issued.usulan)
-    return paper.add_warnings(Peringatan("kasus-berubah", note))
+    reversals = list_reversals(issued, decisions or {}) if note else []
+    return paper.add_warnings(*reversals, is_first=True).add_warnings(Peringatan("kasus-berubah", note))
+
+
+def list_reversals(issued: IssuedPaper, decisions: Mapping[str, str]) -> list[Peringatan]:
+    """Return a warning for each decision of an issued paper that now has another outcome."""
+    warnings = []
+    for decision, stated in issued.values.outcomes.items() if issued.values else ():
+        current = decisions.get(decision, stated)
+        if current != stated:
+            message = (
+                f"Keputusan `{decision}` kini `{current}`, sedangkan `{issued.letter.paper}` yang sudah terbit "
+                f"menyatakan `{stated}`. Jangan pakai berkas ini untuk keputusan yang sekarang: koreksi naskahnya, "
+                "atau beri nama `kasus` lain bila ini perkara baru"
+            )
+            warnings.append(Peringatan("keputusan-berbalik", message, "salah"))
+    return warnings
 
 
 def describe_missing_original(paper: str) -> Problem:

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 from lxml import etree
 
 from pbj_rules.documents.fields.blanks import DOTS
-from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, A, Element, R, W, parse, w
+from pbj_rules.documents.ooxml.markup import A, Element, R, W, parse, w
 from pbj_rules.documents.ooxml.package import SETTINGS, Package, write
 from pbj_rules.documents.ooxml.packing import BODY, NOT_WORD, pack, read_archive
 from pbj_rules.documents.ooxml.page_text import COUNTED
@@ -20,11 +20,11 @@ from pbj_rules.documents.ooxml.word_fields import WordField, find_fields, remove
 from pbj_rules.documents.templates.code_footers import spread_code
 from pbj_rules.documents.templates.dressing import protect_pictures
 from pbj_rules.documents.templates.field_results import REFRESHED, FieldResults
+from pbj_rules.documents.templates.jinja.editor_marks import undo_editor_marks
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
-from pbj_rules.documents.templates.jinja.tags import BrokenTagError, tags_of
 from pbj_rules.documents.templates.letterheads import prepare_block
 from pbj_rules.documents.templates.raw_blocks import expand_raw_blocks
-from pbj_rules.documents.templates.signposts import own_nodes, part_words
+from pbj_rules.documents.templates.signposts import part_words
 from pbj_rules.documents.templates.validation import LIVE_FIELDS, name_places, validate_content, validate_xml
 
 __all__ = ["Change", "Normalised", "normalise_template"]
@@ -127,7 +127,7 @@ def _normalise_part(package: Package, part: str, words: str) -> list[Change]:
         _strip(root),
         _drop_prompts(root),
         ((node, "isi `raw` dicetak apa adanya") for node in expand_raw_blocks(root)),
-        _straighten(root),
+        undo_editor_marks(root),
         _close(root),
     )
     edits = [
@@ -261,23 +261,3 @@ def _close(root: Element) -> _Edits:
     for table in root.xpath(path, namespaces={"w": W}):
         yield table, "alinea kosong ditambahkan sesudah tabel terakhir agar halamannya tetap"
         table.addnext(etree.Element(w("p")))
-
-
-def _straighten(root: Element) -> _Edits:
-    """Undo AutoCorrect inside tags; prose keeps its curly quotes."""
-    curly = (node for node in root.iter(w("t")) if node.text and not node.text.isascii())
-    for paragraph in dict.fromkeys(above for node in curly for above in node.iterancestors(w("p"))):
-        nodes = [node for node in own_nodes(paragraph) if node.tag == w("t") and node.text]
-        text = "".join(node.text for node in nodes)
-        letters = list(text)
-        try:
-            for tag in tags_of(text):
-                letters[tag.start : tag.end] = text[tag.start : tag.end].translate(STRAIGHT_QUOTES)
-        except BrokenTagError:
-            continue  # the template checks report it
-        if (straight := "".join(letters)) != text:
-            yield nodes[0], "tanda petik lengkung di dalam tanda templat diluruskan"
-            at = 0
-            for node in nodes:
-                node.text = straight[at : at + len(node.text)]
-                at += len(node.text)

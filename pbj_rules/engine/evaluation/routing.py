@@ -19,9 +19,10 @@ from pbj_rules.values.spellings import find_mention
 __all__ = ["list_incomparable_sops", "route_case"]
 
 
-def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]) -> Ruling:
+def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation], *, is_inside: bool = False) -> Ruling:
     """Return ``ruling``, or that of national law where its regulation has no SOP for the case.
 
+    ``is_inside``: the case already stands in its SOP, so it need not show that a national procedure is the right one.
     Raises InputError where no loaded law has one.
     """
     own = ruling.regulation
@@ -32,7 +33,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     if is_beneath:
         ruling = law_in_force(case, regulations, own)
     law = ruling.regulation
-    sop = _choose_sop(case, law, referral)
+    sop = case.sop if is_inside and referral is None else _choose_sop(case, law, referral)
     why = _format_warning(case, referral) if referral else f"SOP `{case.sop}` tidak ada dalam `{own.id}`"
     if sop not in law.sop:
         message = f"{why}, dan hukum nasional yang mengaturnya pada {case.tanggal.isoformat()} tidak dimuat"

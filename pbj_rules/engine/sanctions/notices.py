@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import BLACKLIST, Notice
+from pbj_rules.engine.case.notices import BLACKLIST, DOUBTFUL_MATCH, Notice
 from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
@@ -71,7 +71,7 @@ def list_applicant_notices(case: Case, answers: tuple[bool, ...], *, is_asked: b
     if not case.daftar_hitam and "jumlah" not in case.sumber_daftar_hitam:
         yield from list_gaps({"jumlah": 0}, case.tanggal)
     for text in _describe_matches(case, answers, is_asked):
-        yield Notice("daftar-hitam-ragu", text, BLACKLIST)
+        yield Notice(DOUBTFUL_MATCH, text, BLACKLIST)
 
 
 def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> list[str]:

@@ -127,6 +127,7 @@ class Caller:
 def answer_questions(call):
     url = f"/kasus/{call('POST /kasus', CASE)['id']}"
     call("POST /evaluasi", CASE)
+    call("POST /evaluasi/keputusan/masa-audit", {"tanggal": "2027-03-01"})
     call("POST /evaluasi/naskah.zip", CASE)
     call(f"POST {url}/jawaban", {"fakta": "jumlah_peserta", "nilai": 5})
     call(f"POST {url}/jawaban/akibat", {"fakta": "jumlah_peserta", "nilai": 1})

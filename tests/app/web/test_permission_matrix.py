@@ -115,6 +115,7 @@ MATRIX = [
     ("POST /api/verifikasi", KNOWN),
     ("GET /api/openapi.json", KNOWN),
     ("POST /api/evaluasi", KNOWN, CASE),
+    ("POST /api/evaluasi/keputusan/{keputusan}", KNOWN, {"tanggal": "2027-03-01"}),
     ("POST /api/evaluasi/naskah.zip", KNOWN, CASE),
     ("GET /api/kasus", KNOWN),
     ("GET /api/register", KNOWN),
@@ -345,6 +346,7 @@ def call(site, who, route, body):
     name = "prakualifikasi" if path.startswith("/peraturan") else "hps"
     address = path.format(
         job="a",
+        keputusan="masa-audit",
         skenario="daftar-hitam",
         usulan=1,
         lampiran=3,

@@ -3,20 +3,23 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from datetime import date, datetime
 from decimal import Decimal
 from functools import wraps
-from typing import Any, Final, NoReturn
+from types import BuiltinFunctionType
+from typing import Any, ClassVar, Final, NoReturn
 
 from jinja2 import Environment, StrictUndefined, Undefined, nodes, pass_context
 from jinja2.exceptions import UndefinedError
 from jinja2.runtime import Context
 from jinja2.sandbox import SandboxedEnvironment
+from jinja2.utils import missing
 from jinja2.visitor import NodeTransformer
 from markupsafe import Markup, escape
 
 from pbj_rules.documents.fields.blanks import ABSENT, Missing, NotReached
+from pbj_rules.documents.templates.jinja.host_floats import read_floats, restore_floats
 from pbj_rules.documents.templates.jinja.operations import (
     FILTERS,
     OPERATORS,
@@ -29,6 +32,7 @@ from pbj_rules.documents.templates.jinja.operations import (
 from pbj_rules.documents.templates.jinja.printing import printable
 from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING, template_filters
 from pbj_rules.errors import InputError
+from pbj_rules.inputs.shapes import nearest
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.formatting import FILTERS as FORMATS
 from pbj_rules.values.formatting import angka
@@ -37,6 +41,10 @@ from pbj_rules.values.zones import ZONES, find_local_day
 __all__ = ["build_letter_environment", "move_to_zone", "template_environment"]
 
 _DECIMAL: Final = "_desimal"
+_READ_FLOATS: Final = "_baca_float"
+_RESTORE_FLOATS: Final = "_pulihkan_float"
+# A case file's key under which a letter has no list.
+_OTHER_NAMES: Final = {"penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"}
 # docxtpl turns these into a new paragraph and a new page. XML holds no other control character.
 _NO_DOCXTPL_BREAK: Final = re.compile("[^\a\f]+")
 _ISO_DAY: Final = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
@@ -62,14 +70,20 @@ def template_environment(*, sandboxed: bool = False) -> Environment:
     return jinja
 
 
-def build_letter_environment(zone: str | None) -> Environment:
-    """Return the sandbox of `PreparedCase.template`, which reads timestamps in an office's time zone."""
-    jinja = _LetterSandbox(autoescape=True, undefined=StrictUndefined, finalize=_print_as_papers_do)
+def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> Environment:
+    """Return the sandbox of `PreparedCase.template`, which reads timestamps in an office's time zone.
+
+    ``names``: those that the letter is given, for the error about an unknown one.
+    """
+    unknown = type("Unknown", (_Unknown,), {"__slots__": (), "known": names})  # Jinja takes a class
+    jinja = _LetterSandbox(autoescape=True, undefined=unknown, finalize=_print_as_papers_do)
     jinja.zone = zone
     jinja.tests |= {IS_BLANK: _is_missing, "string": _is_stated_text}
     filters = jinja.filters | FILTERS | {"d": _default_of_known, "default": _default_of_known}
     jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
-    jinja.filters[_DECIMAL] = normalize
+    jinja.filters |= {_DECIMAL: normalize, _READ_FLOATS: read_floats, _RESTORE_FLOATS: restore_floats}
+    jinja.own_filters = dict(jinja.filters)
+    jinja.policies["json.dumps_kwargs"] = {"sort_keys": True, "default": float}
     return jinja
 
 
@@ -107,28 +121,81 @@ class _HostEnvironment(Environment):
 
 
 class _LetterSandbox(_HostEnvironment, SandboxedEnvironment):
-    """A template reaches no private attribute in it, and computes with decimals."""
+    """A template reaches no private attribute in it, and computes with decimals.
+
+    Every value enters through `_adapt` or `read_floats`: as a name, a part of another, or the result of a call.
+    """
 
     intercepted_binops = frozenset(OPERATORS)
+    own_filters: Mapping[str, _Filter] = {}
 
     def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
         tree = super()._parse(source, name, filename)
-        _DecimalWriter().visit(tree)
+        added = {name for name, function in self.filters.items() if function is not self.own_filters.get(name)}
+        _DecimalWriter(added).visit(tree)
         return tree.set_environment(self)  # type: ignore[return-value]
+
+    def _adapt(self, value: Any) -> Any:
+        return read_floats(super()._adapt(value))
+
+    def call(self, context: Context, function: Any, /, *arguments: Any, **named: Any) -> Any:
+        if not isinstance(function, BuiltinFunctionType):
+            arguments = restore_floats(arguments)
+            named = {name: restore_floats(value) for name, value in named.items()}
+        return read_floats(super().call(context, function, *arguments, **named))
 
     def call_binop(self, context: Context, operator: str, left: Any, right: Any) -> Any:
         if isinstance(left, Markup) or isinstance(right, Markup):  # Markup escapes what is joined to it
             return super().call_binop(context, operator, left, right)
-        return calculate(operator, _read_number(left), _read_number(right))
+        return calculate(operator, left, right)
 
 
 class _DecimalWriter(NodeTransformer):
-    """Makes a literal such as 0.11 a decimal."""
+    """Makes a decimal of a literal such as 0.11, and of a float that a name or a filter gives.
+
+    ``added``: the filters of the host, which get its floats back.
+    """
+
+    def __init__(self, added: Collection[str]) -> None:
+        self._added = added
 
     def visit_Const(self, node: nodes.Const) -> nodes.Node:  # noqa: N802 - Jinja's name
-        if isinstance(node.value, float):
-            return nodes.Filter(node, _DECIMAL, [], [], None, None, lineno=node.lineno)
-        return node
+        return _apply(_DECIMAL, node) if isinstance(node.value, float) else node
+
+    def visit_Name(self, node: nodes.Name) -> nodes.Node:  # noqa: N802
+        return _apply(_READ_FLOATS, node) if node.ctx == "load" else node
+
+    def visit_Filter(self, node: nodes.Filter) -> nodes.Node:  # noqa: N802
+        self.generic_visit(node)
+        if node.node is None:  # that of a block, which takes and gives text
+            return node
+        if node.name in self._added:
+            node.node = _apply(_RESTORE_FLOATS, node.node)
+            node.args = [_apply(_RESTORE_FLOATS, argument) for argument in node.args]
+        return _apply(_READ_FLOATS, node)
+
+
+def _apply(name: str, node: nodes.Expr) -> nodes.Filter:
+    return nodes.Filter(node, name, [], [], None, None, lineno=node.lineno)
+
+
+class _Unknown(StrictUndefined):
+    """An unknown name. Its error suggests the nearest one, because no `pbj check` sees a host's letter."""
+
+    __slots__ = ()
+    known: ClassVar[Collection[str]] = ()
+
+    @property
+    def _undefined_message(self) -> str:
+        names = self.known if self._undefined_obj is missing else _list_parts(self._undefined_obj)
+        hint = nearest(self._undefined_name, names) if isinstance(self._undefined_name, str) else ""
+        hint = _OTHER_NAMES.get(self._undefined_name or "", hint) if self._undefined_obj is missing else hint
+        return "; ".join(filter(None, (super()._undefined_message, hint)))
+
+
+def _list_parts(value: Any) -> list[str]:
+    names = value if isinstance(value, Mapping) else dir(value)
+    return [name for name in names if isinstance(name, str) and not name.startswith("_")]
 
 
 class _Untestable(Missing):
@@ -143,12 +210,8 @@ class _Untestable(Missing):
     __hash__ = str.__hash__
 
 
-def _read_number(value: Any) -> Any:
-    return normalize(value) if isinstance(value, float) else value
-
-
 def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
-    """Return a filter that keeps blanks, and takes a host's floats and timestamps, and the text of blocks."""
+    """Return a filter that keeps blanks, and takes a host's timestamps and the text of blocks."""
     position = int(hasattr(function, "jinja_pass_arg"))
 
     @wraps(function)
@@ -166,8 +229,6 @@ def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
             return unknown
         if name in _DATE_FORMATS:
             value = _read_day(value, zone)
-        elif name in FORMATS or name == "round":
-            value = _read_number(value)
         result = function(*passed, value, *others, **named)
         return Missing(result) if _is_missing(value) and name in RESPELLING else result
 
