@@ -343,6 +343,26 @@ class Json(Way):
         return {decision["id"]: decision["nilai"] for decision in json.loads(answer)["keputusan"]}
 
 
+class Calls(Way):
+    """Ours, one `decide` for each decision, with the way from one to the next in Python, as for rule-engine."""
+
+    def __init__(self) -> None:
+        from pbj_rules import Engine
+
+        self.engine = Engine.default()
+
+    def given(self, case: Mapping[str, Any]) -> Any:
+        return case
+
+    def decide(self, given: Mapping[str, Any]) -> dict[str, str]:
+        flow = FLOWS[given["sop"]]
+        decision, made = next(iter(flow)), {}
+        while decision:
+            made[decision] = self.engine.decide(decision, given).nilai
+            decision = flow[decision][made[decision]]
+        return made
+
+
 WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "hand-written ifs": Ifs,
     "rule-engine": RuleEngine,
@@ -353,6 +373,7 @@ WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "durable with reuse": lambda: Evaluator("durable"),
     "plain without reuse": lambda: Evaluator("plain", reuse=False),
     "durable without reuse": lambda: Evaluator("durable", reuse=False),
+    "decide, call by call": Calls,
     "plain, to JSON text": lambda: Json("plain"),
     "durable, to JSON text": lambda: Json("durable"),
 }

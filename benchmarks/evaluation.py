@@ -35,7 +35,7 @@ def evaluation() -> Iterator[Measurement]:
         peers.append("durable-rules")
         targets.append(faster("durable with reuse", "clipspy", least=1))
         targets.append(costs("durable without reuse", HOST, most=1.3))
-    ours = [*without_reuse, *with_reuse]
+    ours = [*without_reuse, *with_reuse, "decide, call by call"]
     yield Measurement(
         "Deciding a case",
         {way: asked(way) for way in (*ways, *ours)},
@@ -48,6 +48,8 @@ def evaluation() -> Iterator[Measurement]:
         "As shipped, both evaluators reuse the outcome of a step whose inputs they have seen before. No peer "
         "does, so the rows with reuse show the gain of that cache, not a faster engine. The cases draw their counts "
         "from eight values, which favours reuse: nearly every step is reused, except the one that reads the budget. "
+        "The last row calls `decide` on a reused engine for each decision of a case, about three. Unlike the others, "
+        "each call validates the case anew and returns a cited decision. "
         f"Versions: {list_versions(*peers)}.",
     )
 

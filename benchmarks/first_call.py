@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 from docx import Document
 
 from benchmarks.evaluation import EVALUATORS
-from benchmarks.measuring import PBJ, ROOT, Measurement, Turn, time_process
+from benchmarks.measuring import PBJ, ROOT, Measurement, Turn, costs, time_process
 from benchmarks.readme import read_example, read_expected_output
 from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, compare_with_release, find_checkouts
 
@@ -31,6 +31,11 @@ papers = case.render()
 print(case.result.get_decision("kuorum-lulus").nilai, len(papers), papers[-1].name)
 """
 PREQUALIFICATION_OUTPUT: Final = "gagal 5 05-laporan-prakualifikasi-gagal.docx\n"
+DECISION: Final = """
+from pbj_rules import Engine
+values = {"tanggal": "2027-03-01", "paket": {"jenis": "barang", "pagu": 120_000_000_000}}
+print(Engine.default().decide("penetap-pemenang", values).nilai)
+"""
 AMENDMENT: Final = """sejak: 2020-03-01
 dasar_hukum: Pasal I Peraturan Bupati Nomor {number} Tahun 2020
 parameter:
@@ -118,15 +123,19 @@ def example() -> Iterator[Measurement]:
     with TemporaryDirectory() as home:
         program = Program(read_example(), read_expected_output(), ROOT, Path(home, "run"))
         turns: dict[str, Turn] = {"empty cache": program.time_cold, "warm cache": program.time_warm}
+        decision = Program(DECISION, "pa-kpa\n", ROOT, Path(home, "decide"))
+        turns |= {"decide, empty cache": decision.time_cold, "decide, warm cache": decision.time_warm}
         if "durable" in EVALUATORS:
             turns[DIRECT] = prepare_direct(program.home)
         yield Measurement(
             "The README's example as a new process",
             turns,
+            [costs(f"decide, {cache}", cache, most=0.5) for cache in ("empty cache", "warm cache")],
             unit="ms",
             note="The disk cache of rules and templates is empty after an installation or upgrade, and in a new "
             "container. `benchmarks/direct.py` takes the same decision in durable-rules, and docxtpl fills three "
-            "values into the finished minutes; it validates, checks, cites and seals nothing.",
+            "values into the finished minutes; it validates, checks, cites and seals nothing. `decide` is one call "
+            "of `Engine.default().decide`, and writes no paper.",
         )
 
 

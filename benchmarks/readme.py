@@ -13,10 +13,9 @@ CASE_NAME: Final = '"kasus": "contoh"'
 
 
 def read_example() -> str:
-    """Return the code of the README's only Python block."""
+    """Return the code of the README's example of a decision and its paper."""
     text = README.read_text(encoding="utf-8")
     blocks: list[str] = re.findall(r"^```python\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
-    assert len(blocks) == 1, "the README must have one Python example"
     for needed in (OPENING, CASE_NAME):
         assert needed in blocks[0], f"the benchmark needs `{needed}` in the README's example"
     return blocks[0]

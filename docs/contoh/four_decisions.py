@@ -106,7 +106,7 @@ AWARD = {
                 "tanggal": date(2026, 3, 12),
                 "harga": Decimal("95000000000.50"),  # price
                 "memenuhi": True,  # it passed the evaluation
-                "peringkat": 1,  # its rank: 1 wins
+                "peringkat": 1,  # its rank: 1 wins. Consulting also needs its score, as "nilai_teknis": 90
             },
         },
         {

@@ -29,7 +29,9 @@ def evaluate_case(request: Request, file: CaseFile) -> JSONResponse:
     return JSONResponse(describe_case(desk_of(request).office(), file))
 
 
-@ROUTES.post("/evaluasi/keputusan/{keputusan}", responses=gives("keputusan") | SENDING, openapi_extra=takes("nilai_kasus"))
+@ROUTES.post(
+    "/evaluasi/keputusan/{keputusan}", responses=gives("keputusan") | SENDING, openapi_extra=takes("nilai_kasus")
+)
 def take_decision(request: Request, keputusan: str, file: CaseFile) -> JSONResponse:
     """Return one decision, from the day and the values that it reads. Nothing is stored."""
     return JSONResponse(describe_decision(desk_of(request).office(), keputusan, file))

@@ -21,7 +21,7 @@ from pbj_rules.engine.regulation.in_force import IN_FORCE, describe_discarded
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.office.checking.fixed_letterheads import list_block_warnings
-from pbj_rules.office.checking.idle_settings import list_idle_settings
+from pbj_rules.office.checking.idle_settings import list_idle_settings, list_uncounted_patterns
 from pbj_rules.office.checking.own_templates import list_template_warnings
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import BLOCKS, rules_directory, templates_directory
@@ -154,6 +154,7 @@ def _check_effects(office: Office, report: Report) -> None:
     report.warnings += list_unused_fields(office.templates)
     report.warnings += list_block_warnings(office.templates)
     report.warnings += list_idle_settings(office.profile)
+    report.warnings += list_uncounted_patterns(office.profile)
     if not office.stands_alone:
         report.warnings += list_template_warnings(office.profile)
 

@@ -78,16 +78,18 @@ class Effect:
     """What becomes of a case.
 
     ``akibat``: in a sentence, how it is decided otherwise; empty where only other words are cited. ``naskah``: the
-    titles of papers of both versions that say something else.
+    titles of papers of both versions that say something else. ``berganti``: those that only one version makes.
     """
 
     kasus: str
     beda: Comparison
     akibat: str
     naskah: tuple[str, ...]
+    berganti: tuple[str, ...] = ()
 
     def to_dict(self) -> dict[str, Any]:
-        return {"berkas": self.kasus, **self.beda.to_dict(), "akibat": self.akibat, "berbunyi_lain": list(self.naskah)}
+        papers = {"berbunyi_lain": list(self.naskah), "berganti": list(self.berganti)}
+        return {"berkas": self.kasus, **self.beda.to_dict(), "akibat": self.akibat, **papers}
 
 
 @frozen
@@ -121,6 +123,11 @@ class Effects:
         """The papers with other words, by title, and of how many cases."""
         return Counter(title for one in self.beda for title in dict.fromkeys(one.naskah))
 
+    @property
+    def berganti(self) -> Mapping[str, int]:
+        """The papers that only one version makes, and of how many cases."""
+        return Counter(title for effect in self.beda for title in effect.berganti)
+
 
 def assign_laws(case: Case, old: Version, new: Version) -> tuple[Case, Case]:
     """Return a case as each version judges it. An office's rules lie over every law, so there it keeps its own."""
@@ -141,10 +148,12 @@ def try_versions(cases: Mapping[str, Case], old: Version, new: Version, profile:
             outside += 1
             continue
         difference = compared(before.result, after.result)
-        papers = _list_reworded(before, after, profile, prepare)
-        if papers or not difference.sama:
+        old_papers, new_papers = prepare(before.engine, before.case), prepare(after.engine, after.case)
+        papers = _list_reworded(old_papers, new_papers, profile, has_entries=bool(before.case.isian))
+        swapped = _list_swapped(old_papers.productions, new_papers.productions)
+        if papers or swapped or not difference.sama:
             sentence = describe_effect(difference, before.regulation, after.regulation)
-            found.append(Effect(name, difference, sentence, papers))
+            found.append(Effect(name, difference, sentence, papers, swapped))
     return Effects(len(cases) - outside, outside, tuple(found))
 
 
@@ -166,13 +175,23 @@ class _Side:
         return cls(engine, case, ruling.regulation, engine.evaluate(case))
 
 
-def _list_reworded(before: _Side, after: _Side, profile: Profile, prepare: Prepare) -> tuple[str, ...]:
+def _list_swapped(old: Sequence[Production], new: Sequence[Production]) -> tuple[str, ...]:
+    """Return the titles of the papers that only one side makes, each with what became of it."""
+    old_titles = {paper.id: paper.title for paper in old}
+    new_titles = {paper.id: paper.title for paper in new}
+    dropped = [f"{title} (tidak lagi dibuat)" for paper, title in old_titles.items() if paper not in new_titles]
+    added = [f"{title} (kini dibuat)" for paper, title in new_titles.items() if paper not in old_titles]
+    return (*dropped, *added)
+
+
+def _list_reworded(
+    old_case: CaseWithPapers, new_case: CaseWithPapers, profile: Profile, *, has_entries: bool
+) -> tuple[str, ...]:
     """Return the titles of the papers that both sides make, and word differently."""
-    old_case, new_case = prepare(before.engine, before.case), prepare(after.engine, after.case)
     old = {paper.key: paper for paper in old_case.productions}
     new = {paper.key: paper for paper in new_case.productions}
     suspects = old.keys() & new.keys()
-    if not before.case.isian:  # with entries, periods and limits also reach its dates and sentences
+    if not has_entries:  # with entries, periods and limits also reach its dates and sentences
         suspects = {key for key in suspects if _stated(old[key], profile) != _stated(new[key], profile)}
     if not suspects:
         return ()

@@ -304,8 +304,13 @@ class Dates:
         for number in range(1, max(len(copies), made) + 1) if periods else ():
             here = self.made.get((paper, number), periods[min(number, len(periods)) - 1][0])
             position, period = min(periods, key=lambda one: abs(one[0] - here))
-            if entry == DATE and self.made.get((paper, number + 1), position) < position:
-                continue  # it was sent back before that row, so it keeps the day of its own
+            if (
+                entry == DATE
+                and here < position
+                and len(periods) == 1
+                and self.made.get((paper, 2), position) < position
+            ):
+                continue  # it was sent back before that row, so each round keeps the day of its own
             day = period.mulai if moment.edge is Edge.FIRST else period.selesai
             if moment.edge is Edge.BY:
                 day = self._find_last_open(period)

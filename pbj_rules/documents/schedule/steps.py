@@ -39,6 +39,10 @@ def find_steps(result: Result, regulation: Regulation, templates: TemplateFolder
             steps[paper, 1] = Step(walk.position(rows[0], 1))
     for made, number in papers_of(result):
         if made.salinan_dari is None:
-            steps[made.id, number] = Step(walk.position(*find_dating_row(made, regulation, walk.visits)))
+            row, visit = find_dating_row(made, regulation, walk.visits)
+            visits = walk.visits.get(made.baris, [])
+            if len(visits) > 1 and len(walk.visits.get(row, ())) == 1 and visits[1] < walk.position(row, 1):
+                row = made.baris  # it was sent back before that row, so each round has the step of its own
+            steps[made.id, number] = Step(walk.position(row, visit))
     steps.update(list_triggered(result, templates))
     return {key: step for key, step in steps.items() if key[0] not in templates.definitions.stages.unordered}

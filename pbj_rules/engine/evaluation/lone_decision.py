@@ -54,7 +54,9 @@ def find_sop(name: str, chosen: Regulation, regulations: Mapping[str, Regulation
     raise refuse_unknown(name, chosen, regulations, day)
 
 
-def take_decision(name: str, case: Case, regulation: Regulation, walker: Walker, compile_sop: _Compiler) -> LoneDecision:
+def take_decision(
+    name: str, case: Case, regulation: Regulation, walker: Walker, compile_sop: _Compiler
+) -> LoneDecision:
     """Take a decision of a regulation, and before it those whose outcomes it reads.
 
     Raises:
@@ -71,7 +73,7 @@ def take_decision(name: str, case: Case, regulation: Regulation, walker: Walker,
         if _reads_blacklist(decision, regulation):
             notices += list_screening_notices(case, regulation, (row.id,) * visit)
         unknown = _list_unknown(outcome, memory, visit)
-        missing += unknown
+        missing += unknown + _list_further(unknown, decision, regulation, memory, visit)
         taken = None
         if outcome.branch is not None and not unknown:
             taken = describe_decision(case, regulation, memory, outcome.leg[-1])
@@ -119,8 +121,19 @@ def _list_unknown(outcome: Outcome, memory: Memory, visit: int) -> list[Symbol]:
     """
     if outcome.branch is None or outcome.branch.dicatat:
         return list(outcome.missing)
-    optional = [symbol for symbol in symbols_of(outcome.branch.jika) if symbol.source in CASE_FACTS and not symbol.wajib]
+    optional = [
+        symbol for symbol in symbols_of(outcome.branch.jika) if symbol.source in CASE_FACTS and not symbol.wajib
+    ]
     return [symbol for symbol in optional if memory.value(symbol, visit) is None]
+
+
+def _list_further(
+    unknown: list[Symbol], decision: Decision, regulation: Regulation, memory: Memory, visit: int
+) -> list[Symbol]:
+    """Return the other facts that only some branches need. A whole case asks for them one after another."""
+    occasional = [regulation.fakta[name].symbol for name in decision.tanya_bila_perlu]
+    asked = [regulation.get_asked(symbol.name).symbol for symbol in occasional if memory.value(symbol, visit) is None]
+    return asked if unknown and set(unknown) <= set(asked) else []
 
 
 def list_path_warnings(decision: Keputusan, program: Program) -> list[str]:
@@ -128,7 +141,9 @@ def list_path_warnings(decision: Keputusan, program: Program) -> list[str]:
     own_sop = decision.baris.partition("/")[0]
     if any(sop.id == own_sop for sop in program.sops):
         return []
-    return [f"kasus ini menjalani SOP `{program.start.id}`, yang tidak memutus `{decision.id}`: periksa `sop` dan `paket`"]
+    return [
+        f"kasus ini menjalani SOP `{program.start.id}`, yang tidak memutus `{decision.id}`: periksa `sop` dan `paket`"
+    ]
 
 
 def refuse_unknown(name: str, applied: Regulation, regulations: Mapping[str, Regulation], day: date) -> InputError:

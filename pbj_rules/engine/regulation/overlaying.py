@@ -155,6 +155,9 @@ class Overlay:
                 listed = list(held) if isinstance(held, list) else []
                 names = [entries.name(entry) or "" for entry in listed]
                 known += names
+                # A row cannot lose its only decision, so a paper of the same name is meant.
+                if key == "keputusan" and names == [gone] and _drop_paper(record, gone):
+                    break
                 if gone in names:
                     self.take_out(listed, names.index(gone), entries.full_name(name, gone), here)
                     record.value[key] = evolve(record.value[key], value=listed)

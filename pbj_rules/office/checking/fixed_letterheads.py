@@ -1,4 +1,4 @@
-"""Finds the papers of a department on which an office's own block or template prints another letterhead."""
+"""Finds the papers on which an office's own block or template prints another issuer's letterhead."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.documents.papers.graph import ValueGraph
-from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.profile import Letterhead, Profile
 from pbj_rules.documents.papers.variables.headings import build_letterhead
 from pbj_rules.engine.result import UNCERTAIN_TEMPLATE, Pemeriksaan
 from pbj_rules.runtime.resources import BLOCKS
@@ -40,21 +40,23 @@ def list_block_warnings(templates: TemplateFolder) -> Iterator[str]:
 
 
 def find_fixed_letterheads(graph: ValueGraph) -> Iterator[Pemeriksaan]:
-    """Yield a finding for each paper whose block, or own template, does not print its department's letterhead."""
+    """Yield a finding for each paper whose block, or own template, does not print its issuer's letterhead."""
     templates = graph.profile.templates
     if templates.own is None:
         return
     is_block_replaced = not _is_shipped_block(templates)
-    office = asdict(graph.profile.kop)
+    owner = _find_block_owner(graph.profile) if is_block_replaced else None
+    fixed = asdict(owner or graph.profile.kop)
     for paper in graph.papers:
         file = templates.choose_file(paper.id, paper.conclusions.decisions)
         is_own = file != SHIPPED.files.get(paper.id)
         if not (is_own or is_block_replaced):
             continue
         letterhead = build_letterhead(graph.variables.common, paper)
-        if not isinstance(letterhead["nama"], str) or fold_name(letterhead["nama"]) == fold_name(office["nama"]):
+        if not isinstance(letterhead["nama"], str):
             continue
-        if is_block_replaced and _lacks_parts(templates, file, letterhead, office):
+        has_fixed_name = fold_name(letterhead["nama"]) == fold_name(fixed["nama"])
+        if is_block_replaced and not has_fixed_name and _lacks_parts(templates, file, letterhead, fixed):
             doubt = _FIXED_BLOCK
         else:
             doubt = _describe_other_issuer(graph.profile, file, letterhead["nama"]) if is_own else ""
@@ -68,13 +70,23 @@ def _is_shipped_block(templates: TemplateFolder) -> bool:
     return templates.blocks_of(templates.shipped).get(LETTERHEAD) == SHIPPED.blocks_of(SHIPPED.place).get(LETTERHEAD)
 
 
-def _lacks_parts(templates: TemplateFolder, file: Path, letterhead: dict[str, Any], office: dict[str, Any]) -> bool:
+def _find_block_owner(profile: Profile) -> Letterhead | None:
+    """Return the letterhead of the department that the office's block names, unless it names the office too."""
+    block = profile.templates.blocks_of(profile.templates.shipped).get(LETTERHEAD)
+    top = fold_name(_read_top(block)) if block else ""
+    if fold_name(profile.kop.nama) in top:
+        return None
+    named = (unit.kop for unit in profile.perangkat_daerah.values() if fold_name(unit.kop.nama) in top)
+    return max(named, key=lambda letterhead: len(letterhead.nama), default=None)
+
+
+def _lacks_parts(templates: TemplateFolder, file: Path, letterhead: dict[str, Any], fixed: dict[str, Any]) -> bool:
     """Return whether a template calls the block, and that drops a part in which the two letterheads differ."""
     from pbj_rules.documents.lint.linting import mentions_block
     from pbj_rules.documents.lint.replaced_blocks import find_dropped_names
 
     dropped = find_dropped_names(templates).get(LETTERHEAD, ())
-    differing = [part for part in office if _list_lines(letterhead[part]) != _list_lines(office[part])]
+    differing = [part for part in fixed if _list_lines(letterhead[part]) != _list_lines(fixed[part])]
     return any(f"{LETTERHEAD}.{part}" in dropped for part in differing) and mentions_block(file, [LETTERHEAD])
 
 

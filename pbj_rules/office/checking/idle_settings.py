@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.profile import RUNNING, Profile
 from pbj_rules.documents.papers.rendering import make_loader
 
 
@@ -20,6 +20,18 @@ def list_idle_settings(profile: Profile) -> Iterator[str]:
             yield (
                 f"profil.yaml: `{variable}` diatur untuk {named}, tetapi templatnya tidak mencetak `{variable}`. "
                 "Tambahkan dalam templat itu, atau hapus setelannya."
+            )
+
+
+def list_uncounted_patterns(profile: Profile) -> Iterator[str]:
+    """Yield a warning for each number pattern that prints no running number."""
+    patterns = [profile.nomor.pola, *filter(None, profile.nomor.pola_naskah.values())]
+    patterns += [unit.pola_nomor for unit in profile.perangkat_daerah.values() if unit.pola_nomor]
+    for pattern in dict.fromkeys(patterns):
+        if not RUNNING.search(pattern):
+            yield (
+                f"profil.yaml: pola nomor “{pattern}” tidak memuat {{urut}}, jadi banyak naskah mendapat nomor yang "
+                "sama. Tambahkan {urut}, atau ketik nomor setiap naskah."
             )
 
 

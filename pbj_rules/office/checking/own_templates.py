@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Iterator
 
 from pbj_rules.documents.fields.conclusions import Conclusions
-from pbj_rules.documents.fields.declared import key_of
+from pbj_rules.documents.fields.declared import PaperFields, key_of
 from pbj_rules.documents.fields.formulas.operands import is_known, is_same
 from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
@@ -136,6 +136,23 @@ def find_borrowed_words(graph: ValueGraph) -> Iterator[Pemeriksaan]:
                 message = f"Periksa isi dan penanda tangan {paper.title}: {fault}. Administrator: {remedy}."
                 place = graph.typed.locate(paper.id, paper.number)
                 yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
+        if shipped is not None and (message := _describe_borrowed_letterhead(paper, declared, shipped)):
+            place = graph.typed.locate(paper.id, paper.number)
+            yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
+
+
+def _describe_borrowed_letterhead(paper: Production, declared: PaperFields, shipped: PaperFields) -> str:
+    """Return a doubt if a paper's letterhead depends on its trigger, and an added trigger names none."""
+    usual = shipped.extra.triggers if shipped.extra is not None else {}
+    for decision in sorted(paper.causes) if declared.letterhead_by else ():
+        value = paper.conclusions.decisions.get(decision)
+        if value not in usual.get(decision, ()) and value not in declared.letterhead_by.get(decision, ()):
+            return (
+                f"Periksa kop dan nomor {paper.title}: kopnya berbeda menurut pemicunya, dan belum ditentukan untuk "
+                f"`{value}`. Administrator: dalam isian/{paper.id}.yaml, tulis `kop_menurut: {{{decision}: {{{value}: "
+                "kantor}}`, atau `perangkat-daerah`."
+            )
+    return ""
 
 
 def _list_ignored_entries(graph: ValueGraph, paper: Production) -> Iterator[str]:

@@ -5,6 +5,7 @@ import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime
 from io import BytesIO
+from itertools import islice
 from zipfile import ZipFile
 
 import docx
@@ -16,6 +17,7 @@ from pbj_rules.app.workflow.unstored import MAX_ITEMS, MAX_PAPERS, STATE_KEYS
 from pbj_rules.documents.ooxml.seal import qr_picture
 from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.engine.evaluation.test_deciding import list_decisions
 from tests.engine.sanctions.firms import FIRM, registration, upload
 from tests.staff import load_tender
 
@@ -105,3 +107,15 @@ def test_bad_and_oversized_cases_are_refused(program, route):
 def test_a_paper_that_the_case_lacks_is_named(program):
     answer = program.post(f"{ROUTES[1]}?hanya=sppbj", json=CASE)
     assert (answer.status_code, answer.json()["kesalahan"][0]["kode"]) == (404, "naskah-tidak-dihasilkan")
+
+
+def test_one_decision_is_that_of_the_library_and_leaves_no_trace(program, desk):
+    before = dump_store(desk)
+    for whole, values, _ in islice(list_decisions(None), 0, None, 9):
+        sent = json.loads(json.dumps(values, default=str))
+        answer = program.post(f"/api/evaluasi/keputusan/{whole.id}", json=sent).json()
+        assert answer == desk.office().decide(whole.id, values).to_dict()
+        assert (answer["nilai"], answer["aturan"], answer["kutipan"]) == (whole.nilai, whole.aturan, whole.kutipan)
+    refusal = program.post("/api/evaluasi/keputusan/kuorum-peserta", json={"tanggal": "2027-03-01"})
+    assert (refusal.status_code, refusal.json()["kesalahan"][0]["tempat"]) == (422, "fakta.jumlah_peserta")
+    assert dump_store(desk) == before

@@ -1,5 +1,6 @@
 """What an author changes in one file shows whole, and no ordinary name is taken."""
 
+import re
 import traceback
 
 import pytest
@@ -9,6 +10,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.office.checking.idle_settings import list_uncounted_patterns
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.forms import load_sample
 from tests.covering_samples import FILLED, SAMPLES
@@ -54,6 +56,23 @@ def test_the_diff_names_every_paper_that_changes(folder, capsys):
     assert "Surat Perintah Kerja (SPK): 1 kasus" in printed
 
 
+def test_the_diff_names_a_paper_that_takes_the_place_of_another(folder, capsys):
+    amend(folder, "parameter: [{id: batas_spk, nilai: 100000000}]")
+    case = str(samples_directory() / f"{SPK}.yaml")
+    assert main(["diff", "perbup-balangan-21-2020", str(folder / "aturan"), "--kasus", case]) == 0
+    printed = capsys.readouterr().out
+    assert "(SPK) (tidak lagi dibuat)" in printed
+    assert "(kini dibuat)" in printed
+
+
+def test_the_check_warns_of_a_pattern_that_does_not_count(folder):
+    profile = folder / "profil.yaml"
+    assert not list(list_uncounted_patterns(Office.open(folder).profile))
+    profile.write_text(re.sub(r"(?m)^  pola: .*", '  pola: "027/{kode}/{tahun}"', profile.read_text()))
+    (warning,) = list_uncounted_patterns(Office.open(folder).profile)
+    assert "“027/{kode}/{tahun}” tidak memuat {urut}" in warning
+
+
 def add_roles(folder, names):
     shipped = Office.open()
     names = set(names) - {*shipped.templates.fields.roles, *shipped.engine.regulation.peran}
@@ -79,7 +98,11 @@ def test_a_role_with_an_ordinary_name_changes_no_paper(folder):
 
 @pytest.mark.parametrize(
     ("sop", "label", "paper", "sample"),
-    [("pengadaan-langsung", "5", "permohonan-pemilihan", SPK), ("tender-seleksi", "4", "bapp", TENDER)],
+    [
+        ("pengadaan-langsung", "5", "permohonan-pemilihan", SPK),
+        ("tender-seleksi", "4", "bapp", TENDER),
+        ("persiapan-pengadaan", "4", "persetujuan-spek-rab", TENDER),
+    ],
 )
 def test_a_paper_is_dropped_by_its_id(folder, sop, label, paper, sample):
     office = amend(folder, f'sop: [{{sop: {sop}, baris: [{{label: "{label}", hapus: [{paper}]}}]}}]')

@@ -130,6 +130,13 @@ def test_a_fixed_letterhead_warns_on_every_paper_of_a_department_and_on_no_other
         assert any("mencetak kop yang sama" in doubt for doubt in list_doubts(paper)) == is_of_department, paper.name
 
 
+def test_the_fixed_letterhead_of_a_department_warns_on_the_papers_of_the_office(folder):
+    write_word(folder / "blok/kop.docx", "PEMERINTAH KABUPATEN", "DINAS KESEHATAN")
+    estimate, minutes = Office.open(folder).prepare(load_sample(TENDER)).render(["hps", "bahp"])
+    assert not list_doubts(estimate)
+    assert "mencetak kop yang sama" in list_doubts(minutes)[0]
+
+
 @pytest.mark.parametrize(
     ("lines", "is_doubted"),
     [

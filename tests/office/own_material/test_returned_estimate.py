@@ -1,7 +1,9 @@
 """An office's own step sends the HPS back. Each paper agrees with its own round."""
 
 from copy import deepcopy
+from datetime import timedelta
 
+import docx
 import pytest
 
 from pbj_rules import Desk, Office, with_values
@@ -103,3 +105,41 @@ def test_an_issued_estimate_needs_no_correction_when_the_next_round_changes_the_
     assert not package.pending
     for paper in desk.paper_sets.issue(1, "Staf", ["hps.2", f"{SHEET}.2"]):
         assert rupiah(returned["paket"]["hps"]) in whole_text(paper.content)
+
+
+def add_review(folder):
+    """Give the own step a paper, which cites the estimate."""
+    rules = RULES.replace("sop:\n", "dokumen: [{id: reviu-hps, judul: Reviu HPS, jenis: surat}]\nsop:\n", 1)
+    output = "        output: [{teks: Hasil reviu, dokumen: reviu-hps}]\n        keputusan:"
+    (folder / "aturan/reviu.yaml").write_text(rules.replace("        keputusan:", output, 1))
+    fields = 'keputusan: [apip-7]\nisian: {}\nturunan: {direviu: {kalimat: {bunyi: "{sebelumnya.hps.nomor}"}}}'
+    (folder / "isian/reviu-hps.yaml").write_text(fields)
+    review = docx.Document()
+    review.add_paragraph("HPS {{ direviu }}: {{ keputusan.apip_7 }}")
+    review.save(folder / "naskah/reviu-hps.docx")
+
+
+@pytest.mark.parametrize("days", [(), (9, 10, 11, 12), (9, 10, 12, 11)])
+def test_a_review_cites_the_estimate_of_its_round_whatever_the_days(folder, days):
+    add_review(folder)
+    case = return_estimate(TENDER)
+    estimates, reviews = case["isian"]["hps"], [{}, {}]
+    estimates[0]["nomor"], estimates[1]["nomor"] = "1/HPS", "2/HPS"
+    for entries, day in zip((estimates[0], reviews[0], estimates[1], reviews[1]), days, strict=False):
+        entries["tanggal"] = case["tanggal"] + timedelta(days=day)
+    case["isian"]["reviu-hps"] = reviews
+    prepared = Office.open(folder).prepare(case)
+    first, second = (whole_text(paper.content) for paper in prepared.render(["reviu-hps"]))
+    assert "HPS 1/HPS: diperbaiki" in first
+    assert "HPS 2/HPS: wajar" in second
+    findings = [finding for finding in prepared.result.pemeriksaan if finding.id == "naskah-mendahului-peristiwanya"]
+    about_reviews = [finding for finding in findings if "Reviu HPS" in finding.pesan]
+    assert bool(about_reviews) == (list(days) != sorted(days))
+
+
+def test_a_returned_estimate_above_the_budget_warns(folder):
+    case = return_estimate(TENDER)
+    case["isian"]["hps"][0]["rincian"][0]["harga_satuan"] *= 10
+    (paper,) = Office.open(folder).prepare(case).render(["hps.1"])
+    (warning,) = [warning for warning in paper.peringatan if warning.pemeriksaan == "hps-terdahulu-melebihi-pagu"]
+    assert warning.pesan.startswith("HPS ke-1")

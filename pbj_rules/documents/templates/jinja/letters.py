@@ -44,7 +44,9 @@ _DECIMAL: Final = "_desimal"
 _READ_FLOATS: Final = "_baca_float"
 _RESTORE_FLOATS: Final = "_pulihkan_float"
 # A case file's key under which a letter has no list.
-_OTHER_NAMES: Final = {"penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"}
+_OTHER_NAMES: Final = {
+    "penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"
+}
 # docxtpl turns these into a new paragraph and a new page. XML holds no other control character.
 _NO_DOCXTPL_BREAK: Final = re.compile("[^\a\f]+")
 _ISO_DAY: Final = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
