@@ -55,7 +55,10 @@ bawaan: # berlaku di setiap paket selama tidak diketik lain; halaman penyiapan k
 
 ditawarkan: # tetap dugaan meskipun berasal dari lazim.yaml, dan tidak wajib dijawab meskipun sebuah tabel `menduga`-nya
   - penyedia.pembuktian.dokumen
-  - isian.penetapan-metode.*
+  - isian.penetapan-metode.tempat
+  - isian.penetapan-metode.pertimbangan*
+  - isian.penetapan-metode.metode_*
+  - isian.penetapan-metode.*_teknis
   - isian.*.pukul
 
 dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naskah terdahulu, seperti halnya hitungan

@@ -2,7 +2,18 @@
 
 # Nilai dalam contoh.yaml yang memuat salah satu kata ini tidak dipakai kantor sungguhan.
 rekaan: [Contoh, CONTOH, .example, "00000000", Nama Ketua, Nama Anggota, Januari 2020]
-khas_paket: [puskesmas, medis, kendaraan, pemegang merek, rumah sakit, arsitektur, keluaran perencanaan, Gambar rinci, "0 WITA"]
+khas_paket: ["0 WITA"]
+teks_paket_dahulu: # sampai 0.8.0, `pbj init` menyalinnya ke profil kantor
+  - Kesesuaian spesifikasi teknis dengan kebutuhan puskesmas
+  - Uraian spesifikasi kelengkapan medis
+  - memiliki izin usaha perdagangan kendaraan bermotor atau alat kesehatan
+  - memiliki surat dukungan dari agen pemegang merek
+  - spesifikasi kendaraan dan kelengkapan medisnya
+  - pekerjaan dilaksanakan oleh badan usaha jasa konsultansi yang berpengalaman merencanakan bangunan rumah sakit
+  - Gambar rinci dan rencana anggaran biaya
+  - memiliki izin usaha jasa konsultansi bidang perencanaan arsitektur
+  - izin usaha jasa konsultansi bidang perencanaan arsitektur
+  - lingkup pekerjaan dan keluaran perencanaan
 khas_daerah: [Balangan, BALANGAN, Paringin] # kecuali di daerah itu sendiri
 
 daerah: Kabupaten Balangan

@@ -101,6 +101,7 @@ AWARD = {
             "nama": "PT Contoh Meratus",
             "npwp": "00.111.222.3-735.000",  # tax number
             "alamat": "Jalan Ulin 1",  # address
+            "wakil": {"nama": "Lina Contoh", "jabatan": "Direktur"},  # its representative; no two bidders may share one
             "penawaran": {  # the bid
                 "nomor": "11/CM/2026",  # number and date of the bid's letter
                 "tanggal": date(2026, 3, 12),
@@ -113,6 +114,7 @@ AWARD = {
             "nama": "PT Contoh Banua",
             "npwp": "00.222.333.4-731.000",
             "alamat": "Jalan Galam 2",
+            "wakil": {"nama": "Joko Contoh", "jabatan": "Direktur"},
             "penawaran": {
                 "nomor": "7/CB/2026",
                 "tanggal": "2026-03-12",  # dates and amounts may also be text
@@ -125,10 +127,11 @@ AWARD = {
             "nama": "PT Contoh Tabalong",
             "npwp": "00.333.444.5-735.000",
             "alamat": "Jalan Kasturi 3",
+            "wakil": {"nama": "Tono Contoh", "jabatan": "Direktur"},
             "penawaran": {
                 "nomor": "4/CT/2026",
                 "tanggal": date(2026, 3, 12),
-                "harga": 98_000_000_000,
+                "harga": 98_000_000_000,  # leave it out for consulting, where such a price is never opened
                 "memenuhi": False,  # a bid that failed has no rank
                 "tahap_gugur": "teknis",  # the stage it failed: administrasi, teknis, harga or kualifikasi
                 "gugur": "peralatan utama tidak lengkap",  # why it failed

@@ -44,6 +44,7 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
         made.pop("regulasi_bawaan", None)
     problems: list[Problem] = []
     shortened: list[list[Any]] = []
+    unshared: dict[int, Any] = {id(made): made}
     plan, parents = _plan_order(tuple(values))
     for place, outer in plan:
         value = values[place]
@@ -52,7 +53,7 @@ def with_values(file: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str,
             problems.append(Problem(message, path=place, remedy=remedy, kode="perubahan-bertentangan"))
         elif outer and value is None and values[outer[-1]] is None:  # it goes with its parent
             continue
-        elif problem := _put(made, place, copy_values(value) if place in parents else value, shortened):
+        elif problem := _put(made, place, copy_values(value) if place in parents else value, shortened, unshared):
             problems.append(problem)
     if problems:
         raise InputError(problems)
@@ -236,8 +237,13 @@ def _contradicts(file: Mapping[str, Any], outer: str, whole: Any, inner: str, va
     return False
 
 
-def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]]) -> Problem | None:
-    """Set one value, or return why it has no place. A list that is to lose a row is added to ``shortened``."""
+def _put(
+    file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]], unshared: dict[int, Any]
+) -> Problem | None:
+    """Set one value, or return why it has no place. A list that is to lose a row is added to ``shortened``.
+
+    ``unshared``: the records and lists that stand in one place only, by their identity.
+    """
     steps = steps_to(place)
     if not steps:
         expected = "tempat seperti `isian.hps.nomor` atau `penyedia[2].npwp`, dihitung dari 1"
@@ -250,7 +256,7 @@ def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]
             message, expected = f"`{key}` ada {len(rows)}", f"yang dimaksud, mis. `{key}[1].{step}`"
             expected = f"nomor dalam kurung siku, dihitung dari 1: `{key}[1]`" if step.isdecimal() else expected
             return Problem(message, path=place, expected=expected, kode="kunci-tidak-dikenal")
-        holder, key = _entered(holder, key, step), step
+        holder, key = _entered(holder, key, step, unshared), step
         if holder is None:
             expected = "butir yang ada, atau yang berikutnya"
             return Problem("daftarnya tidak sepanjang itu", path=place, expected=expected, kode="kunci-tidak-dikenal")
@@ -265,20 +271,30 @@ def _put(file: dict[str, Any], place: str, value: Any, shortened: list[list[Any]
     return None
 
 
-def _entered(holder: Any, key: str | int, step: str | int) -> Any:
+def _entered(holder: Any, key: str | int, step: str | int, unshared: dict[int, Any]) -> Any:
     """What stands under a key, made fit to hold the next step; None where a list would get a gap."""
     present = key < len(holder) if isinstance(key, int) else key in holder
-    inner = holder[key] if present else None
+    inner = _unshare(holder, key, unshared) if present else None
     if isinstance(step, int):
         if not isinstance(inner, list):  # one record is a list of one
             inner = [] if inner is None else [inner]
+            unshared[id(inner)] = inner
             _set(holder, key, inner)
         return inner if step <= len(inner) else None
     if isinstance(inner, list) and len(inner) == 1:
-        inner = inner[0]
+        inner = _unshare(inner, 0, unshared)
     if not isinstance(inner, dict):
         inner = {}
         _set(holder, key, inner)
+    return inner
+
+
+def _unshare(holder: Any, key: str | int, unshared: dict[int, Any]) -> Any:
+    """Return what stands under a key, copied first: a YAML anchor puts one table in several places."""
+    inner = holder[key]
+    if type(inner) in (dict, list) and id(inner) not in unshared:
+        inner = holder[key] = inner.copy()
+        unshared[id(inner)] = inner
     return inner
 
 

@@ -101,12 +101,27 @@ isian:
         - {sesuai: ya}
     - butir_reviu: [{sesuai: ya, catatan: Telah dilengkapi}, {sesuai: ya}, {sesuai: ya}]
   penetapan-metode:
+    pertimbangan:
+      - {uraian: pekerjaan dilaksanakan oleh badan usaha jasa konsultansi yang berpengalaman merencanakan bangunan rumah sakit}
+      - {uraian: "mutu usulan teknis menentukan hasil pekerjaan, sedangkan lingkup, tenaga ahli, dan waktunya dapat diuraikan dalam kerangka acuan kerja"}
     metode_evaluasi: Kualitas dan biaya
     ambang_teknis: 70
   dok-pemilihan: {nomor: 027/66/DOKPIL/PBJ/VI/2020}
   pengumuman-prakualifikasi:
     uraian_singkat: Penyusunan rancangan, gambar rinci, dan rencana anggaran biaya Gedung RSUD beserta dokumen pendukungnya.
+    syarat_kualifikasi:
+      - {uraian: memiliki izin usaha jasa konsultansi bidang perencanaan arsitektur}
+      - {uraian: berpengalaman melaksanakan pekerjaan sejenis dalam sepuluh tahun terakhir}
+      - {uraian: tidak masuk dalam daftar hitam}
+  ba-evaluasi-kualifikasi:
+    persyaratan:
+      - {uraian: izin usaha jasa konsultansi bidang perencanaan arsitektur}
+      - {uraian: pengalaman pekerjaan sejenis dalam sepuluh tahun terakhir}
+      - {uraian: kemampuan dan ketersediaan tenaga ahli}
   bapp:
+    pokok_penjelasan:
+      - {uraian: lingkup pekerjaan dan keluaran perencanaan}
+      - {uraian: tata cara penyampaian penawaran dan metode evaluasi kualitas dan biaya}
     tanya_jawab:
       - peserta: PT Contoh Dua Konsultan
         pertanyaan: Apakah masa penugasan ahli struktur dapat disesuaikan dengan jadwal pelaksanaan?
@@ -144,11 +159,13 @@ isian:
     permohonan_tanggal: 2020-12-02
     laporan_penyedia: 060/CSK/XI/2020 tanggal 27 November 2020
     hasil_periksa:
-      - volume_kontrak: masing-masing 5 eksemplar
+      - uraian: Laporan pendahuluan, laporan antara, dan laporan akhir
+        volume_kontrak: masing-masing 5 eksemplar
         volume_diterima: masing-masing 5 eksemplar
         mutu: Isi sesuai dengan kerangka acuan kerja
         sesuai: ya
-      - volume_kontrak: 1 paket
+      - uraian: Gambar rinci dan rencana anggaran biaya
+        volume_kontrak: 1 paket
         volume_diterima: 1 paket
         mutu: Lengkap beserta berkas digitalnya
         sesuai: ya

@@ -72,7 +72,10 @@ isian:
       - {tahap: Penandatanganan Kontrak, mulai: 2026-10-01, jam_mulai: "08:00", selesai: 2026-10-09, jam_selesai: "16:00", jenis_hari: kalender}
   laporan-reviu-spek-rab:
     nilai_rab: 895000000
-    butir_reviu: [{sesuai: ya}, {sesuai: ya}, {sesuai: ya}]
+    butir_reviu:
+      - {uraian: Kesesuaian spesifikasi teknis dengan kebutuhan puskesmas, sesuai: ya}
+      - {uraian: Uraian spesifikasi kelengkapan medis, sesuai: ya}
+      - {sesuai: ya}
     kesimpulan: Spesifikasi teknis dan RAB sesuai dengan kebutuhan dan pagu anggaran.
   persetujuan-spek-rab: {nomor: 600/271/Dinkes/2026}
   hps:
@@ -87,8 +90,17 @@ isian:
   ba-reviu-dpp: {butir_reviu: [{sesuai: ya}, {sesuai: ya}, {sesuai: ya}]}
   penetapan-metode: {metode_evaluasi: Harga Terendah Sistem Gugur}
   dok-pemilihan: {nomor: 027/71/DOKPIL/PBJ/2026}
-  pengumuman-tender: {uraian_singkat: Pengadaan dua unit mobil ambulans beserta kelengkapan medisnya.}
-  bapp: {tanya_jawab: []}
+  pengumuman-tender:
+    uraian_singkat: Pengadaan dua unit mobil ambulans beserta kelengkapan medisnya.
+    syarat_peserta:
+      - {uraian: memiliki izin usaha perdagangan kendaraan bermotor atau alat kesehatan}
+      - {uraian: memiliki surat dukungan dari agen pemegang merek}
+      - {uraian: tidak masuk dalam daftar hitam}
+  bapp:
+    pokok_penjelasan:
+      - {uraian: spesifikasi kendaraan dan kelengkapan medisnya}
+      - {uraian: tata cara penyampaian penawaran}
+    tanya_jawab: []
   ba-klarifikasi-negosiasi: {klarifikasi: [], alasan_tanpa_negosiasi: pemenang ditentukan menurut harga terendah}
   bahp: {hal_khusus: []}
   keputusan-reviu-hasil: {butir_reviu: [{sesuai: ya}, {sesuai: ya}, {sesuai: ya}, {sesuai: ya}]}

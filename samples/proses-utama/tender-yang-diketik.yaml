@@ -54,8 +54,9 @@ isian:
   laporan-reviu-spek-rab:
     nilai_rab: 2370000000
     butir_reviu:
-      - {sesuai: ya}
-      - sesuai: tidak
+      - {uraian: Kesesuaian spesifikasi teknis dengan kebutuhan puskesmas, sesuai: ya}
+      - uraian: Uraian spesifikasi kelengkapan medis
+        sesuai: tidak
         temuan: Defibrilator disebut dengan mereknya
         rekomendasi: Merek diganti dengan uraian fungsi dan kinerja
       - {sesuai: ya, temuan: RAB tidak melebihi pagu}
@@ -78,7 +79,14 @@ isian:
   dok-pemilihan: {nomor: 027/78/DOKPIL/PBJ/VII/2020}
   pengumuman-tender:
     uraian_singkat: Pengadaan empat unit mobil ambulans beserta kelengkapan medisnya.
+    syarat_peserta:
+      - {uraian: memiliki izin usaha perdagangan kendaraan bermotor atau alat kesehatan}
+      - {uraian: memiliki surat dukungan dari agen pemegang merek}
+      - {uraian: tidak masuk dalam daftar hitam}
   bapp:
+    pokok_penjelasan:
+      - {uraian: spesifikasi kendaraan dan kelengkapan medisnya}
+      - {uraian: tata cara penyampaian penawaran}
     waktu: 10.00 s.d. 11.30 WITA
     tanya_jawab:
       - peserta: PT Contoh Tujuh

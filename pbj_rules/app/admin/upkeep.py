@@ -1,4 +1,4 @@
-"""What an administrator must bring up to date: the tax review, the holidays and the blacklist."""
+"""What an administrator must bring up to date: the tax review, the holidays, the choice of law and the blacklist."""
 
 from __future__ import annotations
 
@@ -33,6 +33,9 @@ def list_upkeep(office: Office, today: date) -> list[Upkeep]:
     for year in sorted({day.year for day in (today, soon) if not office.calendar.knows(day)}):
         text = f"Hari libur {year} belum dikenal. Mutakhirkan program, atau tulis di `kalender` dalam profil.yaml."
         due.append(Upkeep("hari libur", text))
+    if office.profile.regulasi is None and not office.stands_alone and not office.profile.examples.is_demo:
+        text = "Kantor belum memilih hukumnya, jadi paket baru hanya mengikuti Perbup. Pilihlah di bagian Hukum."
+        due.append(Upkeep("pilihan hukum", text))
     blacklist = office.current_blacklist
     for warning in list_warnings({**blacklist.source, "tak_terbaca": 0}, today) if blacklist else ():
         due.append(Upkeep("daftar hitam", f"{warning}. Impor yang baru di halaman Daftar hitam."))

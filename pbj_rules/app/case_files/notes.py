@@ -82,9 +82,16 @@ def describe_skipped_checks(papers: Sequence[Paper]) -> Iterator[str]:
         yield f"Peringatan: {message}. Terbit tanpa pemeriksaan itu: {', '.join(files)}"
 
 
-def describe_proposals(papers: Sequence[Paper]) -> Iterator[str]:
-    """Yield a heading and a line for each paper with values that nobody stated, and that issuing confirmed."""
+def describe_proposals(papers: Sequence[Paper], *, is_brief: bool = False) -> Iterator[str]:
+    """Yield a heading and a line for each paper with values that nobody stated, and that issuing confirmed.
+
+    ``is_brief``: one line for all of them.
+    """
     with_proposals = [paper for paper in papers if paper.usulan]
+    if with_proposals and is_brief:
+        count = len({place for paper in papers for place in paper.usulan})
+        yield f"Catatan: {count} nilai usulan dalam {len(with_proposals)} naskah ditetapkan ketika naskahnya terbit."
+        return
     if with_proposals:
         yield "Catatan: nilai usulan berikut ditetapkan ketika naskahnya terbit."
     for paper in with_proposals:

@@ -30,6 +30,7 @@ class Order:
         as_zip: Pack the files of each case, with its index page.
         who: Who issues.
         reason: Why the papers are issued in spite of a doubt.
+        is_brief: Sum the proposed values up in one line.
     """
 
     out: str
@@ -40,3 +41,4 @@ class Order:
     as_zip: bool = False
     who: str = ""
     reason: str = ""
+    is_brief: bool = False

@@ -118,4 +118,4 @@ def _list_notes(papers: Sequence[Paper], files: Sequence[Paper], replaced: int, 
     yield from notes.list_remarks(papers)
     yield from notes.describe_skipped_checks(papers)
     if layout.order.is_final:
-        yield from notes.describe_proposals(papers)
+        yield from notes.describe_proposals(papers, is_brief=layout.order.is_brief)

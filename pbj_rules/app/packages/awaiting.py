@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.winners import find_package_ending
-from pbj_rules.documents.papers.printed_values import read_place
+from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, Pemeriksaan
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
@@ -26,15 +27,33 @@ def list_void(package: Package) -> frozenset[PaperKey]:
 
 
 def list_due_findings(package: Package) -> list[Pemeriksaan]:
-    """Return a package's findings, without those that only say why a draft is not due."""
-    due = []
+    """Return each finding once, without those that only say why a draft is not due, or what its form will ask."""
+    due: dict[tuple[str, str], Pemeriksaan] = {}
+    unasked = _list_unasked(package) if package.result.pemeriksaan else set()
     for finding in package.result.pemeriksaan or ():
         if finding.id == AWAITED_ANSWER and find_paper(finding.tempat[0]) in list_awaiting(package):
             continue
         if finding.id == FALSE_PREMISE and find_paper(finding.tempat[0]) in list_void(package):
             continue
-        due.append(finding)
-    return due
+        if finding.tingkat == "periksa" and not unasked.isdisjoint(map(index_place, finding.tempat)):
+            continue
+        due.setdefault((finding.id, finding.pesan), finding)
+    return list(due.values())
+
+
+def _list_unasked(package: Package) -> set[str]:
+    """Return the empty places that the form of a draft will ask for."""
+    fields = package.office.templates.fields
+    places: set[str] = set()
+    for paper in package.papers:
+        if paper.keadaan == "terbit":
+            continue
+        places.update(paper.kosong)
+        for place in paper.usulan:
+            entry = find_entry(fields, place)
+            if entry is not None and entry.is_guessable:
+                places.add(place)
+    return set(map(index_place, places))
 
 
 def _list_drafts(package: Package) -> list[Production]:

@@ -90,7 +90,7 @@ def _find_named_elsewhere(
     declared: PaperFields, outcomes: Sequence[Outcome], tree: nodes.Template, used: Collection[str]
 ) -> set[Outcome]:
     """Return the outcomes that a premise or a formula names, or whose decision is read outside the body's tests."""
-    tested = set()
+    tested: set[str | None] = set()
     for branch in tree.find_all(nodes.If):
         tested.update(_name_decision(node) for node in (branch.test, *branch.test.find_all(nodes.Expr)))
     named = set()

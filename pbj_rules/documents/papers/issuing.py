@@ -28,6 +28,7 @@ __all__ = ["Issuing", "Original", "describe_missing_original", "hand_back"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
+REVERSED: Final = "keputusan-berbalik"
 
 
 @frozen
@@ -142,7 +143,7 @@ def hand_back(issued: IssuedPaper, content: bytes, now: Paper, decisions: Mappin
     """
     note = "" if content == now.content else _left_behind(issued, content, now)
     paper = evolve(now, content=content, kode=issued.code, nomor=issued.number, kosong=(), usulan=issued.usulan)
-    reversals = list_reversals(issued, decisions or {}) if note else []
+    reversals = list_reversals(issued, decisions or {})
     return paper.add_warnings(*reversals, is_first=True).add_warnings(Peringatan("kasus-berubah", note))
 
 
@@ -157,7 +158,7 @@ def list_reversals(issued: IssuedPaper, decisions: Mapping[str, str]) -> list[Pe
                 f"menyatakan `{stated}`. Jangan pakai berkas ini untuk keputusan yang sekarang: koreksi naskahnya, "
                 "atau beri nama `kasus` lain bila ini perkara baru"
             )
-            warnings.append(Peringatan("keputusan-berbalik", message, "salah"))
+            warnings.append(Peringatan(REVERSED, message, "salah"))
     return warnings
 
 

@@ -95,7 +95,8 @@ def group_by_form(profile: Profile, unit: str) -> Mapping[NumberForm, frozenset[
             if form is not None:
                 groups[form] = groups.get(form, frozenset()) | {paper}
         profile.number_forms[unit] = groups
-    return profile.number_forms[unit]
+    forms: Mapping[NumberForm, frozenset[str]] = profile.number_forms[unit]
+    return forms
 
 
 def running_number(profile: Profile, paper: str, written: str, day: Any, unit: str = "") -> tuple[int, str] | None:

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
+from pbj_rules.documents.fields.blanks import PartlyBlank
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.papers.sources import OFFICE, Guess, ValueSource, is_listed
-from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.parts import COPIED, PROPOSED
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
-from pbj_rules.inputs.places import list_enclosing, strip_indexes
+from pbj_rules.inputs.places import list_enclosing, strip_indexes, value_at
 
 
 def list_copied(case: Case) -> Sequence[str]:
@@ -37,6 +38,26 @@ def find_copied(case: Case, sources: Iterable[ValueSource]) -> dict[str, Any]:
         if owner is not None and (value := read_place(case, place)) is not None:
             found[read[owner] + place.removeprefix(owner)] = value
     return found
+
+
+def find_untypable(sources: Iterable[ValueSource], case: Case) -> set[str]:
+    """Return the places of the proposals whose typing would change a paper."""
+    places: set[str] = set()
+    typed, planned = case.as_typed(), {"isian": case.isian}
+    for source in sources:
+        is_table = source.entry is not None and source.entry.kind == "daftar"
+        is_filled_in = is_table and source.stated is not None and read_place(typed, source.place) is None
+        if not source.can_be_stated or is_filled_in or _lacks_cells(source.value):
+            places.update(source.proposals)
+        # Other papers say an hour only once it is typed.
+        places.update(place for place in source.proposals if isinstance(value_at(planned, place), PlannedHour))
+    return places
+
+
+def _lacks_cells(table: Any) -> bool:
+    """Return whether a table has a cell that fills itself later, such as a number that the register will give."""
+    rows = table if isinstance(table, list | tuple) else ()
+    return any(isinstance(cell, PartlyBlank) for row in rows if isinstance(row, Mapping) for cell in row.values())
 
 
 def list_unchosen(

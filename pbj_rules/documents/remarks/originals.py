@@ -140,10 +140,12 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     explainer = explainer_of(state.result, state.profile, state.regulation, of)
     rules = {str(at): _describe_rules(one, explainer) for at, one in enumerate(anchors, _FIRST_ANCHOR)}
     comments = [explainer.comment(one) for one in anchors]
-    findings = list_findings(state.case, state.result, state.profile, made)
+    findings = list_findings(state.case, state.result, state.profile, made, is_at_home=False)
     comments += [explainer.comment(one) + findings for one in anchors if one.names == (TITLE,)]
     comments += write_comments(explainer, anchors, state.profile, findings, cites_paper=False)
-    comments += write_comments(explainer, anchors, state.profile, findings)  # those above: of earlier releases
+    comments += write_comments(explainer, anchors, state.profile, findings)
+    findings = list_findings(state.case, state.result, state.profile, made)  # those above: of earlier releases
+    comments += write_comments(explainer, anchors, state.profile, findings)
     notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
     template = made.compiled.path

@@ -28,11 +28,10 @@ from pbj_rules.documents.ooxml.seal import (
     swapped,
 )
 from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
-from pbj_rules.documents.papers.contradicting import Signers, touching
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.review.basis import basis_of, digest_of_data
 from pbj_rules.documents.review.reviewed_text import ReviewedText, number_decisions
-from pbj_rules.documents.review.reviewing import Review
+from pbj_rules.documents.review.reviewing import Review, select_reviewed
 from pbj_rules.documents.review.sheet_pages import SheetPages
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.case.model import Case
@@ -123,13 +122,13 @@ def review_sheet(
 
 def _narrow(pages: SheetPages) -> SheetPages:
     """Return pages with only the readings, differences and findings that concern their papers."""
-    result, templates = pages.result, pages.profile.templates
+    result = pages.result
     visits = {visit for text in record_texts(pages.reviews, result).values() for visit in text.keputusan}
     rows = {decision.baris for visit, decision in number_decisions(result) if visit in visits}
     findings: list[Pemeriksaan] = []
     for review in pages.reviews:
-        paper, template = review.rendered.production, review.rendered.compiled
-        found = touching(result.pemeriksaan or (), paper, template, templates, Signers())
+        paper = review.rendered.production
+        found = select_reviewed(pages.case, result, pages.profile, review.rendered)
         findings += [finding for finding in found if finding not in findings]
         if paper.index is not None:
             rows.add(result.dokumen[paper.index].baris)

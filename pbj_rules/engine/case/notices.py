@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 LAW: Final = "regulasi"
 BLACKLIST: Final = "daftar_hitam"
+OFFICE_LAW: Final = "hukum-kantor"
 DOUBTFUL_MATCH: Final = "daftar-hitam-ragu"
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from datetime import date
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.notices import DOUBTFUL_MATCH, Notice
@@ -17,7 +17,7 @@ from pbj_rules.engine.evaluation.walking import Walker
 from pbj_rules.engine.language.tree import Source, Symbol, symbols_of
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
 from pbj_rules.engine.regulation.in_force import IN_FORCE
-from pbj_rules.engine.regulation.library import in_force
+from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Keputusan
@@ -27,6 +27,7 @@ from pbj_rules.inputs.shapes import nearest, shown
 __all__ = ["LoneDecision", "find_sop", "list_path_warnings", "refuse_missing", "refuse_unknown", "take_decision"]
 
 _Compiler = Callable[[Regulation, str], Program]
+_ONLY_FIRST: Final = "hanya `penyedia[1]` yang diperiksa; tanyakan setiap pelaku usaha lain dengan panggilannya sendiri"
 
 
 class LoneDecision(NamedTuple):
@@ -72,6 +73,8 @@ def take_decision(
         outcome = walker.take_decision(compile_sop(regulation, row.sop), memory, decision, visit, decided)
         if _reads_blacklist(decision, regulation):
             notices += list_screening_notices(case, regulation, (row.id,) * visit)
+            if len(case.penyedia) > 1:
+                notices.append(Notice("", _ONLY_FIRST))
         unknown = _list_unknown(outcome, memory, visit)
         missing += unknown + _list_further(unknown, decision, regulation, memory, visit)
         taken = None
@@ -155,6 +158,8 @@ def refuse_unknown(name: str, applied: Regulation, regulations: Mapping[str, Reg
     remedy = nearest(name, known) or "yang dikenal: " + ", ".join(applied.decision_rows)
     if name in known:
         remedy = f"hukum nasional yang memutusnya: tulis `regulasi: {IN_FORCE}`"
+    if isinstance(regulations, Library) and name in regulations.on(date.max).get(applied.id, applied).decision_rows:
+        remedy = "keputusan itu ditambahkan oleh perubahan yang baru berlaku sesudah `tanggal` ini"
     message = f"keputusan {shown(name)} tidak dikenal dalam `{applied.id}`"
     return InputError.of(message, remedy=remedy, kode="keputusan-tidak-dikenal")
 

@@ -18,6 +18,7 @@ from attrs import define, field, frozen
 from pbj_rules.documents.checks.undecided import CALENDAR, Undecided
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import SkippedCheck
+from pbj_rules.documents.papers.homes import chooses_firm, is_about_bidders
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.engine.regulation.model import Regulation
@@ -68,21 +69,47 @@ class SkippedChecks:
         due = [
             one
             for one, papers, is_general in self._located
-            if (is_general or here in papers) and not any(self._is_later(at, here) for at in papers)
+            if (is_general or here in papers or self._is_first_evaluation(paper))
+            and not any(self._is_later(at, here) for at in papers)
         ]
         printed = {place for one in due for place in (*one.places, *one.missing) if place and is_printed(place)}
         missing: dict[str, dict[str, None]] = {}
         for one in due:
-            # A paper that says nothing of the bidders may be older than their bids.
-            of_bidders = [place for place in one.missing if place.startswith("penyedia")]
-            if of_bidders and not printed.intersection(of_bidders) and here not in map(self._locate, one.places):
-                continue
-            if printed.intersection(one.places) and (lacks := self._resolve(one.missing, here)):
+            is_own = here in map(self._locate, (*one.places, *one.missing)) or not _names_entry(one.places)
+            is_home = is_own and bool(printed.intersection(one.places))
+            if any(place.startswith("penyedia") for place in one.missing):
+                is_home = self._rests_on_bidders(paper, is_printed, one)
+            if is_home and (lacks := self._resolve(one.missing, here)):
                 missing.setdefault(one.check, {}).update(dict.fromkeys(lacks))
         for check, names in self.dropped.items():
             if paper.id in names and check not in self.source.case.alasan:
                 missing.setdefault(check, {})[f"isian/{paper.id}.yaml yang mutakhir"] = None
         return tuple(SkippedCheck(check, tuple(lacks)) for check, lacks in missing.items())
+
+    def _rests_on_bidders(self, paper: Production, is_printed: Callable[[str], bool], check: Undecided) -> bool:
+        """Return whether a check that lacks a bidder's value belongs on a paper.
+
+        An invitation is older than the bids, and at the handover it is too late.
+        """
+        fields = self.source.profile.templates.fields
+        if not is_about_bidders((*check.places, *check.missing)):
+            return self._is_first_evaluation(paper)
+        return chooses_firm(paper, is_printed, self.source) and not fields.precedes_bids(paper.id, self.source.case)
+
+    def _is_first_evaluation(self, paper: Production) -> bool:
+        return self._first_evaluation == paper.key
+
+    @cached_property
+    def _first_evaluation(self) -> PaperKey | None:
+        """The first paper that judges the bids, else the first that rests on its winner."""
+        templates = self.source.profile.templates
+        evaluations = templates.fields.list_evaluations(self.source.case)
+        winner = templates.definitions.winner
+        for kinds in (evaluations, (*winner.selection, winner.appointment)):
+            for paper in self.source.productions:
+                if paper.id in kinds:
+                    return paper.key
+        return None
 
     @cached_property
     def _candidates(self) -> tuple[Undecided, ...]:
@@ -124,7 +151,7 @@ class SkippedChecks:
             (
                 check,
                 {at for place in (*check.places, *check.missing) if (at := self._locate(place)) is not None},
-                not any(place.startswith("isian.") for place in check.places),
+                not _names_entry(check.places),
             )
             for check in self._candidates
         ]
@@ -187,6 +214,10 @@ class SkippedChecks:
         last_sop = {one.id: row.id.partition("/")[0] for row in self.regulation.rows() for one in row.dokumen}
         made = (paper for paper, sop in last_sop.items() if sop in earlier)
         return frozenset(paper for paper in made if paper in declared and declared[paper].extra is None)
+
+
+def _names_entry(places: Iterable[str]) -> bool:
+    return any(place.startswith("isian.") for place in places)
 
 
 def _overlap(one: str, other: str) -> bool:

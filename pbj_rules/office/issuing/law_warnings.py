@@ -22,16 +22,22 @@ def warn_unchosen_law(view: CaseView, paper: Production) -> Iterator[Peringatan]
     """Yield a warning for each decision of a paper that national law takes otherwise, if nobody chose the law."""
     case, engine = view.typed, view.office.engine
     is_unchosen = case.regulasi_bawaan and case.regulasi == engine.regulation.id and engine.office_law is None
-    if not is_unchosen or not view.compared.perbedaan:
-        return
-    differences = {(other.keputusan, other.kunjungan): other for other in view.compared.perbedaan}
+    for difference in list_differing(view, paper) if is_unchosen else ():
+        if difference.nilai_berlaku != "":
+            yield Peringatan("hukum-tak-dipilih", _describe_difference(difference, case.regulasi), tempat=(LAW,))
+
+
+def list_differing(view: CaseView, paper: Production) -> list[Perbedaan]:
+    """Return where national law takes a paper's own decisions otherwise, or asks more for them."""
+    differences = {(other.keputusan, other.kunjungan): other for other in view.compared.perbedaan or ()}
     visits: Counter[str] = Counter()
-    for decision in view.linked.keputusan:
+    found = []
+    for decision in view.linked.keputusan if differences else ():
         visits[decision.id] += 1
         difference = differences.get((decision.id, visits[decision.id]))
-        is_own = paper.key in map(PaperKey.from_name, decision.naskah or ())
-        if is_own and difference is not None and difference.nilai_berlaku != "":
-            yield Peringatan("hukum-tak-dipilih", _describe_difference(difference, case.regulasi), tempat=(LAW,))
+        if difference is not None and paper.key in map(PaperKey.from_name, decision.naskah or ()):
+            found.append(difference)
+    return found
 
 
 def _describe_difference(difference: Perbedaan, law: str) -> str:

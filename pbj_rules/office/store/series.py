@@ -119,7 +119,7 @@ class SeriesBook:
         series = NUMBERS.c.kantor, NUMBERS.c.naskah, NUMBERS.c.tahun
         corrected = func.count(ISSUED.c.id).label("dikoreksi")
         statement = select(*series, func.max(NUMBERS.c.urut).label("terakhir"), corrected).group_by(*series)
-        numbered = defaultdict(list)
+        numbered: dict[tuple[int, str, int], list[Any]] = defaultdict(list)
         for row in self.connection.execute(statement.outerjoin_from(NUMBERS, ISSUED, and_(SAME_PAPER, REPLACED))):
             numbered[self.roster.add(row.kantor), row.naskah, row.tahun].append(row)
         return numbered

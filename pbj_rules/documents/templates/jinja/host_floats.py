@@ -51,4 +51,4 @@ def _convert(value: Any, kind: type, convert: Callable[[Any], Any]) -> Any:
         return value
     if hasattr(value, "_make"):  # a named tuple
         return value._make(members)
-    return type(value)(members) if type(value) in _COLLECTIONS else members  # type: ignore[call-arg]
+    return type(value)(members) if type(value) in _COLLECTIONS else members

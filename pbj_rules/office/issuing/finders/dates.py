@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date, timedelta
+from functools import partial
 from typing import Final
 
 from pbj_rules.documents.papers.printed_values import read_place
@@ -47,7 +48,8 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
         if paper.day is None:
             continue
         needs_budget = is_purchase or paper.key.id in payments
-        oddities = _list_oddities(paper.day, subject.today, view.typed, needs_budget=needs_budget)
+        last_year = partial(_find_contract_year, subject, paper)
+        oddities = _list_oddities(paper.day, subject.today, view.typed, last_year, needs_budget=needs_budget)
         places: tuple[str, ...] = ()
         if _is_backdated_by_default(subject, paper):
             oddities.append(_UNSTATED_DAY)
@@ -88,8 +90,43 @@ def _is_backdated_by_default(subject: Subject, paper: Candidate) -> bool:
     return not is_typed and paper.day is not None and paper.day < subject.today
 
 
-def _list_oddities(day: date, today: date, case: Case, *, needs_budget: bool) -> list[str]:
-    """Return what is odd about a paper's date. ``needs_budget``: it spends money, so it cannot precede the year."""
+def _find_contract_year(subject: Subject, paper: Candidate) -> int:
+    """Return the last year in which a paper that follows the contract is to be expected; 0 for any other paper.
+
+    The contract's end counts with its addenda, and with its maintenance once the work is handed over.
+    """
+    definitions = subject.templates.definitions
+    terms, contract = definitions.stages.execution, definitions.winner.contract
+    graph = subject.get_view(paper).papers.build_graph()
+    made = graph.produced.get(paper.key)
+    if terms is None or made is None or contract not in graph.fields.shared:
+        return 0
+    holder = graph.typed.holder(contract)
+    if made.id == holder or (made.index is not None and holder not in made.earlier):
+        return 0
+    entries = graph.get_shared(contract)
+    agreed = entries.read(terms.end) if terms.end in entries.names else None
+    if not isinstance(agreed, date) or agreed.year > find_budget_year(graph.case.paket, graph.case.tanggal):
+        return 0  # its own term is in doubt
+    end = agreed
+    for number in graph.typed.list_in_order(terms.amendment):
+        amended = graph.get_record(terms.amendment, number).get(terms.new_end)
+        if isinstance(amended, date):
+            end = max(end, amended)
+    maintenance = entries.read(terms.maintenance) if terms.maintenance in entries.names else None
+    if made.id in terms.after_handover and isinstance(maintenance, int):
+        end += timedelta(days=maintenance)
+    return end.year
+
+
+def _list_oddities(
+    day: date, today: date, case: Case, find_last_year: Callable[[], int], *, needs_budget: bool
+) -> list[str]:
+    """Return what is odd about a paper's date.
+
+    ``find_last_year``: gives the year until which its contract runs. ``needs_budget``: it spends money, so it cannot
+    precede the budget year.
+    """
     oddities = ["sesudah hari ini"] if day > today else []
     if not (case.paket.get("tahun_anggaran") or case.paket.get(PROPOSED)):  # its papers print no budget year
         return oddities
@@ -97,8 +134,8 @@ def _list_oddities(day: date, today: date, case: Case, *, needs_budget: bool) ->
     is_early_tender = day.year == year - 1 and case.tanggal.year < year and not needs_budget
     if day.year < year and not is_early_tender:
         oddities.append(f"sebelum Tahun Anggaran {year}")
-    if day.year > year and not case.paket.get("tahun_jamak"):
-        oddities.append(f"di luar Tahun Anggaran {year} (wajar untuk serah terima akhir dan retensi)")
+    if day.year > year and not case.paket.get("tahun_jamak") and day.year > find_last_year():
+        oddities.append(f"di luar Tahun Anggaran {year}")
     return oddities
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.papers.homes import select_findings
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import (
     AWAITED_ANSWER,
@@ -96,6 +97,8 @@ def find_lifted_blocks(subject: Subject) -> Iterator[Doubt]:
         is_printed = view.papers.match_printed(production)
         for finding in errors:
             if not any(map(is_printed, finding.tempat)):
+                continue
+            if not select_findings([finding], production, is_printed, view.papers, view.weigh_finding):
                 continue
             is_lowered = view.weigh_finding(finding, production, is_printed) is not finding
             if is_lowered:
