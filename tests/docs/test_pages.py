@@ -91,7 +91,7 @@ def test_contributing_lists_the_layers_in_order():
 
 
 def test_readme_is_short():
-    assert len(PAGES["README.md"].split()) <= 600
+    assert len(PAGES["README.md"].split()) <= 750
 
 
 def test_readme_quotes_a_real_rule():

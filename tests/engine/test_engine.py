@@ -193,6 +193,7 @@ def said_by(result: Result) -> dict[str, Any]:
     for decision in said["keputusan"]:
         assert decision.pop("sumber") is None
         assert decision.pop("naskah") is None
+        assert decision.pop("peringatan") is None
     return said
 
 

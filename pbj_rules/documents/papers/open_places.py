@@ -47,11 +47,18 @@ def find_untypable(sources: Iterable[ValueSource], case: Case) -> set[str]:
     for source in sources:
         is_table = source.entry is not None and source.entry.kind == "daftar"
         is_filled_in = is_table and source.stated is not None and read_place(typed, source.place) is None
-        if not source.can_be_stated or is_filled_in or _lacks_cells(source.value):
+        if not source.can_be_stated or is_filled_in or _lacks_cells(source.value) or _rests_on_question(source):
             places.update(source.proposals)
         # Other papers say an hour only once it is typed.
         places.update(place for place in source.proposals if isinstance(value_at(planned, place), PlannedHour))
     return places
+
+
+def _rests_on_question(source: ValueSource) -> bool:
+    """Typing an amount that follows from a guess would silence the question for the guessed value."""
+    is_amount = source.entry is not None and source.entry.kind == "rupiah"
+    guesses = (origin for origin in source.inputs if isinstance(origin, Guess))
+    return is_amount and any(not is_listed(guess.place, "ditawarkan") for guess in guesses)
 
 
 def _lacks_cells(table: Any) -> bool:

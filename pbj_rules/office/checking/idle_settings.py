@@ -8,6 +8,7 @@ from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import RUNNING, Profile
+from pbj_rules.documents.papers.profile_lists import ALL_LAWS, list_shipped_laws
 from pbj_rules.documents.papers.rendering import make_loader
 
 
@@ -37,8 +38,9 @@ def list_uncounted_patterns(profile: Profile) -> Iterator[str]:
 
 def _list_settings(profile: Profile) -> dict[str, list[str]]:
     """Return the papers that each setting names, by the variable under which templates read it."""
+    shipped = {law["teks"] for law in list_shipped_laws(ALL_LAWS, profile.templates.fields.papers)}  # nobody set those
     return {
-        "dasar_hukum": [paper for basis in profile.dasar_hukum for paper in basis.naskah],
+        "dasar_hukum": [paper for basis in profile.dasar_hukum if basis.teks not in shipped for paper in basis.naskah],
         "tembusan": [paper for paper, recipients in profile.tembusan.items() if recipients],
         "pengesah": [paper for paper, role in profile.pengesah.items() if role],
     }

@@ -153,6 +153,7 @@ class SeriesBook:
         for rows in self._group_printed_alike():
             papers = frozenset((row.nama, row.naskah, row.pembuatan, row.koreksi, row.putaran) for row in rows)
             if len(papers) > 1 and not any(papers <= known for known in found):
+                found = {known: duplicate for known, duplicate in found.items() if not known < papers}
                 found[papers] = self._describe_printed_alike(rows)
         return tuple(found.values())
 

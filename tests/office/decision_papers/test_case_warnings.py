@@ -155,12 +155,11 @@ def test_office_rules_that_the_law_in_force_discards_reach_the_paper(tmp_path):
 def test_a_case_without_a_law_is_warned_that_the_law_of_the_profile_would_ask_more(tmp_path):
     office = create_office(tmp_path, "regulasi: berlaku\n")
     prepared = prepare_hosted(SMALL_PURCHASE, office=office)
-    drafts = prepared.render()
-    assert drafts
-    for draft in drafts:
-        warning = get_warning(draft, "hukum-kantor")
-        assert "masih menanyakan" in warning.pesan
-        assert warning.pesan in prepared.result.peringatan
+    first, *others = prepared.render()
+    warning = get_warning(first, "hukum-kantor")
+    assert "masih menanyakan" in warning.pesan
+    assert warning.pesan in prepared.result.peringatan
+    assert "hukum-kantor" not in [told.kode for draft in others for told in draft.peringatan]
     chosen = prepare_hosted({**SMALL_PURCHASE, "regulasi": PERBUP}, office=office)
     assert chosen.result.peringatan == ()
     assert "hukum-kantor" not in list_codes(chosen.render()[0])

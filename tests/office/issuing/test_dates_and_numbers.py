@@ -24,7 +24,7 @@ from tests.office.issuing.cases import (
 )
 
 EARLY = "bertanggal 31 Desember 2025, sebelum Tahun Anggaran 2026"
-LATE = "di luar Tahun Anggaran 2026 (wajar untuk serah terima akhir dan retensi)"
+LATE = "di luar Tahun Anggaran 2026"
 
 
 @pytest.fixture(scope="module")

@@ -229,6 +229,25 @@ def test_typing_the_proposals_changes_nothing(name):
     assert list_findings(after) == list_findings(before)
 
 
+def test_an_amount_that_rests_on_an_open_question_is_not_offered_for_typing():
+    case = with_values(
+        load_yaml((ROOT / "samples/pengadaan-langsung/spk-lengkap-barang.yaml").read_text("utf-8")),
+        {"penyedia[1].pkp": None},
+    )
+    office = Office.open()
+    typed = with_values(case, office.prepare(case).form("spk").proposals)
+    assert "penyedia[1].pkp" in office.prepare(typed).form("ba-pembayaran").unchosen
+
+
+def test_an_unfined_payment_is_refused_although_the_day_of_its_contract_is_only_proposed():
+    late = {"isian.ba-pemeriksaan-hasil.permohonan_tanggal": "2026-12-07", "isian.bast.tanggal": "2026-12-08"}
+    case = with_values(
+        load_yaml((ROOT / "samples/pengadaan-langsung/spk-lengkap-barang.yaml").read_text("utf-8")), late
+    )
+    levels = {finding.id: finding.tingkat for finding in Office.open().prepare(case).result.pemeriksaan}
+    assert levels["pembayaran-tanpa-denda"] == "salah"
+
+
 def test_an_assumption_is_listed_apart_and_can_still_be_looked_up():
     form = EXAMPLE.prepare(load("pemenang-oleh-pokja")).form("bahp")
     place = next(place for place in form.assumptions if place.endswith(".harga_negosiasi"))

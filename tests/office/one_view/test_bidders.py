@@ -75,12 +75,12 @@ def test_outcomes_are_withheld_with_the_bids(office, monkeypatch):
 
 def test_a_papers_warnings_quote_no_withheld_bid(office, monkeypatch):
     desk = staff_office(office, monkeypatch)
-    number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.harga": 612_345_000}), WHO).id
+    number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.tanggal": "2026-04-01"}), WHO).id
     desk.accounts.separate_duties("administrator")
     told = {}
     for login in "ukpbj", "pokja":
         paper = desk.as_account(login).acting_for("pokja", "Uji").issue(number, WHO, "pengumuman-tender")
         told[login] = f"{paper.catatan} {paper.peringatan}"
-    assert "612.345" in told["pokja"]
-    assert "612.345" not in told["ukpbj"]
+    assert f"{FIRST} bertanggal 1 April 2026" in told["pokja"]
+    assert "1 April 2026" not in told["ukpbj"]
     assert FIRST not in told["ukpbj"]

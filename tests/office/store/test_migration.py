@@ -51,12 +51,13 @@ def test_killed_migration_loses_nothing_and_the_next_merges(step, old_store, add
 
     office = Office.open(register=address)
     report = report_series(office)
-    assert [(one.naskah, one.kasus) for one in report.ganda] == [(REQUEST, ("a", "b")), ("sk-pokja", ("a", "b"))]
+    repeated = [("sk-pokja", ("a", "b")), (REQUEST, ("a", "b", "c"))]  # the pattern did not name the agency of `c`
+    assert [(one.naskah, one.kasus) for one in report.ganda] == repeated
     assert report.tanpa_naskah == {}
     assert read_tables(old_store.address)[1]["terbit"] == [{**row, "putaran": 0} for row in before["terbit"]]
     assert len(office.numbers()) == len(before["nomor"])
     assert take_next(office, office.profile.kantor.nama, paper="sk-pokja") == [3]
-    assert take_next(office, HEALTH, "Dinas Pendidikan") == [2, 2]
+    assert take_next(office, HEALTH, "Dinas Pendidikan") == [2, 3]
 
 
 def test_commands_report_duplicates_and_give_both_papers(tmp_path, capsys):
@@ -71,10 +72,10 @@ def test_commands_report_duplicates_and_give_both_papers(tmp_path, capsys):
     case["isian"]["sk-pokja"]["koreksi"] = {"nomor": "1 Tahun 2020", "sebab": "nomor ganda"}
     office.render(case, only=["sk-pokja"], final=True)
     assert office.store.issued()[-1].number == "3 Tahun 2020"
-    assert [one.dikoreksi for one in report_series(office).ganda] == [False, True]
+    assert [one.dikoreksi for one in report_series(office).ganda] == [True, False]
 
 
 def test_unit_renamed_before_the_upgrade_continues(tmp_path):
     write_office(folder := tmp_path / "kantor")
     edit_profile(unpack(SPLIT, folder), ("Pendidikan", "Sekolah"), ("PENDIDIKAN", "SEKOLAH"), NAME)
-    assert take_next(Office.open(folder), "Dinas Sekolah", "Dinas Baru") == [2, 2]
+    assert take_next(Office.open(folder), "Dinas Sekolah", "Dinas Baru") == [2, 3]  # their numbers print alike

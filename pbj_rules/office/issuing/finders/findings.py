@@ -66,7 +66,8 @@ def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
         later = [paper.name for paper in produced if _follows(productions[paper.key], blocked, fields)]
         if later:
             text = f"Naskah sebelumnya, {blocked.title}, masih tertahan: {subject.quote(finding)}"
-            yield Doubt(BLOCKED_STEP, Level.EXPLAIN, text, tuple(later))
+            warning = f"{text}. Minta penanda tangannya membereskan itu sebelum Anda menandatangani naskah ini"
+            yield Doubt(BLOCKED_STEP, Level.EXPLAIN, text, tuple(later), warning=warning)
 
 
 def _find_blocked_paper(finding: Pemeriksaan) -> PaperKey | None:

@@ -25,9 +25,11 @@ _MOST_NAMED: Final = 12  # in the sentence; a warning's `tempat` has them all
 def find_unstated_results(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each paper that passes a bidder whose result nobody stated."""
     for paper in subject.new:
-        if any(place.endswith(".penawaran.memenuhi") for place in paper.proposed):
+        if places := tuple(place for place in paper.proposed if place.endswith(".penawaran.memenuhi")):
             text = "Ada peserta yang tertulis lulus, padahal belum ada yang menyatakan hasilnya"
-            yield Doubt(UNSTATED, Level.FIX, text, (paper.name,))
+            named = ", ".join(f"`{place}`" for place in places[:_MOST_NAMED])
+            warning = f"{text}; cocokkan dengan berita acara evaluasi, lalu isi {named}"
+            yield Doubt(UNSTATED, Level.FIX, text, (paper.name,), places=places, warning=warning)
 
 
 def find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
