@@ -217,3 +217,6 @@ pihak:
   - isian.surat-pesanan.pelaksana
   - "*.rekening.nomor"
   - "*.rekening_baru.nomor"
+persyaratan: # tabel yang dicetak pengumuman
+  - isian.*.syarat_peserta
+  - isian.*.syarat_kualifikasi

@@ -108,6 +108,9 @@ penyedia: # SPSE
   Surel: email
   Email: email
   E-mail: email
+  Nama Wakil: wakil.nama
+  Wakil: wakil.nama
+  Jabatan Wakil: wakil.jabatan
   Harga Penawaran: penawaran.harga
   Penawaran: penawaran.harga
   Harga Terkoreksi: penawaran.harga_terkoreksi

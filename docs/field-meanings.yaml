@@ -71,7 +71,7 @@ declared.Extra:
     disebut: A row names it too, and makes it if it is requested. The template's variable `pelengkap` is then false
     sekali: A procedure has only one, so a case's `[]` requests it, as `{}` does
     menetapkan: Values for empty shared entries, such as `kontrak.bentuk`, when a national procedure makes the paper
-    dipicu: By decision, the outcomes that make it without a request, one paper each time
+    dipicu: By decision, the outcomes that make it without a request, one paper each time, also if the next row triggers it again
     status: "`dipicu` applies only to a case with this status, such as `kembali`"
     diminta: By default yes. If no, it is made only when triggered
 

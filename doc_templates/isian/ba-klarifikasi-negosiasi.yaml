@@ -60,6 +60,7 @@ turunan: # di luar tender, harga yang tidak dirinci dinegosiasikan sebagai satu 
         - {bila: {keputusan.harga_penawaran: negosiasi}, maka: true}
         # Menurut hukum nasional, seleksi yang masih berjalan akan dinegosiasikan sesudah masa sanggah.
         - {bila: {keputusan.pernyataan_gagal: tidak-gagal, jenis_paket: konsultansi, kasus_menunggu: ya, alasan_diketik: {ada: tidak}}, maka: true}
+        - {bila: {keputusan.pernyataan_gagal: {ada: tidak}, pemilih: {ada: tidak}, jenis_paket: konsultansi, alasan_diketik: {ada: tidak}}, maka: true}
         - {maka: false}
   tanpa_calon:
     judul: tidak ada calon pemenang yang dapat diklarifikasi

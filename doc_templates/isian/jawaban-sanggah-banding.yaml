@@ -27,8 +27,8 @@ isian:
     kolom:
       uraian: {judul: pokok sanggah banding, tipe: paragraf}
       jawaban: {judul: jawaban, tipe: paragraf, dinilai: true}
-      benar: {judul: benar/tidak, tipe: ya-tidak}
-  benar: {judul: benar/tidak, tipe: ya-tidak}
+      benar: {judul: pokok ini dinyatakan benar, tipe: ya-tidak}
+  benar: {judul: sanggah banding dinyatakan benar dan diterima, tipe: ya-tidak}
   tindak_lanjut:
     judul: tindak lanjut sanggah banding yang benar
     tipe: pilihan

@@ -19,8 +19,8 @@ isian:
     kolom:
       uraian: {judul: pokok sanggah, tipe: paragraf}
       jawaban: {judul: jawaban, tipe: paragraf, dinilai: true}
-      benar: {judul: benar/tidak, tipe: ya-tidak}
-  benar: {judul: benar/tidak, tipe: ya-tidak}
+      benar: {judul: pokok ini dinyatakan benar, tipe: ya-tidak}
+  benar: {judul: sanggah dinyatakan benar dan diterima, tipe: ya-tidak}
 turunan:
   peserta_penyanggah: {judul: peserta yang menyanggah, saring: {dari: peserta, kolom: nama, seperti: penyanggah}}
   alamat_penyanggah: {pakai: {yang_ada: [peserta_penyanggah.alamat]}}

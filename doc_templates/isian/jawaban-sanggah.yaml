@@ -2,8 +2,8 @@
 
 pelengkap:
   judul: Jawaban sanggah
-  kapan: "setelah tender-seleksi/14, bila ada sanggah"
-  dipicu: {hasil-sanggah: [ditolak, diterima]}
+  kapan: "setelah tender-seleksi/13, bila ada sanggah"
+  dipicu: {sanggah: [ada], hasil-sanggah: [ditolak, diterima]}
 mungkin: [sanggah]
 tahap: pemenang
 premis:
@@ -22,8 +22,8 @@ isian:
     kolom:
       uraian: {judul: pokok sanggah, tipe: paragraf}
       jawaban: {judul: jawaban, tipe: paragraf, dinilai: true}
-      benar: {judul: benar/tidak, tipe: ya-tidak}
-  benar: {judul: benar/tidak, tipe: ya-tidak}
+      benar: {judul: pokok ini dinyatakan benar, tipe: ya-tidak}
+  benar: {judul: sanggah dinyatakan benar dan diterima, tipe: ya-tidak}
   tindak_lanjut:
     judul: tindak lanjut sanggah yang benar
     tipe: pilihan

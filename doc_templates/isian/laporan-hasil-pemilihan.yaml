@@ -3,7 +3,7 @@
 mungkin: [masa-sanggah, sanggah, hasil-sanggah, sanggah-banding]
 premis:
   sanggah: [tidak-ada, ada]
-  hasil-sanggah: [ditolak]
+  hasil-sanggah: [{nilai: ditolak, kecuali: sanggah_dibenarkan}]
   sanggah-banding: [tidak-ada, ditolak]
 isian:
   kronologi: # bila tidak diketik: naskah pemilihan yang sudah dibuat
@@ -68,7 +68,11 @@ turunan:
       turunan:
         tahapan: {judul: tahapan, pakai: {yang_ada: [nama]}}
         keterangan: {judul: nomor naskah, pakai: {yang_ada: [nomor]}}
-  # Jawaban disebut menurut tanggalnya saja: membaca nomornya membuat laporan menunggu jawaban itu terbit.
+  jawaban_menerima: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: benar, sama: [true]}}
+  sanggah_dibenarkan:
+    judul: jawaban sanggahnya menyatakan sanggah itu benar dan diterima
+    tabel: {baris: [{bila: {jawaban_menerima.benar: {ada: ya}}, maka: true}]}
+  # Nomor jawaban hanya dicetak bila sudah ada, supaya laporan tidak menunggu jawaban yang dibuat di luar program.
   jawaban_terlampir: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: tanggal, ada: true}}
   banding_terlampir: {saring: {dari: sebelumnya.jawaban_sanggah_banding, kolom: tanggal, ada: true}}
   berkas_lain: {setiap: {dari: lampiran_lain, turunan: {nama: {judul: dokumen, pakai: {yang_ada: [dokumen]}}}}}

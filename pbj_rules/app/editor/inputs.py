@@ -48,11 +48,14 @@ def build_input(package: Package, place: str, entry: Entry | None = None, **chan
     entry = entry or entry_of(package, place)
     if entry is None or entry.columns:
         return None
+    text = format_value(entry.kind, value_at(package.stored.file, place))
+    if package.is_given_day(place):  # it stays empty, so that typing this very day fixes it
+        text, changes = "", {**changes, "fallback": text}
     return Input(
         place,
         changes.pop("title", None) or called(package, place),
         entry.kind,
-        text=format_value(entry.kind, value_at(package.stored.file, place)),
+        text=text,
         choices=name_choices(entry.kind, _narrow_choices(package, place, entry.choices), package.names),
         suggestions=list_suggestions(package.office.profile, place),
         **changes,

@@ -29,6 +29,7 @@ class BidRow:
         texts: By place, what its three inputs say: result, stage and reason. Empty if ``origin`` settles the result.
         origin: The place of another record that fails the bidder, for ``reason``.
         is_passed_over: Without a result, it is proposed to be not evaluated.
+        place: Of the bidder.
     """
 
     name: str
@@ -37,6 +38,13 @@ class BidRow:
     origin: str = ""
     reason: str = ""
     is_passed_over: bool = False
+    place: str = ""
+
+    @property
+    def is_running(self) -> bool:
+        """Whether the bidder may still win."""
+        result = next(iter(self.texts.values()), "tidak")
+        return result == "ya" or not (result or self.is_passed_over)
 
 
 def list_bid_rows(package: Package) -> tuple[BidRow, ...]:
@@ -49,7 +57,9 @@ def list_bid_rows(package: Package) -> tuple[BidRow, ...]:
             price = bid.get(choose_price(bid, templates.definitions.prices.evaluated))
             name = bidder.get("nama") or f"Penyedia ke-{number}"
             typed = package.case.penyedia[number - 1]["penawaran"]
-            rows.append(_build_row(name, "" if price is None else rupiah(price), f"penyedia[{number}]", bid, typed))
+            place = f"{_BIDDERS}[{number}]"
+            row = _build_row(name, "" if price is None else rupiah(price), place, bid, typed)
+            rows.append(evolve(row, place=place))
     return tuple(rows)
 
 

@@ -10,7 +10,9 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.app.issuing.bid_table import list_bid_rows
 from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of, quoted
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.app.workflow.stage_rows import map_stages
@@ -20,8 +22,9 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_assumed, is_listed
 from pbj_rules.engine.case.bids import choose_price
 from pbj_rules.engine.case.model import written_value
+from pbj_rules.engine.result import Peserta
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.inputs.places import value_at
+from pbj_rules.inputs.places import strip_indexes, value_at
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 _MONEY: Final = "Uang"
@@ -38,6 +41,16 @@ class CheckedValue:
     lines: tuple[str, ...]
     place: str = ""
     is_guess: bool = False
+
+
+@frozen
+class CheckedBidder:
+    """A row of the bidders' table. ``result`` and ``reason`` are empty before the evaluation."""
+
+    name: str
+    price: str
+    result: str
+    reason: str
 
 
 @frozen
@@ -64,6 +77,34 @@ class CheckPage:
         package = self.preview.package
         stage_of = map_stages(package)
         return [decided for decided in reversed(decisions(package)) if stage_of.get(decided.decision.baris) in stages]
+
+    @cached_property
+    def bidders(self) -> list[CheckedBidder]:
+        """Each bidder with its price and outcome, if the papers name several."""
+        package = self.preview.package
+        printed = {place for sheet in self.preview.sheets for place in sheet.form.values}
+        named = [bidder for bidder in package.list_bidders() if f"penyedia[{bidder.ke}].nama" in printed]
+        if len(named) < 2:
+            return []
+        prices = {row.place: row.price for row in list_bid_rows(package)}
+        rows = []
+        for bidder in named:
+            result, reason = ("", "") if bidder.usulan else (_describe_outcome(package, bidder), bidder.alasan or "")
+            rows.append(CheckedBidder(bidder.nama or "", prices.get(f"penyedia[{bidder.ke}]", ""), result, reason))
+        return rows
+
+    @cached_property
+    def requirements(self) -> list[CheckedValue]:
+        """What an announcement demands of bidders, unless that is among the proposals."""
+        guessed = {strip_indexes(place) for guess in self.preview.guesses for place in guess.item.places}
+        found = []
+        for sheet in self.preview.sheets:
+            for table in sheet.form.lists:
+                if is_listed(table, "persyaratan") and strip_indexes(table) not in guessed:
+                    cells = (cell for place, cell in sheet.form.values.items() if place.startswith(f"{table}["))
+                    lines = tuple(str(cell.value) for cell in cells)
+                    found.append(CheckedValue(called(self.preview.package, table), lines, table))
+        return [value for value in found if value.lines]
 
     @property
     def stated(self) -> list[CheckedValue]:
@@ -92,6 +133,7 @@ class CheckPage:
         """The values by their sort. The other guesses have an empty one."""
         sections: dict[str, list[CheckedValue]] = {_MONEY: [], _TERMS: [], _DEADLINES: [], _PARTIES: [], "": []}
         seen = {index_place(day.place) for day in self.dates.values()}
+        seen |= self._list_tabled()
         sections[_DEADLINES] += dict.fromkeys(self._list_deadlines())
         seen |= {index_place(deadline.place) for deadline in sections[_DEADLINES] if deadline.is_guess}
         for value in (*self._list_proposed(), *self._list_printed(), *self._list_typed_terms()):
@@ -105,6 +147,15 @@ class CheckPage:
         sections[_MONEY] = [value for value in sections[_MONEY] if value.is_guess or value.lines != (rupiah(0),)]
         sections[_PARTIES] = [*dict.fromkeys(self._list_winners()), *_join_teams(sections[_PARTIES])]
         return sections
+
+    def _list_tabled(self) -> set[str]:
+        """Return the places that `bidders` shows. A corrected price keeps the offered one beside it."""
+        places = set()
+        for number, bidder in enumerate(self.preview.package.typed.penyedia if self.bidders else (), 1):
+            is_corrected = bidder.get("penawaran", {}).get("harga_terkoreksi") is not None
+            price = "harga_terkoreksi" if is_corrected else "harga"
+            places |= {f"penyedia[{number}].nama", f"penyedia[{number}].penawaran.{price}"}
+        return places
 
     def _list_proposed(self) -> Iterator[CheckedValue]:
         """A table that only follows from others is left out: its total is among the amounts."""
@@ -190,6 +241,14 @@ class CheckPage:
         if value.place.startswith("penyedia"):
             return "" if value.place.endswith(".dokumen") else _PARTIES
         return _DEADLINES if entry is not None and entry.kind == "tanggal" else _MONEY
+
+
+def _describe_outcome(package: Package, bidder: Peserta) -> str:
+    outcome = package.names.value(bidder.hasil)
+    if bidder.hasil == "lulus" and bidder.peringkat:
+        return f"{outcome}, peringkat {bidder.peringkat}"
+    stage = value_at(package.stored.file, f"penyedia[{bidder.ke}].penawaran.tahap_gugur")
+    return f"{outcome} pada tahap {stage}" if bidder.hasil == "gugur" and stage else outcome
 
 
 def _join_teams(parties: list[CheckedValue]) -> list[CheckedValue]:

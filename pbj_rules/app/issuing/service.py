@@ -9,7 +9,9 @@ from attrs import evolve
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.preview import SetPreview, require_shown
+from pbj_rules.app.issuing.form_day import SentDay
+from pbj_rules.app.issuing.paper_day import preview_paper
+from pbj_rules.app.issuing.preview import SetPreview, join_marks, require_shown
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
@@ -23,6 +25,7 @@ from pbj_rules.errors import InputError, Problem, Refusal
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
+from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord
 from pbj_rules.office.model import Office
 from pbj_rules.office.store import Kept, StoredCase
@@ -99,20 +102,45 @@ def _add_doubts(error: ReasonRequiredError, preview: SetPreview, consent: Consen
     return error
 
 
-def issue_sheet(by: Filling, reasons: Mapping[str, str], shown: str | None, confirmed: Collection[str]) -> None:
+def issue_preview(preview: SetPreview, who: str, seen: int | None, confirmed: Collection[str]) -> None:
+    """Issue what a person has checked on a page, and store the day of its form. Raises as `issue_papers` does."""
+    session, number, consent = preview.session, preview.package.id, Consent(Caller.PERSON, confirmed)
+    days = preview.package.given_days
+    if not days:
+        issue_papers(session, number, who, preview.papers, seen, consent)
+        return
+    with session.edit(number, who, preview.package.revision) as (access, package):
+        requests = plan_requests(package.typed.isian, package.office.templates.fields, preview.papers)
+        values = requests | {place: day.isoformat() for place, day in days.items()}
+        dated = save_values(access, package, session.now(), values, {FORM_DAY: True})  # a refusal takes it back
+        consent.require(preview.day_doubts)
+        issue_opened(session, access, dated, preview.papers, consent)
+
+
+def issue_sheet(
+    by: Filling, reasons: Mapping[str, str], shown: str | None, confirmed: Collection[str], day: SentDay | None = None
+) -> None:
     """Issue a paper from its own page, with the ``reasons`` for failed checks.
 
     ``shown``: the joined `SetPreview.marks`, if the page sent them. ``confirmed``: the keys of the ticked doubts.
+    ``day``: None from a program that knows no such field. Its paper keeps the day of the schedule.
     """
-    session = by.session
+    session, today = by.session, by.session.now().date()
     if reasons:
         by.explain(reasons)
     sheet = Sheet(session.package(by.package), by.paper)
-    seen = None
-    if shown is not None and sheet.issued is None:
-        require_shown(SetPreview.of_sheet(session, sheet).marks, shown)
-        seen = sheet.package.revision
-    issue_papers(session, by.package, by.who, [by.paper], seen, Consent(Caller.PERSON, confirmed))
+    if sheet.issued is not None or (shown is None and day is None):
+        issue_papers(session, by.package, by.who, [by.paper], None, Consent(Caller.PERSON, confirmed))
+        return
+    if day is not None and day.is_outdated(today):
+        raise InputError.of(day.describe_change(today), kode="sudah-berubah")
+    preview = preview_paper(session, sheet, day) if day else SetPreview.of_sheet(session, sheet)
+    read = preview
+    if day is None and join_marks((page := preview_paper(session, sheet)).marks) == shown:
+        read = page  # its program has read the page, which shows today
+    if shown is not None:
+        require_shown(read.marks, shown)
+    issue_preview(preview, by.who, sheet.package.revision, (*confirmed, *preview.list_unseen_days(read)))
 
 
 def open_for_command(

@@ -9,6 +9,7 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows, spread_over_bidders
+from pbj_rules.app.issuing.input_groups import is_for_one_firm
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.issuing.stage_tables import find_table
 from pbj_rules.app.packages.package import Package
@@ -22,6 +23,8 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import list_enclosing, strip_indexes, value_at
 
 _OF_OTHER_FIRM: Final = "Disalin dari penyedia atau pembayaran paket lain. Kosongkan bila tidak berlaku di sini"
+_PROOF: Final = "penyedia.pembuktian.sesuai"
+_PRESENT: Final = "penyedia.wakil.nama"  # the minutes of the proof name who came
 _MAX_BLANKS: Final = 400  # shown at once, to keep a form small
 
 
@@ -103,9 +106,16 @@ class StageBlanks:
         for lead in places:
             for place, companion in companions.items():
                 if companion.lead == strip_indexes(lead):
-                    added.append(_locate_beside(place, lead))
+                    added += self._locate_winner(_locate_beside(place, lead))
         empty = [place for place in added if value_at(self.package.stored.file, place) is None]
         return list(dict.fromkeys((*places, *empty)))
+
+    def _locate_winner(self, place: str) -> list[str]:
+        """A bidder's place without a position is the winner's; there is none before somebody has won."""
+        if not place.startswith("penyedia."):
+            return [place]
+        winners = (bidder.ke for bidder in self.package.list_bidders() if bidder.hasil == "pemenang")
+        return [place.replace("penyedia", f"penyedia[{number}]", 1) for number in winners]
 
     def get_hint(self, place: str) -> str:
         """Return what the form says under the input of one of `places`."""
@@ -152,11 +162,51 @@ class StageBlanks:
         return ()
 
     @cached_property
+    def bid_details(self) -> dict[str, list[str]]:
+        """By the place of each of `bids`, the further places that its row asks.
+
+        Before the results nobody knows who wins, so what the winner lacks is offered for all who still may.
+        """
+        if not self.bids or is_for_one_firm(self.package):
+            return {}
+        columns = list(self.package.office.templates.definitions.form.bid_columns)
+        if self._asks_proof:
+            columns.insert(0, _PROOF)
+        if self.unstated:
+            columns += (strip_indexes(place) for place in self.places if place.startswith("penyedia["))
+        details = {}
+        for row in self.bids:
+            offered = [column.replace("penyedia", row.place, 1) for column in columns] if row.is_running else []
+            own = [place for place in self.places if place.startswith(f"{row.place}.")]
+            details[row.place] = [place for place in dict.fromkeys((*offered, *own)) if place not in row.texts]
+        return details
+
+    @cached_property
+    def _asks_proof(self) -> bool:
+        """Whether a chosen paper records the proof of qualification, or a finding misses it."""
+        printed = (place for sheet in self.preview.sheets for place in (*sheet.form.values, *sheet.form.lacks))
+        return any(strip_indexes(place) == _PROOF for place in (*printed, *self.places))
+
+    def is_expected(self, place: str) -> bool:
+        """Return whether a form marks an input as required. The reserves' proof is, although no paper waits for it."""
+        is_of_proof = strip_indexes(place) in (_PROOF, _PRESENT) and bool(self.bid_details) and self._asks_proof
+        return place in self.required or is_of_proof
+
+    @cached_property
+    def team(self) -> tuple[str, ...]:
+        """The blanks of a working group's members, as long as naming one of the profile's groups would fill them."""
+        if GROUP not in self.places or not self.package.office.profile.kelompok_kerja:
+            return ()
+        if TEAM in self.package.typed.pejabat:
+            return ()
+        return tuple(place for place in self.places if place.startswith(f"pejabat.{TEAM}"))
+
+    @cached_property
     def required(self) -> dict[str, str]:
         """The inputs that must be answered before issuing, by place, each with the error to show while it is not."""
         companions = self.package.office.templates.definitions.form.companions
         extra = [place for place in self.places if place in self.asked_first or strip_indexes(place) in companions]
-        optional = set(extra) - {blank.item for blank in self.preview.blanks}
+        optional = set(extra) - {blank.item for blank in self.preview.blanks} | set(self.team)
         messages = {}
         for place in self.places if self.preview.blanks else ():
             is_typed_for_bidder = place.startswith("penyedia[") and value_at(self.preview.package.stored.file, place)

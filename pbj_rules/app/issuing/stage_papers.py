@@ -9,6 +9,7 @@ from attrs import frozen
 from pbj_rules.app.packages.awaiting import list_awaiting, list_void
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_states import PaperState
+from pbj_rules.app.packages.windows import find_paper_row
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.progress import papers_by_sop
 from pbj_rules.app.workflow.route_papers import list_route_papers
@@ -54,7 +55,9 @@ def list_stage_papers(session: Session, package: Package) -> tuple[StagePaper, .
             owner = access.find_owner(package, state.id) if is_open else None
             owners = {} if owner is None else {owner.actor: owner.name}
             key = PaperKey.from_name(state.id)
-            stage = stages.get(state.baris or route_rows.get(key.id, ""), "Naskah lain")
+            index = package.produced[state.id].index
+            row = route_rows.get(key.id, "") if index is None else find_paper_row(package, index)
+            stage = stages.get(row, "Naskah lain")
             papers.append(StagePaper(state, stage, owners, is_open, key in awaiting, key in void))
     return tuple(papers)
 

@@ -7,8 +7,11 @@ from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.sources import is_listed
+from pbj_rules.documents.schedule.planning import select_moments
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, Pemeriksaan
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
+from pbj_rules.inputs.places import value_at
 
 
 def list_awaiting(package: Package) -> frozenset[PaperKey]:
@@ -17,7 +20,12 @@ def list_awaiting(package: Package) -> frozenset[PaperKey]:
         return frozenset()
     view = package.binding.bound
     drafts = _list_drafts(package)
-    return frozenset(paper.key for paper in drafts if view.waits_for_answer(paper) or _records_return(package, paper))
+    deferred = _list_deferred(package)
+    awaiting = set()
+    for paper in drafts:
+        if paper.id in deferred or view.waits_for_answer(paper) or _records_return(package, paper):
+            awaiting.add(paper.key)
+    return frozenset(awaiting)
 
 
 def list_void(package: Package) -> frozenset[PaperKey]:
@@ -37,8 +45,22 @@ def list_due_findings(package: Package) -> list[Pemeriksaan]:
             continue
         if finding.tingkat == "periksa" and not unasked.isdisjoint(map(index_place, finding.tempat)):
             continue
+        if finding.tingkat == "periksa" and _awaits_blanks(package, finding):
+            continue
         due.setdefault((finding.id, finding.pesan), finding)
     return list(due.values())
+
+
+def _awaits_blanks(package: Package, finding: Pemeriksaan) -> bool:
+    """Return whether a finding misses an amount that a draft computes from what its form has yet to ask."""
+    drafts = {PaperKey.from_name(paper.id): paper for paper in package.papers if paper.kosong}
+    for place in finding.tempat:
+        draft = drafts.get(find_paper(place) or PaperKey(""))
+        if draft is None or not is_listed(place, "dihitung") or value_at(package.stored.file, place) is not None:
+            continue
+        if index_place(place) not in map(index_place, draft.usulan):
+            return True
+    return False
 
 
 def _list_unasked(package: Package) -> set[str]:
@@ -59,6 +81,15 @@ def _list_unasked(package: Package) -> set[str]:
 def _list_drafts(package: Package) -> list[Production]:
     issued = package.issued
     return [paper for paper in package.produced.values() if paper.key not in issued]
+
+
+def _list_deferred(package: Package) -> set[str]:
+    """Return the kinds of paper that are put off until a row which the package has not reached."""
+    moments = select_moments(package.binding.bound.typed, package.regulation)
+    path = set(package.evaluated.jalur)
+    return {
+        name.partition(".")[0] for name, moment in moments.items() if moment.after and path.isdisjoint(moment.names)
+    }
 
 
 def _records_return(package: Package, paper: Production) -> bool:

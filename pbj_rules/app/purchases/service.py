@@ -10,6 +10,7 @@ from typing import Any, Final, Literal
 
 from attrs import frozen
 
+from pbj_rules.app.issuing.form_day import SHOWN_ON
 from pbj_rules.app.issuing.preview import require_shown
 from pbj_rules.app.issuing.service import issue_opened
 from pbj_rules.app.packages.package import Package
@@ -36,7 +37,7 @@ KEY: Final = "kunci"
 USED_KEY: Final = "kunci-ulang-sudah-dipakai"
 _KEY_FORM: Final = re.compile(r"[\w-]{16,64}", re.ASCII)
 _SHOWN: Final = "dilihat"
-_NOT_CONTENT: Final = (KEY, _SHOWN, OWNERS, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
+_NOT_CONTENT: Final = (KEY, _SHOWN, SHOWN_ON, OWNERS, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
 
 
 @frozen

@@ -9,7 +9,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any, Final
 
-from attrs import asdict, astuple, evolve, frozen
+from attrs import asdict, astuple, evolve, field, frozen
 
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.package import Package
@@ -40,7 +40,7 @@ from pbj_rules.engine.result import Pemeriksaan, Perbedaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.office.issuing.signed_package import SignedPackage, list_entered
+from pbj_rules.office.issuing.signed_package import SignedPackage, list_entered, list_form_days
 from pbj_rules.office.store import Change as Revision
 from pbj_rules.office.store import Kept, SignOff
 
@@ -104,6 +104,7 @@ class LegalReview:
     confirmed: frozenset[str] = frozenset()
     is_edited: bool = True
     only: tuple[str, ...] = ()
+    form_days: frozenset[str] = field(default=frozenset(), kw_only=True)
 
     @cached_property
     def by_paper(self) -> dict[str, PaperReview]:
@@ -185,7 +186,8 @@ class LegalReview:
 
     @cached_property
     def _now(self) -> SignedPackage:
-        return SignedPackage(self.package.binding, self.entered, self.confirmed, self.package.home.store.contents)
+        package = self.package
+        return SignedPackage(package.binding, self.entered, self.confirmed, package.home.store.contents, self.form_days)
 
     @cached_property
     def _since(self) -> Comparison:
@@ -380,7 +382,8 @@ def dump_verdict(kept: Kept, package: Package) -> dict[str, Any]:
 def _build_review(package: Package, signed: tuple[SignOff, ...], history: Sequence[Revision]) -> LegalReview:
     edits = (one for one in history if (one.values and not one.issued) or one.act == MOVED)
     is_edited = not signed or any(one.when >= signed[0].when for one in edits)
-    return LegalReview(package, signed, read_points(history), *list_entered(history), is_edited)
+    form_days = list_form_days(history)
+    return LegalReview(package, signed, read_points(history), *list_entered(history), is_edited, form_days=form_days)
 
 
 def require_whole(package: Package) -> Package:

@@ -17,8 +17,9 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.values.formatting import tanggal_panjang
 
-__all__ = ["list_date_warnings"]
+__all__ = ["MOVED_DATES", "list_date_warnings"]
 
+MOVED_DATES: Final = "Tanggal usulan naskah lain ikut bergeser"
 _YEAR: Final = "tahun_anggaran"
 _TIME: Final = re.compile(r"[0-9]{1,4}(-[0-9]{2}-[0-9]{2})?")
 _Days = dict[str, date]
@@ -38,7 +39,7 @@ def list_date_warnings(before: Package, after: Package) -> tuple[str, ...]:
     warnings = []
     if moved := list(_list_moved_earlier(before, after, old, new)):
         told = (f"{after.called(one)} dari {tanggal_panjang(old[one])} ke {tanggal_panjang(new[one])}" for one in moved)
-        warnings.append(f"Tanggal usulan naskah lain ikut bergeser: {'; '.join(told)}. Ketik tanggal yang harus tetap.")
+        warnings.append(f"{MOVED_DATES}: {'; '.join(told)}. Ketik tanggal yang harus tetap.")
     year = after.typed.paket.get(_YEAR)
     if year and year != before.typed.paket.get(_YEAR):
         first = next(iter(new), None)

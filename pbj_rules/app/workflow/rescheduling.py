@@ -97,7 +97,7 @@ def _list_places(package: Package, name: str, visit: int, days: dict[str, date])
             yield one.place
     for paper, number in papers_of(package.evaluated):
         if (
-            find_dating_row(paper, regulation, (name, *package.evaluated.jalur)) == (name, visit)
+            find_dating_row(paper, package.typed, regulation, (name, *package.evaluated.jalur)) == (name, visit)
             and paper.salinan_dari is None
         ):
             yield f"{package.place_of(paper.id, number)}.tanggal"

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from datetime import date
 from typing import Final
 
 from attrs import frozen
@@ -17,10 +18,14 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
+from pbj_rules.engine.case.model import PlannedValue
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.values.formatting import hari, hari_tanggal, hari_tanggal_terbilang, tanggal_angka, tanggal_panjang
 
 _BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
+_DAY_BLANK: Final = rf"\[[^\[\]\n]*tanggal[^\[\]\n]* {re.escape(DOTS)}\]"
+_SPELLINGS: Final = (tanggal_panjang, tanggal_angka, hari_tanggal, hari_tanggal_terbilang, hari)
 
 
 @frozen
@@ -29,7 +34,7 @@ class ReviewedText:
 
     Attributes:
         kata: Its paragraphs, one a line.
-        nomor: The letter numbers that it prints, by place.
+        nomor: The letter numbers and papers' days that it prints, by place. What issuing will give is in brackets.
         keputusan: The outcomes that it rests on, by decision and visit.
     """
 
@@ -44,6 +49,7 @@ class ReviewedText:
         paper, templates = draft.production, draft.context[VOCABULARY].graph.profile.templates
         cited = (source for source in draft.sources if find_paper(source.place, "nomor") and source.value is not None)
         numbers = {index_place(source.place): MARKED.sub(r"\1", str(source.value)) for source in cited}
+        numbers |= _list_days(draft)
         reads = match_printed(paper, draft.compiled, templates)
         declared = {*templates.fields.collect_premises(paper.id), *templates.fields.papers[paper.id].decisions}
         standing = paper.conclusions.standing
@@ -61,6 +67,7 @@ class ReviewedText:
 
         stored = {**paper.values.stated, **paper.values.settled} if paper.values else {}
         numbers = {place: number for place, number in stored.items() if find_paper(place, "nomor") and number}
+        numbers |= {place: str(day) for place, day in stored.items() if find_paper(place, "tanggal") and day}
         numbers[f"{paper.letter.key.place}.nomor"] = paper.number
         text = _join_pages(open_paper(content).pages, paper.code)
         return ReviewedText(self.judul, text, {**self.nomor, **numbers}, self.keputusan)
@@ -75,10 +82,15 @@ class ReviewedText:
         return [(visit, then, now.get(visit)) for visit, then in self.keputusan.items() if now.get(visit) != then]
 
     def fill_numbers(self, now: ReviewedText) -> str:
-        """Return its text with the letter numbers that have been given since."""
+        """Return its text with the letter numbers that have been given since; and the days, if nothing else differs."""
+        text = self._fill_letter_numbers(now)
+        moves = _list_moves(self.nomor, now.nomor)
+        return now.kata if moves and _differs_by_moves(text, now.kata, moves) else text
+
+    def _fill_letter_numbers(self, now: ReviewedText) -> str:
         given: dict[str, set[str]] = {}
         for place, number in self.nomor.items():
-            if "[" in number:
+            if "[" in number and not find_paper(place, "tanggal"):
                 filled = " ".join(now.nomor.get(place, number).split())
                 given.setdefault(number, set()).add(filled)
                 given.setdefault(number.upper(), set()).add(filled.upper())  # a decree prints it in capitals
@@ -109,6 +121,50 @@ def read_text(paper: Rendered) -> str:
 def squeeze(text: str) -> str:
     """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
     return "".join(_BLANK.sub("[]", text).split())
+
+
+def _list_days(draft: Rendered) -> dict[str, str]:
+    """Return the days of the papers that a draft prints, in ISO form. One that nobody has stated is in brackets."""
+    days = {}
+    for source in draft.sources:
+        if find_paper(source.place, "tanggal"):
+            day = source.value.isoformat() if isinstance(source.value, date) else ""
+            is_stated = source.stated is not None and not isinstance(source.stated, PlannedValue)
+            days[index_place(source.place)] = day if is_stated else f"[{day}]"
+    return days
+
+
+def _list_moves(then: Mapping[str, str], now: Mapping[str, str]) -> dict[str, set[str]]:
+    """Return how each day that was left open may read now, by how it read then. A blank reads as an empty text."""
+    moves: dict[str, set[str]] = {}
+    for place, recorded in then.items():
+        old, new = recorded.strip("[]"), now.get(place, "").strip("[]")
+        if not (find_paper(place, "tanggal") and recorded.startswith("[")) or new in ("", old):
+            continue
+        for spell in _SPELLINGS:
+            before = spell(date.fromisoformat(old)) if old else ""
+            moves.setdefault(before.casefold(), set()).add(squeeze(spell(date.fromisoformat(new))).casefold())
+    return moves
+
+
+def _differs_by_moves(old: str, new: str, moves: Mapping[str, Collection[str]]) -> bool:
+    """Return whether two texts differ in nothing but these spellings of days."""
+    spellings = sorted(filter(None, moves), key=len, reverse=True)
+    patterns = [r"(?<!\d)" + r"\s+".join(map(re.escape, spelling.split())) for spelling in spellings]
+    pieces = re.split(f"({'|'.join((*patterns, _DAY_BLANK))})", old, flags=re.IGNORECASE)
+    rest = squeeze(new)
+    for position, piece in enumerate(pieces):
+        readings = [squeeze(piece)]
+        if position % 2:
+            spelling = "" if piece.startswith("[") else " ".join(piece.split()).casefold()
+            for moved in moves.get(spelling, ()):
+                if rest[: len(moved)].casefold() == moved:  # a decree prints it in capitals
+                    readings.append(rest[: len(moved)])
+        read = max((reading for reading in readings if rest.startswith(reading)), key=len, default=None)
+        if read is None:
+            return False
+        rest = rest[len(read) :]
+    return not rest
 
 
 def _join_pages(pages: Iterable[PageText], code: str) -> str:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from pbj_rules.documents.fields.declared import is_requested
 from pbj_rules.documents.fields.single_sheet import is_single_sheet
 from pbj_rules.documents.schedule.execution import list_interim_payments, read_execution
-from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing
+from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing, select_moments
 from pbj_rules.documents.schedule.stages import Tahap, Tenggat
 from pbj_rules.documents.schedule.steps import Step, list_triggered
 from pbj_rules.documents.timeline.fitting import Key
@@ -289,7 +289,7 @@ class Dates:
 
     def _wish_for_entries(self) -> None:
         counts = Counter(paper for paper, _ in self.made)
-        for name, moment in self.regulation.hari_naskah.items():
+        for name, moment in select_moments(self.case, self.regulation).items():
             paper, _, entry = name.partition(".")
             if moment.edge in EDGES and Key(paper, 1, entry) in self.stated:
                 self.recorded.update(self.periods[row][0][0] for row in moment.names if row in self.periods)

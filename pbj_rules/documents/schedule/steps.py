@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 
 from pbj_rules.documents.fields.conclusions import Walk, find_triggered
-from pbj_rules.documents.schedule.planning import find_dating_row, papers_of
+from pbj_rules.documents.schedule.planning import find_dating_row, papers_of, select_moments
+from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 
@@ -29,17 +30,19 @@ def list_triggered(result: Result, templates: TemplateFolder) -> Iterator[tuple[
             yield (paper, number), Step(position, turn)
 
 
-def find_steps(result: Result, regulation: Regulation, templates: TemplateFolder) -> dict[tuple[str, int], Step]:
+def find_steps(
+    case: Case, result: Result, regulation: Regulation, templates: TemplateFolder
+) -> dict[tuple[str, int], Step]:
     """Return the step of each paper that has one on a case's path."""
     walk, steps = Walk(result), {}
-    for name, moment in regulation.hari_naskah.items():
+    for name, moment in select_moments(case, regulation).items():
         paper, _, entry = name.partition(".")
         rows = [row for row in moment.names if row in walk.visits]
         if entry == "tanggal" and rows and len(walk.visits[rows[0]]) == 1:
             steps[paper, 1] = Step(walk.position(rows[0], 1))
     for made, number in papers_of(result):
         if made.salinan_dari is None:
-            row, visit = find_dating_row(made, regulation, walk.visits)
+            row, visit = find_dating_row(made, case, regulation, walk.visits)
             visits = walk.visits.get(made.baris, [])
             if len(visits) > 1 and len(walk.visits.get(row, ())) == 1 and visits[1] < walk.position(row, 1):
                 row = made.baris  # it was sent back before that row, so each round has the step of its own

@@ -170,7 +170,7 @@ _ACCOUNT: Final = Given(
     }
 )
 _QUALIFICATION: Final = Given(
-    {"lulus": Field(Flag(), False, "hasil"), "nilai": _line("nilai"), "alasan": _line("alasan")}
+    {"lulus": Field(Flag(), False, "lulus kualifikasi"), "nilai": _line("nilai"), "alasan": _line("alasan")}
 )
 _PROOF: Final = Given(
     {

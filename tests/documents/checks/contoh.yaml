@@ -5,6 +5,12 @@
 - pemeriksaan: hps-melebihi-pagu
   salah: {kasus: barang, ubah: {paket.hps: 2500000000}}
   boleh: {kasus: barang, ubah: {paket.hps: 2400000000}, karena: HPS boleh tepat sama dengan pagu}
+- pemeriksaan: hps-terdahulu-melebihi-pagu
+  salah: {kasus: barang, ubah: {isian.hps: [{rincian: [{uraian: Ambulans, volume: 5 unit, harga_satuan: 520000000}]}, {tanggal: 2020-07-01}]}}
+  boleh: {kasus: barang, ubah: {isian.hps: [{rincian: [{uraian: Ambulans, volume: 4 unit, harga_satuan: 520000000}]}, {tanggal: 2020-07-01}]}, karena: HPS pertama dikembalikan karena hal lain}
+- pemeriksaan: tabel-nilai-tanpa-nilai-teknis
+  salah: {kasus: konsultansi, hapus: ['penyedia[2].penawaran.nilai_teknis']}
+  boleh: {kasus: barang, karena: berita acara barang tidak mencetak tabel nilai}
 - pemeriksaan: rab-melebihi-pagu
   salah: {kasus: barang, ubah: {isian.laporan-reviu-spek-rab.nilai_rab: 2450000000}}
   boleh: {kasus: barang, ubah: {isian.laporan-reviu-spek-rab.nilai_rab: 2300000000}, karena: RAB boleh di bawah HPS; harga pasar dapat naik sesudah RAB}
@@ -967,6 +973,16 @@
 - pemeriksaan: tender-berjalan-selama-sanggah-banding
   salah: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.laporan-hasil-pemilihan.tanggal: 2020-09-22}}
   boleh: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.laporan-hasil-pemilihan.tanggal: 2020-09-23}, karena: dilaporkan pada hari banding dijawab}
+- pemeriksaan: dalam-masa-sanggah-banding
+  salah:
+    kasus: sanggah-banding-dengan-naskah-lengkap
+    ubah: {isian.jawaban-sanggah.tanggal: 2026-10-01, isian.laporan-hasil-pemilihan.tanggal: 2026-10-06}
+    hapus: [isian.jawaban-sanggah-banding]
+  boleh:
+    kasus: sanggah-banding-dengan-naskah-lengkap
+    ubah: {isian.jawaban-sanggah.tanggal: 2026-10-01, isian.laporan-hasil-pemilihan.tanggal: 2026-10-07}
+    hapus: [isian.jawaban-sanggah-banding]
+    karena: lima hari untuk sanggah banding sudah lewat
 - pemeriksaan: serah-terima-sebelum-mulai
   salah: {kasus: barang, ubah: {isian.bast.tanggal: 2020-09-02}}
   boleh: {kasus: barang, ubah: {isian.bast.tanggal: 2020-09-03}, karena: barang tiba pada hari pertama}

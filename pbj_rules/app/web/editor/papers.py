@@ -14,17 +14,20 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.editor.filling import Filling, OvertakenError
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.preview import SetPreview, join_marks
+from pbj_rules.app.issuing.form_day import DAY, SentDay
+from pbj_rules.app.issuing.paper_day import preview_paper
+from pbj_rules.app.issuing.preview import join_marks
 from pbj_rules.app.issuing.service import issue_sheet
 from pbj_rules.app.packages.places import called, remedy
 from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import WORD
+from pbj_rules.app.web.editor.day_box import collect_day
 from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.rendering import describe_problem, page, rendered
 from pbj_rules.app.workflow.drafts import explain_kept, find_addable, find_name
 from pbj_rules.app.workflow.progress import papers_by_sop
-from pbj_rules.documents import to_pdf
+from pbj_rules.documents import Paper, to_pdf
 from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Refusal, reraise_outage
@@ -86,15 +89,16 @@ def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
 
 
 @ROUTES.get("/konsep.docx")
-def word(sheet: Shown) -> Response:
-    """The Word file: the draft, or what left."""
-    return _file(sheet.paper.content, sheet.paper.name, WORD)
+def word(request: Request, sheet: Shown, hari: str = "") -> Response:
+    """The Word file: the draft, or what left. ``hari``: the day that its page showed."""
+    paper = _date_paper(request, sheet, hari)
+    return _file(paper.content, paper.name, WORD)
 
 
 @ROUTES.get("/cetakan.pdf")
-def print_view(sheet: Shown) -> Response:
+def print_view(request: Request, sheet: Shown, hari: str = "") -> Response:
     """The same as it will be printed."""
-    paper = sheet.paper
+    paper = _date_paper(request, sheet, hari)
     try:
         (printed,) = to_pdf([paper], limit=_PATIENCE)
     except InputError as error:  # what helps whoever runs the program does not help whoever looks at a page
@@ -157,15 +161,26 @@ def issue(
     usulan: Annotated[str | None, Form()] = None,
     tanggal: SomeTexts = (),
     pasti: SomeTexts = (),
+    tanggal_naskah: Text = "",
+    hari_dibuka: Text = "",
 ) -> Response:
     """Issue the paper, with the reasons for what a check calls wrong.
 
     ``usulan``: the digest of what was shown. ``tanggal``, ``pasti``: the keys of the ticked doubts.
     """
+    day = SentDay(tanggal_naskah, hari_dibuka) if tanggal_naskah or hari_dibuka else None
     with Refusal() as refusal:
-        issue_sheet(by, _paired(pemeriksaan, alasan), usulan, (*tanggal, *pasti))
+        issue_sheet(by, _paired(pemeriksaan, alasan), usulan, (*tanggal, *pasti), day)
         return _back(request)
-    return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems))
+    if any(problem.path == DAY for problem in refusal.problems):
+        day = None
+    return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems), day)
+
+
+def _date_paper(request: Request, sheet: Sheet, day: str) -> Paper:
+    if not day or sheet.issued is not None:
+        return sheet.paper
+    return preview_paper(desk_of(request), sheet, SentDay(day)).sheets[0].paper
 
 
 def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
@@ -175,19 +190,29 @@ def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:
     return dict(zip(names, values, strict=True))
 
 
-def _page(request: Request, sheet: Sheet, status: int = 200, refused: InputError | None = None) -> Response:
+def _page(
+    request: Request, sheet: Sheet, status: int = 200, refused: InputError | None = None, day: SentDay | None = None
+) -> Response:
     if sheet.copy is not None and not (sheet.has_form and sheet.name in sheet.package.produced):
         return show_copy(request, sheet.package.stored.id, sheet.copy, outdated=not sheet.has_form)
     with desk_of(request).open_access() as access:
         owner = None if sheet.issued else access.find_owner(sheet.package, sheet.name)
     values = {"pemilik": owner, "batas": LONGEST_REASON}
-    return page(request, "naskah.html", status, **values, **_told(request, sheet, refused=refused))
+    return page(request, "naskah.html", status, **values, **_told(request, sheet, refused=refused, day=day))
 
 
 def _told(
-    request: Request, sheet: Sheet, news: str = "", refused: InputError | None = None, *, changed: bool = False
+    request: Request,
+    sheet: Sheet,
+    news: str = "",
+    refused: InputError | None = None,
+    *,
+    changed: bool = False,
+    day: SentDay | None = None,
 ) -> dict[str, Any]:
     """What the templates of a paper are given. ``isian``: what can be filled in, which issued papers have no more."""
+    preview = preview_paper(desk_of(request), sheet, day)
+    sheet = preview.sheets[0] if preview.sheets else sheet
     form, package = sheet.form, f"/paket/{sheet.package.stored.id}"
     open_values = () if sheet.issued else (*form.values.values(), *sheet.unseen, *form.optional)
     return {
@@ -198,7 +223,8 @@ def _told(
         "salah": refused.problems if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
-        "lihat": SetPreview.of_sheet(desk_of(request), sheet),
+        "lihat": preview,
+        **collect_day(preview),
         "tanda": join_marks,
         "ditagih": list_unconfirmed(refused.problems if refused else ()),
         "sekolom": sheet.open_ticks,
@@ -218,13 +244,14 @@ def _describe_input(sheet: Sheet, one: FormValue) -> dict[str, Any]:
     if one.place.startswith(("paket.", "penyedia[", "pejabat.")):
         origins.append("sama di semua naskah")
     typed = format_value(one.kind, value_at(package.stored.file, one.place))
+    is_given = package.is_given_day(one.place)
     return {
         "judul": called(package, one.place) if elsewhere else one.title,
         "jenis": one.kind,
         "pilihan": list(one.choices),
         "asal": " · ".join(filter(None, origins)),
         "isi": typed or format_value(one.kind, one.value),
-        "dulu": typed,
+        "dulu": "" if is_given else typed,
     }
 
 
@@ -251,7 +278,7 @@ def _changed(request: Request, change: Callable[[], tuple[Sheet, str]]) -> Respo
         return JSONResponse({"lembar": "", "isian": {}, "samping": beside})
     told = _told(request, sheet, news, changed=True)
     beside = rendered("_samping.html", saya=request.state.person, **told)
-    return JSONResponse({"lembar": sheet.html, "isian": told["isian"], "samping": beside})
+    return JSONResponse({"lembar": told["lembar"].html, "isian": told["isian"], "samping": beside})
 
 
 def _back(request: Request) -> Response:

@@ -4,7 +4,7 @@
 `periods` counts its legal periods, and `placing` chooses its days. `settling` finishes the stages.
 """
 
-from pbj_rules.documents.schedule.planning.known_days import find_dating_row, papers_of
+from pbj_rules.documents.schedule.planning.known_days import find_dating_row, papers_of, select_moments
 from pbj_rules.documents.schedule.planning.model import Givens, Planned, Span, Visit
 from pbj_rules.documents.schedule.planning.planner import plan_rows
 from pbj_rules.documents.schedule.planning.timing import Time, Timing, lasts_a_contract, read_timing
@@ -21,4 +21,5 @@ __all__ = [
     "papers_of",
     "plan_rows",
     "read_timing",
+    "select_moments",
 ]

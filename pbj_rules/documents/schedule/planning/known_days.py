@@ -8,13 +8,13 @@ from datetime import date
 
 from pbj_rules.documents.schedule.planning.model import Visit
 from pbj_rules.documents.schedule.planning.timing import lasts_a_contract
-from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.regulation.deadlines import Edge
+from pbj_rules.engine.case.model import Case, PlannedValue
+from pbj_rules.engine.regulation.deadlines import Edge, Moment
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Result
 from pbj_rules.inputs.places import value_at
 
-__all__ = ["collect_paper_days", "find_dating_row", "papers_of", "read_day"]
+__all__ = ["collect_paper_days", "find_dating_row", "papers_of", "read_day", "select_moments"]
 
 
 def papers_of(result: Result) -> Iterator[tuple[Dokumen, int]]:
@@ -35,13 +35,35 @@ def _get_sop(row_id: str) -> str:
     return row_id.partition("/")[0]
 
 
-def find_dating_row(paper: Dokumen, regulation: Regulation, rows: Container[str]) -> tuple[str, int]:
+def select_moments(case: Case, regulation: Regulation) -> dict[str, Moment]:
+    """Return the entries of `hari_naskah` that hold for a case."""
+    moments = regulation.hari_naskah
+    return {name: moment for name, moment in moments.items() if _holds(moment, case, regulation)}
+
+
+def _holds(moment: Moment, case: Case, regulation: Regulation) -> bool:
+    """Papers that are put off together stay at their own rows, if one of them is dated there."""
+    if moment.kinds and case.paket.get("jenis") not in moment.kinds:
+        return False
+    if not moment.after:
+        return True
+    opened = _read_stated(case, f"{moment.after}.tanggal") or date.max
+    days = (_read_stated(case, name) for name, other in regulation.hari_naskah.items() if other == moment)
+    return all(day is None or day > opened for day in days)
+
+
+def _read_stated(case: Case, field: str) -> date | None:
+    day = read_day(case, field, 1)
+    return None if isinstance(day, PlannedValue) else day
+
+
+def find_dating_row(paper: Dokumen, case: Case, regulation: Regulation, rows: Container[str]) -> tuple[str, int]:
     """Return the row that gives a paper its date, and the number of the paper's visit.
 
     That is the first row in ``rows`` that the rules name for the paper's `tanggal`, else the row that makes the paper.
     """
     moment = regulation.hari_naskah.get(f"{paper.id}.tanggal")
-    named_row = _find_first(moment.names, rows) if moment else None
+    named_row = _find_first(moment.names, rows) if moment and _holds(moment, case, regulation) else None
     return named_row or paper.baris, paper.kunjungan
 
 
@@ -77,7 +99,7 @@ def _list_paper_dates(
             continue
         day = read_day(case, f"{paper.id}.tanggal", number)
         if day is not None:
-            yield find_dating_row(paper, regulation, planned_rows), day
+            yield find_dating_row(paper, case, regulation, planned_rows), day
 
 
 def _list_stated_edges(case: Case, result: Result, regulation: Regulation) -> Iterator[tuple[Visit, date]]:

@@ -74,7 +74,7 @@ def read_timing(regulation: Regulation, row_id: str) -> Timing:
         title=activity_in_short(row),
         time=Time.of(row, regulation.satuan_waktu),
         limits=tuple(limit for limit in regulation.tenggat.values() if limit.baris == row_id),
-        moments=tuple((name, moment) for name, moment in regulation.hari_naskah.items() if row_id in moment.names),
+        moments=tuple(pair for pair in regulation.hari_naskah.items() if row_id in pair[1].names and not pair[1].kinds),
     )
 
 

@@ -161,7 +161,7 @@ class Clerk:
                 return
             if self.tab.status == 422:
                 raise StuckError(f"a value is refused: {alert}")
-            typed = Filler(self.tab, self.plan, self.notebook, self.desk.package(PACKAGE)).choose_values()
+            typed = self._choose_values()
             if "Jawab dahulu" in alert and not typed:
                 self.notebook.faults.append(f"the top task is refused: {alert}")
                 self.tab.open(_HOME)
@@ -176,6 +176,9 @@ class Clerk:
             self.tab.press("Periksa", typed)
         message = self.tab.read(ALERT) or self.tab.read("*[@role='status']")
         raise StuckError(f"the form never leads to its check page: {message}")
+
+    def _choose_values(self) -> dict:
+        return Filler(self.tab, self.plan, self.notebook, self.desk.package(PACKAGE)).choose_values()
 
     def _find_wrong_buyer(self) -> str:
         """Return the check page's link that changes who orders, if it proposes somebody else than the story."""

@@ -1,0 +1,220 @@
+"""A form's one date: on the stage's form, on a paper's own page, and for programs that do not know it."""
+
+from datetime import date
+
+import pytest
+
+from pbj_rules.app.packages.work import find_work
+from pbj_rules.app.purchases.service import Purchases
+from tests.app.web.days.clerks import PunctualClerk
+from tests.app.web.days.diary import Diary, WatchingTab
+from tests.app.web.days.walks import START, WALKS
+from tests.app.web.outcomes.clerk import PACKAGE
+from tests.app.web.outcomes.notebook import Notebook
+from tests.app.web.outcomes.offices import _copy_store, _restore_store, set_up_office
+from tests.app.web.outcomes.tab import ALERT
+
+DAY = "tanggal_naskah"
+HOME = f"/paket/{PACKAGE}"
+FORM = f"{HOME}/tahap"
+TUESDAY, FRIDAY, SUNDAY = date(2027, 4, 6), date(2027, 4, 9), date(2027, 4, 11)
+INVITATION = "undangan-langsung"
+
+
+class SavingClerk(PunctualClerk):
+    """Fills a form in, and stops at its check page."""
+
+    def _issue_papers(self, papers):
+        pass
+
+
+def hire(kind, office, diary):
+    plan = WALKS["direct-goods"].build_plan()
+    return kind(WatchingTab(office.client, diary), office.desk, plan, Notebook(START), diary)
+
+
+@pytest.fixture(scope="module")
+def prepared(tmp_path_factory):
+    """An office, and its store with a direct procurement whose first form is filled in up to the invitation."""
+    diary = Diary(START)
+    with diary.run_clock():
+        office = set_up_office(tmp_path_factory.mktemp("day") / "kantor", WALKS["direct-goods"].law)
+        clerk = hire(SavingClerk, office, diary)
+        clerk.begin_package()
+        plan = clerk.plan
+        while INVITATION not in office.desk.package(PACKAGE).produced:
+            fact = office.desk.package(PACKAGE).questions[0].fakta
+            office.desk.answer(PACKAGE, "Sari", fact, plan.get_answer(fact, default=plan.story.estimate))
+        clerk.tab.open(HOME)
+        clerk.do_top_task()
+        assert clerk.tab.has_element("periksa")
+    return office, _copy_store(office.desk)
+
+
+@pytest.fixture
+def diary():
+    diary = Diary(TUESDAY)
+    with diary.run_clock():
+        yield diary
+
+
+@pytest.fixture
+def desk(prepared):
+    office, store = prepared
+    _restore_store(office.desk, store)
+    return office.desk
+
+
+@pytest.fixture
+def tab(prepared, desk, diary):
+    assert desk is prepared[0].desk  # with its store put back
+    return WatchingTab(prepared[0].client, diary)
+
+
+def read_days(desk):
+    return {copy.name: copy.day for copy in desk.list_issued(PACKAGE)}
+
+
+def read_planned(desk):
+    package = desk.package(PACKAGE)
+    return {name: draft.context["tanggal"] for name, draft in package.drafts.items()}
+
+
+def read_form(tab):
+    sent = {}
+    for name, value in tab.page.get_element_by_id("tahap").form_values():
+        sent.setdefault(name, []).append((value or "").removeprefix("\n"))
+    return sent
+
+
+def test_the_day_is_stored_only_on_issue(tab, desk, diary):
+    tab.open(FORM).press("Simpan")
+    assert TUESDAY.isoformat() not in str(desk.package(PACKAGE).stored.file)
+    diary.day = FRIDAY
+    tab.open(FORM).press("Periksa").press("Terbitkan")
+    assert set(read_days(desk).values()) == {FRIDAY}
+    assert len(read_days(desk)) > 3
+
+
+def test_a_changed_box_dates_all_papers_and_survives_the_way_back(tab, desk, diary):
+    diary.day = FRIDAY
+    tab.open(FORM).press("Periksa", {DAY: "7 April 2027"})
+    tab.open(tab.page.xpath("//a[@class='kembali']/@href")[0])
+    tab.press("Periksa").press("Terbitkan")
+    assert set(read_days(desk).values()) == {date(2027, 4, 7)}
+
+
+def test_an_unreadable_day_is_reported_and_kept(tab):
+    tab.open(FORM).press("Periksa", {DAY: "31/2/2027"})
+    assert tab.status == 422
+    assert tab.list_alerted_places() == [DAY]
+    assert tab.fields[DAY] == "31/2/2027"
+
+
+def test_a_typed_date_wins_and_the_papers_before_it_are_told(tab, desk, diary):
+    diary.day = FRIDAY
+    tab.open(FORM).press("Periksa", {"isian.hps.tanggal": "6/4/2027"}).press("Terbitkan")
+    days = read_days(desk)
+    assert (days["hps"], days[INVITATION]) == (TUESDAY, FRIDAY)
+
+
+def test_an_empty_box_keeps_the_schedule_and_names_the_past_days(tab, desk, diary):
+    diary.day, planned = date(2027, 5, 3), read_planned(desk)
+    tab.open(FORM).press("Periksa", {DAY: ""})
+    assert "sebelum hari ini" in tab.read("*[@id='tanggal-lampau']")
+    tab.press("Terbitkan")
+    assert read_days(desk).items() <= planned.items()
+
+
+def test_a_day_off_asks(tab, desk, diary):
+    diary.day = SUNDAY
+    tab.open(FORM).press("Periksa").press("Terbitkan")
+    assert "bukan hari kerja" in tab.read("*[@id='ragu']")
+    assert read_days(desk) == {}
+    tab.press("Terbitkan", {"pasti": SUNDAY.isoformat()})
+    assert set(read_days(desk).values()) == {SUNDAY}
+
+
+def test_a_check_page_of_another_day_asks(tab, desk, diary):
+    tab.open(FORM).press("Periksa")
+    diary.day = FRIDAY
+    tab.press("Terbitkan")
+    assert "dibuka pada 6 April 2027" in tab.text
+    assert read_days(desk) == {}
+    tab.press("Terbitkan")
+    assert set(read_days(desk).values()) == {FRIDAY}
+
+
+def test_a_papers_own_page_has_the_day_too(tab, desk, diary):
+    tab.open(f"{HOME}/naskah/hps")
+    assert "6 April 2027" in tab.text
+    diary.day = FRIDAY
+    tab.press("Terbitkan")
+    assert "dibuka pada 6 April 2027" in tab.read(ALERT)
+    tab.press("Terbitkan")
+    assert read_days(desk) == {"hps": FRIDAY}
+
+
+@pytest.mark.parametrize("left_out", [(), ("dulu",)])
+def test_a_post_without_the_day_issues_on_the_planned_dates(tab, desk, left_out):
+    planned = read_planned(desk)
+    sent = read_form(tab.open(FORM))
+    known = {name: value for name, value in sent.items() if name not in (DAY, "hari_dibuka", *left_out)}
+    tab.client.post(FORM, data=known | {"terbitkan": ""})
+    assert INVITATION in read_days(desk)
+    assert read_days(desk).items() <= planned.items()
+
+
+def test_a_papers_post_without_the_day_issues_on_its_planned_date(tab, desk, diary):
+    diary.day, planned = FRIDAY, read_planned(desk)
+    (shown,) = tab.open(f"{HOME}/naskah/hps").page.xpath("//input[@name='usulan']/@value")
+    tab.client.post(f"{HOME}/naskah/hps/terbit", data={"usulan": shown})
+    assert read_days(desk) == {"hps": planned["hps"]}
+
+
+def test_the_day_voids_no_approval_but_a_moved_deadline_does(tab, desk, diary):
+    desk.sign(PACKAGE, "Sari", desk.review(PACKAGE).seal, agreed=True)
+    diary.day = date(2027, 4, 26)
+    tab.open(FORM).press("Periksa")
+    (doubt,) = tab.find_visible("*[@id='ragu']//li")
+    assert doubt.text_content().startswith("Undangan")
+    tab.press("Terbitkan", {"pasti": "tinjauan"})
+    review = desk.review(PACKAGE)
+    assert [name for name, paper in review.by_paper.items() if paper.has_changed] == [INVITATION]
+    assert {difference.title.partition(":")[0] for difference in review.differences()} == {
+        "Undangan menyampaikan penawaran"
+    }
+
+
+def test_the_approval_of_the_package_outlasts_the_day_of_a_paper(tab, desk, diary):
+    desk.sign(PACKAGE, "Sari", desk.review(PACKAGE).seal, agreed=True)
+    diary.day = FRIDAY
+    tab.open(f"{FORM}?hanya=hps").press("Periksa").press("Terbitkan")
+    assert read_days(desk) == {"hps": FRIDAY}
+    assert not desk.review(PACKAGE).has_changed
+
+
+def test_a_waiting_paper_is_unticked_says_why_and_still_takes_its_inputs(tab, desk):
+    tab.open(FORM).press("Periksa").press("Terbitkan")
+    desk.answer(PACKAGE, "Sari", "hasil_penawaran", "disepakati")
+    first_day = find_work(desk.package(PACKAGE)).tasks[0].mulai
+    assert first_day > TUESDAY
+    assert "Menunggu batas penawaran" in tab.open(HOME).text
+    tab.open(FORM)
+    assert tab.page.xpath("//input[@name='naskah'][@checked]") == []
+    assert f"Mulai {first_day.day} April 2027" in tab.read("*[@id='menunggu']")
+    tab.client.post(FORM, data=read_form(tab) | {"simpan": "", "penyedia[1].penawaran.harga": "120 juta"})
+    assert desk.package(PACKAGE).typed.penyedia[0]["penawaran"]["harga"] == 120_000_000
+
+
+def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
+    diary.day = SUNDAY
+    typed = {"paket.nama": "Kertas", "paket.jenis": "barang", "tempelan": "Kertas\t10 rim\t50.000", "diterima": "ya"}
+    typed |= {"fakta.katalog_elektronik": "tidak-tersedia", "fakta.kebutuhan_strategis": "tidak"}
+
+    def count_doubts(texts):
+        return sum("bukan hari kerja" in doubt.text for doubt in Purchases(desk).review("Sari", texts).doubts)
+
+    assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat()}) == 1
+    assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat(), "tanggal": "11/4/2027"}) == 0
+    assert count_doubts(typed) == 0
