@@ -80,7 +80,7 @@ class PunctualClerk(Clerk):
         """Move the calendar to the day of the top task."""
         if not self.tab.url.endswith(_HOME):
             self.tab.open(_HOME)
-        self.diary.day = self.notebook.day = self._choose_day()
+        self.diary.day = self.notebook.day = self.choose_day()
         if self.tab.read(_TOP_TASK).startswith("Nanti"):
             self.tab.open(_HOME)
 
@@ -94,7 +94,7 @@ class PunctualClerk(Clerk):
             return read_words(named).split()[0], max(self.diary.day, date.fromisoformat(named.get("datetime")))
         return "", self.diary.day
 
-    def _choose_day(self):
+    def choose_day(self):
         word, day = self._read_task_day()
         if word == "Mulai":
             return self._calendar.open_from(day)
@@ -122,19 +122,19 @@ class PunctualClerk(Clerk):
 class LateClerk(PunctualClerk):
     """Opens every second form two working days after a merely planned day, until the contract is signed."""
 
-    def _choose_day(self):
+    def choose_day(self):
         word, day = self._read_task_day()
         is_form = self.tab.find_visible(f"{_TOP_TASK}[{has_class('tugas-naskah')}]")
         is_turn = self.diary.count_forms() % 2 == 0 and not self.diary.has_issued(*_CONTRACTS)
         if is_form and is_turn and word not in ("Tenggat", "Terlambat:"):
             return self._calendar.after(day, 2, working=True)
-        return super()._choose_day()
+        return super().choose_day()
 
 
 class HurriedClerk(PunctualClerk):
     """Does everything as early as the page allows."""
 
-    def _choose_day(self):
+    def choose_day(self):
         for start in self.tab.find_visible(f"{_TOP_TASK}//time[starts-with(., 'Mulai')]/@datetime"):
             return self._calendar.open_from(date.fromisoformat(start))
         return self.diary.day
