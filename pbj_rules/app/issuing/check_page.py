@@ -89,7 +89,8 @@ class CheckPage:
         prices = {row.place: row.price for row in list_bid_rows(package)}
         rows = []
         for bidder in named:
-            result, reason = ("", "") if bidder.usulan else (_describe_outcome(package, bidder), bidder.alasan or "")
+            result = "" if bidder.usulan else _describe_outcome(package, bidder)
+            reason = bidder.alasan if result and bidder.hasil not in ("pemenang", "lulus") else ""
             rows.append(CheckedBidder(bidder.nama or "", prices.get(f"penyedia[{bidder.ke}]", ""), result, reason))
         return rows
 

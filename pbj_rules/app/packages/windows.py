@@ -8,6 +8,8 @@ from datetime import date
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
+from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE
 from pbj_rules.documents.schedule.planning import find_dating_row
 from pbj_rules.documents.schedule.windows import Window, find_windows
@@ -22,8 +24,32 @@ def find_package_windows(package: Package, sitting: Mapping[PaperKey, date]) -> 
     case = package.binding.bound.typed.as_typed()  # also for a reader with secrets: everybody must see the same days
     if case.isian.get("jadwal") is not None:
         with suppress(PbjError):  # a package works without a schedule
-            return find_windows(prepare_scheduling(package.office, case), package.issued, sitting)
+            windows = find_windows(prepare_scheduling(package.office, case), package.issued, sitting)
+            return windows | _follow_waits(package, windows)
     return {}
+
+
+def _follow_waits(package: Package, windows: Mapping[PaperKey, Window]) -> dict[PaperKey, Window]:
+    """Return the windows of papers that the schedule cannot place yet, as after a contract without a term."""
+    typed = TypedPapers(package.binding.bound.typed.as_typed(), package.office.templates.fields)
+    steps = {paper.key: step for paper in package.produced.values() if (step := find_step(package, paper)) is not None}
+    followers, earliest = {}, None
+    for paper in sorted(steps, key=steps.__getitem__):
+        if paper in windows:
+            earliest = max(filter(None, (earliest, windows[paper].earliest)), default=None)
+        elif earliest and paper not in package.issued and typed.get_date(*paper) is None:
+            followers[paper] = Window(earliest)
+    return followers
+
+
+def find_step(package: Package, paper: Production) -> int | None:
+    """Return the index in the result of the document that a paper is, replaces or follows."""
+    if paper.index is not None:
+        return paper.index
+    templates = package.office.templates
+    extra = templates.fields.papers[paper.id].extra
+    steps = (*(extra.instead if extra else ()), templates.definitions.papers.on_route.get(paper.id))
+    return next((index for index, document in enumerate(package.evaluated.dokumen) if document.id in steps), None)
 
 
 def find_paper_row(package: Package, index: int) -> str:
@@ -44,7 +70,8 @@ def describe_wait(package: Package, cause: Key) -> str:
     templates = package.office.templates
     if cause.owner not in templates.fields.papers:
         return "menunggu langkah sebelumnya"
-    title = package.names.paper(cause.owner, templates.fields.papers[cause.owner].id)
+    titles = {paper.id: paper.title for paper in package.produced.values()}
+    title = package.names.paper(cause.owner, titles.get(cause.owner, cause.owner))
     for name, period in templates.definitions.stages.granted.items():
         paper, _, entry = name.partition(".")
         if paper == cause.owner and cause.entry in (entry, DATE):

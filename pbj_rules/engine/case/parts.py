@@ -175,7 +175,7 @@ _QUALIFICATION: Final = Given(
 _PROOF: Final = Given(
     {
         "wakil": _line("wakil"),
-        "dokumen": _line("dokumen"),
+        "dokumen": _line("dokumen yang dibuktikan"),
         "sesuai": Field(Flag(), False, "lulus pembuktian kualifikasi"),
         "alasan": _line("alasan"),
     }

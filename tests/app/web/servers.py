@@ -14,15 +14,15 @@ from uvicorn import Config, Server
 
 from pbj_rules.cli.init import write_office
 from tests.app.web.application import create_app
-from tests.app.web.clock import PBJ
+from tests.app.web.clock import DAY_FILE, PBJ
 
 
 @contextmanager
 def serving(home: Path) -> Iterator[str]:
-    """What `pbj serve` prints for a new office; its first package is the example."""
+    """What `pbj serve` prints for a new office; its first package is the example. The file `hari` moves its clock."""
     write_office(home / "kantor")
     command = [*PBJ, "serve", "--kantor", home / "kantor", "--port", "0", "--contoh"]
-    owner = {**os.environ, "LOGNAME": "Staf Contoh"}
+    owner = {**os.environ, "LOGNAME": "Staf Contoh", DAY_FILE: str(home / "hari")}
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=owner) as server:
         try:
             assert server.stdout

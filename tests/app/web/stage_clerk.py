@@ -1,6 +1,11 @@
 """A clerk who works a package on the stage screens in the browser, and counts clicks, loads and values."""
 
+import re
+from datetime import date
+
 from tests.app.web.clerk import Clerk
+from tests.app.web.clock import NOW
+from tests.app.web.outcomes.tab import find_dates
 from tests.app.web.pages import list_places
 from tests.app.web.places import find_value
 
@@ -13,10 +18,12 @@ class StageClerk(Clerk):
     ``values`` may hold a whole table as ``tempel:PLACE``. ``corrections``: what replaces a proposal, by place.
     ``clicks`` counts links and buttons. ``shown``: the guesses on the check pages.
     ``refusals``: what each refusal said. ``checks`` counts the check pages; each must issue at the first press.
+    ``day_file``: moves the server's clock, to the day that papers wait for or of which the clerk types.
     """
 
-    def __init__(self, page, values, answers, corrections=()):
+    def __init__(self, page, values, answers, corrections=(), day_file=None):
         super().__init__(page, values, answers)
+        self.day_file, self.today = day_file, NOW.date()
         self.corrections, self.shown = dict(corrections), set()
         self.clicks = self.loads = self.checks = 0
         self.refusals = []
@@ -25,6 +32,16 @@ class StageClerk(Clerk):
 
     def _count_load(self, _):
         self.loads += 1
+
+    def wait_until(self, day):
+        if self.day_file and day > self.today:
+            self.today = day
+            self.day_file.write_text(day.isoformat())
+
+    def enter(self, field, name, value):
+        super().enter(field, name, value)
+        if name.endswith("tanggal") and (day := re.fullmatch(r"(\d+)/(\d+)/(\d{4})", value)):
+            self.wait_until(date(*map(int, reversed(day.groups()))))
 
     def follow(self, control):
         self.clicks += 1
@@ -40,7 +57,10 @@ class StageClerk(Clerk):
     def take_step(self, look=lambda: None):
         """Do what the page offers next; return False if it offers nothing."""
         page = self.page
-        if page.locator("#tahap").count() and not self._waits_for_answer():
+        if self.day_file and page.locator("#menunggu").count() and not page.locator('[name="naskah"]:checked').count():
+            self.wait_until(find_dates(page.locator("#menunggu").inner_text())[0])
+            page.goto(page.url.partition("?")[0])
+        elif page.locator("#tahap").count() and not self._waits_for_answer():
             self.fill_stage()
             look()
             self.issue_stage(look)

@@ -24,13 +24,13 @@ VALUES = {
     "*.npwp": "00.212.313.5-735.000",
     "*.perpajakan": "patuh",
     "*.masa_hari": "30",
-    "*.permohonan_tanggal": "16/11/2026",
+    "*.permohonan_tanggal": "11/11/2026",
     "*.sesuai": "ya",
     "*.pkp": "ya",
     "*].jumlah": "",  # computed
     "isian.hps.ppn": "",
     "paket.sumber_dana": "APBD",
-    "isian.bast.tanggal": "17/11/2026",
+    "isian.bast.tanggal": "12/11/2026",
     "*": "Contoh",
 }
 
@@ -40,7 +40,7 @@ def test_a_procurement_by_spk_reaches_payment_with_at_most_45_typed_values(chrom
         page = context.new_page()
         page.set_default_timeout(60_000)
         page.goto(address)
-        clerk = StageClerk(page, VALUES, ANSWERS, CORRECTIONS)
+        clerk = StageClerk(page, VALUES, ANSWERS, CORRECTIONS, tmp_path / "hari")
         clerk.begin(PACKAGE)
         clerk.choose_method("pengadaan-langsung")
         clerk.work()

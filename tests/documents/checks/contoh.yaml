@@ -973,6 +973,9 @@
 - pemeriksaan: tender-berjalan-selama-sanggah-banding
   salah: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.laporan-hasil-pemilihan.tanggal: 2020-09-22}}
   boleh: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.laporan-hasil-pemilihan.tanggal: 2020-09-23}, karena: dilaporkan pada hari banding dijawab}
+- pemeriksaan: sanggah-banding-belum-dijawab
+  salah: {kasus: sanggah-banding-dengan-naskah-lengkap, hapus: [isian.jawaban-sanggah-banding.tanggal]}
+  boleh: {kasus: sanggah-banding-dengan-naskah-lengkap, karena: bandingnya dijawab sebelum laporan}
 - pemeriksaan: dalam-masa-sanggah-banding
   salah:
     kasus: sanggah-banding-dengan-naskah-lengkap

@@ -19,8 +19,9 @@ def collect_day(preview: SetPreview) -> dict[str, Any]:
     proposed = propose_day(preview.session, preview.package) if form_day or moved else None
     if proposed is not None:  # the planned days date none of this package's papers
         moved = tuple(warning for warning in moved if not warning.startswith(MOVED_DATES))
+    values = {"hari": None, "hari_dibuka": preview.session.now().date(), "hari_lain": {}, "bergeser": moved}
     if form_day is None:
-        return {"hari": None, "hari_lain": {}, "bergeser": moved}
+        return values
     text = format_value("tanggal", form_day.day)
     changed = {} if form_day.day == proposed else {"hari": text}
-    return {"hari": text, "hari_dibuka": form_day.today, "hari_lain": changed, "bergeser": moved}
+    return values | {"hari": text, "hari_lain": changed}

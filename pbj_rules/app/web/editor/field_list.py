@@ -55,5 +55,5 @@ def save_fields(request: Request, who: Asking, number: int, paper: str, form: Se
         errors = {"#": STALE}
     package = desk.package(number)
     package.require_paper(paper)
-    screen = StageScreen(desk, package, [paper], next(iter(texts), ""))
+    screen = StageScreen.propose(desk, package, [paper], next(iter(texts), ""))
     return render_stage(request, screen, Feedback(status=422, salah=errors, diketik=texts))

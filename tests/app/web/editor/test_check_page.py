@@ -42,6 +42,12 @@ def read_rows(screen, heading):
     return {row[0].text_content(): " ".join(" ".join(row[1].itertext()).split()) for row in rows}
 
 
+def open_all_papers(desk, client):
+    """Open the form of every draft, also of those that wait, with the days of the schedule."""
+    query = {"hanya": ",".join(desk.package(1).produced), "hari": ""}
+    return Screen(client, client.get("/paket/1/tahap", params=query))
+
+
 def open_page(client, address):
     return Screen(client, client.get(address))
 
@@ -124,7 +130,7 @@ def test_every_link_of_a_long_refusal_has_its_field(desk, program):
 def test_a_finding_takes_the_tender_code_and_the_suppliers_scale(desk, program):
     supplier = {"nama": "CV Uji", "penawaran": {"harga": 111_000_000}}
     begin_direct(desk, penyedia=[supplier], isian={"jadwal": {}, "kontrak": {"uang_muka_persen": 50}})
-    form, typed = open_form(program), {"paket.kode_tender": "10012345000", "penyedia[1].skala": "kecil"}
+    form, typed = open_all_papers(desk, program), {"paket.kode_tender": "10012345000", "penyedia[1].skala": "kecil"}
     saved = save(form, typed)
     assert all(map(form.has, typed))
     for request in ("Isi kode tender", "Isi skala usaha"):
@@ -136,7 +142,7 @@ def test_a_copy_of_the_directors_name_and_the_end_of_a_term_are_no_guesses(desk,
     supplier = {"nama": "CV Uji", "wakil": {"nama": "Direktur Uji"}, "penawaran": {"harga": 111_000_000}}
     begin_direct(desk, penyedia=[supplier], isian={"jadwal": {}, "kontrak": {"mulai": "2026-10-20", "masa_hari": 30}})
     shown = "//*[@data-usulan]//text() | //*[@data-usulan]//@value | //*[@data-usulan]//@placeholder"
-    guesses = " ".join(open_form(program).page.xpath(shown))
+    guesses = " ".join(open_all_papers(desk, program).page.xpath(shown))
     assert "Oktober 2026" in guesses
     assert "Direktur Uji" not in guesses
     assert "18 November 2026" not in guesses
@@ -250,5 +256,5 @@ def test_the_answers_behind_a_tax_can_be_changed_although_no_paper_prints_them(d
 
 def test_construction_is_offered_only_its_own_kinds_of_spending(desk, program):
     begin_direct(desk, "konstruksi")
-    kinds = open_form(program).page.get_element_by_id(KIND).value_options
+    kinds = open_all_papers(desk, program).page.get_element_by_id(KIND).value_options
     assert set(kinds) == {"", "pekerjaan konstruksi", "konstruksi tempat ibadah"}

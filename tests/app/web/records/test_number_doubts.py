@@ -84,7 +84,8 @@ def test_unit_added_at_a_removed_units_address_is_another_unit(own_folder):
     desk.settings.change({"perangkat_daerah": [*units, new]})
     assert desk.package(1).drafts["hps"].context["kop"]["nama"] == "DINAS KESEHATAN"
     desk.begin(CASE | {"paket": CASE["paket"] | {"perangkat_daerah": "Dinas Perikanan"}}, "Ani")
-    assert desk.issue(2, "Ani", "hps").nomor == "027/1/HPS/2020"
+    assert desk.issue(2, "Ani", "hps").nomor == "027/2/HPS/2020"  # the pattern prints no unit
+    assert {"Dinas Kesehatan", "Dinas Perikanan"} <= {series.unit for series in desk.series().deret}
     assert [one.alias for one in desk.series().unit if one.alias] == []
 
 

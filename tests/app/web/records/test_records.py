@@ -39,7 +39,8 @@ def test_repeated_number_is_announced_before_issuing(program, desk):
     repeat = {"nomor": first.nomor, "unit": HEALTH, "sederet": False}
     for case, expected in (
         (make_case("b", HEALTH.upper()), None),
-        (make_case("c", "Dinas Sosial"), repeat),
+        (make_case("c", "Dinas Sosial"), None),
+        (make_case("e", "Dinas Sosial", first.nomor), repeat),
         (make_case("d", HEALTH, first.nomor), repeat | {"sederet": True}),
     ):
         number = desk.begin(case, "Ani").id

@@ -43,8 +43,8 @@ def test_old_number_is_not_issued_until_its_original_is_declared_lost(program, d
 
 
 def test_number_that_another_unit_printed_is_questioned(program, desk):
-    for name, unit, questioned in (("a", HEALTH, False), ("b", "Dinkes", True)):
-        number = desk.begin(make_case(name, unit), "Ani").stored.id
+    for name, unit, typed in (("a", HEALTH, ()), ("b", "Dinkes", ("027/1/MOHON-PEMILIHAN/2020",))):
+        number = desk.begin(make_case(name, unit, *typed), "Ani").stored.id
         day = desk.package(number).case.isian[REQUEST]["tanggal"]
         page = program.post(f"/paket/{number}/naskah/{REQUEST}/terbit", data={"tanggal": str(day)})
-        assert (page.status_code, "juga dipakai naskah lain" in page.text) == (200, questioned)
+        assert (page.status_code, "juga dipakai naskah lain" in page.text) == (200, bool(typed))

@@ -28,7 +28,7 @@ isian:
   isian.surat-pesanan.produk[1].asal: dalam negeri
   paket.kode_rup: 61234999
   isian.ba-pemeriksaan-hasil.permohonan_nomor: SJ-UJI-77
-  isian.ba-pemeriksaan-hasil.permohonan_tanggal: 19/10/2026
+  isian.ba-pemeriksaan-hasil.permohonan_tanggal: 16/10/2026
   isian.ba-pembayaran.tagihan: INV-UJI-77 tanggal 20 Oktober 2026
   isian.ba-pembayaran.cara_pembayaran: LS
   isian.kontrak.rekening.bank: Bank Uji
@@ -37,7 +37,7 @@ isian:
   isian.ba-pemeriksaan-hasil.hasil_periksa[1].mutu: baik
   isian.ba-pemeriksaan-hasil.hasil_periksa[1].sesuai: ya
  
-  isian.ba-pemeriksaan-hasil.tanggal: 19/10/2026
-  isian.bast.tanggal: 19/10/2026
-  isian.penyerahan-ke-pa.tanggal: 19/10/2026
+  isian.ba-pemeriksaan-hasil.tanggal: 16/10/2026
+  isian.bast.tanggal: 16/10/2026
+  isian.penyerahan-ke-pa.tanggal: 16/10/2026
   isian.ba-pembayaran.tanggal: 20/10/2026
