@@ -40,7 +40,7 @@ def test_picking_a_supplier_fills_its_boxes_and_opens_no_fold(desk, tab):
     begin_procurement(desk, "pengadaan-langsung", AGREED | {"hasil_disetujui": True, "anggaran_tersedia": True})
     earlier = with_values(load_unnumbered(SPK), {"penyedia[1].nama": FIRM})
     known = desk.begin(earlier, WHO).stored.file["penyedia"][0]
-    tab.goto(f"/paket/1/tahap?hanya={','.join(desk.package(1).produced)}")  # also those that wait for the bid
+    tab.goto("/paket/1/tahap?hari=")  # on the schedule's days, no paper waits for the bid
     picker, name = tab.get_by_label("Salin dari paket terdahulu"), tab.locator('[name="penyedia[1].nama"]')
     picker.select_option(index=1)
     expect(name).to_have_value(FIRM)
