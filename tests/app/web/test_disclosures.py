@@ -52,6 +52,7 @@ def connect(desk, login):
 @pytest.mark.parametrize(("login", "is_named"), [("ppk-lain", False), ("pokja", True)])
 def test_a_repeated_number_names_only_a_visible_package(staffed, login, is_named):
     number = staffed.issue(1, "Staf", "hps").nomor
+    staffed.fill(2, "Staf", {"isian.hps.nomor": number})
     staffed.accounts.change(1, roles=["ukpbj", "auditor"])  # `pokja` now sees the whole office
     staffed.accounts.separate_duties("administrator")
     caller = staffed.as_account(login).acting_for("ppk", "Uji")
@@ -93,9 +94,9 @@ def test_an_import_names_the_row_and_not_the_hidden_package(staffed):
 
 @pytest.mark.usefixtures("own_folder")
 def test_an_administrator_learns_of_a_duplicate_but_not_of_its_packages(staffed):
-    staffed.fill(2, "Staf", {"paket.perangkat_daerah": "Dinkes"})
-    for number in (1, 2):
-        staffed.issue(number, "Staf", "hps")
+    taken = staffed.issue(1, "Staf", "hps").nomor
+    staffed.fill(2, "Staf", {"paket.perangkat_daerah": "Dinkes", "isian.hps.nomor": taken})
+    staffed.issue(2, "Staf", "hps")
     staffed.alias_unit(UNIT, "Dinkes")
     staffed.accounts.separate_duties("administrator")
     assert [one.kasus for one in staffed.as_account("administrator").series().ganda] == [("(dirahasiakan)",) * 2]
