@@ -14,6 +14,7 @@ from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE
 from pbj_rules.documents.schedule.planning import find_dating_row
 from pbj_rules.documents.schedule.windows import Window, find_windows
 from pbj_rules.documents.timeline.fitting import Key
+from pbj_rules.documents.timeline.statements import SCHEDULE
 from pbj_rules.errors import PbjError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.case_drafting.planning import prepare_scheduling
@@ -67,6 +68,8 @@ def describe_wait(package: Package, cause: Key) -> str:
     if cause.owner == STAGE:
         stage = package.regulation.tahapan.get(cause.entry.partition(".")[0])
         return f"menunggu tahap “{stage.judul}” dalam jadwal" if stage else "menunggu tahapnya dalam jadwal"
+    if cause.owner == SCHEDULE:
+        return "menunggu hari yang diketik dalam jadwal"
     templates = package.office.templates
     if cause.owner not in templates.fields.papers:
         return "menunggu langkah sebelumnya"

@@ -62,6 +62,6 @@ def test_a_winner_without_proof_draws_it_only_under_that_law(begin):
 def test_the_form_offers_the_missing_proofs(desk):
     desk.begin(works(), WHO)
     client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
-    page = client.get("/paket/1/tahap").text
+    page = client.get("/paket/1/tahap?hanya=ba-evaluasi,ba-pembuktian,ba-penetapan-pemenang").text
     missing = [bidder for bidder in (2, 3) if f'name="penyedia[{bidder}].pembuktian.sesuai"' not in page]
     assert missing == []

@@ -207,6 +207,16 @@ def test_a_waiting_paper_is_unticked_says_why_and_still_takes_its_inputs(tab, de
     assert desk.package(PACKAGE).typed.penyedia[0]["penawaran"]["harga"] == 120_000_000
 
 
+def test_a_day_that_is_typed_in_the_schedule_is_waited_for(tab, desk):
+    package = desk.package(PACKAGE)
+    row = package.evaluated.dokumen[package.produced[INVITATION].index].baris
+    form = {"baris": row, "kunjungan": 1, "revisi": package.revision, "mulai": "20/4/2027", "selesai": "20/4/2027"}
+    tab.client.post(f"{HOME}/jadwal", data=form).raise_for_status()
+    tab.open(FORM)
+    assert INVITATION not in tab.page.xpath("//input[@name='naskah'][@checked]/@value")
+    assert "Mulai 20 April 2027" in tab.read("*[@id='menunggu']")
+
+
 def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
     diary.day = SUNDAY
     typed = {"paket.nama": "Kertas", "paket.jenis": "barang", "tempelan": "Kertas\t10 rim\t50.000", "diterima": "ya"}
