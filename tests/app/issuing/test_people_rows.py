@@ -23,7 +23,7 @@ def test_the_form_has_a_row_for_each_bid_that_was_counted(desk, client):
     assert all(map(screen.has, typed))
     screen = screen.send("simpan", typed)
     assert [one["nama"] for one in desk.package(1).typed.penyedia] == [f"CV Peserta {at}" for at in range(1, 6)]
-    assert len(screen.page.xpath("//*[@id='hasil-peserta']//tbody/tr")) == 5
+    assert len(screen.page.xpath("//*[@id='hasil-peserta']//tbody/tr[th]")) == 5
 
 
 def test_a_bidder_typed_in_a_later_row_is_not_lost(desk, client):

@@ -83,7 +83,7 @@ def test_a_missing_verdict_is_never_printed_as_a_verdict(render: Render) -> None
     del case["penyedia"][1]["kualifikasi"]["lulus"]
     minutes = paper(render(case), "ba-evaluasi-kualifikasi")
     assert minutes.kosong == ("penyedia[2].kualifikasi.lulus",)
-    assert highlighted(minutes.content) == ["[hasil ............]"]
+    assert highlighted(minutes.content) == ["[lulus kualifikasi ............]"]
 
 
 @pytest.mark.parametrize(("field", "message"), [("nip", "NIP harus 18 angka"), ("npwp", "NPWP harus 15 atau 16 angka")])
