@@ -72,7 +72,6 @@ turunan:
   sanggah_dibenarkan:
     judul: jawaban sanggahnya menyatakan sanggah itu benar dan diterima
     tabel: {baris: [{bila: {jawaban_menerima.benar: {ada: ya}}, maka: true}]}
-  # Nomor jawaban hanya dicetak bila sudah ada, supaya laporan tidak menunggu jawaban yang dibuat di luar program.
   jawaban_terlampir: {saring: {dari: sebelumnya.jawaban_sanggah, kolom: tanggal, ada: true}}
   banding_terlampir: {saring: {dari: sebelumnya.jawaban_sanggah_banding, kolom: tanggal, ada: true}}
   berkas_lain: {setiap: {dari: lampiran_lain, turunan: {nama: {judul: dokumen, pakai: {yang_ada: [dokumen]}}}}}

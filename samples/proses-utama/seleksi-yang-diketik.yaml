@@ -140,6 +140,7 @@ isian:
   ba-pembukaan-penawaran: [{}, {tanggal: 2020-08-12, waktu: 09.00 WITA}]
   pengumuman-hasil-teknis: {tanggal: 2020-08-11, pembukaan_harga: 2020-08-12, waktu: 09.00 WITA}
   ba-klarifikasi-negosiasi:
+    tanggal: 2020-08-14 # menurut urutan Perbup; tanpa ini negosiasi diusulkan sesudah masa sanggah
     klarifikasi:
       - hal: Masa penugasan ahli struktur
         penjelasan: Ahli struktur ditugaskan tiga bulan penuh sesuai dengan adendum

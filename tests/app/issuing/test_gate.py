@@ -72,7 +72,7 @@ class Work:
 
     def fill(self, line, price="4 juta", **more):
         values = FIRST | {"tempelan": "", "diterima": "tidak"} | row("Kertas", "1 dus", price) | more
-        values["tanggal"] = TODAY.isoformat()  # typed, as the page would ask about a day off
+        values.setdefault("tanggal", TODAY.isoformat())  # typed, as the page would ask about a day off
         return Screen(self.client, f"/belanja?rencana={line}").fill(values)
 
     def draft(self, line):

@@ -85,7 +85,7 @@ def test_a_rejected_appeal_cashes_the_bond():
     ("is_upheld", "answers", "false"),
     [
         (True, [False], ["isian.jawaban-sanggah[1]"]),
-        (False, [False, True], ["isian.jawaban-sanggah[2]"]),
+        (False, [False, True], ["isian.laporan-hasil-pemilihan", "isian.jawaban-sanggah[2]"]),
         (True, [False, True], []),
         (True, [True, False], []),
     ],
