@@ -28,7 +28,8 @@ def find_unstated_results(subject: Subject) -> Iterator[Doubt]:
         if places := tuple(place for place in paper.proposed if place.endswith(".penawaran.memenuhi")):
             text = "Ada peserta yang tertulis lulus, padahal belum ada yang menyatakan hasilnya"
             named = ", ".join(f"`{place}`" for place in places[:_MOST_NAMED])
-            warning = f"{text}; cocokkan dengan berita acara evaluasi, lalu isi {named}"
+            remedy = "pastikan penyedia dan hasil pada naskah ini sama dengan berita acara evaluasi"
+            warning = f"{text}; {remedy}, lalu isi {named}"
             yield Doubt(UNSTATED, Level.FIX, text, (paper.name,), places=places, warning=warning)
 
 
