@@ -15,6 +15,11 @@ def edit_profile(folder, *pairs):
     (folder / "profil.yaml").write_text(text, encoding="utf-8")
 
 
+def print_units(folder):
+    """Make the numbers of requests and estimates tell units apart, so that each unit has series of its own."""
+    edit_profile(folder, ("/HPS/", "/HPS/{unit}/"), ("/MOHON-PEMILIHAN/", "/MOHON-PEMILIHAN/{unit}/"))
+
+
 def make_case(name, unit=HEALTH, number=None):
     case = load(CASE) | {"kasus": name}
     case["paket"] |= {"perangkat_daerah": unit, "alamat_perangkat_daerah": "Jalan Contoh"}

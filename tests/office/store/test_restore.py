@@ -23,7 +23,7 @@ from pbj_rules.office.verification import Verifier
 from pbj_rules.runtime.files import open_scratch
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.records.cases import CASE
-from tests.office.series import HEALTH, issue
+from tests.office.series import HEALTH, issue, print_units
 from tests.office.store.letters import letter, take
 
 DOUBT = "mungkin sudah pernah terbit"
@@ -144,7 +144,9 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     assert [file for file in files if file.stat().st_mode & 0o077] == []
 
 
-def test_each_series_warns_once_unless_it_was_continued(office, address):
+def test_each_series_warns_once_unless_it_was_continued(address):
+    print_units(Path("k"))
+    office = Office.open("k")
     issue(office, "senin", HEALTH)
     back_up(office, "b")
     restore("b", "baru", address)

@@ -14,7 +14,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.office.series import add_unit_name, continue_series, report_series
 from pbj_rules.office.store.tables import NUMBERS
 from pbj_rules.values.names import fold_name, fold_number
-from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, issue, take_next
+from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, issue, print_units, take_next
 from tests.office.store.letters import letter, take
 
 NOW = datetime(2020, 4, 1, tzinfo=UTC)
@@ -23,6 +23,7 @@ NOW = datetime(2020, 4, 1, tzinfo=UTC)
 @pytest.fixture
 def folder(tmp_path):
     write_office(tmp_path / "kantor")
+    print_units(tmp_path / "kantor")
     return tmp_path / "kantor"
 
 
@@ -34,12 +35,12 @@ def test_keys_ignore_spelling_but_not_meaning():
     assert fold_number("1/12") != fold_number("11/2")
 
 
-def test_spellings_share_a_series_and_other_units_are_questioned(address):
-    office = Office.open(register=address)
+@pytest.mark.parametrize(("prints_units", "third"), [(True, "1"), (False, "3")])
+def test_spellings_share_a_series_and_so_do_units_that_print_alike(folder, address, prints_units, third):
+    office = Office.open(folder if prints_units else None, register=address)
     papers = [issue(office, *case) for case in (("a", HEALTH), ("b", "DINAS  KESEHATAN."), ("c", "Dinas Sosial"))]
-    assert [paper.number.split("/")[1] for paper in office.store.issued()] == ["1", "2", "1"]
-    assert [bool(paper.catatan) for paper in papers] == [False, False, True]
-    assert "kasus `a` (Dinas Kesehatan)" in papers[2].catatan
+    assert [paper.number.split("/")[1] for paper in office.store.issued()] == ["1", "2", third]
+    assert [paper.catatan for paper in papers] == ["", "", ""]
     assert report_series(office).ganda == ()
 
 
@@ -109,8 +110,8 @@ def test_alias_of_two_units_is_refused(folder):
         _ = Office.open(folder).profile
 
 
-def test_series_continue_where_they_are_told(address):
-    office = Office.open(register=address)
+def test_series_continue_where_they_are_told(folder, address):
+    office = Office.open(folder, register=address)
     take_next(office, HEALTH)
     continue_series(office, 20, "Ani", NOW, None, "dinas kesehatan", "hps")
     for number in (1470, 147):  # a typing error can be corrected
