@@ -207,7 +207,8 @@ def test_a_template_needs_no_fields_of_its_own_where_the_rules_make_its_paper(fo
     dated = "isian:\n  arsip-auditor: {tanggal: 2020-09-15}\n"
     write(case_file, case_file.read_text(encoding="utf-8").replace("isian:\n", dated, 1))
     profile = folder / "profil.yaml"
-    write(profile, profile.read_text(encoding="utf-8").replace("  kode:\n", "  kode:\n    arsip-auditor: ARSIP\n", 1))
+    own_code = "\nnomor:\n  kode: {arsip-auditor: ARSIP}"
+    write(profile, profile.read_text(encoding="utf-8").replace("\nnomor:", own_code, 1))
     papers = papers_of(Office.open(folder), case_file, only=["arsip-auditor"], final=True)
     assert "027/1/ARSIP/PBJ/IX/2020" in whole_text(papers[0].content)
 
