@@ -61,8 +61,6 @@ HEADLINES: Final = (
     Headline("The README's example, a decision and its Word file, with a reused office", "calls", "example"),
     Headline("The example as a new process, with a warm cache", "example", "warm cache"),
     Headline("The example as a new process, with an empty cache", "example", "empty cache"),
-    Headline("One `decide` as a new process, with a warm cache", "example", "decide, warm cache"),
-    Headline("One `decide` as a new process, with an empty cache", "example", "decide, empty cache"),
     Headline(
         "The example's job as a new process, written directly in durable-rules and docxtpl, without checks",
         "example",

@@ -2,7 +2,7 @@
 
 pelengkap:
   judul: Jawaban sanggah
-  kapan: "setelah tender-seleksi/13, bila ada sanggah"
+  kapan: "setelah tender-seleksi/14, bila ada sanggah"
   dipicu: {sanggah: [ada], hasil-sanggah: [ditolak, diterima]}
 mungkin: [sanggah]
 tahap: pemenang

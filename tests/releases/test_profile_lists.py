@@ -95,4 +95,7 @@ def test_every_frozen_office_has_the_new_codes_and_laws(release, tmp_path):
     profile = Office.open(unpack(f"{release}/office.tar.xz", tmp_path) / "kantor").profile
     numbers, laws = describe_new_papers(profile)
     assert "/CEK-DPA/" in numbers[1]
-    assert laws == describe_new_papers(Office.open().profile)[1]
+    shipped = describe_new_papers(Office.open().profile)[1]
+    # Before 0.7.0 the same amendments were mentioned in other words.
+    earlier, today = "5587) sebagaimana telah beberapa kali diubah", "5587) beserta perubahannya"
+    assert tuple(law.replace(earlier, today) for law in laws) == shipped

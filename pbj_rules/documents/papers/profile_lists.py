@@ -93,8 +93,8 @@ def _find_later_laws(laws: Sequence[Any], papers: Collection[str]) -> dict[int, 
         if shipped is None:
             continue
         copied_lists.append(set(map(str, law["naskah"])))
-        if law["teks"] != shipped["teks"] or law["naskah"] != shipped["naskah"]:
-            changes[position] = {"teks": shipped["teks"], "naskah": shipped["naskah"]}
+        if law["naskah"] != shipped["naskah"]:  # its words stay, or approvals of drafts that cite it would lapse
+            changes[position] = {"naskah": shipped["naskah"]}
     for released in _accumulate(earlier["naskah_dasar_hukum"]):
         if all(copied == released for copied in copied_lists):
             return changes

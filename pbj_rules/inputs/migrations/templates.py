@@ -101,6 +101,7 @@ def _list_obsolete(name: str) -> tuple[str, ...]:
 
 def _list_files(folder: Path) -> dict[str, Path]:
     """List files by their shipped names; templates may be in subfolders. Profiles are an office's data, and stay."""
-    parts = ("*.yaml", "*.html", "isian/**/*.yaml", "profil/penyiapan.yaml", f"{BLOCKS}/*.docx", f"{SHEETS}/*.docx")
+    setup_data = ("profil/penyiapan.yaml", "profil/terdahulu.yaml")
+    parts = ("*.yaml", "*.html", "isian/**/*.yaml", *setup_data, f"{BLOCKS}/*.docx", f"{SHEETS}/*.docx")
     files = {file.relative_to(folder).as_posix(): file for part in parts for file in list_files(folder, part)}
     return files | {file.name: file for file in template_paths(folder).values()}
