@@ -46,6 +46,10 @@ def test_profile_gives_results_and_papers(load, office):
     assert read_winner(prepared.render([AWARD])[0]) == FIRST
 
 
+def test_profile_has_the_defaults_of_later_keys(load):
+    assert load("profile").nomor.kode_bawaan is False
+
+
 def test_profile_reads_pictures_from_its_store(load, office):
     Desk.open(office.folder).begin(TENDER, WHO)
     assert load("profile").pictures(TENDER["kasus"], "denah.png") is None

@@ -19,7 +19,8 @@ def collect_day(preview: SetPreview) -> dict[str, Any]:
     proposed = propose_day(preview.session, preview.package) if form_day or moved else None
     if proposed is not None:  # the planned days date none of this package's papers
         moved = tuple(warning for warning in moved if not warning.startswith(MOVED_DATES))
-    values = {"hari": None, "hari_dibuka": preview.session.now().date(), "hari_lain": {}, "bergeser": moved}
+    today = preview.session.now().date()
+    values: dict[str, Any] = {"hari": None, "hari_dibuka": today, "hari_lain": {}, "bergeser": moved}
     if form_day is None:
         return values
     text = format_value("tanggal", form_day.day)
