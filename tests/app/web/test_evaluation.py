@@ -17,7 +17,7 @@ from pbj_rules.app.workflow.unstored import MAX_ITEMS, MAX_PAPERS, STATE_KEYS
 from pbj_rules.documents.ooxml.seal import qr_picture
 from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.engine.evaluation.test_deciding import list_decisions
+from tests.engine.evaluation.sample_decisions import list_decisions
 from tests.engine.sanctions.firms import FIRM, registration, upload
 from tests.staff import load_tender
 
