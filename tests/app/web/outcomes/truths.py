@@ -123,6 +123,7 @@ def _compute_agreed_price(plan: Plan) -> int:
 def _describe_firm(plan: Plan, firm: int) -> dict[str, Any]:
     stage, reason = _find_failure(plan, firm)
     score = 95 - 5 * firm
+    is_proven = firm <= plan.get_answer("jumlah_lulus", default=firm)
     return {
         r"^penyedia\[\d\]\.nama": name_firm(firm),
         r"^penyedia.*npwp": f"00.70{firm}.456.7-735.000",
@@ -135,7 +136,7 @@ def _describe_firm(plan: Plan, firm: int) -> dict[str, Any]:
         r"kualifikasi\.nilai": score,
         r"nilai_teknis": score if plan.story.kind == "konsultansi" else None,
         r"peringkat": "" if stage else _rank_firm(plan, firm),
-        r"pembuktian\.sesuai": firm <= plan.get_answer("jumlah_lulus", default=firm),
+        r"pembuktian\.sesuai": "" if stage == "kualifikasi" else is_proven,
         r"kualifikasi\.lulus": plan.get_answer("jumlah_lulus") != 0,
     }
 
