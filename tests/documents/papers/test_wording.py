@@ -6,6 +6,7 @@ from itertools import pairwise
 
 import pytest
 
+from pbj_rules import Office
 from tests.documents.cases import COVERING, full_case
 from tests.documents.conftest import paper, text_of_paper
 from tests.documents.papers.samples import load_sample
@@ -80,11 +81,11 @@ def test_a_closing_is_tied_to_the_text_before_it(papers, kind):
         assert keep.get(f"{W}val") != "0", one.name
 
 
-def test_the_report_encloses_the_answer_to_the_objection_and_does_not_wait_for_it(render):
+def test_the_report_encloses_the_answer_to_the_objection_and_does_not_wait_for_it():
     case = load_sample(GOODS)
     for missing, is_enclosed in (("nomor", True), ("tanggal", False)):
         del case["isian"]["jawaban-sanggah"][missing]
-        report = paper(render(case), "laporan-hasil-pemilihan")
+        (report,) = Office.open().render(case, only=["laporan-hasil-pemilihan"], final=True)
         assert ("dilampiri Jawaban Sanggah tanggal 19 Agustus 2020" in whole_text(report.content)) == is_enclosed
         assert report.kosong == ()
 
