@@ -74,13 +74,14 @@ class SkippedChecks:
         ]
         printed = {place for one in due for place in (*one.places, *one.missing) if place and is_printed(place)}
         missing: dict[str, dict[str, None]] = {}
-        for one in due:
-            is_own = here in map(self._locate, (*one.places, *one.missing)) or not _names_entry(one.places)
-            is_home = is_own and bool(printed.intersection(one.places))
-            if any(place.startswith("penyedia") for place in one.missing):
-                is_home = self._rests_on_bidders(paper, is_printed, one)
-            if is_home and (lacks := self._resolve(one.missing, here)):
-                missing.setdefault(one.check, {}).update(dict.fromkeys(lacks))
+        for undecided in due:
+            owners = map(self._locate, (*undecided.places, *undecided.missing))
+            is_own = here in owners or not _names_entry(undecided.places)
+            is_home = is_own and bool(printed.intersection(undecided.places))
+            if any(place.startswith("penyedia") for place in undecided.missing):
+                is_home = self._rests_on_bidders(paper, is_printed, undecided)
+            if is_home and (lacks := self._resolve(undecided.missing, here)):
+                missing.setdefault(undecided.check, {}).update(dict.fromkeys(lacks))
         for check, names in self.dropped.items():
             if paper.id in names and check not in self.source.case.alasan:
                 missing.setdefault(check, {})[f"isian/{paper.id}.yaml yang mutakhir"] = None
