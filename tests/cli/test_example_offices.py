@@ -63,7 +63,7 @@ def home(
         pytest.param(home, command, id=f"{home.name}-{command.partition(' ')[0]}")
         for home in SHOWN
         for command in COMMANDS
-        if (home, command) != (DISTRICT, "check")  # docs/kantor/profil.md runs it
+        if (home, command) != (DISTRICT, "check")  # docs/kantor/mengatur.md runs it
     ],
     indirect=["home"],
 )

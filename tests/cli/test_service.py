@@ -1,4 +1,4 @@
-"""The units of docs/kantor/server.md are valid, and their commands work as printed."""
+"""The units of docs/kantor/memasang.md and merawat.md are valid, and the server's commands work as printed."""
 
 import re
 import shlex
@@ -12,7 +12,7 @@ import pytest
 from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
-from tests.docs.harness import ROOT
+from tests.docs.harness import ROOT, find_blocks, validate_output
 from tests.programs import require
 
 PASSWORD = "sandi-yang-panjang"
@@ -28,6 +28,21 @@ def units(tmp_path):
 
 def find_command(unit):
     return shlex.split(re.search(r"ExecStart=(.*)", unit)[1])
+
+
+@pytest.mark.posix
+def test_first_start_prints_what_the_manual_shows(tmp_path):
+    blocks = find_blocks("docs/kantor/memasang.md")
+    (example,) = (block.code for block in blocks if block.tested_by.endswith("test_service.py"))
+    line, *shown = example.splitlines()
+    command = [sys.executable, "-m", "pbj_rules.cli.main", *shlex.split(line)[1:], "--port", "0"]
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as server:
+        try:
+            printed = "".join(server.stdout.readline() for _ in range(3))
+        finally:
+            server.terminate()
+    for expected in shown:
+        validate_output(expected.removeprefix("# -> "), printed)
 
 
 @pytest.mark.needs("systemd")

@@ -174,8 +174,9 @@ def test_a_copy_is_unassigned_and_needs_no_reason(desk):
 
 
 def test_an_office_adds_an_actor_by_data(desk):
-    manual = (Path(__file__).parents[3] / "docs/kantor/akun.md").read_text("utf-8")
-    (desk.office().folder / "wewenang.yaml").write_text(re.search(r"(?s)```yaml\n(.*?)```", manual)[1])
+    manual = (Path(__file__).parents[3] / "docs/kantor/mengatur.md").read_text("utf-8")
+    example = re.search(r"(?s)test_duties.py -->\n```yaml\n(.*?)```", manual)[1]
+    (desk.office().folder / "wewenang.yaml").write_text(example)
     desk.accounts.add("kasir", "kasir", PASSWORD, ["kasir"], [UNIT])
     with pytest.raises(ReasonRequiredError, match="tugas Kasir"):
         desk.fill(DISPUTE, "ppk", {"isian.ba-pembayaran": {}})

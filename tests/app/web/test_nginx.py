@@ -62,7 +62,7 @@ def cheap_passwords():
 @pytest.mark.usefixtures("own_folder")
 @pytest.mark.parametrize("prefix", subset(["", "/pbj"], ["/pbj"]))
 def test_manual_configuration(prefix, desk, tmp_path):
-    blocks = find_blocks("docs/kantor/server.md")
+    blocks = find_blocks("docs/kantor/memasang.md")
     command, site, sub_command, location = (block.code for block in blocks if block.tested_by.endswith("test_nginx.py"))
     if prefix:
         command, site = sub_command, re.sub(r"location / \{[^}]*\}", location, site)
