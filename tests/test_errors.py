@@ -17,7 +17,7 @@ from pbj_rules import Engine, InputError, Office, Problem
 from pbj_rules.cli.main import main
 
 PACKAGE = Path(pbj_rules.__file__).parent
-PAGE = PACKAGE.parent / "docs" / "appendix/errors.md"
+PAGE = PACKAGE.parent / "docs" / "reference/codes.md"
 
 
 @cache
@@ -38,7 +38,7 @@ def codes() -> list[str]:
 
 
 def test_the_page_explains_every_code_once() -> None:
-    tables = PAGE.read_text(encoding="utf-8").partition("\n## Codes\n")[2]
+    tables = PAGE.read_text(encoding="utf-8").partition("\n## Errors\n")[2].partition("\n## ")[0]
     assert sorted(re.findall(r"^\| `([\w-]+)` \| \S.* \|$", tables, re.MULTILINE)) == codes()
     assert all(re.fullmatch(r"[a-z0-9]+(-[a-z0-9]+)+|dihentikan", code) for code in codes())
 

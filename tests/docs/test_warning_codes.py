@@ -24,5 +24,5 @@ def test_the_manual_lists_every_code():
         constants = shared | dict(CONSTANT.findall(source))
         for literal, name in CODE.findall(source):
             codes.add(literal or constants[name])
-    tables = PAGES["docs/appendix/warnings.md"].partition("## Codes")[2]
+    tables = PAGES["docs/reference/codes.md"].partition("### Values and checks")[2].partition("\n## ")[0]
     assert set(re.findall(r"^\| `(\S+)` \|", tables, re.MULTILINE)) == codes - NEVER_RETURNED

@@ -70,7 +70,7 @@ def test_operation_ids_stay(program, snapshot):
 
 
 def test_the_manual_states_the_status_of_each_code():
-    rows = re.findall(r"(?m)^\| `([a-z-]+)` \|.*\((404|409)\) \|$", PAGES["docs/appendix/errors.md"])
+    rows = re.findall(r"(?m)^\| `([a-z-]+)` \|.*\((404|409)\) \|$", PAGES["docs/reference/codes.md"])
     assert {code: int(status) for code, status in rows} == {
         code: status for code, status in refusing._STATUS.items() if status in (404, 409)
     }

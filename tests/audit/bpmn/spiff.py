@@ -134,7 +134,7 @@ def place_of(task: Any) -> Place:
 
 
 def start_data(regulation: Regulation, case: Case) -> dict[str, Any]:
-    """What docs/reference/audit.md says a process starts with."""
+    """What docs/reference/rule-language.md says a process starts with."""
     memory = memory_of(case, regulation)
     data: dict[str, Any] = {"paket": {}, "pemohon": {}, "daftar_hitam": None}
     for name, value in memory.constants.items():
