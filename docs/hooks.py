@@ -26,6 +26,7 @@ ROOT_PAGES = (
     "rules/README.md",
     "doc_templates/README.md",
     "samples/README.md",
+    "tests/README.md",
 )
 DATA_LINK = re.compile(r"\[([^]]+)\]\(([\w./-]+\.(?:yaml|docx))\)")
 INDONESIAN = ("staf/", "kantor/", "hukum/")

@@ -46,7 +46,7 @@ def find_file_topics(file):
     """Return the topics of a changed file. Without any, it may touch every trial."""
     path = PurePosixPath(file)
     match path.parts:
-        case ["rules" | "doc_templates" | "samples", "README.md"]:
+        case ["rules" | "doc_templates" | "samples" | "tests", "README.md"]:
             return {("tests", "tests/docs")}
         case ["doc_templates", name] if name.endswith(".docx"):
             return {("paper", path.stem)}

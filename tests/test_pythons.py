@@ -8,7 +8,7 @@ from tests import pythons
 from tests.programs import write_program
 
 
-@pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md", "docs/installation.md"])
+@pytest.mark.parametrize("page", ["README.md", "tests/README.md", "docs/installation.md"])
 def test_a_page_names_the_tested_versions(page):
     oldest, *_, newest = pythons.list_versions()
     assert f"{oldest} to {newest}" in (pythons.ROOT / page).read_text(encoding="utf-8")

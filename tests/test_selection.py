@@ -63,7 +63,9 @@ def test_the_application_selects_its_own_trials_and_those_of_the_whole_product()
     assert selection.selects("tests/together/test_sweep.py", ())
 
 
-@pytest.mark.parametrize("file", ["README.md", "rules/README.md", "doc_templates/README.md", "samples/README.md"])
+@pytest.mark.parametrize(
+    "file", ["README.md", "rules/README.md", "doc_templates/README.md", "samples/README.md", "tests/README.md"]
+)
 def test_a_readme_selects_only_the_trials_of_the_manual(file):
     assert Selection(None, [file]).selects("tests/docs/test_examples.py", ())
     assert select(file) == set()
