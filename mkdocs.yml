@@ -41,80 +41,52 @@ nav:
       - Overview: README.md
       - installation.md
       - concepts.md
+      - paper-life.md
       - rules/README.md
       - doc_templates/README.md
       - samples/README.md
-      - reference/scope.md
-      - reference/compatibility.md
       - CHANGELOG.md
   - Integration:
       - integration/guide.md
       - integration/own-rules.md
-      - integration/packages.md
-      - integration/http.md
       - integration/applications.md
+      - integration/packages.md
       - integration/data-engineers.md
+  - Cases, rules and templates:
+      - reference/case-file.md
+      - reference/rule-language.md
+      - reference/templates.md
+      - reference/codes.md
   - Staf:
       - staf/mulai.md
       - staf/metode.md
       - staf/impor.md
-      - staf/daftar-hitam.md
       - staf/baris-perintah.md
-      - staf/rujukan.md
   - Bendahara:
       - hukum/pembayaran.md
       - hukum/pajak.md
-  - Kantor:
-      - kantor/windows.md
-      - kantor/profil.md
-      - kantor/akun.md
-      - kantor/penerbitan.md
-      - kantor/server.md
-      - kantor/cadangan.md
-      - kantor/memperbarui.md
-      - kantor/tahun-baru.md
   - Hukum:
       - hukum/tinjauan.md
-      - hukum/pemeriksaan.md
-      - hukum/hasil.md
       - hukum/kontrak.md
-      - hukum/versi.md
       - hukum/mengubah-aturan.md
       - hukum/templat.md
-      - hukum/rujukan.md
-  - Reference:
-      - reference/case-file.md
+  - Kantor:
+      - kantor/memasang.md
+      - kantor/mengatur.md
+      - kantor/merawat.md
+  - Generated reference:
       - reference/api.md
-      - reference/cli.md
-      - reference/json.md
-      - reference/rule-language.md
-      - reference/templates.md
-      - reference/template-values.md
-      - reference/premises.md
-      - reference/guesses.md
-      - reference/later-events.md
-      - reference/seal.md
-      - reference/renderers.md
-      - reference/dates.md
-      - reference/tables.md
-      - reference/audit.md
-  - Appendix:
       - appendix/python-names.md
+      - reference/cli.md
       - appendix/http.md
-      - appendix/events.md
-      - appendix/errors.md
-      - appendix/warnings.md
-      - appendix/checks.md
-      - appendix/output.md
       - appendix/papers.md
       - appendix/keys.md
       - appendix/field-files.md
-      - appendix/formulas.md
-      - appendix/layouts.md
+      - hukum/hasil.md
       - appendix/deprecated.md
   - Development:
+      - CONTRIBUTING.md
+      - tests/README.md
       - development/design.md
-      - development/application.md
       - development/benchmarks.md
       - benchmarks/README.md
-      - CONTRIBUTING.md

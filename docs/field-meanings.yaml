@@ -15,17 +15,17 @@ declared.PaperFields:
     fakta: Facts that it reads as `fakta.<name>`
     parameter: Parameters that it reads as `parameter.<name>`
     hasil: Results computed by the rules that it reads as `hasil.<name>`
-    premis: By decision, the outcomes under which the paper is [true](../reference/premises.md)
+    premis: By decision, the outcomes under which the paper is [true](../reference/templates.md#premises)
     tahap: A stage of the [shared file](#shared-file). The paper gets its premises and those of all earlier stages; its own `premis` wins for the same decision
-    melayani: By decision, the outcomes for which an [office's own template](../reference/premises.md#when-an-own-template-is-true) is true
+    melayani: By decision, the outcomes for which an [office's own template](../reference/templates.md#when-an-own-template-is-true) is true
     dilewati: By decision, the outcomes after which its row skips the paper, unless something was typed for it. Other papers keep their file names
     diulang: Its row makes one paper for each item of the list `isian.<id>`
-    atas_permintaan: Its rows make it only [on request](../reference/premises.md#papers-on-request)
-    pelengkap: Makes it a [supplementary paper](../reference/premises.md#supplementary-papers)
+    atas_permintaan: Its rows make it only [on request](../reference/templates.md#papers-on-request)
+    pelengkap: Makes it a [supplementary paper](../reference/templates.md#supplementary-papers)
     di_luar_baris: Lets a case request a row's paper where no row makes it
     kop: The letterhead, by default `kantor`. The PPK's papers use `perangkat-daerah`
     kop_menurut: By decision and outcome, another letterhead. The first match wins
-    kop_sesudah_pemenang_keluar: The letterhead from the day that a winner [leaves](../reference/later-events.md#reserve-winners). It overrides the other two keys
+    kop_sesudah_pemenang_keluar: The letterhead from the day that a winner [leaves](../reference/templates.md#reserve-winners). It overrides the other two keys
     sebagian: Turns off the check for names that are declared but not used by the template
 
 declared.Entry:
@@ -111,7 +111,7 @@ declared.Shared:
     judul: The title
     isian: What staff can type under `isian.<name>`. An included part can supply this key
     turunan: Computed values
-    diubah: How later papers [amend it](../reference/later-events.md#amended-contracts)
+    diubah: How later papers [amend it](../reference/templates.md#amended-contracts)
 
 declared.Revision:
   title: Amendment
@@ -143,7 +143,7 @@ declared.Scoring:
 
 derived.Derived:
   title: Derived value
-  about: Each has exactly one operation, or else `sertakan` alone. [Derived values](../reference/template-values.md#derived-values) explains how they behave.
+  about: Each has exactly one operation, or else `sertakan` alone. [Derived values](../reference/templates.md#derived-values) explains how they behave.
   keys:
     judul: The title; by default the name, with spaces for `_`
     cadangan: A fallback for the entry of the same name. It applies only if `lazim` has no value for it and its own inputs are filled
@@ -169,7 +169,7 @@ derived.Derived:
 
 arithmetic.Calculated:
   title: hitung
-  about: "[Operations](formulas.md#operations) gives the formula and its rounding."
+  about: "[Operations](../reference/templates.md#operations) gives the formula and its rounding."
   keys:
     tambah: Terms to add
     kurang: Terms to subtract
@@ -223,7 +223,7 @@ wording.Looked:
 
 decision_table.DecisionTable:
   title: tabel
-  about: "[Decision tables](formulas.md#decision-tables) explains missing values and guesses."
+  about: "[Decision tables](../reference/templates.md#decision-tables) explains missing values and guesses."
   keys:
     baris: The rows. The first that holds gives the result; if none does, the result is absent
     semua: Lists every row that is known to hold instead. A single `maka` becomes the column `nilai`
@@ -260,7 +260,7 @@ tables.Picked:
     kolom: The column to test
     ada: Keeps the rows where it is filled
     kosong: Keeps those where it is empty
-    sama: Keeps those where it is exactly one of these. A row that lacks a required value there is left out, as a [guess](../reference/guesses.md#guesses)
+    sama: Keeps those where it is exactly one of these. A row that lacks a required value there is left out, as a [guess](../paper-life.md#guesses)
     selain: Keeps those where it is empty or none of these
     seperti: Keeps those where it equals this value, ignoring case and spacing
 

@@ -7,7 +7,7 @@ import re
 import runpy
 import shlex
 import shutil
-from contextlib import redirect_stdout
+from contextlib import redirect_stderr, redirect_stdout
 from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
@@ -23,7 +23,9 @@ from pbj_rules.version import VERSION
 ROOT = Path(__file__).parents[2]
 PAGES = {
     file.relative_to(ROOT).as_posix(): file.read_text(encoding="utf-8")
-    for file in sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("samples/**/*.md")])
+    for file in sorted(
+        [*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob("samples/**/*.md"), ROOT / "tests/README.md"]
+    )
 }
 FENCE = re.compile(r"^(?:<!-- tested by (\S+) -->\n)?```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 SAMPLES = ROOT / "samples" / "proses-utama"
@@ -78,6 +80,12 @@ def validate_setup(words):
             assert words[:2] in (["git", "clone"], ["cd", "pbj-rules"], ["pip", "wheel"]), f"cannot run {words}"
 
 
+def validate_output(shown, output):
+    """Check that a command printed what the page shows. `…` stands for any text, and spacing does not matter."""
+    parts = ["".join(part.split()) for part in shown.split("…")]
+    assert re.search(".*".join(map(re.escape, parts)), "".join(output.split())), f"{shown}\nis not in\n{output}"
+
+
 class PageRunner:
     """Follows one page in the current folder, which it first fills with the files that pages assume."""
 
@@ -104,24 +112,36 @@ class PageRunner:
         assert printed.getvalue().splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE), printed.getvalue()
 
     def run_shell(self, code):
+        output = ""
         for line in code.replace("\\\n", " ").splitlines():
-            match words := shlex.split(line, comments=True):
-                case ["pbj", "serve", *_]:
-                    parse(words[1:])  # it would open a port and never return
-                case ["pbj", *arguments]:
-                    try:
-                        status = main([one for word in arguments for one in sorted(glob.glob(word)) or [word]])
-                    except SystemExit as stop:  # --help
-                        status = stop.code
-                    assert status == 0, line
-                case ["cp", "-r", source, target]:
-                    shutil.copytree(ROOT / source, target)
-                case ["curl", "-H", header, url, *rest]:
-                    options = dict(zip(rest[::2], rest[1::2], strict=True))
-                    body, headers = json.loads(options["--json"]), dict([header.split(": ")])
-                    self.client.request(options.get("-X", "POST"), url, json=body, headers=headers).raise_for_status()
-                case _:
-                    validate_setup(words)
+            if line.startswith("# -> "):
+                validate_output(line.removeprefix("# -> "), output)
+            elif "# -> " in code:
+                with redirect_stdout(io.StringIO()) as printed, redirect_stderr(printed):
+                    self.run_command(line)
+                output = printed.getvalue()
+            else:
+                self.run_command(line)
+
+    def run_command(self, line):
+        match words := shlex.split(line, comments=True):
+            case ["pbj", "serve", *_]:
+                parse(words[1:])  # it would open a port and never return
+            case ["pbj", *arguments]:
+                try:
+                    status = main([one for word in arguments for one in sorted(glob.glob(word)) or [word]])
+                except SystemExit as stop:  # --help
+                    status = stop.code
+                assert status == 0, line
+            case ["cp", "-r", source, target]:
+                shutil.copytree(ROOT / source, target)
+            case ["curl", "-H", header, url, *rest]:
+                options = dict(zip(rest[::2], rest[1::2], strict=True))
+                body, headers = json.loads(options["--json"]), dict([header.split(": ")])
+                response = self.client.request(options.get("-X", "POST"), url, json=body, headers=headers)
+                print(json.dumps(response.raise_for_status().json(), ensure_ascii=False))
+            case _:
+                validate_setup(words)
 
     def write_yaml(self, code):
         named = re.match(r"# ([\w/-]+\.yaml)", code)

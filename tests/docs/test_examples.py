@@ -6,16 +6,21 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules import InputError
+from pbj_rules import InputError, Office, with_values
 from tests.docs.harness import CASES, FIRST_PAGES, GUIDE, PAGES, ROOT, PageRunner, find_blocks, find_runnable
 
-# Their examples on the guide's `kasus.yaml` are type-checked with the guide's own.
-GUIDE_SEQUELS = ("docs/integration/applications.md", "docs/reference/api.md", "docs/reference/dates.md")
+# Its example on the guide's `kasus.yaml` is type-checked with the guide's own.
+GUIDE_SEQUEL = "docs/reference/api.md"
+LIFE = "docs/paper-life.md"
 
 
 def list_cases(page):
     takes_case = any(block.language == "python" and "kasus.yaml" in block.code for block in find_runnable(page))
     return CASES if takes_case else ["scheduled"]
+
+
+def join_python(page):
+    return "\n".join(block.code for block in find_blocks(page) if block.language == "python")
 
 
 @pytest.fixture(autouse=True)
@@ -32,15 +37,25 @@ def test_page_runs(page, case):
     PageRunner(page, case).run()
 
 
+@pytest.mark.parametrize("case", ["typed-dates", "failing-check"])
+def test_review_sheet_and_schedule_take_other_cases(case):
+    runner = PageRunner(LIFE, case)
+    names = {"tender": "kasus.yaml", "office": Office.open(), "Office": Office, "with_values": with_values}
+    runner.variables.update(names)
+    (sheet,) = [block.code for block in runner.blocks if "read_sheet" in block.code]
+    (schedule,) = [block.code for block in runner.blocks if ".schedule(" in block.code]
+    runner.run_python(sheet)
+    exec(schedule, names)
+    assert names["deadline"] > names["announced"]
+
+
 def test_guide_passes_mypy(tmp_path):
     pytest.importorskip("mypy")
-    examples = [block.code for block in find_blocks(GUIDE) if block.language == "python"]
-    for page in GUIDE_SEQUELS:
-        (example,) = [block.code for block in find_blocks(page) if '"kasus.yaml"' in block.code]
-        examples.append(example)
-    program = tmp_path / "guide.py"
-    program.write_text("\n".join(examples), encoding="utf-8")
-    command = [sys.executable, "-m", "mypy", "--follow-imports=silent", str(program)]
+    (sequel,) = [block.code for block in find_blocks(GUIDE_SEQUEL) if '"kasus.yaml"' in block.code]
+    guide, life = tmp_path / "guide.py", tmp_path / "life.py"
+    guide.write_text(join_python(GUIDE) + sequel, encoding="utf-8")
+    life.write_text(join_python(LIFE), encoding="utf-8")
+    command = [sys.executable, "-m", "mypy", "--follow-imports=silent", str(guide), str(life)]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
 
@@ -55,6 +70,7 @@ def test_delegated_examples_name_a_test_that_reads_their_page():
     "block",
     [
         "python\nprint(1)\n# -> 2",
+        "sh\npbj version\n# -> pbj-rules 0.0.0",
         "sh\npbj run tidak-ada.yaml",
         "sh\npip install pbj-rules[web]",
         "yaml\n# kasus.yaml\nfakta: {jumlah_pesreta: 1}",

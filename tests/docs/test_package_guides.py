@@ -57,7 +57,8 @@ def normalize(path):
 
 def test_route_tables_match_the_api(app):
     """The page names each route, and nothing that is not served."""
-    page = PAGES["docs/integration/http.md"] + PAGES["docs/appendix/http.md"]
+    life = PAGES["docs/paper-life.md"].replace(" …/", " /api/kasus/{kasus}/")
+    page = life + PAGES["docs/integration/packages.md"] + PAGES["docs/appendix/http.md"]
     served = {(method.upper(), normalize(path)) for path, calls in app.openapi()["paths"].items() for method in calls}
     named = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/[^`?]*)", page)
     listed = {(method, normalize(path)) for method, path in named}

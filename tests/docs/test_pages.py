@@ -83,11 +83,10 @@ def test_outcome_book_has_every_decision():
             assert f"Keputusan `{decision.id}`" in book
 
 
-def test_contributing_lists_the_layers_in_order():
+def test_design_lists_the_layers_in_order():
     contract = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"][0]
-    section = PAGES["CONTRIBUTING.md"].split("## Layers")[1].split("## ")[0]
-    listed = re.findall(r"\w+", " ".join(re.findall(r"^\| (`.*?) \|", section, re.MULTILINE)))
-    assert listed == re.findall(r"\w+", " ".join(reversed(contract["layers"])))
+    (order,) = re.findall(r"^The whole order, from the top, is (.+)", PAGES["docs/development/design.md"], re.MULTILINE)
+    assert re.findall(r"\w+", order) == re.findall(r"\w+", " ".join(contract["layers"]))
 
 
 def test_readme_is_short():
@@ -108,7 +107,7 @@ def test_table_of_decisions_links_to_real_files():
 
 
 def test_counts_are_current():
-    page = PAGES["docs/reference/scope.md"]
+    page = PAGES["docs/installation.md"]
     assert page == update_totals(page), "run `python3 dev.py refresh`"
     assert page == update_totals(re.sub(r"\d+ decisions", "0 decisions", page))
 
@@ -121,6 +120,6 @@ def test_scope_names_each_law_layer_and_dates_the_newest():
     *earlier, newest = [names_by_day[day] for day in sorted(names_by_day)]
     last_day = max(names_by_day)
 
-    page = PAGES["docs/reference/scope.md"]
+    page = PAGES["docs/installation.md"]
     assert f"up to {last_day.day} {last_day:%B %Y}, when the newest encoded instrument, {newest}, took effect" in page
     assert f"The encoded instruments are {', '.join(earlier)} and {newest}," in page

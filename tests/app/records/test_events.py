@@ -156,7 +156,7 @@ def test_simultaneous_retries_change_a_package_once(address):
 
 
 def test_the_guides_callback_prints_what_it_says(own_folder, monkeypatch, capsys):
-    blocks = find_blocks("docs/integration/http.md")
+    blocks = find_blocks("docs/integration/packages.md")
     (code,) = [block.code for block in blocks if block.tested_by == "tests/app/records/test_events.py"]
     monkeypatch.chdir(own_folder.parent)
     exec(code, {})

@@ -22,7 +22,7 @@ from tests.docs.harness import ROOT, find_blocks
 from tests.programs import CLIENTS, require
 from tests.staff import load_tender
 
-BLOCKS = find_blocks("docs/integration/http.md")
+BLOCKS = find_blocks("docs/integration/packages.md")
 BEARER = {"Authorization": f"Bearer {KEY}"}
 
 
