@@ -181,6 +181,7 @@ class Remarks:
         revision = after.revision if after.revision != package.revision else None
         closed = evolve(point, keadaan="diterima", ditutup_oleh=access.who, revisi=revision, di_naskah_ini=True)
         if not check_arrivals(after, [closed]).get(closed.id):
+            _refuse_bound_terms(package, after)
             remedy = "unduh draf yang sekarang, lalu ubah di sana"
             raise InputError.of("kalimat itu sudah berubah sejak draf dibuat", remedy=remedy, kode="usulan-usang")
         return self._record(access, after, closed, "diterima", {})
@@ -256,6 +257,15 @@ def _validate_upload(found: Returned) -> None:
         message = f"catatannya lebih dari {MAX_PER_FILE} butir atau {MAX_FILE_TEXT} huruf"
         remedy = "lampirkan berkasnya dan tulis satu catatan"
         raise InputError.of(message, found.berkas, remedy=remedy, kode="berkas-terlalu-besar")
+
+
+def _refuse_bound_terms(before: Package, after: Package) -> None:
+    """Raise InputError if new words are held back by an issued paper that prints the same terms."""
+    for correction in after.pending:
+        if correction.perubahan and correction not in before.pending:
+            message = f"kalimat itu sudah terbit dalam {correction.sebutan} nomor {correction.nomor}"
+            remedy = "buat koreksi naskah itu, lalu ubah katanya pada draf koreksinya; naskah ini ikut berubah"
+            raise InputError.of(message, remedy=remedy, kode="usulan-naskah-terbit")
 
 
 def _refuse_acceptance(remark: Remark) -> InputError:

@@ -111,7 +111,7 @@ def _describe(graph: ValueGraph, paper: Production, template: CompiledTemplate) 
     ready, shipped = prepare_draft(graph, paper, template), graph.profile.templates.shipped
     printed = ready.trace()
     changed, sources = printed.value, printed.origins
-    is_shipped = template.path.parent == shipped and all(one.parent.parent == shipped for one in template.blocks)
+    is_shipped = all(shipped in (file.parent, file.parent.parent) for file in (template.path, *template.blocks))
     texts = list_free_texts(graph.fields) if is_shipped else ()
     for name in template.variables:
         note_read(_TEXT if name in texts else VARIABLE, name)

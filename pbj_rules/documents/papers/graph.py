@@ -15,6 +15,7 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.embedding.variables import build_embedded_variables
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse, is_known
 from pbj_rules.documents.fields.names import GROUPS, PACKAGE, USUAL, package_name
@@ -217,6 +218,9 @@ class PaperNode(Node):
         for name in graph.profile.templates.definitions.papers.by_round:
             if name in read and (setting := self._find_replaced(name)):
                 context[name] = setting()
+        if self.paper in fields.embeddings:
+            changed = build_embedded_variables(fields, self.paper).changed
+            context |= {name: self.read_printed(name) for name in sorted(changed.intersection(read))}
         if "berkas_terdahulu" in read or graph.numbers is not None:  # the register takes note of all earlier numbers
             context["berkas_terdahulu"] = self.read("berkas_terdahulu")
         for name in sorted({*read, *(name for one in self._derived for name in one.variables)} - context.keys()):
@@ -230,6 +234,24 @@ class PaperNode(Node):
 
     def read_printed(self, name: str) -> Any:
         """Return a variable as its template reads it; None for an unknown name."""
+        if self.paper in self.graph.fields.embeddings:
+            embedded = build_embedded_variables(self.graph.fields, self.paper)
+            if name in embedded.changed:
+                read = self._read_borrowed if name in embedded.borrowed else self._read_as_printed
+                return embedded.show(name, embedded.meanings[name], partial(read, name), self.read)
+        return self._read_as_printed(name)
+
+    def _read_borrowed(self, name: str) -> Any:
+        """Return a value of the paper that this one embeds, or else of another that its template may embed."""
+        embedding = self.graph.fields.embeddings[self.paper]
+        chosen = embedding.papers.get(self.read(embedding.chosen_by))
+        for paper in filter(None, (chosen, *embedding.papers.values())):
+            node = self.graph.get_paper(paper)
+            if name in node.names:
+                return node.read(name)
+        return None
+
+    def _read_as_printed(self, name: str) -> Any:
         if name in self.graph.fields.shared and name not in self.names:
             return self._memo.get((name, "cetak"), partial(self.graph.read_amended, printed=True), name, self._reader)
         if setting := self._find_replaced(name):

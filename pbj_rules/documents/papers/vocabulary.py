@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from attrs import define
@@ -18,6 +18,7 @@ from pbj_rules.documents.templates.body_words import read_paragraphs
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 from pbj_rules.documents.templates.locked_words import LockedWords
 from pbj_rules.documents.templates.rewording import Rewording, Wording
+from pbj_rules.inputs.paper_keys import PaperKey
 
 
 @define(eq=False, repr=False)
@@ -35,21 +36,19 @@ class PaperVocabulary:
     @property
     def is_reworded(self) -> bool:
         """Whether the case changes words of the template."""
-        return bool(self.context.get(REWORDINGS))
+        shared = list_shared_rewordings(self.graph, self.paper)  # always read, so that an issued paper binds them
+        return bool(self.context.get(REWORDINGS) or shared)
 
     def reword(self, body: str) -> str:
         """Return the body with those changes, and without its guards."""
         locked = LockedWords(self.graph.profile.templates.definitions.papers.fixed_sentences)
         wording = Wording(read_paragraphs(body), locked)
-        for row in self.context.get(REWORDINGS) or ():
-            if row["semula"]:  # else it is a blank of the paper
-                wording.apply(Rewording(row["semula"], row["menjadi"], row["ke"], row.get("jangkar")))
+        for change in _parse_rewordings(self.context.get(REWORDINGS)):
+            wording.apply(change)
+        if shared := list_shared_rewordings(self.graph, self.paper):
+            wording.apply_shared(shared)
         self.wording = wording
         return wording.write()
-
-    def list_rewordings(self) -> list[Rewording]:
-        """Return the changes that the rendered paper prints."""
-        return [change for change, fault in self.wording.outcomes if not fault] if self.wording else []
 
     def is_decided(self, names: tuple[str, ...]) -> bool:
         """Return whether a decision that the case took is among the names, or behind them."""
@@ -95,3 +94,27 @@ class PaperVocabulary:
             if bidder.get("nama") == firm["nama"]:
                 return number
         return row
+
+
+def list_shared_rewordings(graph: ValueGraph, paper: Production) -> list[Rewording]:
+    """Return the changes of wording in the other papers that print this one's terms: a contract and its drafts."""
+    embedder = graph.fields.find_embedder(paper.id)
+    if not embedder:
+        return []
+    others = []
+    last = max(graph.typed.count(embedder), 1)
+    if paper.id == embedder:
+        others = [PaperKey(embedded) for embedded in graph.fields.embeddings[embedder].papers.values()]
+        last = max(last, paper.number) + 1  # the next draft too, which the case may not have reached
+    others += [PaperKey(embedder, number) for number in range(1, last + 1)]
+    changes = []
+    for other in others:
+        if other != paper.key:
+            changes += _parse_rewordings(graph.get_paper(*other).read(REWORDINGS))
+    return changes
+
+
+def _parse_rewordings(rows: Iterable[Mapping[str, Any]] | None) -> list[Rewording]:
+    """A row without its old words is a blank of the paper."""
+    complete = [row for row in rows or () if row["semula"]]
+    return [Rewording(row["semula"], row["menjadi"], row["ke"], row.get("jangkar")) for row in complete]

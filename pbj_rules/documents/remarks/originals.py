@@ -89,8 +89,8 @@ class Original:
     def _fixed_words(self) -> list[tuple[str, set[str]]]:
         """Each paragraph's file, and the passages between its tags."""
         found = []
-        for number, file in enumerate(self.files):
-            name = f"{BLOCKS}/{file.name}" if number else file.name
+        for file in self.files:
+            name = f"{BLOCKS}/{file.name}" if file.parent.name == BLOCKS else file.name
             for paragraph in paragraphs_in(open_paper(file)):
                 found.append((name, set(_TAG.split(" ".join(paragraph.split())))))
         return found

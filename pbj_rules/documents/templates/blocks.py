@@ -16,11 +16,13 @@ from typing import Final
 from attrs import define, field, frozen
 from lxml import etree
 
+from pbj_rules.documents.fields.embedding.declaration import RENAMED
 from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, Element, W, parse, w
 from pbj_rules.documents.ooxml.merging import copy_content, copy_namespaces
 from pbj_rules.documents.ooxml.package import Package, write
 from pbj_rules.documents.ooxml.packing import BODY, MAX_TEMPLATE_BYTES, unpack
 from pbj_rules.documents.ooxml.sections import find_sections, list_page_kinds, measure_width
+from pbj_rules.documents.templates.body_words import EMBEDDED
 from pbj_rules.documents.templates.letterheads import fit_block
 from pbj_rules.documents.templates.mending import list_macros, mend_tags
 from pbj_rules.documents.templates.signposts import SIGN, own_text
@@ -47,11 +49,13 @@ _NAMES_BLOCK: Final = re.compile(r"\{\{p\s")
 _CALL: Final = re.compile(r"\{\{p\s+([a-z_][a-z0-9_]*)\s*(?:\(([^(){}]*)\))?\s*\}\}")
 _TAG: Final = re.compile(r"\{\{.*?\}\}|\{%.*?%\}", re.DOTALL)
 _ARGUMENT: Final = re.compile(r"[a-z_][a-z0-9_]*(?:\.[a-z_][a-z0-9_]*)*|'[^'{}]*'|\"[^\"{}]*\"")
+_QUOTED: Final = r"'[^']*'|\"[^\"]*\""
 _DEEPEST: Final = 4
 # What all blocks of a page may put there together, so that blocks in blocks do not grow without end.
 _MOST: Final = 5_000_000
 _MOST_LISTS: Final = 50
 MAX_CALLS: Final = 200
+_EMBEDDED_ID: Final = "900000"  # above the ids of a template's own bookmarks
 
 
 class BlockError(ValueError):
@@ -64,10 +68,14 @@ class BlockError(ValueError):
 
 @frozen
 class Blocks:
-    """The blocks of a folder. ``parameters``: of each, by its name; ``open``: gives the parts of one when needed."""
+    """The blocks of a folder. ``parameters``: of each, by its name; ``open``: gives the parts of one when needed.
+
+    ``papers``: those that are another paper's template.
+    """
 
     parameters: Mapping[str, tuple[str, ...]]
     open: Callable[[str], Mapping[str, bytes]]
+    papers: frozenset[str] = frozenset()
 
 
 @frozen
@@ -184,6 +192,8 @@ class _Composer:
             _lead_back(body, paragraph)
             _continue_list(body, paragraph)
             self.fill(body, depth + 1, available)
+            if call.name in self.blocks.papers:
+                _mark_embedded(body)
             parent = paragraph.getparent()
             at = parent.index(paragraph)
             parent[at : at + 1] = list(body)
@@ -218,6 +228,14 @@ class _Composer:
         return min((measure_width(section) for section, _, *shown in kinds if self.page in shown), default=0)
 
 
+def _mark_embedded(body: Element) -> None:
+    """Keep another paper's body from printing the cover's number and date, and mark where its words begin."""
+    _rename(body, RENAMED)
+    number = {w("id"): _EMBEDDED_ID}
+    start = etree.Element(w("bookmarkStart"), {**number, w("name"): EMBEDDED})
+    body[:0] = [start, etree.Element(w("bookmarkEnd"), number)]
+
+
 def _continue_list(body: Element, call: Element) -> None:
     """A block with only second-level items continues the numbered paragraph just above its call: 23.1, 23.2."""
     above, level = call.getprevious(), f"{w('pPr')}/{w('numPr')}/{w('ilvl')}"
@@ -248,8 +266,8 @@ def rename_tags(text: str, names: Mapping[str, str]) -> str:
 
 
 def renamed(text: str, names: Mapping[str, str]) -> str:
-    """The text of a tag with other names; a name that is part of another stays."""
+    """The text of a tag with other names; a name that is part of another, or of a quoted text, stays."""
     if not names:
         return text
-    word = re.compile(r"(?<![\w.'])(" + "|".join(map(re.escape, names)) + r")(?!\w)")
-    return word.sub(lambda found: names[found[1]], text)
+    word = r"(?<![\w.])(" + "|".join(map(re.escape, names)) + r")(?!\w)"
+    return re.sub(f"{_QUOTED}|{word}", lambda found: names.get(found[1], found[0]), text)

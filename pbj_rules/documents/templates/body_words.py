@@ -12,6 +12,7 @@ from attrs import Factory, define
 from pbj_rules.documents.templates.jinja.printout import GUARD
 
 VALUE_SIGN: Final = "…"
+EMBEDDED: Final = "_pbj_dimuat"  # the bookmark at which another paper's template begins
 WORD: Final = re.compile(r"\w+|\s+|.", re.DOTALL)
 _TOKEN: Final = re.compile(r"<[^<>]*>|[^<]+")
 _GUARD: Final = re.compile(re.escape(GUARD).replace(r"\{\}", r"(\w+)( diputuskan)?( berulang)?(?: =(.*))?"))

@@ -19,6 +19,7 @@ from pbj_rules.documents.templates.mending import list_tagged_notes, mend_tags
 from pbj_rules.documents.templates.opening import open_template
 from pbj_rules.documents.templates.signposts import Signs, part_words
 from pbj_rules.runtime.cache import make_key, pin
+from pbj_rules.runtime.resources import BLOCKS
 
 __all__ = ["compose_template", "dressed_template"]
 
@@ -53,7 +54,9 @@ def _blocks(paths: Sequence[Path], signs: Signs | None) -> Blocks:
         return _opened(files[name], name, make_key([files[name]]))
 
     signed = cache(lambda name: _open(files[name], name, signs))
-    return Blocks({name: name_of(file)[1] for name, file in files.items()}, opened if signs is None else signed)
+    parameters = {name: name_of(file)[1] for name, file in files.items()}
+    papers = frozenset(name for name, file in files.items() if file.parent.name != BLOCKS)
+    return Blocks(parameters, opened if signs is None else signed, papers)
 
 
 @lru_cache(maxsize=256)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import accumulate
@@ -12,7 +13,7 @@ from typing import Final, NamedTuple
 from attrs import Factory, define, evolve, field, frozen
 
 from pbj_rules.documents.templates.anchors import Landmarks, parse_anchor
-from pbj_rules.documents.templates.body_words import VALUE_SIGN, WORD, Paragraph, Piece, spell, split_words
+from pbj_rules.documents.templates.body_words import EMBEDDED, VALUE_SIGN, WORD, Paragraph, Piece, spell, split_words
 from pbj_rules.documents.templates.jinja.printing import properties_at
 from pbj_rules.documents.templates.locked_words import LockedWords
 
@@ -23,6 +24,8 @@ _VALUE: Final = "bagian ini sebuah nilai atau satuannya; nilai diubah pada isian
 _QUOTATION: Final = "bagian ini kutipan; kutipan tidak diubah dalam konsep, hanya pada templat yang memuatnya"
 _LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
 _CONTEXT: Final = 8  # words and spaces that a change quotes on either side
+# How the draft contract of 0.8.0 spelt an open value in its own words.
+_TYPED_DOTS: Final = re.compile(r"(?:Rp)?…{2,}(?: \(…{2,} rupiah\))?")
 _PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
 # A paragraph with one of these cannot be removed or split.
 _STRUCTURE: Final = re.compile(r"<w:(?:hyperlink|sdt|fld|ins |smartTag|sectPr|drawing|pict|bookmark|\w+Reference|br w)")
@@ -80,11 +83,15 @@ class _Passage(NamedTuple):
 
 @define
 class Wording:
-    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was."""
+    """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was.
+
+    ``shared``: the same for the changes that another paper made to the terms that both print.
+    """
 
     paragraphs: list[Paragraph]
     locked: LockedWords
     outcomes: list[tuple[Rewording, str]] = Factory(list)
+    shared: list[tuple[Rewording, str]] = Factory(list)
 
     @cached_property
     def _landmarks(self) -> Landmarks:
@@ -102,6 +109,32 @@ class Wording:
         if edits:
             edits[0][0].paragraph.add_version()
         self.outcomes.append((change, ""))
+
+    def apply_shared(self, changes: Sequence[Rewording]) -> None:
+        """Make other papers' changes outside the cover, unless this paper made the same ones itself."""
+        terms = Wording(self.paragraphs[self._count_cover() :], self.locked)
+        for change in changes:
+            if (change, "") not in self.outcomes and not terms.reads_as(change):
+                terms.apply(change)
+        self.shared = terms.outcomes
+        earlier, self.outcomes = self.outcomes, []
+        for change, fault in earlier:
+            if fault:  # it may quote words that the other paper brought
+                self.apply(change)
+            else:
+                self.outcomes.append((change, fault))
+
+    def is_on_cover(self, change: Rewording) -> bool:
+        """Return whether a change means words before the template that this paper embeds."""
+        with suppress(NotChangeableError):
+            return self._locate(change).paragraph in self.paragraphs[: self._count_cover()]
+        return False
+
+    def _count_cover(self) -> int:
+        for count, paragraph in enumerate(self.paragraphs):
+            if any(EMBEDDED in piece.xml for piece in paragraph.pieces if not piece.text):
+                return count
+        return 0
 
     def describe_edit(self, before: str, old: str, after: str, new: str, twins: int) -> Rewording:
         """Return the change for an edit of a printed paragraph. Raises NotChangeableError.
@@ -207,6 +240,8 @@ class Wording:
 
     def _plan(self, change: Rewording) -> list[tuple[_Passage, str]]:
         """Return the smallest edits that make a change, so that the other words keep their format."""
+        if not any(self._find(" ".join(change.semula.split()))):
+            change = _respell_dots(change)
         whole = self._locate(change)
         old = [spell([word]) for word in whole.words[whole.start : whole.end]]
         lines = (" ".join(line.split()) for line in (change.menjadi or "").splitlines())
@@ -264,6 +299,13 @@ class Wording:
         )
         if refusal:
             raise NotChangeableError(refusal)
+
+
+def _respell_dots(change: Rewording) -> Rewording:
+    """Return a change with the sign of a value where it quotes a row of dots."""
+    old = _TYPED_DOTS.sub(VALUE_SIGN, change.semula)
+    new = change.menjadi and _TYPED_DOTS.sub(VALUE_SIGN, change.menjadi)
+    return evolve(change, semula=old, menjadi=new)
 
 
 def _compare(old: list[str], new: list[str]) -> Iterator[tuple[int, int, str]]:

@@ -5,21 +5,20 @@ The program does not understand the new words, and goes on computing by the ship
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.definitions import ClauseUse, ContractTerms
 from pbj_rules.documents.papers.checked_values import CheckedGraph
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.documents.templates.rewording import ChangedParagraph, Rewording
+from pbj_rules.documents.papers.sources import drop_blanks
+from pbj_rules.documents.templates.rewording import ChangedParagraph
 from pbj_rules.engine.result import CHANGED_CLAUSE, Pemeriksaan
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.paper_entries import list_entries
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.checking.lost_rewordings import read_wording
+from pbj_rules.office.checking.lost_rewordings import is_reworded, read_wording
 
 
 class _Clause(NamedTuple):
@@ -50,30 +49,43 @@ def find_changed_clauses(values: CheckedGraph, issued: Collection[PaperKey]) -> 
             yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (graph.typed.given(*paper.key)[1],), (), None)
 
 
-def find_unfollowed_draft(graph: ValueGraph, issued: Collection[PaperKey]) -> Iterator[Pemeriksaan]:
-    """Yield a finding for a contract that is still to be issued, and lacks changes of wording that its draft has."""
-    terms = graph.profile.templates.definitions.papers.terms
-    if terms is None or not terms.draft:
-        return
-    drafts = list_entries(graph.case.isian.get(terms.draft))
-    changes = [change for entries in drafts for change in _list_rewordings(entries)]
-    contract = graph.produced.get(PaperKey(graph.typed.holder(terms.paper)))
-    if not changes or contract is None or not _is_draft(graph, contract, issued):
-        return
-    entries, place = graph.typed.given(*contract.key)
-    followed = {(change.semula, change.menjadi) for change in _list_rewordings(entries or {})}
-    lacking = [str(change) for change in changes if (change.semula, change.menjadi) not in followed]
-    if lacking:
-        message = (
-            f"Kata dalam rancangan kontrak diubah, tetapi tidak dalam {contract.title}: "
-            f"{'; '.join(dict.fromkeys(lacking))}. Ubah juga di sana, atau pastikan bunyi kontraknya memang lain."
-        )
-        yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (place,), (), None)
+def find_amended_terms(graph: ValueGraph, issued: Collection[PaperKey]) -> Iterator[Pemeriksaan]:
+    """Yield a finding for each contract or draft that is still to be issued after an approved addendum to its tender.
+
+    The addendum's rows are free text. So they are quoted, and the signer compares them.
+    """
+    for embedder, embedding in graph.fields.embeddings.items():
+        release = embedding.release
+        if release is None:
+            continue
+        addenda = [paper for paper in graph.papers if paper.id == release.paper]
+        addenda = [paper for paper in addenda if release.is_approved(paper.conclusions.decisions)]
+        for paper in graph.papers if addenda else ():
+            if graph.fields.find_embedder(paper.id) != embedder or not _is_draft(graph, paper, issued):
+                continue
+            earlier = [addendum for addendum in addenda if _precedes(addendum, paper)]
+            if not earlier:
+                continue
+            rows = " ".join(_quote_rows(graph, addendum, release.table) for addendum in earlier)
+            message = (
+                f"Dokumen pemilihan diubah dengan adendum yang disetujui. {rows} Program tidak menerapkannya sendiri: "
+                f"pastikan syarat dalam {paper.title} sudah mengikutinya, atau ubah dahulu isian kontraknya."
+            )
+            yield Pemeriksaan(CHANGED_CLAUSE, "periksa", message, (graph.typed.given(*paper.key)[1],), (), None)
 
 
-def _list_rewordings(entries: Mapping[str, Any]) -> list[Rewording]:
-    rows = entries.get(REWORDINGS) or ()
-    return [Rewording(row["semula"], row.get("menjadi")) for row in rows if row.get("semula")]
+def _precedes(addendum: Production, paper: Production) -> bool:
+    return paper.index is None or addendum.number <= paper.earlier.get(addendum.id, 0)
+
+
+def _quote_rows(graph: ValueGraph, addendum: Production, table: str) -> str:
+    node = graph.get_paper(*addendum.key)
+    rows = drop_blanks(node.read(table)) if table in node.entries else None
+    quoted = []
+    for row in rows or ():
+        cells = [(column.title, row.get(column.name)) for column in node.entries[table].columns]
+        quoted.append(", ".join(f"{title} “{' '.join(str(cell).split())}”" for title, cell in cells if cell))
+    return f"Isinya: {'; '.join(quoted)}." if quoted else "Isinya belum dicatat di sini, jadi bacalah adendumnya."
 
 
 def _is_draft(graph: ValueGraph, paper: Production, issued: Collection[PaperKey]) -> bool:
@@ -97,7 +109,7 @@ def _list_clauses(graph: ValueGraph, terms: ContractTerms) -> Iterator[_Clause]:
         yield _Clause(text, f"Ketentuan tambahan berbunyi: “{text}”")
     holder = graph.typed.holder(terms.paper)
     contract = next((paper for paper in graph.papers if paper.id == holder), None)
-    if contract is None or not (graph.typed.given(*contract.key)[0] or {}).get(REWORDINGS):
+    if contract is None or not is_reworded(graph, contract):
         return
     if (wording := read_wording(graph, contract)) is None:
         return

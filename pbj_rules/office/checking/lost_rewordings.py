@@ -9,7 +9,8 @@ from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
-from pbj_rules.documents.templates.rewording import Wording
+from pbj_rules.documents.papers.vocabulary import list_shared_rewordings
+from pbj_rules.documents.templates.rewording import Rewording, Wording
 from pbj_rules.engine.result import COUNTED_REWORDING, LOST_REWORDING, Pemeriksaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -23,14 +24,20 @@ def read_wording(graph: ValueGraph, paper: Production) -> Wording | None:
     return None
 
 
+def is_reworded(graph: ValueGraph, paper: Production) -> bool:
+    """Return whether the case changes a paper's words, be it in another paper that prints the same terms."""
+    given = graph.typed.given(*paper.key)[0] or {}
+    return bool(given.get(REWORDINGS) or list_shared_rewordings(graph, paper))
+
+
 def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Iterator[Pemeriksaan]:
     """Yield a finding for each. A later template does not concern a paper that is ``issued``."""
     for paper in graph.papers:
         given, place = graph.typed.given(paper.id, paper.number)
-        if not given or not given.get(REWORDINGS) or (paper.key in issued and not given.get("koreksi")):
+        is_issued = paper.key in issued and not (given or {}).get("koreksi")
+        if is_issued or not is_reworded(graph, paper):
             continue
-        wording = read_wording(graph, paper)
-        for change, fault in wording.outcomes if wording else ():
+        for change, fault in _list_outcomes(graph, paper):
             if fault:
                 message = f"Perubahan kata pada {paper.title}, {change}, tidak tercetak: {fault}."
                 yield Pemeriksaan(LOST_REWORDING, "periksa", message, (place,), (), None)
@@ -40,3 +47,17 @@ def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Ite
                     "bergeser bila isian lain berubah. Periksa letaknya, atau ubah lagi pada draf yang baru."
                 )
                 yield Pemeriksaan(COUNTED_REWORDING, "periksa", message, (place,), (), None)
+
+
+def _list_outcomes(graph: ValueGraph, paper: Production) -> list[tuple[Rewording, str]]:
+    """Return the changes that a paper should print. One on the cover of a draft contract concerns that draft alone."""
+    wording = read_wording(graph, paper)
+    if wording is None:
+        return []
+    shared = wording.shared
+    if any(fault for _, fault in shared):
+        embedder = graph.fields.find_embedder(paper.id)
+        draft = next((other for other in graph.papers if other.id == embedder), None)
+        covered = read_wording(graph, draft) if draft else None
+        shared = [(change, fault) for change, fault in shared if not (covered and covered.is_on_cover(change))]
+    return [*wording.outcomes, *shared]

@@ -42,7 +42,7 @@ def list_changes(binding: Binding, key: PaperKey, hides: Callable[[str], bool]) 
                 continue
             title, is_money = _describe_place(binding, key, place)
             if is_money or root in old.settled:
-                values = "" if is_secret else f" dari {_say(before, is_money)} menjadi {_say(now, is_money)}"
+                values = "" if is_secret else f" dari {say_value(before, is_money)} menjadi {say_value(now, is_money)}"
                 changes[Change(title + values, is_money)] = None
     return list(changes)
 
@@ -58,7 +58,8 @@ def _describe_place(binding: Binding, key: PaperKey, place: str) -> tuple[str, b
     return declared.title or name.replace("_", " "), declared.kind == "rupiah"
 
 
-def _say(value: Any, is_money: bool) -> str:
+def say_value(value: Any, is_money: bool) -> str:
+    """Return a value as a warning quotes it."""
     if isinstance(value, int | Decimal | date):
         return rupiah(value) if is_money and not isinstance(value, date) else parse_text(value)
     return f"“{str(value)[:_LONGEST]}”"

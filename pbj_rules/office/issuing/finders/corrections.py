@@ -6,10 +6,12 @@ from collections.abc import Iterator
 from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
-from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.documents.papers.printed_values import collect_printed, index_place
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.binding.views import find_unnamed_contract
 from pbj_rules.office.issuing.corrected_values import list_changes
+from pbj_rules.office.issuing.departures import find_latest_draft, list_departures
 from pbj_rules.office.issuing.doubts import (
     CHANGED,
     NEW_TERMS,
@@ -48,6 +50,20 @@ def _has_older_terms(subject: Subject, paper: Candidate, terms: ContractTerms) -
     (draft,) = subject.get_view(paper).render_drafts([paper.name])
     newly_read = {index_place(source.place) for source in draft.sources} - issued.values.stated.keys()
     return any(f"{PaperKey(terms.paper).place}.{name}" in newly_read for name in terms.added)
+
+
+def find_departures_from_draft(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for a contract that differs from its draft, as after an addendum, or a draft of 0.8.0."""
+    fields = subject.templates.fields
+    for paper in subject.new:
+        draft = find_latest_draft(fields, paper.key, subject.binding.in_force.values())
+        if draft is None or paper.key in subject.binding.in_force:
+            continue
+        now = collect_printed(subject.get_view(paper).entered, paper.key, paper.sources, "", {}, ())
+        if departures := list_departures(fields, draft, now, subject.viewer.hides):
+            text = f"Syarat ini berbeda dari {describe_issued(draft)} yang sudah terbit: {'; '.join(departures)}"
+            advice = "Pastikan setiap perbedaan itu ada dalam adendum dokumen pemilihan; bila tidak, kembalikan"
+            yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice}", (paper.name,), spares_programs=True)
 
 
 def find_changed_values(subject: Subject) -> Iterator[Doubt]:

@@ -24,6 +24,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     unstated.find_copied_values,
     dates.find_backdated_papers,
     corrections.find_replaced_terms,
+    corrections.find_departures_from_draft,
     findings.find_open_findings,
     findings.find_blocked_steps,
     findings.find_lifted_blocks,
