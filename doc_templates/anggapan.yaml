@@ -62,6 +62,7 @@ ditawarkan: # tetap dugaan meskipun berasal dari lazim.yaml, dan tidak wajib dij
   - isian.*.pukul
 
 dihitung: # mengikuti nilai lain dalam paket ini, menurut tabel pajak atau naskah terdahulu, seperti halnya hitungan
+  - isian.sk-ppk.pelimpahan
   - paket.tahun_anggaran
   - pejabat.* # pangkat dan golongan yang pernah terbit untuk orang yang sama
   - isian.*.perlakuan_ppn

@@ -55,7 +55,7 @@ class Problem:
     Attributes:
         line: Counted from 1; None for a Python mapping.
         path: The field, such as ``penyedia[2].npwp``.
-        kode: A stable code for programs (docs/appendix/errors.md); the wording may change.
+        kode: A stable code for programs (docs/reference/codes.md); the wording may change.
     """
 
     message: str

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=skema/daftar-hitam.schema.json
-# Kata-kata untuk mencocokkan penyedia dengan daftar hitam (docs/staf/daftar-hitam.md). Huruf besar dan tanda baca diabaikan.
+# Kata-kata untuk mencocokkan penyedia dengan daftar hitam (docs/staf/impor.md). Huruf besar dan tanda baca diabaikan.
 
 # Dibuang dari nama sebelum dibandingkan.
 bentuk_usaha: [

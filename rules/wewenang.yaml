@@ -1,5 +1,5 @@
 # Siapa boleh apa di kantor. Selain `boleh`, semuanya baru berlaku setelah pemisahan tugas dinyalakan.
-# Kantor menambah atau menggantinya dengan wewenang.yaml di samping profil.yaml: docs/kantor/akun.md.
+# Kantor menambah atau menggantinya dengan wewenang.yaml di samping profil.yaml: docs/kantor/mengatur.md.
 
 peran:
   pokja: {nama: Pokja Pemilihan, boleh: [mengisi], lingkup: kelompok, pelaku: [pokja, kelompok-kerja]}

@@ -9,3 +9,11 @@ kop: perangkat-daerah
 mungkin: [kontrak-reviu]
 isian:
   keterangan: {judul: keterangan lain, tipe: paragraf, wajib: false}
+turunan:
+  lembar_cek: # lembar dari luar yang hanya diketik nomornya tidak menyebut DPA-nya
+    judul: nomor dan tanggal lembar pengecekan anggaran
+    tabel:
+      baris:
+        - bila: {sebelumnya.cek_anggaran.nomor: {ada: ya}, sebelumnya.cek_anggaran.tanggal: {ada: ya}, sebelumnya.cek_anggaran.dpa: {ada: ya}}
+          maka: "{sebelumnya.cek_anggaran.nomor} tanggal {sebelumnya.cek_anggaran.tanggal}"
+  dpa_dicek: {judul: DPA yang dicek, pakai: {yang_ada: [sebelumnya.cek_anggaran.dpa]}}

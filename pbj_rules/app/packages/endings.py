@@ -104,6 +104,8 @@ class FollowUp:
     tempat: str = key(Text(), "diselesaikan dengan mengisi tempat ini, bukan dengan naskah baru", "")
     tanggal: str = key(Text(), "tenggatnya: nilai naskah `sesudah`; dengan `sisa`, nilai `naskah` yang terakhir", "")
     baru_dapat: bool = key(Flag(), "tidak dapat dikerjakan sebelum tanggal itu", False)
+    paling_cepat: str = key(Text(), "nilai lain yang, bila lebih akhir, menggantikan tanggal itu", "")
+    tertahan: str = key(Text(), "nilai yang, selama bukan nol, membuatnya menunggu", "")
 
 
 @frozen(kw_only=True)

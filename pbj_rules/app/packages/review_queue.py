@@ -16,6 +16,7 @@ from pbj_rules.app.packages.paper_reviews import PaperReview, list_paper_reviews
 from pbj_rules.office.issuing.review_points import count_open_points
 from pbj_rules.office.issuing.signed_package import SignedPackage
 from pbj_rules.office.store import Kept, SignOff
+from pbj_rules.values.formatting import tanggal_panjang
 
 REQUESTED: Final = "tinjauan-diminta"
 _MOST_NAMED: Final = 2
@@ -83,7 +84,8 @@ def list_waiting(package: Package) -> Iterator[Waiting]:
     asked = tuple(dict.fromkeys(name for request in requests for name in request.naskah))
     if asked:
         papers = () if any(request.seluruh_paket for request in requests) else asked
-        yield Waiting(f"Tinjauan diminta: {_name_papers(package, papers)}", papers)
+        since = tanggal_panjang(min(request.kapan for request in requests).date())
+        yield Waiting(f"Tinjauan diminta: {_name_papers(package, papers)}, sejak {since}", papers)
     if not verdicts:
         return
     reviews = list_paper_reviews(package, verdicts)

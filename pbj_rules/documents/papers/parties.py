@@ -59,7 +59,7 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
             if remembered := profile.defaults.find_remembered(case, source):
                 marks = {name: [Assumption(f"pejabat.{source}.{name}", None, one)] for name, one in remembered.items()}
                 found[role] = MarkingRecord(found[role], marks)
-        capacities = defined.list_capacity_names(source)
+        capacities = defined.list_capacity_names(source, roles.get(source, title))
         if capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
             found[role]["selaku"] = capacities[0]
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)

@@ -13,7 +13,7 @@ from pbj_rules.documents.remarks.model import Remark, Source, shorten
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
 from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
-from pbj_rules.documents.remarks.wording import is_between_sentences, propose_clause, propose_rewording
+from pbj_rules.documents.remarks.wording import is_between_sentences, is_in_preamble, propose_clause, propose_rewording
 
 __all__ = ["Bind", "list_edits"]
 
@@ -31,7 +31,7 @@ def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]
         span = chars[start:end]
         if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
             remark = _describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind)
-            if is_between_sentences(chars, start, end):
+            if is_between_sentences(chars, start, end) and not is_in_preamble(chars, start, original.openings):
                 sentences.add(len(edits))
             edits.append((propose_rewording(remark, original, story.kind, chars, start, end), span))
         elif not any(map(_is_withdrawn, span)) and any(one.deleted and one.text.strip() for one in span):

@@ -50,6 +50,7 @@ class Original:
     """``values`` and ``rules`` are what `Char.value` and `Char.rules` refer to. ``notes``: its own comments.
 
     ``clauses``: the table that takes a sentence which a reviewer inserts. ``files``: its template, then its blocks.
+    ``openings``: the paragraphs with which clauses may begin, such as a decree's "MEMUTUSKAN".
     """
 
     name: str = ""
@@ -61,6 +62,7 @@ class Original:
     clauses: Source | None = None
     files: Sequence[Path] = ()
     wording: Wording | None = None
+    openings: Sequence[str] = ()
 
     def find_sources(self, chars: Sequence[Char]) -> tuple[Source, ...]:
         """Return the values, rules and template sentence beneath some characters."""
@@ -151,7 +153,8 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     template = made.compiled.path
     files = (template, *used_blocks(template, state.profile.templates.blocks_of(template)))
     clauses = _find_clauses(state, made)
-    return Original(name, files[0].name, stories, values, rules, notes, clauses, files, made.read_wording())
+    openings = state.profile.templates.definitions.papers.clause_openings
+    return Original(name, files[0].name, stories, values, rules, notes, clauses, files, made.read_wording(), openings)
 
 
 def _find_clauses(state: CaseReference, made: BoundTemplate) -> Source | None:

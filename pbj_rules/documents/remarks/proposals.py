@@ -63,6 +63,7 @@ def propose_value(remark: Remark, value: PrintedValue, new: str) -> Remark:
     if value.bound is None or not value.bound.place:
         return evolve(remark, keterangan=_ELSEWHERE.get(value.source.jenis, ""))
     bound, notes = value.bound, []
+    value, new = _drop_lead_words(value, new)
     if value.typed.split() != value.text.split() == value.typed.upper().split():
         value, new = evolve(value, text=value.typed), _restore_case(new, value.typed)
         notes.append(f"Di naskah lain akan tertulis “{new}”; periksa huruf besar-kecilnya.")
@@ -73,6 +74,16 @@ def propose_value(remark: Remark, value: PrintedValue, new: str) -> Remark:
     if value.source.rincian:
         notes.append("Kini mengikuti isian lain; bila diterima, isian asalnya tidak ikut berubah.")
     return evolve(remark, usulan=proposed, formulir=value.paper, acuan=value.state, keterangan=" ".join(notes))
+
+
+def _drop_lead_words(value: PrintedValue, new: str) -> tuple[PrintedValue, str]:
+    """An optional value prints its own lead words, as in ", pemegang sertifikat Nomor 12". They are no part of it."""
+    if not value.typed or value.bound is None or value.bound.meaning.kind in _NUMERIC:
+        return value, new
+    before, typed, after = value.text.rpartition(value.typed)
+    if not typed or not new.startswith(before) or not new.endswith(after):
+        return value, new
+    return evolve(value, text=typed), new.removeprefix(before).removesuffix(after)
 
 
 def _restore_case(new: str, typed: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from attrs import evolve
@@ -69,6 +69,16 @@ def is_between_sentences(chars: list[Char], start: int, end: int) -> bool:
     if following is not None and following.value is not None and not new.endswith("\n"):
         return False
     return before[-1:] in ".;:\n" or new[:1] in ".;\n" or following is None or following.text == "\n"
+
+
+def is_in_preamble(chars: list[Char], start: int, openings: Sequence[str]) -> bool:
+    """Return whether an edit lies above the paper's clauses. A recital or a legal basis there must not become one."""
+    wanted = set(map(_fold, openings))
+
+    def has_opening(part: list[Char]) -> bool:
+        return any(_fold(line).removesuffix(":") in wanted for line in join_old(part).splitlines())
+
+    return has_opening(chars[start:]) and not has_opening(chars[:start])
 
 
 def _keeps_values(span: list[Char]) -> bool:

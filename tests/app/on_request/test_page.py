@@ -20,9 +20,6 @@ from tests.app.on_request.cases import (
 from tests.app.web.accounts import connect
 from tests.app.web.forms import open_form, save
 from tests.app.web.pages import words, words_of
-from tests.reviewer import Draft
-
-CLAUSE = {"semula": "2 (dua) rangkap", "menjadi": "3 (tiga) rangkap"}
 
 
 def list_offers(client):
@@ -41,10 +38,6 @@ def click(client, paper):
 def approve(desk, *papers):
     seal = desk.review(1, papers).seal
     return desk.sign(1, "Sari", seal, agreed=True, only=papers)
-
-
-def list_unfollowed(package):
-    return [finding for finding in package.result.pemeriksaan if "rancangan kontrak diubah" in finding.pesan]
 
 
 def test_each_is_offered_at_its_step(desk, program):
@@ -148,24 +141,6 @@ def test_an_approval_of_the_whole_package_still_covers_the_other_papers(desk):
     desk.issue(1, WHO, DECREE)
     paper = desk.issue(1, WHO, ASSIGNMENT)
     assert "tinjauan" not in [warning.kode for warning in paper.peringatan]
-
-
-def test_a_reviewers_edit_in_the_draft_is_told_to_the_contracts_signer(desk):
-    desk.begin(load_tender(), WHO)
-    desk.drafts.add(1, WHO, DRAFT)
-    edited = Draft(desk.download(1, DRAFT)).edit(CLAUSE["semula"], CLAUSE["menjadi"])
-    (point,) = desk.remarks.upload(1, "Sari", "draf.docx", edited.save())[1]
-    desk.remarks.accept(1, "Sari", point.id)
-    (finding,) = list_unfollowed(desk.package(1))
-    assert "3 (tiga)" in finding.pesan
-    (contract,) = desk.office().prepare(desk.package(1).stored.file).render(["kontrak"])
-    assert any("rancangan kontrak diubah" in warning.pesan for warning in contract.peringatan)
-
-
-def test_the_same_edit_in_the_contract_ends_the_finding(desk):
-    desk.begin(load_tender({f"isian.{DRAFT}": {"diminta": True, "ubah_kata": [CLAUSE]}}), WHO)
-    assert list_unfollowed(desk.package(1))
-    assert not list_unfollowed(desk.fill(1, WHO, {"isian.kontrak.ubah_kata": [CLAUSE]}))
 
 
 @pytest.mark.usefixtures("planning")

@@ -564,6 +564,9 @@
 - pemeriksaan: spk-di-atas-batas
   salah: {kasus: surat-perintah-kerja, ubah: {isian.kontrak.nilai: 248500000}}
   boleh: {kasus: surat-perintah-kerja, ubah: {isian.kontrak.nilai: 200000000}, karena: tepat pada batasnya}
+- pemeriksaan: kontrak-bukan-bentuk-rancangan
+  salah: {kasus: naskah-anggaran-dan-perbaikan-administrasi, ubah: {isian.rancangan-kontrak.bentuk: surat perintah kerja}}
+  boleh: {kasus: naskah-anggaran-dan-perbaikan-administrasi, ubah: {isian.rancangan-kontrak.bentuk: surat perjanjian}, karena: bentuknya sama}
 - pemeriksaan: termin-bukan-seratus-persen
   salah: {kasus: jalan, ubah: {'isian.kontrak.termin[2].persen': 40}}
   boleh: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': "33,33", 'isian.kontrak.termin[2].persen': "66,67"}, karena: persen boleh pecahan}
@@ -837,6 +840,9 @@
 - pemeriksaan: pembayaran-perlu-dipastikan
   salah: {kasus: jalan, ubah: {isian.bast-akhir.nilai_dikembalikan: 100000000, 'isian.ba-pembayaran[3].retensi_dibayarkan': 139755000}}
   boleh: {kasus: jalan, ubah: {isian.bast-akhir.nilai_dikembalikan: 100000000}, karena: hanya yang dikembalikan yang dibayar}
+- pemeriksaan: pembayaran-nihil
+  salah: {kasus: jalan, ubah: {'isian.ba-pembayaran[4]': {tanggal: 2021-12-01, tagihan: 9/T}}}
+  boleh: {kasus: jalan, ubah: {isian.bast-akhir.nilai_dikembalikan: 100000000}, karena: sebagian retensinya tetap dibayarkan}
 - pemeriksaan: pemutusan-tanpa-pencairan-jaminan
   salah: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.kontrak.jaminan], ubah: {'isian.pemutusan-kontrak[2].pencairan': 0}, karena: dinyatakan tidak ada}

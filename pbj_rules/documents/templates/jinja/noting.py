@@ -21,6 +21,8 @@ _ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
 _UNSEEN: Final = ("w:instrText", "w:delText")
 _ORDERINGS: Final = frozenset({"gt", "gteq", "lt", "lteq"})
 _FULL_STOP: Final = re.compile(r"\.(?![.\w])")
+# People type a reason or an aim with these words, as they would in a letter.
+_LEAD_WORD: Final = re.compile(r"\b(?:bahwa|karena|agar|untuk|tentang) \Z")
 _LONGEST_NAME: Final = 500
 
 
@@ -79,6 +81,8 @@ class Noter:
             if follows_value and isinstance(part, nodes.TemplateData) and _FULL_STOP.match(part.data):
                 noted.append(_note("stop"))
                 part.data = part.data[1:]
+            if noted and is_plain(part):
+                noted += _move_lead_word(noted[-1], part)
             noted += self._value(part, scope)
         return noted
 
@@ -121,6 +125,16 @@ class Noter:
 
     def _site(self, names: tuple[str, ...]) -> int:
         return self.sites.setdefault(names, len(self.sites))
+
+
+def _move_lead_word(before: nodes.Expr, value: nodes.Expr) -> list[nodes.Expr]:
+    """Take a word such as "bahwa" from the text before a value, so that it is printed only if the value lacks it."""
+    found = _LEAD_WORD.search(before.data[-20:]) if isinstance(before, nodes.TemplateData) else None
+    if found is None:
+        return []
+    assert isinstance(before, nodes.TemplateData)
+    before.data = before.data.removesuffix(found[0])
+    return [_note("lead", found[0], value)]
 
 
 def _alone(what: str, *given: Any) -> nodes.Output:

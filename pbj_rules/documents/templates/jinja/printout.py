@@ -120,6 +120,11 @@ class Printout:
         """Prints the full stop that follows a value, unless the value ends with one."""
         return "" if self._values and self._values[-1][1].endswith(".") else "."
 
+    def lead(self, words: str, value: Any) -> str:
+        """Prints the words before a value, unless the value begins with them."""
+        is_repeated = type(value) is str and value.casefold().startswith(words)
+        return "" if is_repeated else words
+
     def weigh(self, xml: str) -> None:
         """Counts what is printed. Raises ValueError when it is too much."""
         self._signs -= len(xml)
