@@ -26,6 +26,7 @@ declared.PaperFields:
     kop: The letterhead, by default `kantor`. The PPK's papers use `perangkat-daerah`
     kop_menurut: By decision and outcome, another letterhead. The first match wins
     kop_sesudah_pemenang_keluar: The letterhead from the day that a winner [leaves](../reference/templates.md#reserve-winners). It overrides the other two keys
+    memuat: Its template prints [another paper's template](../reference/templates.md#one-template-within-another), with that paper's entries and changed wording
     sebagian: Turns off the check for names that are declared but not used by the template
 
 declared.Entry:
@@ -82,6 +83,24 @@ declared.OffRow:
     kapan: When an office makes it, in words
     sesudah: By decision, the outcomes that allow the request. Every decision must have one of its outcomes
     berulang: The web application offers another once the case has one
+
+declaration.Embedding:
+  title: Embedding
+  about: A place is a path in the case, such as `isian.kontrak`, and includes all beneath it.
+  keys:
+    menurut: The paper's own value that chooses the template
+    naskah: For each of its values, the paper whose template is printed
+    syarat: The places that both papers must print alike. Once the paper is issued, even an empty one binds
+    terbuka: The places that print as dots, with all that is computed from them, also where they lie under `syarat`
+    ganti: For a name in the embedded template, the paper's own value that is printed instead
+    dilepas_oleh: The later paper after which the terms may change without a correction
+
+declaration.Release:
+  title: Release
+  keys:
+    naskah: The id of the releasing paper
+    bila: By decision, the outcomes under which it releases. Every decision must have one of its outcomes
+    baris: Its table of changes, which is quoted to the signer of the embedded paper
 
 declared.Fields:
   title: Shared file
