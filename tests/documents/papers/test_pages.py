@@ -11,13 +11,26 @@ from docx import Document
 from docx.shared import Pt
 
 from pbj_rules.documents import Paper, to_pdf
+from tests.covering_samples import SAMPLES
 from tests.documents.conftest import Render
 from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
-from tests.trials import sizes
+from tests.trials import sizes, subset
 from tests.yaml_files import load_yaml
 
 COMPLETE = [Path(f"samples/proses-utama/pengadaan-lengkap-{kind}.yaml") for kind in ("konsultansi", "jalan", "barang")]
+# Ordinary papers that fill their page, so that a little more spacing pushes the signature onto a second one.
+FULL_PAGES = {
+    "tender-yang-diketik": ["hps", "pengumuman-tender"],
+    "pengadaan-lengkap-barang": ["hps", "pengumuman-tender", "adendum", "pengumuman-pemenang", "bast"],
+    "pengadaan-lengkap-konsultansi": ["pengumuman-prakualifikasi", "ba-evaluasi-kualifikasi", "keputusan-reviu-hasil"],
+    "pengadaan-lengkap-jalan": ["dok-persiapan-pengadaan", "keputusan-reviu-hasil"],
+    "gagal-dengan-laporan-lengkap": ["ba-penetapan-kualifikasi"],
+    "naskah-usulan-perbaikan-rup": ["ba-rencana-aksi"],
+    "swakelola-tipe-iv-lengkap": ["kak-swakelola"],
+    "kontrak-sampai-pembayaran": ["penyerahan-ke-pa"],
+    "kontrak-diputus": ["usulan-daftar-hitam"],
+}
 
 
 @pytest.fixture(scope="module")
@@ -36,6 +49,21 @@ def test_no_page_is_nearly_empty(step, packages: list[tuple[Paper, ...]]) -> Non
         if end < 0.2  # a closing sentence and the shortest signature
     }
     assert short == {}
+
+
+@pytest.mark.needs("LibreOffice")
+@pytest.mark.parametrize("sample", subset(FULL_PAGES, ["tender-yang-diketik"]))
+def test_an_ordinary_paper_is_signed_on_its_first_page(sample: str, render: Render) -> None:
+    papers = render(load_yaml(SAMPLES[sample].read_text(encoding="utf-8")))
+    chosen = [paper for paper in papers if paper.id in FULL_PAGES[sample]]
+    pages = {paper.id: len(list(ends(paper.content))) for paper in to_pdf(chosen)}
+    assert pages == dict.fromkeys(FULL_PAGES[sample], 1)
+
+
+@pytest.mark.needs("LibreOffice")
+def test_an_invitation_takes_its_invited_firms_to_the_page_of_its_signature(packages: list[tuple[Paper, ...]]) -> None:
+    (invitation,) = to_pdf([paper for paper in packages[0] if paper.id == "pengumuman-tender"])
+    assert min(ends(invitation.content)) > 0.25
 
 
 def test_papers_name_the_budget_user_whom_the_case_names(packages: list[tuple[Paper, ...]]) -> None:
