@@ -1,6 +1,6 @@
 """Cases by the million: each becomes one line of JSON, whatever reads them and whatever the lines are written to.
 
-`evaluate_batches` takes and gives Arrow record batches, and needs the extra ``bulk``.
+`evaluate_batches` takes and gives Arrow record batches. It and `read_cases` need the extra ``bulk``.
 """
 
 from pbj_rules.runtime.exports import export_lazily

@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import Any, Final
 
 import pyarrow as pa
-from attrs import evolve
 
-from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE, CaseColumns, build_case
+from pbj_rules.bulk.arrow_rows import BatchRows
+from pbj_rules.bulk.case_headings import CaseHeadings
+from pbj_rules.bulk.case_rows import parse_convention
 from pbj_rules.bulk.evaluating import evaluate_case
-from pbj_rules.bulk.refusing import refused
+from pbj_rules.bulk.refusing import escape_surrogates, refused
 from pbj_rules.documents.tables.cells import Row
-from pbj_rules.documents.tables.conversion import Converter
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.parquet import read_batch
 from pbj_rules.errors import reraise_outage
 from pbj_rules.office.model import Office
 
-__all__ = ["evaluate_batches"]
+__all__ = ["evaluate_batches", "read_cases"]
 
 _ANSWERS: Final = pa.schema(
     {
@@ -37,30 +35,60 @@ def evaluate_batches(
     *,
     perbedaan: bool = False,
     pemeriksaan: bool = False,
+    urutan_tanggal: str | None = None,
+    desimal: str | None = None,
+    int96: bool | None = None,
 ) -> Iterator[pa.RecordBatch]:
     """Evaluate Arrow record batches lazily, one case per row. An invalid case gets no status and stops no other.
 
     Args:
-        batches: Columns are case keys (``fakta``), paths (``paket.pagu``) or the whole case; nulls are ignored.
-            An unrelated column, such as a partition column, is ignored with a warning.
-        office: Whose rules apply; by default the shipped ones.
+        batches: Columns are case keys (``fakta``), paths (``paket.pagu``), headings of ``impor.yaml``, or the whole
+            case; nulls are ignored. An unrelated column, such as a partition column, is ignored with a warning.
+        office: Whose rules and headings apply; by default the shipped ones.
         perbedaan: Compare with the national law in force.
         pemeriksaan: Run the checks.
+        urutan_tanggal: ``"hari/bulan"`` or ``"bulan/hari"``. Without it, a row with ``6/1/2026`` gets a warning.
+        desimal: The decimal sign, ``","`` or ``"."``. Without it, a row with ``1.250`` gets a warning.
+        int96: Whether timestamps in nanoseconds without a zone were Parquet's INT96, which is in UTC. By default they
+            are so if the batch bears Spark's metadata. Otherwise they are local, with a warning where that matters.
 
     Yields:
         The rows in order, as ``kasus``, ``status``, ``keputusan`` (latest values by id) and ``hasil`` (the JSON).
         One batch for each that came in, or several where its results exceed about 270 million characters.
 
     Raises:
+        InputError: ``urutan_tanggal`` or ``desimal`` has another value.
         OfficeError: The office cannot be read on this worker.
     """
     office = office or Office.open()
-    columns = CaseColumns.of(office)
+    stated = parse_convention(urutan_tanggal, desimal)
+    headings = CaseHeadings(office)
     for batch in batches:
-        rows = list(read_batch(batch, LIMITS))
-        header, notes = _make_header(batch.schema.names, columns)
-        converter = Converter.from_rows(header, rows)
-        yield from _pack_answers(_answer(office, converter, row, notes, perbedaan, pemeriksaan) for row in rows)
+        table = BatchRows.from_batch(batch, headings, stated, int96)
+        yield from _pack_answers(_answer(office, table, row, perbedaan, pemeriksaan) for row in table.rows)
+
+
+def read_cases(
+    batches: Iterable[pa.RecordBatch],
+    office: Office | None = None,
+    *,
+    urutan_tanggal: str | None = None,
+    desimal: str | None = None,
+    int96: bool | None = None,
+) -> Iterator[tuple[dict[str, Any], list[str]]]:
+    """Read rows as `evaluate_batches` does, with the same arguments, but leave them unevaluated.
+
+    Yields:
+        Each row's case file, which `Office.render` takes, and the warnings about how the row was read.
+
+    Raises:
+        InputError: A row cannot be read.
+    """
+    stated = parse_convention(urutan_tanggal, desimal)
+    headings = CaseHeadings(office or Office.open())
+    for batch in batches:
+        table = BatchRows.from_batch(batch, headings, stated, int96)
+        yield from map(table.read_case, table.rows)
 
 
 def _pack_answers(answers: Iterable[dict[str, Any]]) -> Iterator[pa.RecordBatch]:
@@ -76,40 +104,23 @@ def _pack_answers(answers: Iterable[dict[str, Any]]) -> Iterator[pa.RecordBatch]
     yield pa.RecordBatch.from_pylist(held, _ANSWERS)
 
 
-def _make_header(names: Sequence[str], columns: CaseColumns) -> tuple[Header, list[str]]:
-    """Return the header, and a warning for each unused column. A value under a misspelt key refuses its row."""
-    named = [name for name in names if name and not name.startswith("__")]  # pandas adds `__index_level_0__`
-    used = [name for name in named if not columns.is_foreign(name)] or named[:1]  # partition columns come last
-    fields = {name: WHOLE_CASE if len(used) == 1 else columns.make_field(name) for name in used}
-    notes = [f"kolom `{name:.80}` bukan bagian kasus, jadi tidak dibaca" for name in named if name not in used]
-    return Header((), tuple(names), tuple(map(fields.get, names))), notes
-
-
-def _answer(
-    office: Office, converter: Converter, row: Row, notes: Sequence[str], perbedaan: bool, pemeriksaan: bool
-) -> dict[str, Any]:
-    name = None
+def _answer(office: Office, table: BatchRows, row: Row, perbedaan: bool, pemeriksaan: bool) -> dict[str, Any]:
     try:
-        record = converter.convert(row)
-        name = record.values.get("kasus")
-        case = build_case(record)
-        name = case.get("kasus")
-        result = evaluate_case(office, case, perbedaan, pemeriksaan)
-        result = evolve(result, peringatan=(*result.peringatan, *notes))
+        case, notes = table.read_case(row)
+        result = evaluate_case(office, case, perbedaan, pemeriksaan, notes)
         decided = {decision.id: decision.nilai for decision in result.keputusan}
         return {
             "kasus": result.kasus,
             "status": result.status,
             "keputusan": decided,
-            "hasil": _escape(result.to_json()),
+            "hasil": escape_surrogates(result.to_json()),
         }
     except (OSError, MemoryError):
         raise
     except Exception as error:  # a defect that one case reveals stops no other
         reraise_outage(error)
-        return {"kasus": _escape(str(name)) if isinstance(name, str | int) else None, "hasil": _escape(refused(error))}
-
-
-def _escape(text: str) -> str:
-    """Write half an emoji as JSON does, because Arrow holds only valid UTF-8."""
-    return text.encode(errors="backslashreplace").decode()
+        name = table.find_name(row)
+        return {
+            "kasus": escape_surrogates(str(name)) if isinstance(name, str | int) else None,
+            "hasil": escape_surrogates(refused(error, name=name)),
+        }

@@ -1,4 +1,4 @@
-"""Maps the columns of a table of cases to places in the case file, and builds a case from a converted row."""
+"""Maps the columns of a table of cases to places in the case file."""
 
 from __future__ import annotations
 
@@ -12,16 +12,15 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.documents.tables.cells import Limits, cell_text
-from pbj_rules.documents.tables.conversion import Record
 from pbj_rules.documents.tables.layout import RAW, Field, find_alias, normalize_heading
 from pbj_rules.documents.tables.vocabulary import choice_spellings
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES, read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
-from pbj_rules.inputs.places import steps_to, with_values
+from pbj_rules.inputs.places import steps_to
 from pbj_rules.office.model import Office
 
-__all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "build_case", "case_of_json", "is_nested"]
+__all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "case_of_json", "is_nested"]
 
 # A cell may hold a whole case, and a case has thousands of places.
 LIMITS: Final = Limits(columns=16_384, cell=MAX_BYTES)
@@ -57,7 +56,11 @@ class CaseColumns:
     def find_place(self, heading: str) -> str | None:
         """The place that a heading spells out: `paket.pagu (Rp)`, `Paket Pagu`."""
         place = _BRACKETED_UNIT.sub("", heading.strip().lower())
-        return place if _schema_at(self.schema, place) is not None else find_alias(self._spellings, heading)
+        return place if self.has_place(place) else find_alias(self._spellings, heading)
+
+    def has_place(self, place: str) -> bool:
+        """Return whether a case file has exactly this place."""
+        return _schema_at(self.schema, place) is not None
 
     def suggest_place(self, heading: str) -> str | None:
         """The place that an unknown dotted heading is probably a typo of."""
@@ -120,15 +123,6 @@ def _parse_whole_case(cell: Any, _: object) -> dict[str, Any]:
 
 
 WHOLE_CASE: Final = Field("", RAW, parse=_parse_whole_case)
-
-
-def build_case(record: Record) -> dict[str, Any]:
-    """The case file of a row. Raises InputError with all of the row's problems."""
-    if record.problems:
-        raise InputError(record.problems)
-    if WHOLE_CASE.place in record.values:
-        return dict(record.values[WHOLE_CASE.place])
-    return with_values({}, record.values)
 
 
 def _schema_at(schema: Schema, place: str) -> Schema | None:

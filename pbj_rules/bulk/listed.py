@@ -37,7 +37,7 @@ from pbj_rules.runtime.resources import sort_paths
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.npwp import parse_mask
 
-__all__ = ["read_blacklist"]
+__all__ = ["PLACES", "read_blacklist"]
 
 _LINES: Final = (".jsonl", ".ndjson")
 _DOCUMENTS: Final = (".json", ".yaml", ".yml")
@@ -52,6 +52,7 @@ _FIELDS: Final = (
     ),
     Field(PERIOD),
 )
+PLACES: Final = tuple(field.place for field in _FIELDS)
 
 
 def read_blacklist(

@@ -8,7 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.evaluating import evaluate_case
@@ -44,15 +44,17 @@ class Task:
         own = stamps_of(office.folder) if office.folder is not None else ()
         files = [(str(file.resolve()), file.stat().st_size, file.stat().st_mtime_ns) for file in self.source.files()]
         headers = self.source.headers.values() if isinstance(self.source, CaseTable) else ()
-        columns = [[field and field.place for field in header.fields] for header in headers]
+        columns = [([field and field.place for field in header.fields], header.stated) for header in headers]
         asked = (self.perbedaan, self.pemeriksaan, office.blacklist, columns)
         return make_key([rules.encode(), repr((own, files, asked, self.defaults)).encode()])
 
     def line(self, number: int | None, content: Any) -> str:
         """The line of a case, as ``pbj run --json`` has it: its result, or why it is refused."""
         try:
-            case = self._apply_defaults(self.source.file(content))
-            return evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan).to_json()
+            source = self.source
+            file, notes = source.read_case(content) if isinstance(source, CaseTable) else (source.file(content), [])
+            case = self._apply_defaults(file)
+            return evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan, notes).to_json()
         except (OSError, MemoryError):  # no fault of the case
             raise
         except Exception as error:  # a defect that one case brings to light stops none of the others
@@ -66,14 +68,15 @@ class Task:
         try:
             if isinstance(self.source, CaseTable):
                 reading = judge.prepare(self.source.convert(content))
-                file = self.source.build_file(reading.record)
+                file, guesses = self.source.build_case(content, reading.record)
+                reading = reading._replace(notes=(*reading.notes, *guesses))
             else:
                 file = self.source.file(content)
             case = self.office.engine.read(self._apply_defaults(file))
             notes = reading.notes if reading else ()
             if self.perbedaan or self.pemeriksaan:
-                result = evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan)
-                line = evolve(result, peringatan=(*result.peringatan, *notes)).to_json()
+                result = evaluate_case(self.office, case, self.perbedaan, self.pemeriksaan, notes)
+                line = result.to_json()
             else:
                 walk, values = judge.walks.evaluate(case, notes)
                 result, line = walk.result, walk.format_line(values) if with_line else ""
@@ -85,8 +88,19 @@ class Task:
             return self._format_refusal(error, number, content), judge.refuse(error, number, reading)
 
     def _format_refusal(self, error: Exception, number: int | None, content: Any) -> str:
+        if isinstance(self.source, CaseTable):
+            return self.source.format_refusal(error, content)
         file = content if isinstance(content, Path) else self.source.path
-        return refused(error, str(file), number, content[0] if isinstance(self.source, CaseTable) else "")
+        return refused(error, str(file), number, name=self._find_name(content))
+
+    def _find_name(self, content: Any) -> object:
+        """Return the name of a refused case file, if that much can be read."""
+        try:
+            case = self.source.file(content)
+            values = read_file(case).plain() if isinstance(case, Path) else case
+        except InputError:
+            return None
+        return values.get("kasus") if isinstance(values, Mapping) else None
 
     def _apply_defaults(self, case: Mapping[str, Any] | Path) -> Mapping[str, Any] | Path:
         """A file that lacks nothing stays a path, so that its errors keep their line numbers."""

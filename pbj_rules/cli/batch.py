@@ -18,12 +18,13 @@ from rich.console import Console
 from rich.progress import MofNCompleteColumn, Progress
 from rich.table import Table
 
+from pbj_rules.bulk.case_rows import parse_convention
 from pbj_rules.bulk.case_table import REFUSAL, CaseTable
 from pbj_rules.bulk.chart import report_chart
 from pbj_rules.bulk.plan_ledger import PlanLedger
 from pbj_rules.bulk.plan_rules import load_plan_rules
 from pbj_rules.bulk.report import Report, report_of, share
-from pbj_rules.bulk.sources import Piece, open_cases
+from pbj_rules.bulk.sources import Folder, Piece, open_cases
 from pbj_rules.bulk.summary import Counts, counted_part, parts_of
 from pbj_rules.bulk.task import Task, judge_rows, lines, take
 from pbj_rules.bulk.unfinished import Unfinished, left_beside
@@ -59,7 +60,7 @@ def arguments(command: Parser) -> None:
     command.add_argument(
         "input",
         metavar="MASUKAN",
-        help="folder berkas kasus, berkas .jsonl, atau tabel: .csv, .xlsx, .xls, .ods, .parquet",
+        help="folder berkas kasus atau Parquet, berkas .jsonl, atau tabel: .csv, .xlsx, .xls, .ods, .parquet",
     )
     command.add_argument(
         "--out", metavar="BERKAS", required=True, help="berkas hasil, .jsonl; untuk rencana juga .xlsx"
@@ -76,6 +77,10 @@ def arguments(command: Parser) -> None:
         action="append",
         help="judul atau huruf kolom yang dipakai, bila ada dua; boleh diulang",
     )
+    command.add_argument(
+        "--urutan-tanggal", metavar="URUTAN", help="cara tabel menulis tanggal: `hari/bulan` atau `bulan/hari`"
+    )
+    command.add_argument("--desimal", metavar="TANDA", help="tanda desimal dalam tabel: `,` atau `.`")
     command.add_argument("--proses", metavar="N", type=int, default=cores(), help="jumlah proses; bawaan: setiap inti")
 
 
@@ -202,7 +207,10 @@ def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str])
         blacklist, read = read_blacklist(listed, office_folder=office.folder)
         print("Daftar hitam:", *read.lines(), sep="\n  ", file=sys.stderr)
         office = evolve(office, blacklist=blacklist)
-    source = open_cases(Path(options.input), office, defaults, choice)
+    stated = parse_convention(options.urutan_tanggal, options.desimal)
+    source = open_cases(Path(options.input), office, defaults, choice, stated)
+    if isinstance(source, Folder) and source.unread:
+        print(f"Catatan: {angka(source.unread)} berkas Parquet di antara berkas kasus tidak dibaca.", file=sys.stderr)
     return Task(office, source, options.perbedaan, options.pemeriksaan, defaults)
 
 

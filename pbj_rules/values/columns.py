@@ -6,22 +6,26 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
-from pbj_rules.values.convention import DAY_FIRST, MONTH_FIRST, Convention, ParseError
+from pbj_rules.errors import InputError
+from pbj_rules.values.convention import DAY_FIRST, FILE, MONTH_FIRST, Convention, ParseError
 from pbj_rules.values.dates import find_date_orders
 from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.money import parse_exact_amount, round_money, strip_currency
 from pbj_rules.values.number_words import SCALES
 from pbj_rules.values.numbers import OTHER_SIGN, find_decimal_sign, is_ambiguous
+from pbj_rules.values.parse import format_value, parse_value
 from pbj_rules.values.quantities import find_figures
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
-__all__ = ["SCANNED_KINDS", "ColumnScanner", "find_scale"]
+__all__ = ["SCANNED_KINDS", "ColumnScanner", "describe_guess", "find_scale"]
 
 SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal"})
 _SCALES: Final = {**SCALES, "thousand": 10**3, "million": 10**6, "billion": 10**9}
 # The commonest spellings, whose meaning needs no parsing.
 _ISO_DATE: Final = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _MILLIONS: Final = re.compile(r"[1-9][0-9]{0,2}(?:\.[0-9]{3}){2,}")
+_ONE_GROUP: Final = re.compile(r"(?<![0-9])(?<![0-9][.,])[0-9]{1,3}[.,][0-9]{3}(?![.,]?[0-9])")
+_DOTTED_DATE: Final = re.compile(r"[^0-9]*[0-9]{1,2} ?\.")
 _STYLES: Final = {
     ",": "koma sebagai tanda desimal dan titik sebagai pemisah ribuan",
     ".": "titik sebagai tanda desimal dan koma sebagai pemisah ribuan",
@@ -44,6 +48,46 @@ def find_scale(heading: str) -> int:
         return _SCALES["m"]  # elsewhere it is a metre
     found = re.search(r"(?:\(|\b(?:rp|idr|x|dalam)|\u00d7)[ .']*1?((?:[.,]?000){1,4})(?![0-9])", text)
     return int(10 ** found[1].count("0")) if found else 1
+
+
+def describe_guess(kind: str, cell: str, convention: Convention) -> str:
+    """Say how a readable cell was taken, if another column's spelling would give it another value; else empty.
+
+    >>> describe_guess("tanggal", "6/1/2026", Convention(date_order=DAY_FIRST))
+    '“6/1/2026” dapat berarti dua dan dibaca 6 Januari 2026, bukan 1 Juni 2026'
+    """
+    if convention.stated or _ISO_DATE.fullmatch(cell):
+        return ""
+    if kind == "tanggal":
+        is_day_first = convention.date_order != MONTH_FIRST
+        if is_day_first and _DOTTED_DATE.match(cell):  # no locale puts the month first with dots
+            return ""
+        opposite = convention._replace(date_order=MONTH_FIRST if is_day_first else DAY_FIRST)
+    elif convention.decimal and _ONE_GROUP.search(cell):
+        if kind == "rupiah" and _is_padded(cell, convention.scale):
+            return ""
+        opposite = convention._replace(decimal=OTHER_SIGN[convention.decimal])
+    else:
+        return ""
+    try:
+        taken, other = (parse_value(kind, cell, convention=reading) for reading in (convention, opposite))
+    except InputError:
+        return ""
+    if taken == other:
+        return ""
+    return f"“{cell:.40}” dapat berarti dua dan dibaca {_spell(kind, taken)}, bukan {_spell(kind, other)}"
+
+
+def _spell(kind: str, value: object) -> str:
+    """Write a value without the thousands sign, which is the very thing in doubt."""
+    text = format_value(kind, value)
+    return text.replace(".", "") if kind == "rupiah" else text.replace(".", ",")
+
+
+def _is_padded(amount: str, scale: int) -> bool:
+    """Return whether an amount is like `850.000`, which has one meaning: no price is padded to three decimals."""
+    figures = strip_currency(normalize_text(amount))
+    return scale == 1 and is_ambiguous(figures) and figures.endswith("0")
 
 
 class ColumnScanner:
@@ -69,8 +113,8 @@ class ColumnScanner:
         if self.kind == "rupiah" and (not isinstance(cell, str) or re.search("[0-9]{3}$", cell.strip())):
             self._note_rounding(cell, "")
 
-    def convention(self, neighbours: Iterable[ColumnScanner] = ()) -> Convention:
-        """Decide by this column's cells, else by the other columns', else assume Indonesian and note that."""
+    def convention(self, neighbours: Iterable[ColumnScanner] = (), stated: Convention = FILE) -> Convention:
+        """Decide by what is stated, this column's cells, or the other columns'; else assume Indonesian and note it."""
         dated = self.kind == "tanggal"
         evidence = self.evidence or {
             style: cell
@@ -79,8 +123,13 @@ class ColumnScanner:
             for style, cell in other.evidence.items()
         }
         notes = [f"angka dikalikan {angka(self.scale)} menurut satuan yang tertulis"] if self.scale != 1 else []
-        style = conflict = ""
-        if len(evidence) > 1:
+        style = stated.date_order if dated else stated.decimal
+        is_stated = bool(style)
+        conflict = ""
+        if is_stated:
+            if self._ambiguous and self.kind == "rupiah":
+                self._note_rounding(self._ambiguous, style)
+        elif len(evidence) > 1:
             cells = " dan ".join(f"“{cell:.40}”" for cell in evidence.values())
             what = "urutan hari dan bulan" if dated else "pemisah ribuan dan tanda desimal"
             conflict = f"{'kolom' if self.evidence else 'tabel'} ini mencampur {what} ({cells})"
@@ -93,7 +142,16 @@ class ColumnScanner:
                 self._note_rounding(self._ambiguous, style)
         decimal, order = ("", style) if dated else (style, "")
         notes += self._notes.values()
-        return Convention(decimal, order, self.scale, table=True, conflict=conflict, notes=tuple(notes), zone=self.zone)
+        return Convention(
+            decimal,
+            order,
+            self.scale,
+            table=True,
+            conflict=conflict,
+            notes=tuple(notes),
+            zone=self.zone,
+            stated=is_stated,
+        )
 
     def _assume_style(self) -> str:
         if self.kind == "tanggal":
@@ -119,8 +177,8 @@ class ColumnScanner:
                     self.evidence.setdefault(sign, cell)
                     if "e" in figures:
                         self._notes.setdefault("power", f"“{cell}” bernotasi ilmiah dan mungkin sudah dibulatkan")
-            elif self.kind == "rupiah" and self.scale == 1 and figures.endswith("0"):
-                self.evidence.setdefault(OTHER_SIGN[figures[-4]], cell)  # no price is padded to three decimals
+            elif self.kind == "rupiah" and _is_padded(figures, self.scale):
+                self.evidence.setdefault(OTHER_SIGN[figures[-4]], cell)
             elif not self._ambiguous:
                 self._ambiguous = figures
             elif self.kind == "rupiah" and self.scale == 1 and figures[-4] != self._ambiguous[-4]:

@@ -20,6 +20,7 @@ class Convention(NamedTuple):
     conflict: str = ""  # why the column settles nothing
     notes: tuple[str, ...] = ()  # what was assumed or rounded, to be shown to the user
     zone: str | None = None  # where timestamps count: empty if unknown; None takes their day as written
+    stated: bool = False  # somebody said how the column is written, so nothing in it is a guess
 
 
 FILE: Final = Convention()  # may come from a program in any locale

@@ -13,6 +13,7 @@ from typing import Any
 
 import pyarrow as pa
 import pytest
+from attrs import evolve
 from pyarrow import parquet
 
 from pbj_rules import Engine, Office
@@ -162,7 +163,13 @@ def test_both_evaluators_and_the_bulk_path_give_the_same_bytes(engine: Engine, c
     rows = batch_of(*({"berkas": json.dumps(case)} for case in drawn))
     lines = (tmp_path / "hasil.jsonl").read_text("utf-8").splitlines()
     for case, row, line in zip(drawn, answers(rows), lines, strict=True):
-        assert engine.evaluate(case).to_json() == plain.evaluate(case).to_json() == row["hasil"] == line
+        result = engine.evaluate(case)
+        assert result.to_json() == plain.evaluate(case).to_json() == line
+        if case.get("paket", {}).get("pagu") == 1:  # a table's amounts may be in millions
+            *_, warning = json.loads(row["hasil"])["peringatan"]
+            assert "di bawah Rp10.000" in warning
+            result = evolve(result, peringatan=(*result.peringatan, warning))
+        assert row["hasil"] == result.to_json()
 
 
 @pytest.mark.parametrize(

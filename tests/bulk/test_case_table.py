@@ -194,7 +194,7 @@ def test_column_numbers_and_totals_are_skipped_and_money_is_no_count(write, batc
     (refused, taken), shown = batch(write(table))
     assert [one["tempat"] for one in refused["kesalahan"]] == ["fakta.jumlah_peserta"]
     assert taken["kasus"] == "b"
-    assert "1 baris diambil, 2 dilewati, 1 ditolak" in shown
+    assert "1 baris diambil, 3 dilewati, 1 ditolak" in shown
 
 
 def test_options_supply_only_what_a_case_lacks(write, batch, tmp_path):

@@ -10,15 +10,17 @@ import sys
 from pathlib import Path
 
 import pyarrow as pa
+import pytest
 from pyarrow import parquet
 
 from pbj_rules import Engine
 from pbj_rules.bulk import evaluate_batches
 from tests.drawing import draw_case
+from tests.isolation import run_confined
 
 DOCS = Path(__file__).parents[2] / "docs"
 PAGE = (DOCS / "integration/data-engineers.md").read_text(encoding="utf-8")
-CODE = dict(re.findall(r"^## (\w+)[^#]*?```python\n(.*?)```", PAGE, re.MULTILINE | re.DOTALL))
+CODE = dict(re.findall(r"^## (\w+)[^#]*?-->\n```python\n(.*?)```", PAGE, re.MULTILINE | re.DOTALL))
 for name, link in re.findall(r"\[(\w+)\]\(\.\./(contoh/\w+\.py)\)", PAGE):
     CODE[name] = (DOCS / link).read_text(encoding="utf-8")
 FILES = 8
@@ -35,6 +37,43 @@ def cases(engine: Engine, number: int) -> pa.Table:
 
 def run_alone(folder):
     subprocess.run(PROGRAM, cwd=folder, check=True, timeout=900)
+
+
+# A cluster of two machines, as far as Ray can tell.
+ON_RAY_WORKERS = """
+import os, subprocess, sys
+from ray.cluster_utils import Cluster
+
+cluster = Cluster(initialize_head=True, head_node_args={"num_cpus": 1, "include_dashboard": False})
+cluster.add_node(num_cpus=1)
+done = subprocess.run(sys.argv[1:], env=os.environ | {"RAY_ADDRESS": cluster.address})
+cluster.shutdown()
+sys.exit(done.returncode)
+"""
+
+
+def run_ray(folder):
+    if sys.version_info >= (3, 15):
+        pytest.skip("Ray has no release for Python 3.15")
+    variables = {"RAY_worker_niceness": "0"}  # else they wait for whatever else runs here
+    run_confined([sys.executable, "-c", ON_RAY_WORKERS, *PROGRAM], folder, variables)
+
+
+def run_dask(folder):
+    run_confined(PROGRAM, folder)
+
+
+def run_spark(folder):
+    pytest.importorskip("pyspark", reason="it is large, and needs Java: pip install pyspark")
+    variables = {
+        "PYSPARK_PYTHON": sys.executable,
+        "PYSPARK_SUBMIT_ARGS": "--master local[2] pyspark-shell",
+        "SPARK_LOCAL_IP": "127.0.0.1",
+    }
+    run_confined(PROGRAM, folder, variables)
+
+
+RUNNERS = {"Arrow": run_alone, "Ray": run_ray, "Dask": run_dask, "Spark": run_spark}
 
 
 def run_beside(engine: Engine, folder: Path, code: str, number: int, run=run_alone) -> None:

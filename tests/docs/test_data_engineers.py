@@ -1,63 +1,57 @@
-"""What data engineers copy from data-engineers.md runs as it stands, on real workers, and changes no byte."""
+"""What data engineers copy from data-engineers.md runs as it stands, on real workers, and changes no decision."""
 
-from __future__ import annotations
-
-import sys
-from pathlib import Path
+import random
+import subprocess
+from textwrap import indent
 
 import pytest
+from pyarrow import parquet
 
-from pbj_rules import Engine
-from tests.docs.data_examples import CODE, PROGRAM, run_beside
-from tests.isolation import run_confined
+from tests.bulk.layouts import LAYOUTS, draw_cases, evaluate_alone, sort_results, write_folder
+from tests.docs.data_examples import CODE, RUNNERS
 
-# A cluster of two machines, as far as Ray can tell.
-ON_RAY_WORKERS = """
-import os, subprocess, sys
-from ray.cluster_utils import Cluster
-
-cluster = Cluster(initialize_head=True, head_node_args={"num_cpus": 1, "include_dashboard": False})
-cluster.add_node(num_cpus=1)
-done = subprocess.run(sys.argv[1:], env=os.environ | {"RAY_ADDRESS": cluster.address})
-cluster.shutdown()
-sys.exit(done.returncode)
+ENGINES = ["Arrow", *(pytest.param(name, marks=pytest.mark.lama) for name in ("Ray", "Dask", "Spark"))]
+# The first worker that has written a result dies before it reports.
+KILL = """
+import os, signal
+try:
+    Path("/bersama/mati").touch(exist_ok=False)
+    os.kill(os.getpid(), signal.SIGKILL)
+except FileExistsError:
+    pass
 """
 
 
-def run_ray(folder):
-    variables = {"RAY_worker_niceness": "0"}  # else they wait for whatever else runs here
-    run_confined([sys.executable, "-c", ON_RAY_WORKERS, *PROGRAM], folder, variables)
+def run_example(name, code, folder):
+    (folder / "program.py").write_text(code.replace("/bersama", folder.as_posix()), "utf-8")
+    RUNNERS[name](folder)
 
 
-def run_dask(folder):
-    run_confined(PROGRAM, folder)
+def compare_with_single_cases(engine, name, code, layout, folder):
+    rng = random.Random(layout)
+    cases = draw_cases(engine, 30 if name == "Arrow" else 600, rng)
+    write_folder(folder / "kasus", cases, layout, rng)
+    run_example(name, code, folder)
+    lines = parquet.read_table(folder / "hasil")["hasil"].to_pylist()
+    assert sort_results(lines) == [evaluate_alone(engine, case) for case in cases]
 
 
-def run_spark(folder):
-    variables = {
-        "PYSPARK_PYTHON": sys.executable,
-        "PYSPARK_SUBMIT_ARGS": "--master local[2] pyspark-shell",
-        "SPARK_LOCAL_IP": "127.0.0.1",
-    }
-    run_confined(PROGRAM, folder, variables)
-
-
-def test_arrow_alone(engine: Engine, tmp_path: Path) -> None:
-    run_beside(engine, tmp_path, CODE["Arrow"], 200)
-
-
-@pytest.mark.lama
-@pytest.mark.skipif(sys.version_info >= (3, 15), reason="Ray has no release for Python 3.15")
-def test_ray(engine: Engine, tmp_path: Path) -> None:
-    run_beside(engine, tmp_path, CODE["Ray"], 4_000, run_ray)
+@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize("name", ENGINES)
+def test_an_example_decides_a_partitioned_folder(engine, name, layout, tmp_path):
+    compare_with_single_cases(engine, name, CODE[name], layout, tmp_path)
 
 
 @pytest.mark.lama
-def test_dask(engine: Engine, tmp_path: Path) -> None:
-    run_beside(engine, tmp_path, CODE["Dask"], 4_000, run_dask)
+def test_a_killed_worker_loses_and_doubles_no_row(engine, tmp_path):
+    code = CODE["Dask"].replace('.parquet")\n', f'.parquet")\n{indent(KILL, " " * 8)}')
+    compare_with_single_cases(engine, "Dask", code, "paths", tmp_path)
+    assert (tmp_path / "mati").exists()
 
 
-@pytest.mark.lama
-def test_spark(engine: Engine, tmp_path: Path) -> None:
-    pytest.importorskip("pyspark", reason="it is large, and needs Java: pip install pyspark")
-    run_beside(engine, tmp_path, CODE["Spark"], 4_000, run_spark)
+@pytest.mark.parametrize("name", ENGINES)
+def test_an_example_fails_where_there_is_no_case(name, tmp_path):
+    (tmp_path / "kasus").mkdir()
+    (tmp_path / "kasus" / "_SUCCESS").touch()
+    with pytest.raises(subprocess.CalledProcessError):
+        run_example(name, CODE[name], tmp_path)

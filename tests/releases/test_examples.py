@@ -22,7 +22,7 @@ EXAMPLES = {
     for name, code in re.findall(r"## (\S+)\n\n```python\n(.*?)```", file.read_text("utf-8"), re.DOTALL)
 }
 COMPLETE = "pendaftaran-dengan-naskah-lengkap.yaml"  # each release's own sample
-# These need clusters. Today's manual has the very same code, and its tests run it.
+# These need clusters. Later releases have the very same code, and test_pages.py runs it.
 APPLICATIONS = [f"data-engineers-{n}" for n in range(2, 6)]
 
 
@@ -134,10 +134,9 @@ def test_bulk_import():
 
 
 @pytest.mark.parametrize("name", APPLICATIONS)
-def test_application_is_still_run_by_the_manual(name):
+def test_application_is_run_as_that_of_a_later_release(name):
     code = re.sub(r"\A# \S+\.py\n", "", EXAMPLES["0be4d61", name])
-    pages = (file for file in (HERE.parents[1] / "docs").rglob("*") if file.suffix in (".md", ".py"))
-    assert any(code in page.read_text("utf-8") for page in pages), "the manual changed: run the released code here"
+    assert any(code in page.read_text("utf-8") for page in HERE.glob("*/pages.md"))
 
 
 SERVE_BOTH = """

@@ -12,7 +12,7 @@ from starlette.testclient import TestClient
 from pbj_rules import create_app
 from pbj_rules.runtime.resources import default_profile
 from tests.app.web.application import KEY
-from tests.docs.data_examples import CODE, run_beside
+from tests.docs.data_examples import RUNNERS, run_beside
 from tests.docs.harness import FENCE, PAGES, PageRunner
 from tests.trials import subset
 
@@ -125,7 +125,8 @@ def test_arrow_programs_run(engine, tmp_path_factory):
         run_beside(engine, tmp_path_factory.mktemp("arrow"), arrow, 200)
 
 
-@pytest.mark.parametrize("release", list_releases(BULK))
-def test_cluster_programs_are_still_run_by_the_manual(release):
-    _, *programs = list_examples(release, BULK)
-    assert programs == [CODE["Ray"], CODE["Spark"], CODE["Dask"]], "the manual changed: run the released code here"
+@pytest.mark.lama
+@pytest.mark.parametrize(("name", "position"), [("Ray", 1), ("Spark", 2), ("Dask", 3)])
+def test_cluster_programs_run(engine, name, position, tmp_path_factory):
+    for code in {list_examples(release, BULK)[position] for release in list_releases(BULK)}:
+        run_beside(engine, tmp_path_factory.mktemp(name), code, 4_000, RUNNERS[name])

@@ -13,6 +13,7 @@ from pbj_rules.audit.checking.reports import Report
 from pbj_rules.audit.checking.templates import find_unused_templates, list_adjustments
 from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.audit.proofs.rule_effects import find_rule_effects
+from pbj_rules.bulk.mapping_checks import list_mapping_problems
 from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.lint.linting import list_unused_fields
@@ -127,6 +128,8 @@ def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None
         own_files = [*office.templates.own_files.values(), office.folder / BLOCKS]
         report.adjustments += list_adjustments(own_files)
     report.warnings += _check_chosen_law(office)
+    with collect_problems(report.problems):
+        report.problems += list_mapping_problems(office)
 
     newest = office.library.on(date.max)
     report.regulations = [newest[regulation.id] for regulation in report.regulations]

@@ -18,6 +18,7 @@ RowKey: TypeAlias = tuple[str, int]  # a sheet and a line
 
 _EXAMPLES: Final = 5  # line numbers kept per reason
 _MAX_REASONS: Final = 20  # reasons may quote cells, and memory must not grow with the table
+_MAX_LINES: Final = 200  # nor with the number of files in a folder
 
 
 class FileTotal(NamedTuple):
@@ -54,17 +55,19 @@ class _Tally:
 
     def add(self, line: int, reason: str, sheet: str) -> None:
         key = (sheet, reason)
-        if key not in self.counts and sum(name == sheet for name, _ in self.counts) >= _MAX_REASONS:
+        if key not in self.counts and len(self.counts) >= _MAX_LINES:
+            key = ("", "sebab lain")
+        elif key not in self.counts and sum(name == sheet for name, _ in self.counts) >= _MAX_REASONS:
             key = (sheet, "sebab lain")
         self.counts[key] += 1
         if self.counts[key] <= _EXAMPLES:
             self.examples.setdefault(key, []).append(line)
 
-    def describe(self, verb: str) -> Iterable[str]:
+    def describe(self, verb: str, part: str) -> Iterable[str]:
         for (sheet, reason), count in self.counts.items():
             lines = ", ".join(map(str, self.examples[sheet, reason]))
             more = f" dan {angka(count - _EXAMPLES)} lainnya" if count > _EXAMPLES else ""
-            where = f"Lembar “{sheet}” baris" if sheet else "Baris"
+            where = f"{part} “{sheet}” baris" if sheet else "Baris"
             yield f"{where} {lines}{more} {verb}: {reason.rstrip('.')}."
 
 
@@ -73,7 +76,7 @@ class Account:
     """``sheets``: rows taken per sheet. ``unread``: why each other sheet was left. ``unused``: column headings.
 
     ``total``: the file's own for the rows that are read. ``gap``: the sentence that says that they miss it.
-    ``discounts``: those that a paper takes.
+    ``discounts``: those that a paper takes. ``part``: the word for a sheet, which in a folder is a file.
     With ``by_row``, it also keeps the ``reasons`` to skip each row and the ``doubts`` about each.
     """
 
@@ -88,6 +91,7 @@ class Account:
     by_row: bool = False
     reasons: dict[RowKey, str] = Factory(dict)
     doubts: dict[RowKey, str] = Factory(dict)
+    part: str = "Lembar"
     _doubted: _Tally = Factory(_Tally)
     _skipped: _Tally = Factory(_Tally)
     _refused: _Tally = Factory(_Tally)
@@ -148,9 +152,9 @@ class Account:
             lines += [f"Lembar “{name}”: {angka(count)} baris diambil." for name, count in self.sheets.items() if name]
         lines += [f"Lembar “{name}” tidak dibaca: {reason.rstrip('.')}." for name, reason in self.unread.items()]
         lines += [
-            *self._skipped.describe("dilewati"),
-            *self._refused.describe("ditolak"),
-            *self._doubted.describe("diragukan"),
+            *self._skipped.describe("dilewati", self.part),
+            *self._refused.describe("ditolak", self.part),
+            *self._doubted.describe("diragukan", self.part),
         ]
         if self.unused:
             lines.append(f"Kolom yang tidak dipakai: {', '.join(' '.join(one.split())[:60] for one in self.unused)}.")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from attrs import Factory, evolve, frozen
@@ -14,7 +14,7 @@ from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
 from pbj_rules.documents.tables.scales import select_unit
 from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, find_scale
+from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, describe_guess, find_scale
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.parse import parse_value
 
@@ -116,7 +116,7 @@ class Converter:
             scanners[at].scale = 1
         for at in unsure if header.multiplies is False else ():
             scanners[at].scale = 1
-        conventions = [one.convention(scanners.values()) for one in scanners.values()]
+        conventions = [scanner.convention(scanners.values(), header.stated) for scanner in scanners.values()]
         columns = tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True))
         shown, hidden = (tuple(header.headings[at] for at in sorted(some)) for some in (scaled, unsure))
         return cls(columns, sheet, file, shown, header.multiplies, hidden)
@@ -129,6 +129,15 @@ class Converter:
         notes += [f"Kolom {heading}: {doubt}." for heading in self.unsure if self.multiplies is None]
         doubt = "sel yang formatnya sudah menampilkan satuan itu tidak dikalikan lagi; periksa jumlahnya"
         return notes + [f"Kolom {heading}: {doubt}." for heading in self.scaled if self.multiplies is None]
+
+    def list_guesses(self, record: Record) -> Iterator[tuple[Field, str]]:
+        """Yield each field whose cell in a row has two meanings, with a sentence on which was taken."""
+        for column in self.columns:
+            cell = record.cells.get(column.field.place)
+            if not isinstance(cell, str) or column.field.kind not in SCANNED_KINDS:
+                continue
+            if guess := describe_guess(column.field.kind, cell, column.convention):
+                yield column.field, f"kolom `{column.heading:.80}`: {guess}"
 
     def convert(self, row: Row) -> Record:
         values: dict[str, Any] = {}

@@ -13,6 +13,7 @@ from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit, normalize_heading
 from pbj_rules.documents.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
+from pbj_rules.values.convention import FILE, Convention
 
 __all__ = ["SEARCHED_ROWS", "Header", "find_header", "list_headers"]
 
@@ -29,6 +30,8 @@ class Header:
     ``doubts``: the places that several columns claim, with those columns. None of them has the field.
     ``shared``: for a column that adds to an earlier one's value, that column.
     ``multiplies``: whether the unit applies to amounts that their format already scales; None if nobody said.
+    ``stated``: how the table spells dates and numbers, as far as somebody said.
+    ``is_plain``: a program wrote the table, so no row of it is a title, a total or a note.
     """
 
     rows: tuple[Row, ...]
@@ -38,6 +41,8 @@ class Header:
     doubts: tuple[tuple[str, tuple[int, ...]], ...] = ()
     shared: Mapping[int, int] = Factory(dict)
     multiplies: bool | None = None
+    stated: Convention = FILE
+    is_plain: bool = False
 
     @property
     def places(self) -> frozenset[str]:

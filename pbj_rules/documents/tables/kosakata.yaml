@@ -63,6 +63,8 @@ pola:
   label_kelompok: ["(nama )?(program|(sub ?)?kegiatan|(sub ?)?bidang|urusan|seksi)( [0-9 ]+)?"]
   # Ditulis tanpa spasi. Tanda petik seperti -"- juga dikenali.
   sama_dengan_atas: ["sda|idem|ditt?o|idemditt?o|ibid|sama|(sama)?(dengan|dgn|dg|seperti|spt)?(yang)?diatas|samadenganatas"]
+  # Nama partisi yang lazim. Dalam tabel kasus buatan program, kolom ini hanya membagi berkasnya.
+  kolom_partisi: [tahun|bulan]
   # Judul unduhan INAPROC yang artinya bergantung pada kolom lain.
   nilai_portal: [total nilai]
   kode_portal: [kode paket]

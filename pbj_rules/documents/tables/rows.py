@@ -51,6 +51,9 @@ def classify_rows(rows: Iterable[Row], header: Header) -> Iterator[tuple[Row, st
 
     A data row whose cells may stand under the wrong headings gets a problem.
     """
+    if header.is_plain:
+        yield from ((row, "") for row in rows)
+        return
     classifier = _Classifier(header)
     for row in rows:
         reason = "" if row.problem else classifier.classify(row)

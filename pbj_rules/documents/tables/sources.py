@@ -19,9 +19,10 @@ from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 
-__all__ = ["SUFFIXES", "Source", "open_source"]
+__all__ = ["SUFFIXES", "Source", "open_parquet", "open_source"]
 
 Kind = Literal["text", "xlsx", "xls", "ods", "html", "parquet"]
+OnBlank = Callable[[int], None]
 SUFFIXES: Final = (".csv", ".tsv", ".txt", ".xlsx", ".xlsm", ".xls", ".ods", ".html", ".htm", ".parquet")
 _DEFAULT_LIMITS: Final = Limits()
 _MAX_BLANK_ROWS: Final = 1 << 20  # a whole Excel sheet
@@ -45,10 +46,16 @@ class Source:
 
 
 def open_source(
-    content: Path | bytes | str, *, name: str = "", limits: Limits = _DEFAULT_LIMITS, separator: str = ""
+    content: Path | bytes | str,
+    *,
+    name: str = "",
+    limits: Limits = _DEFAULT_LIMITS,
+    separator: str = "",
+    on_blank: OnBlank | None = None,
 ) -> Source:
     """Opens a table; a ``str`` is its text. ``separator`` overrides the detection for delimited text.
 
+    ``on_blank`` gets the line of each empty row of delimited text, on every pass.
     Raises InputError, now or while rows are read, if it is damaged, is no table or exceeds the limits.
     """
     name = name or (str(content) if isinstance(content, Path) else "")
@@ -64,7 +71,17 @@ def open_source(
                 limits.check_unpacked(sum(member.file_size for member in archive.infolist()))
                 kind = "ods" if "content.xml" in archive.namelist() else "xlsx"
         sheets, note = _read_sheets(open_file, kind, head, limits, separator)
-    return Source(name, kind, tuple(_guard_sheet(sheet, name, kind, limits) for sheet in sheets), note=note)
+    on_blank = on_blank if kind == "text" else None  # a workbook does not store its empty rows
+    return Source(name, kind, tuple(_guard_sheet(sheet, name, kind, limits, on_blank) for sheet in sheets), note=note)
+
+
+def open_parquet(path: Path, limits: Limits, on_blank: OnBlank | None = None) -> Sheet:
+    """Open a Parquet file whose rows count from 1, as its writer's do. Its column names are line 0."""
+    with _explain_errors(str(path), "parquet"):
+        from pbj_rules.documents.tables import parquet
+
+    sheet = Sheet("", partial(parquet.read_rows, partial(open_to_read, path), limits, 1))
+    return _guard_sheet(sheet, str(path), "parquet", limits, on_blank)
 
 
 def _open_binary(content: Path | bytes) -> BinaryIO:
@@ -106,7 +123,7 @@ def _read_sheets(
     return [Sheet("", partial(delimited.read_rows, open_file, encoding, limits, separator))], ""
 
 
-def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits) -> Sheet:
+def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits, on_blank: OnBlank | None) -> Sheet:
     """Adds what all formats share: no blank rows, the limits, and errors that name the file."""
 
     def rows() -> Iterator[Row]:
@@ -119,6 +136,8 @@ def _guard_sheet(sheet: Sheet, name: str, kind: Kind, limits: Limits) -> Sheet:
                     yield row._replace(problem=evolve(row.problem, file=name or None)) if row.problem else row
                 else:
                     limits.check_size(seen - _MAX_BLANK_ROWS, 0)
+                    if on_blank:
+                        on_blank(row.line)
 
     def merged() -> tuple[Merge, ...]:
         with _explain_errors(name, kind):

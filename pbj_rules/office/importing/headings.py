@@ -56,9 +56,10 @@ class Headings:
         names = {normalize_heading(name): one.place for one in columns for name in (one.place, one.title)}
         bill = bill_aliases(columns, load_aliases("rab", self.folder))
         places = {column.place for column in columns} if self.target.in_paper else ()
-        schedule = {name: place for name, place in load_aliases("masa", self.folder).items() if place in places}
+        periods = load_aliases("masa", self.folder)
+        schedule = {name: place for name, place in periods.items() if place in places}
         if schedule and columns[0].kind == "teks":  # `_nama` stands for the first column, whatever its key
-            schedule |= {name: columns[0].place for name, place in load_aliases("masa").items() if place == "_nama"}
+            schedule |= {name: columns[0].place for name, place in periods.items() if place == "_nama"}
         return bill | schedule | names | load_aliases(self.target.place, self.folder)
 
     @use_own_arithmetic

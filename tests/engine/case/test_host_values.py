@@ -258,6 +258,6 @@ def test_partition_column_is_ignored_with_a_warning(row):
     )
 
 
-@pytest.mark.parametrize("name", ["pagu", "regulsi", "paket.pgu", "jumlah_peserta"])
+@pytest.mark.parametrize("name", ["regulsi", "paket.pgu", "jumlah_peserta"])
 def test_misplaced_column_still_refuses_its_row(name):
     assert run_arrow(HEAD | {name: 1})["skema"] == "pbj-kesalahan/1"
