@@ -37,7 +37,11 @@ turunan:
   nilai_jaminan: {judul: nilai jaminan pelaksanaan, pakai: {yang_ada: [0]}}
   jaminan_disyaratkan:
     judul: jaminan pelaksanaan disebut meskipun tanpa nilai
-    menurut: {nilai: jenis_paket, isi: {konsultansi: 0}, lain: 1}
+    tabel:
+      baris:
+        - {bila: {pagu: {ada: ya, sampai: menurut_aturan.batas_jaminan_pelaksanaan}}, maka: 0}
+        - {bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: 0}
+        - maka: 1
   jaminan_dalam_persen:
     judul: besar jaminan pelaksanaan dalam persen
     kalimat:

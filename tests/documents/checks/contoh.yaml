@@ -567,6 +567,9 @@
 - pemeriksaan: kontrak-bukan-bentuk-rancangan
   salah: {kasus: naskah-anggaran-dan-perbaikan-administrasi, ubah: {isian.rancangan-kontrak.bentuk: surat perintah kerja}}
   boleh: {kasus: naskah-anggaran-dan-perbaikan-administrasi, ubah: {isian.rancangan-kontrak.bentuk: surat perjanjian}, karena: bentuknya sama}
+- pemeriksaan: syarat-khusus-tidak-tercetak
+  salah: {kasus: spk-lengkap-barang, ubah: {isian.kontrak.sskk.perselisihan: Arbitrase}}
+  boleh: {kasus: jalan, ubah: {isian.kontrak.sskk.perselisihan: Arbitrase}, karena: surat perjanjian mencetaknya}
 - pemeriksaan: termin-bukan-seratus-persen
   salah: {kasus: jalan, ubah: {'isian.kontrak.termin[2].persen': 40}}
   boleh: {kasus: jalan, ubah: {'isian.kontrak.termin[1].persen': "33,33", 'isian.kontrak.termin[2].persen': "66,67"}, karena: persen boleh pecahan}
