@@ -168,7 +168,7 @@ def test_an_office_maps_its_headings_to_any_place(run):
 )
 def test_a_mapping_that_nothing_applies_is_refused(mapping, said):
     write_office("impor.yaml", mapping)
-    assert [said in str(problem) for problem in list_mapping_problems(Office.open("kantor"))] == [True]
+    assert [said in str(problem).lower() for problem in list_mapping_problems(Office.open("kantor"))] == [True]
 
 
 @pytest.mark.lama
