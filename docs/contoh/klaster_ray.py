@@ -5,7 +5,6 @@ from pyarrow import dataset
 
 files = list(dataset.dataset("/bersama/kasus").get_fragments())
 assert any(file.count_rows() for file in files), "no cases"
-columns = pa.unify_schemas([file.physical_schema for file in files], promote_options="permissive")
 int96 = any(column.physical_type == "INT96" for file in files for column in file.metadata.schema)
 
 
@@ -13,6 +12,6 @@ def evaluate_block(cases):
     yield from map(pa.table, evaluate_batches(cases.to_batches(), int96=int96))
 
 
-cases = ray.data.read_parquet([file.path for file in files], schema=columns)
+cases = ray.data.read_parquet("/bersama/kasus", merge_schema=True)
 blocks = cases.repartition(target_num_rows_per_block=1_000)
 blocks.map_batches(evaluate_block, batch_format="pyarrow").write_parquet("/bersama/hasil")

@@ -8,8 +8,9 @@ def evaluate_rows(batches):
 
 
 spark = SparkSession.builder.getOrCreate()
+spark.conf.set("spark.sql.sources.partitionColumnTypeInference.enabled", False)  # else `kasus=007` becomes 7
 cases = spark.read.option("mergeSchema", True).parquet("/bersama/kasus")
 assert not cases.isEmpty(), "no cases"
-rows = cases.select(functions.struct("*"))  # mapInArrow would take the dot in `paket.pagu` for a field of a struct
+rows = cases.select(functions.struct("*").alias("baris"))  # mapInArrow cannot take a name with a dot, `paket.pagu`
 columns = "kasus string, status string, keputusan map<string, string>, hasil string"
 rows.mapInArrow(evaluate_rows, columns).write.parquet("/bersama/hasil")

@@ -49,7 +49,8 @@ class BatchRows:
         rows = list(read_batch(batch, LIMITS, in_utc=bare if int96 else ()))
         table = _build_table(batch.schema.names, rows, headings, stated)
         unsure = {at: table.headings[at] for at in bare if int96 is None and table.fields[at]}
-        return cls(rows, RowReader.from_table(table, headings, _list_unread(table)), unsure, headings.columns.zone)
+        reader = RowReader.from_table(table, headings, _list_unread(table, headings))
+        return cls(rows, reader, unsure, headings.columns.zone)
 
     def read_case(self, row: Row) -> tuple[dict[str, Any], list[str]]:
         """Return the case file of a row, and its warnings. Raises InputError."""
@@ -83,10 +84,11 @@ def _is_named(column: str) -> bool:
     return bool(column) and not column.startswith("__")  # pandas adds `__index_level_0__`
 
 
-def _list_unread(table: Table) -> list[str]:
+def _list_unread(table: Table, headings: CaseHeadings) -> list[str]:
     """Return a warning for each column that is not read: because it is unrelated, or because it has a rival."""
     doubted = {table.headings[at] for _, rivals in table.header.doubts for at in rivals}
-    unrelated = [describe_unread(name) for name in table.unused if _is_named(name) and name not in doubted]
+    unused = [name for name in table.unused if _is_named(name) and name not in doubted]
+    unrelated = [describe_unread(name) for name in unused if not headings.is_dismissed(name)]
     return unrelated + [f"{asked.message}, jadi tidak dibaca; {asked.remedy}" for asked in table.list_questions()]
 
 

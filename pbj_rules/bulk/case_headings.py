@@ -14,7 +14,7 @@ from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.headings import SEARCHED_ROWS
 from pbj_rules.documents.tables.layout import Field, find_alias, normalize_heading
 from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, is_blank, load_aliases, read_alias_file
+from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, is_blank, load_aliases, read_alias_file
 from pbj_rules.errors import Problem
 from pbj_rules.office.importing.exports import PACKAGE_HELPERS, RECORDED, complete_portal_columns
 from pbj_rules.office.importing.headings import headings_of_packages
@@ -45,10 +45,18 @@ class CaseHeadings:
     @cached_property
     def own(self) -> dict[str, str]:
         """The places of a case that the office's own `impor.yaml` gives, by normalized heading."""
+        places = {heading: self.find_mapped_place(place) for heading, place in self._mapped.items()}
+        return {heading: place for heading, place in places.items() if place}
+
+    @cached_property
+    def _mapped(self) -> dict[str, str]:
         folder = self.office.folder
         mapped = read_alias_file(folder / ALIAS_FILE).get(PACKAGES_PLACE, {}) if folder else {}
-        places = {normalize_heading(heading): self.find_mapped_place(place) for heading, place in mapped.items()}
-        return {heading: place for heading, place in places.items() if place}
+        return {normalize_heading(heading): place for heading, place in mapped.items()}
+
+    def is_dismissed(self, heading: str) -> bool:
+        """Return whether the office says that a heading is not used."""
+        return find_alias(self._mapped, heading) == UNUSED
 
     @cached_property
     def aliases(self) -> Mapping[str, str]:

@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from itertools import takewhile
 from pathlib import Path
 from typing import Final
 from urllib.parse import unquote
 
 from pbj_rules.bulk.columns import LIMITS
-from pbj_rules.documents.tables.cells import Row, Sheet, trim_cells
+from pbj_rules.documents.tables.cells import Doubt, Row, Sheet
 from pbj_rules.documents.tables.sources import open_parquet
+from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.open_files import open_to_read
 from pbj_rules.runtime.resources import sort_paths
 
 __all__ = ["is_parquet", "list_data_files", "open_part", "refuse_logged_table"]
 
-_NULL_PARTITION: Final = "__HIVE_DEFAULT_PARTITION__"
 _LOGS: Final = ("_delta_log", ".hoodie", "metadata/*.metadata.json")  # of Delta Lake, Hudi and Iceberg
 
 
@@ -55,16 +55,30 @@ def open_part(file: Path, name: str, on_blank: Callable[[int], None] | None = No
         rows = stored.rows()
         top = next(rows, Row(0, ()))
         added = {key: value for key, value in partitions.items() if key not in top.cells}
+        repeated = {at: partitions[key] for at, key in enumerate(top.cells) if key in partitions}
         yield Row(0, (*top.cells, *added))
         for row in rows:
             gap = (None,) * (len(top.cells) - len(row.cells))
-            yield Row(row.line, trim_cells([*row.cells, *gap, *added.values()])) if added else row
+            yield Row(row.line, (*row.cells, *gap, *added.values()), doubt=_compare(row, repeated))
 
-    return Sheet(name, add_partitions)
+    return Sheet(name, add_partitions if partitions else stored.rows)
 
 
-def _read_partitions(file: Path) -> dict[str, str | None]:
+def _compare(row: Row, repeated: Mapping[int, str]) -> Doubt | None:
+    """Return a doubt if a row contradicts a partition that its file also has as a column."""
+    for at, partition in repeated.items():
+        cell = row.cells[at] if at < len(row.cells) else None
+        written = "" if cell is None else str(cell).lower()
+        is_alike = partition.lower().startswith(written) if written else is_blank(partition)  # a time may be longer
+        if not is_alike:
+            return Doubt(
+                f"isinya berbeda dari nama foldernya, “{partition:.40}”, dan isinya yang dipakai", is_taken=True
+            )
+    return None
+
+
+def _read_partitions(file: Path) -> dict[str, str]:
     """Return the values that the folders around a file give, such as `regulasi=berlaku`, outermost first."""
     names = takewhile(lambda name: "=" in name, (folder.name for folder in file.absolute().parents))
     pairs = [name.split("=", 1) for name in reversed(list(names))]
-    return {unquote(key): None if value == _NULL_PARTITION else unquote(value).strip() for key, value in pairs}
+    return {unquote(key): unquote(value).strip() for key, value in pairs}

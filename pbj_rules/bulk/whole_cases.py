@@ -33,7 +33,7 @@ def find_whole_cases(sheet: Sheet, headings: CaseHeadings) -> Table | None:
     places = [
         headings.find_stated_place(name) if at in named and at != column else None for at, name in enumerate(names)
     ]
-    if _is_flattened(places):
+    if _is_flattened([headings.columns.find_place(name) for name, place in zip(names, places, strict=True) if place]):
         return None
     fields = [headings.columns.make_field(place) if place else None for place in places]
     fields[column] = WHOLE_CASE
@@ -50,4 +50,4 @@ def is_case(cell: Cell) -> bool:
 def _is_flattened(places: Sequence[str | None]) -> bool:
     """Return whether the other columns hold the cases, so that the JSON is only what they were made from."""
     parts = {place.partition(".")[0] for place in places if place}
-    return "fakta" in parts or parts >= {"kasus", "sop", "paket"}
+    return parts >= {"kasus", "sop"} and not parts.isdisjoint({"fakta", "paket"})

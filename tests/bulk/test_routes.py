@@ -133,6 +133,30 @@ def test_a_column_beside_the_json_fills_a_gap_and_overrules_nothing(run):
     assert sum("menyebut nilai lain" in warning for warning in result["peringatan"]) == 2
 
 
+def test_a_fact_beside_the_json_fills_a_gap(run):
+    case = HEAD | {"fakta": {"perubahan_dokumen": []}}
+    (result,) = run({"berkas": json.dumps(case), "kasus": "a", "fakta.jumlah_penawaran": 2})
+    assert (list_decisions(result)["kuorum-penawaran"], result["peringatan"]) == ("kurang", [])
+
+
+def test_json_beside_whole_flat_cases_is_only_their_origin(run):
+    assert list_decisions(run(ROW | {"asal": json.dumps(HEAD)})[0]) == list_decisions(run(ROW)[0]) != {}
+
+
+def test_a_heading_that_the_office_dismissed_draws_no_warning(run):
+    write_office("impor.yaml", 'paket: {Keterangan: "-"}')
+    assert run(ROW | {"keterangan": "x"}, office="kantor") == run(ROW, office="kantor")
+
+
+def test_a_file_that_contradicts_its_partition_is_reported(capsys):
+    write_rows("kasus/tanggal=2023-04-01/0.parquet", ROW)
+    write_rows("kasus/tanggal=2025-05-02/0.parquet", ROW)
+    first, second = run_batch("kasus")
+    assert first == second
+    (doubt,) = [line for line in capsys.readouterr().out.splitlines() if "diragukan" in line]
+    assert "tanggal=2025-05-02/0.parquet" in doubt
+
+
 def test_an_alias_beside_a_struct_only_fills_a_gap():
     row = HEAD | {"paket": {"perangkat_daerah": "Dinas Contoh"}, "satker": "1.02", "nilai_pagu": 10**9}
     ((case, notes),) = read_cases(build_table([row]).to_batches())

@@ -2,8 +2,10 @@
 
 import random
 import subprocess
+from datetime import date
 from textwrap import indent
 
+import pyarrow as pa
 import pytest
 from pyarrow import parquet
 
@@ -40,6 +42,15 @@ def compare_with_single_cases(engine, name, code, layout, folder):
 @pytest.mark.parametrize("name", ENGINES)
 def test_an_example_decides_a_partitioned_folder(engine, name, layout, tmp_path):
     compare_with_single_cases(engine, name, CODE[name], layout, tmp_path)
+
+
+def test_arrow_takes_partitions_as_text_unless_the_file_has_them(tmp_path):
+    partition = tmp_path / "kasus/kasus=007/tanggal=2023-04-01/regulasi=__HIVE_DEFAULT_PARTITION__"
+    partition.mkdir(parents=True)
+    parquet.write_table(pa.table({"sop": ["prakualifikasi"], "tanggal": [date(2023, 4, 1)]}), partition / "0.parquet")
+    run_example("Arrow", CODE["Arrow"], tmp_path)
+    (result,) = parquet.read_table(tmp_path / "hasil").to_pylist()
+    assert (result["kasus"], result["status"]) == ("007", "menunggu")
 
 
 @pytest.mark.lama

@@ -1,7 +1,7 @@
 # Kata-kata dalam tabel dari sistem lain. Judul kolomnya ada dalam doc_templates/impor.yaml.
 
 # Isi sel yang berarti tidak ada nilai.
-kosong: ["-", "–", "—", "--", "n/a", "none", "null", "nan", "nat", "<na>", "rp -", "rp-", "rp. -"]
+kosong: [__hive_default_partition__, "-", "–", "—", "--", "n/a", "none", "null", "nan", "nat", "<na>", "rp -", "rp-", "rp. -"]
 
 # Metode yang tersirat bila kolom pembantu ini terisi.
 metode_tersirat: {_swakelola: Swakelola}
