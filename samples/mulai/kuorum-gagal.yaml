@@ -50,7 +50,7 @@ daftar_hitam: [] # sudah diperiksa; tidak ada yang terdaftar
 isian:
   sk-pokja: {nomor: 42 Tahun 2020, tanggal: 2020-05-11}
   dok-pemilihan: {nomor: 027/42/DOKPIL/PBJ/V/2020, tanggal: 2020-05-29}
-  jadwal: {} # tabel jadwal pada pengumuman diisi program
+  jadwal: {perpanjangan_penawaran: 2020-06-18} # tabel jadwal pada pengumuman diisi program
   jadwal-pemilihan:
     tahapan:
       - {tahap: Pengumuman tender, mulai: 2020-06-02, selesai: 2020-06-09}

@@ -182,6 +182,7 @@ class Remarks:
         closed = evolve(point, keadaan="diterima", ditutup_oleh=access.who, revisi=revision, di_naskah_ini=True)
         if not check_arrivals(after, [closed]).get(closed.id):
             _refuse_bound_terms(package, after)
+            _require_listed(after, point.paper)
             remedy = "unduh draf yang sekarang, lalu ubah di sana"
             raise InputError.of("kalimat itu sudah berubah sejak draf dibuat", remedy=remedy, kode="usulan-usang")
         return self._record(access, after, closed, "diterima", {})
@@ -268,6 +269,12 @@ def _refuse_bound_terms(before: Package, after: Package) -> None:
             raise InputError.of(message, remedy=remedy, kode="usulan-naskah-terbit")
 
 
+def _require_listed(package: Package, paper: str) -> None:
+    if not find_name(package, paper):
+        remedy = "tambahkan naskah itu dahulu; yang dibuat atas permintaan memerlukan `diminta: ya` dalam isiannya"
+        raise InputError.of("naskah ini tidak termasuk naskah paket ini", remedy=remedy, kode="usulan-usang")
+
+
 def _refuse_acceptance(remark: Remark) -> InputError:
     message = f"catatan ini tidak mengusulkan nilai atau kata yang dapat diterima. {remark.keterangan}"
     return InputError.of(message.rstrip(". "), remedy=_BY_HAND, kode="catatan-tanpa-nilai")
@@ -284,8 +291,8 @@ def _validate_proposal(package: Package, remark: Remark) -> str:
         raise InputError.of("nilai ini milik naskah yang sudah terbit", remedy=remedy, kode="usulan-naskah-terbit")
     if remark.adds_clause:
         return place
-    values = render_paper(package, remark.formulir).values if find_name(package, remark.formulir) else ()
-    now = [one for one in values if one.source.tempat == place]
+    _require_listed(package, remark.formulir)
+    now = [value for value in render_paper(package, remark.formulir).values if value.source.tempat == place]
     if not any(one.state == remark.acuan or one.typed == remark.usulan for one in now):
         message = "nilai itu atau tabelnya sudah berubah sejak draf dibuat" + (f"; kini “{now[0].text}”" if now else "")
         raise InputError.of(message, remedy=_BY_HAND, kode="usulan-usang")

@@ -65,6 +65,8 @@ def _is_at_home(finding: Pemeriksaan, paper: Production, prints: Prints, papers:
         return True
     if finding.id in terms.upkeep:
         return False
+    if any(templates.fields.find_embedder(owner.id) == paper.id and prints(place) for place, owner in owners.items()):
+        return True  # a draft contract binds what it prints
     loose = [place for place in places if place not in owners and _get_part(place) not in _CIRCUMSTANCES]
     if not owners:
         return not loose or any(map(prints, loose))  # it doubts the package's data, or its parties

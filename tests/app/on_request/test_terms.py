@@ -187,6 +187,21 @@ def test_rewording_the_contract_after_its_draft_points_to_the_correction(desk):
     assert ARBITRATION in read(desk.download(1, "kontrak"))
 
 
+def test_correcting_terms_that_later_papers_followed_warns(desk):
+    desk.begin(load_contract(values={f"isian.{DRAFT}.tanggal": "2020-05-04"}), WHO)
+    desk.issue(1, WHO, DRAFT)
+    desk.issue(1, WHO, "kontrak")
+    desk.fill(1, WHO, {"isian.kontrak.sskk.perselisihan": ARBITRATION})
+    desk.corrections.begin(1, WHO, DRAFT, "Forum perselisihan diganti")
+    assert "mungkin sudah dibaca peserta: penyelesaian perselisihan" in find_warnings(desk.issue(1, WHO, DRAFT))
+
+
+def test_a_warning_about_a_term_is_on_the_draft_also_when_the_contract_is_in_the_case(desk):
+    case = load_contract(values={"isian.kontrak.pemeliharaan_hari": 30})
+    (draft,) = desk.office().prepare(case).render([DRAFT])
+    assert "Masa pemeliharaan 30 hari" in find_warnings(draft)
+
+
 def test_the_draft_prints_an_offices_own_contract_with_its_own_values(own_folder):
     for folder in ("naskah", "isian"):
         (own_folder / folder).mkdir(exist_ok=True)

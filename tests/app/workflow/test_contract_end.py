@@ -35,6 +35,7 @@ def test_the_granted_days_are_no_part_of_the_term(desk):
         text = " ".join(whole_text(desk.download(story.id, paper)).split())
         assert TERM in text
         assert CHANCE in text
+    assert "(kesempatan 30 hari; masa pelaksanaan tetap)" in read_paper(story, "adendum-kontrak")
 
 
 def test_an_extension_is_part_of_the_term(desk):
@@ -85,3 +86,15 @@ def test_a_payment_of_nothing_asks(desk, paid_works):
     goods.pay("2026-09-02")
     goods.add("ba-pembayaran", "2026-09-03")
     assert "pembayaran-nihil" in goods.list_findings()
+
+
+def test_a_partly_returned_retention_is_named_as_such(desk, paid_works):
+    handover = paid_works.add("bast-akhir", "2027-03-01", perbaikan=[], nilai_dikembalikan=8_000_000)
+    payment = paid_works.add("ba-pembayaran", "2027-03-02")
+    paid_works.save()
+    assert "Dari Rp8.325.000,00 yang ditahan, sisanya sebesar Rp325.000,00" in read_paper(paid_works, handover)
+    assert "Pembayaran ke-2, yaitu retensi, atas" in read_paper(paid_works, payment)
+
+
+def read_paper(story, paper):
+    return " ".join(whole_text(story.desk.download(story.id, paper)).split())

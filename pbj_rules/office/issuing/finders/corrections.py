@@ -66,6 +66,22 @@ def find_departures_from_draft(subject: Subject) -> Iterator[Doubt]:
             yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice}", (paper.name,), spares_programs=True)
 
 
+def find_corrected_terms(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for a correction of a draft contract's terms, once later papers may have rested on them."""
+    fields, in_force = subject.templates.fields, subject.binding.in_force
+    for paper in subject.new:
+        draft = in_force.get(paper.key)
+        if draft is None or draft.values is None or paper.key.id not in fields.embeddings:
+            continue
+        if not any(other.letter.day > draft.letter.day for other in in_force.values()):
+            continue
+        now = collect_printed(subject.get_view(paper).entered, paper.key, paper.sources, "", {}, ())
+        if departures := list_departures(fields, draft, now, subject.viewer.hides):
+            text = f"Koreksi ini mengubah syarat yang mungkin sudah dibaca peserta: {'; '.join(departures)}"
+            advice = "Bila bukan salah tulis, batalkan koreksi ini dan ubah dengan adendum"
+            yield Doubt(NEW_TERMS, Level.EXPLAIN, f"{text}. {advice}", (paper.name,), spares_programs=True)
+
+
 def find_changed_values(subject: Subject) -> Iterator[Doubt]:
     """Yield, for each correction, the issued values that it changes. A change of money must be confirmed."""
     for paper in subject.new:

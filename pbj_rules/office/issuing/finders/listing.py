@@ -25,6 +25,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     dates.find_backdated_papers,
     corrections.find_replaced_terms,
     corrections.find_departures_from_draft,
+    corrections.find_corrected_terms,
     findings.find_open_findings,
     findings.find_blocked_steps,
     findings.find_lifted_blocks,
