@@ -70,7 +70,7 @@ def page() -> Iterator[Measurement]:
         turns["CPU time" + suffix] = partial(float, sum(spell.cpu for spell in own) / len(answers))
     targets = [limit_figure(SLOWEST, 150, "ms")]
     if IN_RELEASE in spells:
-        targets.append(compare_with_release(SLOWEST, 0.7))
+        targets.append(compare_with_release(SLOWEST, 0.85))
     yield Measurement(
         "Web page: response after Tab",
         turns,

@@ -13,8 +13,8 @@ from attrs import evolve
 
 from benchmarks.measuring import ROOT, Must, Worker, costs
 
-RELEASE: Final[str] = "0.7.0"
-COMMIT: Final = "367b1b9"
+RELEASE: Final[str] = "0.8.0"
+COMMIT: Final = "1ed142f"
 IN_RELEASE: Final = f" in {RELEASE}"  # ends the name of a candidate that runs on that release
 MOST_SLOWDOWN: Final = 1.1  # the target of a job that this release does not set out to speed up
 

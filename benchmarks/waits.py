@@ -19,7 +19,7 @@ from typing import Final, NamedTuple
 from benchmarks.measuring import Measurement, Turn, time_alone
 from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
 from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, compare_with_release, find_checkouts, start_worker
-from benchmarks.saving import WHO, Editor
+from benchmarks.saving import FIELD, WHO, Editor
 from pbj_rules import Office
 
 ITEMS: Final = 300
@@ -37,7 +37,7 @@ class Job(NamedTuple):
 
 
 JOBS: Final = {
-    "tender": Job("The sample tender", 41, "Checked, with all its drafts. Each round has another case.", most=1),
+    "tender": Job("The sample tender", 41, "Checked, with all its drafts. Each round has another case."),
     "items": Job(f"A tender of {ITEMS} items", 31, "Checked, with all its drafts. Each round has another case."),
     "stage screen": Job("The stage screen", 11, "`GET /paket/1/tahap` after an edit, with no paper issued."),
     "correction": Job(
@@ -45,6 +45,7 @@ JOBS: Final = {
         11,
         "The package was renamed after all its papers were issued. Each round corrects the next one, from halfway.",
     ),
+    "patch": Job("A PATCH", 41, "Each round changes one entry of a complete package over HTTP.", most=0.7),
     "save": Job("A save on the page", 41, "Each round types another text in a tender that has a schedule."),
 }
 
@@ -107,6 +108,12 @@ def _save(folder: Path) -> Calls:
         yield editor.type
 
 
+def _patch(folder: Path) -> Calls:
+    editor = Editor(folder)
+    while True:
+        yield partial(editor.patch, FIELD)
+
+
 def _serve_jobs(home: Path) -> None:
     logging.disable(logging.WARNING)
     numbers = count()
@@ -115,6 +122,7 @@ def _serve_jobs(home: Path) -> None:
         "items": _draft(map(partial(make_items, ITEMS), numbers)),
         "stage screen": _open_stage(home / "stage"),
         "correction": _correct(home / "correction"),
+        "patch": _patch(home / "patch"),
         "save": _save(home / "save"),
     }
     for line in sys.stdin:

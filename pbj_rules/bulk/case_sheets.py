@@ -17,7 +17,7 @@ from pbj_rules.documents.tables.reader import Table, find_tables
 from pbj_rules.documents.tables.rivals import Choice, find_qualified_field, settle_rivals
 from pbj_rules.documents.tables.sources import Source
 from pbj_rules.documents.tables.vocabulary import matches
-from pbj_rules.errors import InputError
+from pbj_rules.errors import InputError, Problem
 
 __all__ = ["find_case_tables", "list_required", "read_typed_table", "require_sound"]
 
@@ -51,7 +51,7 @@ def find_case_tables(source: Source, headings: CaseHeadings, required: Sequence[
 
 def require_sound(tables: Sequence[Table], headings: CaseHeadings, required: Collection[str], choice: Choice) -> None:
     """Raise InputError for the faults of headings that would affect every row."""
-    problems = []
+    problems: list[Problem] = []
     for table in tables:
         problems += headings.check(table, required)
         problems += table.list_questions(choice.how)

@@ -69,7 +69,8 @@ class CaseTable:
         else:
             parts = parts or {"": path}
             found = _read_parts(parts, headings, required, choice, account)
-        headers, readers = {}, {}
+        headers: dict[str, Header] = {}
+        readers: dict[str, RowReader] = {}
         for unstated, sheets in found:
             table = evolve(unstated, header=evolve(unstated.header, stated=stated))
             reader = RowReader.from_table(table, headings, _list_misspelt(table, headings))

@@ -55,7 +55,7 @@ def open_part(file: Path, name: str, on_blank: Callable[[int], None] | None = No
         rows = stored.rows()
         top = next(rows, Row(0, ()))
         added = {key: value for key, value in partitions.items() if key not in top.cells}
-        repeated = {at: partitions[key] for at, key in enumerate(top.cells) if key in partitions}
+        repeated = {at: partitions[str(key)] for at, key in enumerate(top.cells) if key in partitions}
         yield Row(0, (*top.cells, *added))
         for row in rows:
             gap = (None,) * (len(top.cells) - len(row.cells))

@@ -1,8 +1,8 @@
 """What one revision of a package leaves for the next, so that an edit recomputes only what depends on it.
 
-It keeps each paper's parsed entries, each check's result, and each draft's blanks and proposals, with the entries of
-``isian`` that they read; a table counts as one entry. It also keeps the evaluation, the schedule, the list of papers
-and the comparison with issued papers. An edit computes again:
+It keeps each paper's parsed entries, each check's result, and each draft's blanks, proposals and sources, with the
+entries of ``isian`` that they read; a table counts as one entry. It also keeps the evaluation, the schedule,
+the list of papers and the comparison with issued papers. An edit computes again:
 
 - for an entry of ``isian``, the results that read it; for the number of papers, all results;
 - for anything outside ``isian``, all checks, and the drafts that read a changed variable, which `DraftInputs` finds;

@@ -8,6 +8,7 @@ import os
 import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
@@ -109,7 +110,7 @@ def list_files(directory: Path, pattern: str) -> list[Path]:
         found = list_files(directory, rest) + [path for one in folders for path in list_files(one, pattern)]
         return sort_paths(found)
     names = fnmatch.filter([name for name, is_folder, _ in entries if is_folder == bool(rest)], first)
-    paths = [directory / name for name in sorted(names)]
+    paths = list(_join_names(directory, tuple(names)))
     if not rest:
         return paths
     if first == "*":  # a search among neighbours, which may be anybody's
@@ -117,6 +118,11 @@ def list_files(directory: Path, pattern: str) -> list[Path]:
     else:
         paths = [directory / first for name, _, _ in entries if name == first]
     return [file for path in paths for file in list_files(path, rest)]
+
+
+@lru_cache(maxsize=64)  # each save on the page lists the blocks several times, and making paths took 4% of it
+def _join_names(directory: Path, names: tuple[str, ...]) -> tuple[Path, ...]:
+    return tuple(directory / name for name in sorted(names))
 
 
 def is_whole_regulation(head: bytes, *, has_roles: bool) -> bool:

@@ -77,7 +77,7 @@ class PackageDrafts:
         warnings = {}
         for view, own in self._group_by_view(names).items():
             by_key = {self.productions[name].key: name for name in own}
-            for draft in view.render_drafts([key.name for key in by_key]):  # together, as they share most values
+            for draft in view.list_outlines([key.name for key in by_key]):  # together, as they share most values
                 prepared, binding = (self.binding.prepared, self.binding) if follows_issued else (view, None)
                 name = by_key[draft.production.key]
                 warnings[name] = list_draft_warnings(prepared, binding, draft, self.states[name].examples)

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from datetime import date
+
+from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
@@ -12,6 +14,7 @@ from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE
 from pbj_rules.documents.schedule.planning import find_dating_row
+from pbj_rules.documents.schedule.scheduling import Scheduling
 from pbj_rules.documents.schedule.windows import Window, find_windows
 from pbj_rules.documents.timeline.fitting import Key
 from pbj_rules.documents.timeline.statements import SCHEDULE
@@ -25,9 +28,17 @@ def find_package_windows(package: Package, sitting: Mapping[PaperKey, date]) -> 
     case = package.binding.bound.typed.as_typed()  # also for a reader with secrets: everybody must see the same days
     if case.isian.get("jadwal") is not None:
         with suppress(PbjError):  # a package works without a schedule
-            windows = find_windows(prepare_scheduling(package.office, case), package.issued, sitting)
+            scheduling = prepare_scheduling(package.office, case).outline()
+            windows = package.recall(_fit_windows, scheduling, frozenset(package.issued), dict(sitting))
             return windows | _follow_waits(package, windows)
     return {}
+
+
+def _fit_windows(
+    scheduling: Scheduling, issued: Collection[PaperKey], sitting: Mapping[PaperKey, date]
+) -> dict[PaperKey, Window]:
+    """Work on a copy, so that the arguments that are kept for the next edit do not hold all the fitted dates."""
+    return find_windows(evolve(scheduling), issued, sitting)
 
 
 def _follow_waits(package: Package, windows: Mapping[PaperKey, Window]) -> dict[PaperKey, Window]:

@@ -16,7 +16,7 @@ from pbj_rules.documents.papers.open_places import list_copied
 from pbj_rules.documents.papers.printed_values import drop_confirmed
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
+from pbj_rules.documents.papers.rendering import Rendered, make_loader, prepare_draft
 from pbj_rules.documents.papers.sources import MarkingRecord, find_assumptions, list_proposals
 from pbj_rules.documents.templates.compiled import CompiledTemplate
 from pbj_rules.engine.case.model import Case
@@ -99,6 +99,27 @@ def list_draft_states(inputs: DraftInputs, memo: Memo, confirmed: Collection[str
             )
         states.append(state)
     return tuple(states)
+
+
+def list_outlines(
+    inputs: DraftInputs, memo: Memo, confirmed: Collection[str], papers: Sequence[Production]
+) -> Iterator[Rendered]:
+    """Yield drafts with only what their warnings need, from ``memo`` where they still hold. Raises InputError."""
+    graph = ValueGraph(inputs.case, inputs.profile, None, inputs.papers)
+    for paper, template in zip(papers, map(make_loader(inputs.profile), papers), strict=True):
+        own = Memo() if template.needs_docxtpl else memo
+        outline = own.get(
+            (paper.id, paper.number, id(template)), drop_origins, _outline, graph, paper, template, confirmed
+        )
+        yield outline if outline.production is paper else evolve(outline, production=paper)
+
+
+def _outline(graph: ValueGraph, paper: Production, template: CompiledTemplate, confirmed: Collection[str]) -> Rendered:
+    ready = prepare_draft(graph, paper, template)
+    draft = ready.finish(ready.trace(), confirmed)
+    for name in template.variables:
+        note_read(VARIABLE, name)
+    return draft.without_text()
 
 
 def list_free_texts(fields: Fields) -> set[str]:

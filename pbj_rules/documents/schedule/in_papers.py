@@ -12,7 +12,6 @@ from attrs import evolve
 from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE, Dates, list_decision_days
-from pbj_rules.documents.schedule.outline import outline_case
 from pbj_rules.documents.schedule.proposals import Proposals
 from pbj_rules.documents.schedule.scheduling import Scheduling
 from pbj_rules.documents.schedule.stage_tables import StageTables, propose_day
@@ -60,9 +59,8 @@ def with_planned_days(
     spacings: Sequence[tuple[str, Spacing]] = (),
 ) -> Case:
     """Return the case with the days of its schedule in its ``isian``; what is typed there stays."""
-    outline = outline_case(case, engine.ruling(case).regulation, templates, [spacing for _, spacing in spacings])
-    unfitted = Scheduling(engine, calendar, templates, outline, result or engine.evaluate(case), recall, spacings)
-    scheduling = recall(_fit_dates, unfitted)
+    unfitted = Scheduling(engine, calendar, templates, case, result or engine.evaluate(case), recall, spacings)
+    scheduling = recall(_fit_dates, unfitted.outline())
     proposals = scheduling.proposals
     dates = proposals.dates
     isian = copy_values({**case.isian, SCHEDULE: None})  # what is given once is not asked for again

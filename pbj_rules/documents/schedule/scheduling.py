@@ -13,6 +13,7 @@ from attrs import evolve, field, frozen
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import DATE, STAGE, Dates, index_periods, name_edge
 from pbj_rules.documents.schedule.execution import AS_SIGNED, drop_interim_payments, read_execution
+from pbj_rules.documents.schedule.outline import outline_case
 from pbj_rules.documents.schedule.planning import Givens, Planned, Span, Visit, plan_rows
 from pbj_rules.documents.schedule.proposals import Proposals
 from pbj_rules.documents.schedule.stages import Schedule
@@ -66,6 +67,11 @@ class Scheduling:
     result: Result
     recall: Recall = field(default=call, eq=False)
     spacings: Sequence[tuple[str, Spacing]] = ()  # as `Checks.list_spacings` gives them
+
+    def outline(self) -> Scheduling:
+        """Return it without what no date depends on, so that it compares equal after most edits."""
+        spacings = [spacing for _, spacing in self.spacings]
+        return evolve(self, case=outline_case(self.case, self.regulation, self.templates, spacings))
 
     @cached_property
     def regulation(self) -> Regulation:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from functools import cached_property, partial
 from operator import call
 from typing import TYPE_CHECKING
@@ -15,9 +15,10 @@ from pbj_rules.values.arithmetic import use_own_arithmetic
 
 if TYPE_CHECKING:  # imported where they are used: a command that only evaluates needs none of them
     from pbj_rules.documents.papers.case_papers import CasePapers
-    from pbj_rules.documents.papers.draft_states import DraftState
+    from pbj_rules.documents.papers.draft_states import DraftInputs, DraftState
     from pbj_rules.documents.papers.production import Production
     from pbj_rules.documents.papers.profile import Profile
+    from pbj_rules.documents.papers.rendering import Rendered
     from pbj_rules.engine.case.model import Case
     from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.engine.result import Result
@@ -80,10 +81,27 @@ class CaseDrafting:
     @cached_property
     @use_own_arithmetic
     def draft_states(self) -> tuple[DraftState, ...]:
-        from pbj_rules.documents.papers.draft_states import DraftInputs, list_draft_states
+        from pbj_rules.documents.papers.draft_states import list_draft_states
 
-        inputs, memo = DraftInputs(self.case, self.profile, self.productions), Memo()
-        if self.cache is not None:
-            context = self.profile, self.office.templates.fields
-            memo = self.cache.advance((self.view, "drafts"), context, self.case, outer=inputs)
-        return list_draft_states(inputs, memo, self.confirmed)
+        return list_draft_states(self._draft_inputs, self._recall_drafts("drafts"), self.confirmed)
+
+    @use_own_arithmetic
+    def list_outlines(self, only: Iterable[str]) -> tuple[Rendered, ...]:
+        """Return some drafts without their text. Raises InputError."""
+        from pbj_rules.documents.papers.draft_states import list_outlines
+
+        memo = self._recall_drafts("outlines", frozenset(self.confirmed))
+        return tuple(list_outlines(self._draft_inputs, memo, self.confirmed, self.papers.select(only)))
+
+    @cached_property
+    def _draft_inputs(self) -> DraftInputs:
+        from pbj_rules.documents.papers.draft_states import DraftInputs
+
+        return DraftInputs(self.case, self.profile, self.productions)
+
+    def _recall_drafts(self, step: str, *settings: object) -> Memo:
+        """Return what the last revision knew of its drafts, as far as it still holds."""
+        if self.cache is None:
+            return Memo()
+        context = self.profile, self.office.templates.fields, settings
+        return self.cache.advance((self.view, step), context, self.case, outer=self._draft_inputs)

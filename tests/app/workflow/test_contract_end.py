@@ -88,7 +88,7 @@ def test_a_payment_of_nothing_asks(desk, paid_works):
     assert "pembayaran-nihil" in goods.list_findings()
 
 
-def test_a_partly_returned_retention_is_named_as_such(desk, paid_works):
+def test_a_partly_returned_retention_is_named_as_such(paid_works):
     handover = paid_works.add("bast-akhir", "2027-03-01", perbaikan=[], nilai_dikembalikan=8_000_000)
     payment = paid_works.add("ba-pembayaran", "2027-03-02")
     paid_works.save()

@@ -43,7 +43,8 @@ class EmbeddedVariables:
         self._open = set(RENAMED.values())
         self._tables: set[str] = set()
         self.meanings: dict[str, Meaning] = {**own, **self.borrowed}
-        cover = {value.name for value in (*fields.entries_of(paper), *fields.papers[paper].derived)}
+        cover = {entry.name for entry in fields.entries_of(paper)}
+        cover |= {formula.name for formula in fields.papers[paper].derived}
         for name in self.meanings.keys() - cover - set(_RULED):
             self.meanings[name] = self._open_parts(name, self.meanings[name])
         for name, renamed in RENAMED.items():
