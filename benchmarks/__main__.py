@@ -31,6 +31,7 @@ from benchmarks.rule_change import rule_change
 from benchmarks.saving import saving
 from benchmarks.sizes import sizes
 from benchmarks.starting import start
+from benchmarks.tables import tables
 from benchmarks.waits import waits
 from pbj_rules.version import VERSION
 
@@ -56,6 +57,7 @@ def main() -> None:
         growth,
         blacklist,
         plan,
+        tables,
     )
     parts: dict[str, Callable[[], Iterator[Measurement]]] = {part.__name__: part for part in every}
     parser = argparse.ArgumentParser(prog="dev.py benchmark", description=__doc__)
