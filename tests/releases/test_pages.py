@@ -98,13 +98,13 @@ def test_corrected_result_stops_the_example(release, page, open_page):
 
 @pytest.mark.parametrize(("release", "page"), RELEASED)
 def test_no_example_hides_an_error(release, page):
-    """A handler must print the error, raise, or keep it in `problems`, where the tests above look."""
+    """A handler must print the error, raise, answer with an error status, or keep it in `problems` for the tests."""
     for _, language, code in FENCE.findall(RELEASED[release, page]):
         if language != "python":
             continue
         for node in ast.walk(ast.parse(code)):
             if isinstance(node, ast.ExceptHandler):
-                assert re.search(r"\bprint\(|\braise\b|\bproblems = ", ast.unparse(node))
+                assert re.search(r"\bprint\(|\braise\b|\bproblems = |return \([45]\d\d,", ast.unparse(node))
 
 
 @pytest.mark.parametrize("release", list_releases(HTTP))
