@@ -84,7 +84,7 @@ declared.OffRow:
     sesudah: By decision, the outcomes that allow the request. Every decision must have one of its outcomes
     berulang: The web application offers another once the case has one
 
-declaration.Embedding:
+declared.Embedding:
   title: Embedding
   about: A place is a path in the case, such as `isian.kontrak`, and includes all beneath it.
   keys:
@@ -95,7 +95,7 @@ declaration.Embedding:
     ganti: For a name in the embedded template, the paper's own value that is printed instead
     dilepas_oleh: The later paper after which the terms may change without a correction
 
-declaration.Release:
+declared.Release:
   title: Release
   keys:
     naskah: The id of the releasing paper

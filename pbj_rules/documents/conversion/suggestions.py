@@ -13,8 +13,9 @@ from pbj_rules.documents.conversion.marks import Occurrence
 from pbj_rules.documents.conversion.proposals import DATE_OF, NUMERIC, WORDS_OF, Proposer, doubt_free_amounts
 from pbj_rules.documents.conversion.vocabulary import fold, is_generic, load_vocabulary
 from pbj_rules.documents.fields.declared import Fields, PaperFields
+from pbj_rules.documents.fields.embedding import name_variables
 from pbj_rules.documents.fields.meanings import Meaning, Parts, Value
-from pbj_rules.documents.fields.names import given_to, known_names, package_name
+from pbj_rules.documents.fields.names import given_to, package_name
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.declarations import key
 from pbj_rules.inputs.shapes import Choice, Flag, Text
@@ -75,7 +76,7 @@ class Mark:
 def list_names(fields: Fields, paper: str) -> dict[str, Meaning]:
     """Return the variables of a paper, which need not exist yet."""
     if paper in fields.papers:
-        return known_names(fields, paper)
+        return name_variables(fields, paper)
     return given_to(fields, PaperFields(id=paper, file=""))
 
 

@@ -11,8 +11,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from attrs import evolve
 
 from pbj_rules.documents.fields.declared import Fields, key_of
+from pbj_rules.documents.fields.embedding import name_variables
 from pbj_rules.documents.fields.meanings import ANYTHING, Items, Meaning, Parts, Value, columns_of
-from pbj_rules.documents.fields.names import PACKAGE, known_names, package_name
+from pbj_rules.documents.fields.names import PACKAGE, package_name
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 
@@ -24,7 +25,7 @@ _FACTS = "fakta"
 
 def checked_names(fields: Fields, paper: str, values: Mapping[str, tuple[str, ...]]) -> dict[str, Meaning]:
     """The variables of the template of ``paper``, each with its ``values`` where they are a closed list."""
-    names = known_names(fields, paper)
+    names = name_variables(fields, paper)
     kind = package_name("jenis")
     codes = values.get("paket.jenis", ())  # papers read it as it is, and in words
     package = columns_of(names.get(PACKAGE, ANYTHING))

@@ -15,7 +15,7 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.fields.declared import Fields
-from pbj_rules.documents.fields.embedding.variables import build_embedded_variables
+from pbj_rules.documents.fields.embedding import build_embedded_variables
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse, is_known
 from pbj_rules.documents.fields.names import GROUPS, PACKAGE, USUAL, package_name

@@ -6,8 +6,9 @@ from operator import attrgetter
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.fields.embedding import name_variables
 from pbj_rules.documents.fields.meanings import value_at
-from pbj_rules.documents.fields.names import CASE, HABIT, known_names
+from pbj_rules.documents.fields.names import CASE, HABIT
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.documents.papers.profile import Profile
@@ -54,7 +55,7 @@ def list_fields(paper: str, profile: Profile) -> tuple[TemplateField, ...]:
 
 def _list_unread(paper: str, templates: TemplateFolder, printed: tuple[TemplateField, ...]) -> list[TemplateField]:
     """Return the paper's own single entries that its template does not read, such as those that only formulas do."""
-    names = known_names(templates.fields, paper)
+    names = name_variables(templates.fields, paper)
     listed = {field.nama for field in printed}
     unread = []
     for entry in templates.fields.entries_of(paper):
@@ -73,7 +74,7 @@ def fields_of(paper: str, templates: TemplateFolder) -> tuple[TemplateField, ...
     read = read_template(paper, templates)
     if read.problems:
         raise InputError(read.problems)
-    names = known_names(templates.fields, paper)
+    names = name_variables(templates.fields, paper)
     return tuple(
         TemplateField(
             name,

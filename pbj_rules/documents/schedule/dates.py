@@ -8,7 +8,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.declared import is_requested
-from pbj_rules.documents.fields.single_sheet import is_single_sheet
+from pbj_rules.documents.fields.typed_papers import is_single_sheet
 from pbj_rules.documents.schedule.execution import list_interim_payments, read_execution
 from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing, select_moments
 from pbj_rules.documents.schedule.stages import Tahap, Tenggat

@@ -16,7 +16,7 @@ from typing import Final
 from attrs import define, field, frozen
 from lxml import etree
 
-from pbj_rules.documents.fields.embedding.declaration import RENAMED
+from pbj_rules.documents.fields.embedding import RENAMED
 from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES, Element, W, parse, w
 from pbj_rules.documents.ooxml.merging import copy_content, copy_namespaces
 from pbj_rules.documents.ooxml.package import Package, write

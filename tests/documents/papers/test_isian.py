@@ -10,8 +10,8 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, render_papers
 from pbj_rules.documents.fields.blanks import Blanks
+from pbj_rules.documents.fields.embedding import name_variables
 from pbj_rules.documents.fields.filling import Filler
-from pbj_rules.documents.fields.names import known_names
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import productions
@@ -61,7 +61,7 @@ def test_the_vocabulary_for_linting_is_what_papers_are_given(engine: Engine) -> 
         case = engine.read(full_case(name))
         values = ValueGraph(case, office)
         for made in productions(engine.evaluate(case), fields, frozenset(fields.papers), case.isian):
-            vocabulary = known_names(fields, made.id)
+            vocabulary = name_variables(fields, made.id)
             variables = values.build_context(made, vocabulary)
             context, problems = variables.value, variables.problems
             assert problems == []

@@ -36,6 +36,7 @@ EXCEPTIONS = {
     ("origins.py", "pemenang-keluar"): "the same variable",
     ("reports.py", "daftar-paket"): "a table of the periodic report, not the document",
     ("headings.py", "rab"): "a section of impor.yaml, not the paper",
+    ("mapping_checks.py", "rab"): "the same section",
 }
 
 

@@ -9,13 +9,14 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.documents.fields.blanks import MissingList, Withheld
-from pbj_rules.documents.fields.declared import Fields
-from pbj_rules.documents.fields.embedding.declaration import RENAMED, Embedding
+from pbj_rules.documents.fields.declared import Embedding, Fields
 from pbj_rules.documents.fields.lineage import Lineage
 from pbj_rules.documents.fields.meanings import Items, Meaning, Parts, Value, meaning_at, values_in
-from pbj_rules.documents.fields.names import PROGRAM, name_own_variables
+from pbj_rules.documents.fields.names import PROGRAM, known_names
 from pbj_rules.documents.fields.records import LazyRecord
 
+# What an embedded template reads in place of its own number, date and recipients, which would be the cover's.
+RENAMED: Final = {"nomor": "nomor_dimuat", "tanggal": "tanggal_dimuat", "tembusan": "tembusan_dimuat"}
 DOTS: Final = Withheld("……………………")
 _OPEN: Final = Value("teks", (), "", PROGRAM, "dibiarkan terbuka", required=False)
 # These load every regulation when they are walked, and hold no party or price.
@@ -34,9 +35,9 @@ class EmbeddedVariables:
     def __init__(self, fields: Fields, paper: str, embedding: Embedding) -> None:
         self._embedding = embedding
         self._shared = fields.shared.keys()
-        own = name_own_variables(fields, paper)
+        own = known_names(fields, paper)
         self._lineage = Lineage(fields, paper, own)
-        self._lineages = [Lineage(fields, other, name_own_variables(fields, other)) for other in self.papers]
+        self._lineages = [Lineage(fields, other, known_names(fields, other)) for other in self.papers]
         self.borrowed: dict[str, Meaning] = {}
         for lineage in self._lineages:
             self.borrowed |= {name: meaning for name, meaning in lineage.names.items() if name not in own}
@@ -137,6 +138,13 @@ class EmbeddedVariables:
 def build_embedded_variables(fields: Fields, paper: str) -> EmbeddedVariables:
     """Return the variables of a paper that embeds a template."""
     return EmbeddedVariables(fields, paper, fields.embeddings[paper])
+
+
+def name_variables(fields: Fields, paper: str) -> dict[str, Meaning]:
+    """Return the variables of a paper's template, with those of a template that it embeds."""
+    if paper in fields.embeddings:
+        return dict(build_embedded_variables(fields, paper).meanings)
+    return known_names(fields, paper)
 
 
 def _find_place(meaning: Meaning) -> str:

@@ -1,1 +1,0 @@
-"""A paper that prints another paper's template with some values left open, as the draft contract does."""
