@@ -61,7 +61,7 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
                 found[role] = MarkingRecord(found[role], marks)
         capacity = _find_appointer(given, source, defined) if source in defined.delegated else source
         capacities = defined.list_capacity_names(capacity, roles.get(capacity, title))
-        if capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
+        if role != TEAM and capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
             found[role]["selaku"] = capacities[0]
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found

@@ -45,6 +45,10 @@ def test_the_ppks_decree_delegates_contracts_unless_another_signs_them(desk):
     assert POWER not in render(desk, load_planning(), DECREE, {"pejabat.pejabat_penandatangan_kontrak": CLERK})
 
 
+def test_the_decree_names_the_post_of_the_official(desk):
+    assert "jabatan Pengolah Data, " in render(desk, load_planning(), DECREE, {"pejabat.ppk": CLERK})
+
+
 @pytest.mark.usefixtures("planning")
 def test_naming_another_signer_later_leaves_the_issued_decree_true(desk):
     desk.issue(1, WHO, DECREE)

@@ -38,6 +38,15 @@ def test_the_granted_days_are_no_part_of_the_term(desk):
     assert "(kesempatan 30 hari; masa pelaksanaan tetap)" in read_paper(story, "adendum-kontrak")
 
 
+def test_the_handover_of_goods_names_both_last_days(desk):
+    story = Story(desk, contract("Rak", 111_000_000, start="2026-10-01", end="2026-12-01"))
+    story.give_chance("2026-11-30", "2026-12-21")
+    handover = story.hand_over("2026-12-10", 1)
+    story.save()
+    told = "berakhir pada 1 Desember 2026, dan kesempatan diberikan sampai dengan 21 Desember 2026 dengan denda"
+    assert told in read_paper(story, handover)
+
+
 def test_an_extension_is_part_of_the_term(desk):
     story = Story(desk, contract("Pustu", 177_600_000, kind="konstruksi", start="2026-10-01", end="2026-12-19"))
     story.record("adendum-kontrak", "2026-12-10", sebab="perubahan jadwal", selesai_baru="2026-12-29")
