@@ -9,7 +9,7 @@ from pathlib import Path
 
 from attrs import define, field
 
-from pbj_rules.documents.fields.template_folder import name_of
+from pbj_rules.documents.fields.template_folder import SHIPPED, name_of
 from pbj_rules.documents.lint.page_reading import (
     ReadPage,
     Source,
@@ -141,6 +141,9 @@ def _parse(shelf: Shelf, name: str) -> None:
     if source.template is None:
         shelf.broken.add(name)
         return
+    shipped = SHIPPED.blocks_of(SHIPPED.place).get(name)
+    if shipped and shipped.name == file.name and shipped != file:
+        return  # shipped templates pass these parameters, so an office cannot take them out of the name
     tags = " ".join(tag.text for paragraph in page.root.iter(w("p")) for tag in tags_of(typed_text(paragraph)))
     given = " ".join(one for call in page.calls.values() for one in call.given)
     for parameter in parameters:

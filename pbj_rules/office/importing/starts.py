@@ -128,7 +128,9 @@ class Starts:
 
 
 def _cite(law: str) -> str:
-    return re.sub(r"-([0-9]+)-(?=[0-9]{4}$)", r" \1/", law).capitalize()
+    """Write `peraturan-lkpp-3-2026` as `Peraturan LKPP 3/2026`."""
+    kind, _, issuer = re.sub(r"-([0-9]+)-(?=[0-9]{4}$)", r" \1/", law).partition("-")
+    return f"{kind.capitalize()} {issuer.upper()}".strip()
 
 
 def _has_law(office: Office, day: date) -> bool:

@@ -262,3 +262,13 @@ def test_the_draft_gets_the_checks_of_the_contract(desk, values, check):
     prepared = desk.office().prepare(with_values(case, values))
     (finding,) = [finding for finding in prepared.result.pemeriksaan if finding.id == check]
     assert finding.pesan.removesuffix(".") in find_warnings(prepared.render([DRAFT])[0])
+
+
+def test_an_offices_own_terms_may_be_plain_text(own_folder):
+    (own_folder / "blok").mkdir(exist_ok=True)
+    terms = docx.Document()
+    terms.add_paragraph("Para pihak tunduk pada syarat kantor.")
+    terms.save(own_folder / "blok" / "syarat_umum(naskah).docx")
+    office = Office.open(own_folder)
+    assert check_templates(office.templates) == []
+    assert "syarat kantor" in read(office.prepare(load_contract()).render(["kontrak"])[0].content)
