@@ -38,14 +38,14 @@ class EmbeddedVariables:
         own = known_names(fields, paper)
         self._lineage = Lineage(fields, paper, own)
         self._lineages = [Lineage(fields, other, known_names(fields, other)) for other in self.papers]
+        cover = _list_declared(fields, paper)
         self.borrowed: dict[str, Meaning] = {}
-        for lineage in self._lineages:
-            self.borrowed |= {name: meaning for name, meaning in lineage.names.items() if name not in own}
+        for other, lineage in zip(self.papers, self._lineages, strict=True):
+            roles = (_list_declared(fields, other) - cover) & fields.roles.keys()  # a role never hides a value
+            self.borrowed |= {name: lineage.names[name] for name in lineage.names if name not in own or name in roles}
         self._open = set(RENAMED.values())
         self._tables: set[str] = set()
         self.meanings: dict[str, Meaning] = {**own, **self.borrowed}
-        cover = {entry.name for entry in fields.entries_of(paper)}
-        cover |= {formula.name for formula in fields.papers[paper].derived}
         for name in self.meanings.keys() - cover - set(_RULED):
             self.meanings[name] = self._open_parts(name, self.meanings[name])
         for name, renamed in RENAMED.items():
@@ -145,6 +145,12 @@ def name_variables(fields: Fields, paper: str) -> dict[str, Meaning]:
     if paper in fields.embeddings:
         return dict(build_embedded_variables(fields, paper).meanings)
     return known_names(fields, paper)
+
+
+def _list_declared(fields: Fields, paper: str) -> set[str]:
+    """Return the names of a paper's entries and formulas."""
+    entries = {entry.name for entry in fields.entries_of(paper)}
+    return entries | {formula.name for formula in fields.papers[paper].derived}
 
 
 def _find_place(meaning: Meaning) -> str:

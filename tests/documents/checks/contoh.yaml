@@ -100,7 +100,7 @@
   boleh: {kasus: jawaban-tersisa-diperingatkan, karena: "kuorum sudah terpenuhi, jadi tidak ada perpanjangan"}
 - pemeriksaan: gagal-sebelum-batas-akhir
   salah: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-15}}
-  boleh: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-16}, karena: pemasukan ditutup pagi hari itu}
+  boleh: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-06-16, isian.jadwal: {}}, karena: pemasukan ditutup pagi hari itu}
 - pemeriksaan: gagal-sebelum-batas-akhir
   pokok: gagal-sebelum-diumumkan
   salah: {kasus: kuorum-gagal, ubah: {isian.ba-tender-gagal.tanggal: 2020-05-29}}

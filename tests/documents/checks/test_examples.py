@@ -18,6 +18,7 @@ from tests.yaml_files import load_yaml
 
 EXAMPLES = load_yaml((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
 ODD = load_yaml((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
+BUILT_IN = (FALSE_PREMISE, AWAITED_ANSWER, "ketentuan-kontrak-diubah")  # they have their own tests too
 CHECKS = OFFICE.engine.regulation.pemeriksaan
 
 
@@ -29,7 +30,7 @@ def said(example: dict[str, Any], check: str) -> list[str]:
     case, run = case_of(example), _Finder.found_in
     with pytest.MonkeyPatch.context() as patch:  # the other checks have their own examples
         patch.setattr(_Finder, "found_in", lambda one, known: run(one, known) if one.read.check == check else iter(()))
-        found = [one for one in OFFICE.check(case) if one.id not in (FALSE_PREMISE, AWAITED_ANSWER)]  # premises too
+        found = [finding for finding in OFFICE.check(case) if finding.id not in BUILT_IN]
     for one in found:
         assert "(kosong)" not in one.pesan
         assert one.tempat
@@ -122,11 +123,13 @@ LATER |= {("persetujuan-kinerja", "laporan-kinerja")}
 # Existing cases type these two as papers from outside, whose dates must not become errors.
 LATER |= {("persetujuan-spek-rab", "laporan-reviu-spek-rab")}
 LATER |= {("keputusan-ppk-perubahan", "usulan-perubahan"), ("keputusan-ppk-perubahan", "dok-pemilihan")}
+# The contract that the draft prints cites it, as dots.
+LATER |= {("rancangan-kontrak", "sppbj")}
 
 
 def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:
     fields, look, files = OFFICE.templates.fields, OFFICE.profile.look, OFFICE.templates.files
-    blocks = stamps_of(OFFICE.templates.blocks_of(files["hps"]).values())
+    blocks = stamps_of(OFFICE.templates.blocks_of(files["rancangan-kontrak"]).values())  # with those that it embeds
     own = {entry.name for entry in fields.package}  # `hps` in a template is the amount, not the paper
     cited = {
         (paper, fields.citable[name])

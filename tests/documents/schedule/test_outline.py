@@ -4,7 +4,7 @@ import pytest
 
 from benchmarks.packages import make_tender
 from pbj_rules import Desk, Office
-from pbj_rules.documents.schedule import in_papers, scheduling
+from pbj_rules.documents.schedule import scheduling, scheduling
 from tests.app.offices import borrow_office
 from tests.covering_samples import FILLED, SAMPLES
 
@@ -19,7 +19,7 @@ def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch, i
             if isinstance(entries, dict) and not is_dated:
                 entries.pop("tanggal", None)
     outlined = [repr(office.prepare(case).case) for case in cases]
-    monkeypatch.setattr(in_papers, "outline_case", lambda case, *_: case)
+    monkeypatch.setattr(scheduling, "outline_case", lambda case, *_: case)
     assert len(cases) > 30
     assert [repr(office.prepare(case).case) for case in cases] == outlined
 
