@@ -59,8 +59,7 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
             if remembered := profile.defaults.find_remembered(case, source):
                 marks = {name: [Assumption(f"pejabat.{source}.{name}", None, one)] for name, one in remembered.items()}
                 found[role] = MarkingRecord(found[role], marks)
-        capacity = _find_appointer(given, source, defined) if source in defined.delegated else source
-        capacities = defined.list_capacity_names(capacity, roles.get(capacity, title))
+        capacities = defined.list_capacity_names(source, roles.get(source, title))
         if role != TEAM and capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
             found[role]["selaku"] = capacities[0]
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
@@ -145,12 +144,6 @@ def _source(case: Case, given: Mapping[str, Any], role: str, defined: Roles) -> 
     if other is None or given.get(other) is None or role in case.pejabat:
         return role
     return other if given[role] is None or other in case.pejabat else role
-
-
-def _find_appointer(given: Mapping[str, Any], role: str, defined: Roles) -> str:
-    """Return the role of the PA or KPA who holds another role too, and has the authority for it; else that role."""
-    nips = {name: person.get("nip") for name, person in given.items() if isinstance(person, Mapping)}
-    return next((name for name in defined.appointers if nips.get(role) and nips.get(name) == nips[role]), role)
 
 
 def _team(given: Any, filler: Filler, title: str) -> Any:

@@ -70,15 +70,6 @@ def test_every_role_but_the_listed_ones_signs_in_its_capacity(desk):
     assert without == {"kepala_bagian_pbj", "auditor", "pimpinan_instansi_auditor"}
 
 
-def test_a_kpa_who_signs_the_contract_signs_as_kpa(desk):
-    case = load_sample("proses-utama/tender-yang-diketik")
-    signer = {"pejabat.pejabat_penandatangan_kontrak": CLERK}
-    assert "Pengolah Data selaku Pejabat Penandatangan Kontrak," in render(desk, case, "kontrak", signer)
-    assert "Pengolah Data selaku Kuasa Pengguna Anggaran," in render(
-        desk, case, "kontrak", signer | {"pejabat.kpa": CLERK}
-    )
-
-
 @pytest.mark.parametrize(
     ("sample", "paper", "role", "capacity"),
     [
