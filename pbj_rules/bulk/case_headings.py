@@ -17,8 +17,6 @@ from pbj_rules.documents.tables.reader import Table
 from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, is_blank, load_aliases, read_alias_file
 from pbj_rules.errors import Problem
 from pbj_rules.office.importing.exports import PACKAGE_HELPERS, RECORDED, complete_portal_columns
-from pbj_rules.office.importing.headings import headings_of_packages
-from pbj_rules.office.importing.targets import PACKAGES_PLACE
 from pbj_rules.office.model import Office
 
 __all__ = ["CODES", "FIRM_NAME", "REQUIRED", "CaseHeadings", "describes_cases"]
@@ -26,6 +24,7 @@ __all__ = ["CODES", "FIRM_NAME", "REQUIRED", "CaseHeadings", "describes_cases"]
 CODES: Final = ("paket.kode_tender", "paket.kode_rup")
 FIRM_NAME: Final = "penyedia[1].nama"
 REQUIRED: Final = {"sop": "--sop tender-seleksi", "tanggal": "--tanggal 2026-02-03"}
+_PACKAGE: Final = "paket"
 _FIRM: Final = {"nama": FIRM_NAME, "npwp": "penyedia[1].npwp"}
 # A failed tender is still a case, so its status is not used.
 _HELPERS: Final = {field.place for field in PACKAGE_HELPERS} - {"_status"}
@@ -51,7 +50,7 @@ class CaseHeadings:
     @cached_property
     def _mapped(self) -> dict[str, str]:
         folder = self.office.folder
-        mapped = read_alias_file(folder / ALIAS_FILE).get(PACKAGES_PLACE, {}) if folder else {}
+        mapped = read_alias_file(folder / ALIAS_FILE).get(_PACKAGE, {}) if folder else {}
         return {normalize_heading(heading): place for heading, place in mapped.items()}
 
     def is_dismissed(self, heading: str) -> bool:
@@ -61,20 +60,22 @@ class CaseHeadings:
     @cached_property
     def aliases(self) -> Mapping[str, str]:
         """Places by the normalized headings of exports; empty for a known heading that cases do not use."""
+        from pbj_rules.office.importing.headings import headings_of_packages  # a clean typed table needs none of it
+
         folder = self.office.folder
         firms = {heading: _FIRM.get(place, "") for heading, place in load_aliases("penyedia", folder).items()}
-        packages = load_aliases(PACKAGES_PLACE, folder)
+        packages = load_aliases(_PACKAGE, folder)
         helpers = {heading: f"paket.{place}" for heading, place in packages.items() if place in _HELPERS}
         return firms | headings_of_packages(self.office) | helpers | self.own
 
     def find_mapped_place(self, mapped: str) -> str | None:
         """Return the place of a case that `impor.yaml` names: a key of the package, or a whole path."""
-        return next(filter(self.columns.has_place, (f"{PACKAGES_PLACE}.{mapped}", mapped)), None)
+        return next(filter(self.columns.has_place, (f"{_PACKAGE}.{mapped}", mapped)), None)
 
     def find_stated_place(self, heading: str) -> str | None:
         """Return the place that a heading spells out, or that the office gave it."""
         own = find_alias(self.own, heading)
-        if own and not own.startswith(f"{PACKAGES_PLACE}."):  # the page remembers only keys of the package
+        if own and not own.startswith(f"{_PACKAGE}."):  # the page remembers only keys of the package
             return own
         return self.columns.find_place(heading) or own
 

@@ -29,6 +29,7 @@ __all__ = ["RowReader", "describe_unread", "name_case", "parse_convention"]
 
 _NAME_LENGTH: Final = 80
 _BUDGET: Final = "paket.pagu"
+_ADJUSTED: Final = ("paket._", "paket.metode_pemilihan")  # the helper columns and the method of an export
 _HOW_DATES: Final = "urutannya dengan `--urutan-tanggal` atau `urutan_tanggal=`"
 _HOW_NUMBERS: Final = "tanda desimalnya dengan `--desimal` atau `desimal=`"
 _PARTS: Final = (WHOLE_CASE.place, "paket", "penyedia")  # a column may hold one whole, and an alias a key of it
@@ -57,8 +58,11 @@ class RowReader:
         """Return the case file of a converted row, and its warnings. Raises InputError."""
         fields = (column.field for column in self.converter.columns)
         record = excuse_mixed_kind(record, fields, "paket.jenis")
-        values, removal = adjust_package(record.values, "paket.", self.methods)
-        case, notes = self.build_case(evolve(record, values=values), fallback_name)
+        removal = ""
+        if any(place.startswith(_ADJUSTED) for place in record.values):
+            values, removal = adjust_package(record.values, "paket.", self.methods)
+            record = evolve(record, values=values)
+        case, notes = self.build_case(record, fallback_name)
         notes += _question_budget(case, record)
         if removal:
             notes.append(f"paket ini {removal}")
