@@ -27,7 +27,7 @@ from tests.releases.full_office import (
 from tests.together.office import read_profile, write_profile
 
 EVERY_RELEASE = pytest.mark.parametrize(
-    "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "47fefb7"]
+    "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
 )
 # The ids of the packages that `build_office` adds since 0.3.0.
 WAITING, FAILED, PAID_ORDER, OWN_RULES, PLAN_LINE = 4, 5, 6, 7, 8

@@ -91,7 +91,7 @@ def test_an_edited_list_stays_the_offices_own(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "47fefb7"]
+    "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
 )
 def test_every_frozen_office_has_the_new_codes_and_laws(release, tmp_path):
     profile = Office.open(unpack(f"{release}/office.tar.xz", tmp_path) / "kantor").profile
