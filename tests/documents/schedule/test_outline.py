@@ -4,7 +4,7 @@ import pytest
 
 from benchmarks.packages import make_tender
 from pbj_rules import Desk, Office
-from pbj_rules.documents.schedule import scheduling, scheduling
+from pbj_rules.documents.schedule import scheduling
 from tests.app.offices import borrow_office
 from tests.covering_samples import FILLED, SAMPLES
 
