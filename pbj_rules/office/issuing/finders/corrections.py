@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
+from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import collect_printed, index_place
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
@@ -59,9 +60,8 @@ def find_departures_from_draft(subject: Subject) -> Iterator[Doubt]:
         draft = find_latest_draft(fields, paper.key, subject.binding.in_force.values())
         if draft is None or paper.key in subject.binding.in_force:
             continue
-        now = collect_printed(subject.get_view(paper).entered, paper.key, paper.sources, "", {}, ())
-        if departures := list_departures(fields, draft, now, subject.viewer.hides):
-            text = f"Syarat ini berbeda dari {describe_issued(draft)} yang sudah terbit: {'; '.join(departures)}"
+        if departures := _describe_departures(subject, paper, draft):
+            text = f"Syarat ini berbeda dari {describe_issued(draft)} yang sudah terbit: {departures}"
             advice = "Pastikan setiap perbedaan itu ada dalam adendum dokumen pemilihan; bila tidak, kembalikan"
             yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice}", (paper.name,), spares_programs=True)
 
@@ -75,11 +75,16 @@ def find_corrected_terms(subject: Subject) -> Iterator[Doubt]:
             continue
         if not any(other.letter.day > draft.letter.day for other in in_force.values()):
             continue
-        now = collect_printed(subject.get_view(paper).entered, paper.key, paper.sources, "", {}, ())
-        if departures := list_departures(fields, draft, now, subject.viewer.hides):
-            text = f"Koreksi ini mengubah syarat yang mungkin sudah dibaca peserta: {'; '.join(departures)}"
+        if departures := _describe_departures(subject, paper, draft):
+            text = f"Koreksi ini mengubah syarat yang mungkin sudah dibaca peserta: {departures}"
             advice = "Bila bukan salah tulis, batalkan koreksi ini dan ubah dengan adendum"
             yield Doubt(NEW_TERMS, Level.EXPLAIN, f"{text}. {advice}", (paper.name,), spares_programs=True)
+
+
+def _describe_departures(subject: Subject, paper: Candidate, draft: IssuedPaper) -> str:
+    """Return the terms that a new paper states otherwise than an issued draft; an empty text if there are none."""
+    now = collect_printed(subject.get_view(paper).entered, paper.key, paper.sources, "", {}, ())
+    return "; ".join(list_departures(subject.templates.fields, draft, now, subject.viewer.hides))
 
 
 def find_changed_values(subject: Subject) -> Iterator[Doubt]:
