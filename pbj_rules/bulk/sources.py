@@ -20,7 +20,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import MAX_BYTES, read_file
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.open_files import open_to_read
-from pbj_rules.runtime.resources import cases_in
+from pbj_rules.runtime.resources import CASE_ENDINGS, cases_in
 from pbj_rules.values.convention import FILE, Convention
 from pbj_rules.values.formatting import angka
 
@@ -28,7 +28,6 @@ __all__ = ["Folder", "Lines", "Piece", "Source", "open_cases"]
 
 Piece = tuple[int | None, Any]  # the line or row that it stands on, and what stands there
 _LONGEST: Final = MAX_BYTES + 1  # of a line: one byte more than a case may have tells that it is too long
-_CASE_ENDINGS: Final = (".yaml", ".yml", ".json")
 _NAMED: Final = 5  # of the files that are not read
 
 
@@ -64,7 +63,7 @@ def open_cases(
     ending = path.suffix.lower()
     if ending in (".jsonl", ".ndjson"):
         return Lines(path)
-    if ending in _CASE_ENDINGS:  # anything else may be a table, whatever it is called
+    if ending in CASE_ENDINGS:  # anything else may be a table, whatever it is called
         expected = "folder berkas kasus, berkas .jsonl, atau tabel"
         raise InputError.of("ini bukan kumpulan kasus", str(path), expected=expected, kode="bukan-kasus")
     return CaseTable.open(path, office, supplied, choice, stated)
@@ -75,8 +74,8 @@ def _open_folder(
 ) -> Source:
     """Return a folder's case files; if it has none, its Parquet files."""
     files = list_data_files(path)
-    tables = [file for file in files if file.suffix not in _CASE_ENDINGS and is_parquet(file)]
-    if not tables or any(_holds_case(file) for file in files if file.suffix in _CASE_ENDINGS):
+    tables = [file for file in files if file.suffix not in CASE_ENDINGS and is_parquet(file)]
+    if not tables or any(_holds_case(file) for file in files if file.suffix in CASE_ENDINGS):
         return Folder(path, len(tables))
     refuse_logged_table(path)
     source = CaseTable.open(path, office, supplied, choice, stated, tables)

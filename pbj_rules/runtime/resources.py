@@ -19,6 +19,7 @@ from pbj_rules.runtime.open_files import FileInUseError, describe_in_use
 
 __all__ = [
     "BLOCKS",
+    "CASE_ENDINGS",
     "DEFAULT_REGULATION",
     "DEFINITIONS",
     "EXPECTATIONS",
@@ -61,6 +62,7 @@ OWN_TEMPLATES: Final = "naskah"  # the folder of an office's own templates
 # Beside the templates, or in an office: the terms that papers and checks share.
 DEFINITIONS: Final = "definisi.yaml"
 # Beside case files: what is expected of them, so no case itself.
+CASE_ENDINGS: Final = (".yaml", ".yml", ".json")
 EXPECTATIONS: Final = "harapan.yaml"
 # The file that says which regulation a folder holds, or which layer over another.
 HEAD_NAME: Final = "regulasi.yaml"
@@ -229,7 +231,7 @@ def cases_in(directory: Path) -> tuple[Path, ...]:
     return tuple(
         path
         for path in sort_paths(directory.rglob("*"))
-        if path.suffix in (".yaml", ".yml", ".json")
+        if path.suffix in CASE_ENDINGS
         and path.name != EXPECTATIONS
         and not any(part.startswith((".", "__")) or is_litter(part) for part in path.relative_to(directory).parts)
     )
