@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -264,9 +265,13 @@ def test_help_is_indonesian(capsys: pytest.CaptureFixture[str]) -> None:
     assert "options" not in shown
 
 
+def run_in_shell(arguments: list[str], redirection: str) -> subprocess.CompletedProcess[str]:
+    command = shlex.join([sys.executable, "-m", "pbj_rules.cli.main", *arguments])
+    return subprocess.run(f"{command} {redirection}", shell=True, capture_output=True, text=True, check=False)
+
+
 def test_a_reader_that_goes_away_causes_no_traceback() -> None:
-    command = f"{sys.executable} -m pbj_rules.cli.main facts | head -n 1"
-    done = subprocess.run(command, shell=True, capture_output=True, text=True, check=False)
+    done = run_in_shell(["facts"], "| head -n 1")
     assert done.stdout.startswith("Fakta")
     assert "Traceback" not in done.stderr
 
@@ -283,15 +288,13 @@ def test_an_output_folder_that_is_a_file_is_an_error_in_words(
 
 @pytest.mark.parametrize("closed", [">&-", "2>&-", ">&- 2>&-"])
 def test_a_closed_stream_is_no_error_of_the_program(case_file: Path, closed: str) -> None:
-    command = f"{sys.executable} -m pbj_rules.cli.main run {case_file} --json {closed}"
-    done = subprocess.run(command, shell=True, capture_output=True, text=True, check=False)
+    done = run_in_shell(["run", str(case_file), "--json"], closed)
     assert done.returncode == 0
     assert done.stderr == ""
 
 
 def test_errors_never_go_to_standard_output(tmp_path: Path) -> None:
-    command = f"{sys.executable} -m pbj_rules.cli.main run {tmp_path / 'tiada.yaml'} 2>&-"
-    done = subprocess.run(command, shell=True, capture_output=True, text=True, check=False)
+    done = run_in_shell(["run", str(tmp_path / "tiada.yaml")], "2>&-")
     assert (done.returncode, done.stdout) == (2, "")
 
 
