@@ -12,7 +12,8 @@ from pyarrow import parquet
 from tests.bulk.layouts import LAYOUTS, draw_cases, evaluate_alone, sort_results, write_folder
 from tests.docs.data_examples import CODE, RUNNERS
 
-ENGINES = ["Arrow", *(pytest.param(name, marks=pytest.mark.lama) for name in ("Ray", "Dask", "Spark"))]
+ON_A_CLUSTER = (pytest.mark.lama, pytest.mark.full_only)
+ENGINES = ["Arrow", *(pytest.param(name, marks=ON_A_CLUSTER) for name in ("Ray", "Dask", "Spark"))]
 # The first worker that has written a result dies before it reports.
 KILL = """
 import os, signal
@@ -54,6 +55,7 @@ def test_arrow_takes_partitions_as_text_unless_the_file_has_them(tmp_path):
 
 
 @pytest.mark.lama
+@pytest.mark.full_only
 def test_a_killed_worker_loses_and_doubles_no_row(engine, tmp_path):
     code = CODE["Dask"].replace('.parquet")\n', f'.parquet")\n{indent(KILL, " " * 8)}')
     compare_with_single_cases(engine, "Dask", code, "paths", tmp_path)

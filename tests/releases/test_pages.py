@@ -126,6 +126,7 @@ def test_arrow_programs_run(engine, tmp_path_factory):
 
 
 @pytest.mark.lama
+@pytest.mark.full_only
 @pytest.mark.parametrize(("name", "position"), [("Ray", 1), ("Spark", 2), ("Dask", 3)])
 def test_cluster_programs_run(engine, name, position, tmp_path_factory):
     for code in {list_examples(release, BULK)[position] for release in list_releases(BULK)}:

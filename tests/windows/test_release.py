@@ -30,7 +30,7 @@ from windows.packing import pack_installer
 from windows.release import CACHE, build_release
 from windows.tools import PROJECT
 
-pytestmark = [pytest.mark.lama, pytest.mark.needs("Wine", "MinGW", "NSIS", "micromamba")]
+pytestmark = [pytest.mark.lama, pytest.mark.full_only, pytest.mark.needs("Wine", "MinGW", "NSIS", "micromamba")]
 
 NEWER = "99.0.0"
 KEY = r"HKCU\Software\Microsoft\Windows\CurrentVersion\Uninstall\PBJ"

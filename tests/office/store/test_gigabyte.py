@@ -22,7 +22,11 @@ from pbj_rules.office.location import remember_store
 from pbj_rules.office.store import Store
 from tests.app.web.records.cases import CASE
 
-pytestmark = [pytest.mark.lama, pytest.mark.skipif(not Path("/proc").is_dir(), reason="memory is read in /proc")]
+pytestmark = [
+    pytest.mark.lama,
+    pytest.mark.full_only,
+    pytest.mark.skipif(not Path("/proc").is_dir(), reason="memory is read in /proc"),
+]
 MEASURED = "import sys; from pbj_rules.cli.main import main; assert not main(); print(open('/proc/self/status').read())"
 
 
