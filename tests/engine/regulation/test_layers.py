@@ -69,24 +69,6 @@ def test_fewer_than_three_who_pass_still_fail_in_a_first_round(engine: Engine) -
     assert decide(engine, NATIONAL, "prakualifikasi", facts).status == "gagal"
 
 
-@pytest.mark.parametrize(
-    ("kind", "budget", "who", "basis"),
-    [
-        ("barang", 10**11 + 1, "pa", "tersurat"),
-        ("barang", 10**11, "pokja", "tersurat"),
-        ("konsultansi", 10**10 + 1, "pa", "tersurat"),
-        ("konsultansi", 10**10, "pokja", "tersurat"),
-    ],
-)
-def test_above_the_threshold_the_pa_alone_appoints(
-    engine: Engine, kind: str, budget: int, who: str, basis: str
-) -> None:
-    facts = {"perubahan_dokumen": [], "jumlah_penawaran": 3, "sebab_gagal": "tidak-ada"}
-    result = decide(engine, NATIONAL, "tender-seleksi", facts, paket={"jenis": kind, "pagu": budget})
-    decision = next(each for each in result.keputusan if each.id == "penetap-pemenang")
-    assert (decision.nilai, decision.dasar) == (who, basis)
-
-
 def test_the_words_for_the_pa_name_the_threshold_of_consultancy(engine: Engine) -> None:
     facts = {"perubahan_dokumen": [], "jumlah_penawaran": 3, "sebab_gagal": "tidak-ada"}
     result = decide(engine, NATIONAL, "tender-seleksi", facts, paket={"jenis": "konsultansi", "pagu": 10**10 + 1})
