@@ -136,15 +136,14 @@ isian:
     tanggal: 2020-06-29
     nilai_rab: 2370000000
     butir_reviu:
-      - uraian: Kesesuaian spesifikasi teknis dengan kebutuhan puskesmas
+      - uraian: Kesesuaian spesifikasi teknis dengan kebutuhan
         sesuai: true
-      - uraian: Uraian spesifikasi kelengkapan medis
+      - uraian: Kelengkapan uraian spesifikasi tanpa menyebut merek
         sesuai: false
         temuan: Defibrilator disebut dengan mereknya
         rekomendasi: Merek diganti dengan uraian fungsi dan kinerja
       - uraian: Kesesuaian RAB dengan RKA dan pagu DPA
         sesuai: true
-        temuan: RAB tidak melebihi pagu
     kesimpulan: Spesifikasi teknis dan RAB sesuai dengan kebutuhan dan pagu anggaran setelah rekomendasi di atas dilaksanakan.
   persetujuan-spek-rab:
     nomor: 600/223/Dinkes/VI/2020
@@ -271,7 +270,7 @@ isian:
     tempat: aplikasi SPSE
     waktu: 10.00 s.d. 11.30 WITA
     pokok_penjelasan:
-      - uraian: spesifikasi kendaraan dan kelengkapan medisnya
+      - uraian: spesifikasi dan lingkup pekerjaan
       - uraian: tata cara penyampaian penawaran
     tanya_jawab:
       - peserta: PT Contoh Tujuh
@@ -376,7 +375,6 @@ isian:
         sesuai: true
       - uraian: Penyelesaian sanggah
         sesuai: true
-        catatan: Satu sanggah, telah dijawab
   sppbj:
     nomor: 600/306/PPK-Dinkes/VIII/2020
     tanggal: 2020-08-26
@@ -472,7 +470,6 @@ isian:
         dokumen: Berita acara pemeriksaan pengiriman barang dan BAST
         ada: true
         sesuai: true
-        catatan: Termasuk berita acara pemeriksaan pertama
   ba-periksa-administratif:
     nomor: 800/82/BA/Dinkes/XII/2020
     tanggal: 2020-12-11

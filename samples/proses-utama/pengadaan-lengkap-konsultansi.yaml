@@ -172,7 +172,6 @@ isian:
         rekomendasi: Ahli geoteknik dikeluarkan dari susunan tenaga ahli
       - uraian: Kesesuaian RAB dengan RKA dan pagu DPA
         sesuai: true
-        temuan: RAB tidak melebihi pagu
     kesimpulan: Kerangka acuan kerja dan RAB sesuai dengan kebutuhan dan pagu anggaran setelah rekomendasi di atas dilaksanakan.
   persetujuan-spek-rab:
     nomor: 600/197/Dinkes/V/2020
@@ -202,7 +201,6 @@ isian:
     tanggal: 2020-06-03
     sumber_data:
       - uraian: pedoman standar minimal biaya langsung personel jasa konsultansi Tahun 2020
-      - uraian: kontrak jasa konsultansi perencanaan sejenis Tahun Anggaran 2019
       - uraian: informasi harga pasar setempat untuk biaya langsung nonpersonel
     rincian:
       - uraian: Biaya langsung personel, tenaga ahli
@@ -279,7 +277,6 @@ isian:
       butir_reviu:
         - uraian: Kerangka acuan kerja
           sesuai: true
-          catatan: Telah dilengkapi
         - uraian: Harga perkiraan sendiri
           sesuai: true
         - uraian: Rancangan kontrak
@@ -289,7 +286,7 @@ isian:
     tanggal: 2020-06-18
     tempat: Ruang Pokja Pemilihan
     pertimbangan:
-      - uraian: pekerjaan dilaksanakan oleh badan usaha jasa konsultansi yang berpengalaman merencanakan bangunan rumah sakit
+      - uraian: pekerjaan dilaksanakan oleh badan usaha jasa konsultansi yang berpengalaman dalam pekerjaan sejenis
       - uraian: mutu usulan teknis menentukan hasil pekerjaan, sedangkan lingkup, tenaga ahli, dan waktunya dapat diuraikan dalam kerangka acuan kerja
     metode_evaluasi: Kualitas dan biaya
     metode_penyampaian: Dua file
@@ -343,7 +340,6 @@ isian:
     persyaratan:
       - uraian: izin usaha jasa konsultansi bidang perencanaan arsitektur
       - uraian: pengalaman pekerjaan sejenis dalam sepuluh tahun terakhir
-      - uraian: "kemampuan dan ketersediaan tenaga ahli"
   ba-pembuktian:
     nomor: 027/74/BA-PEMBUKTIAN/PBJ/VII/2020
     tanggal: 2020-07-08
@@ -397,8 +393,8 @@ isian:
     tempat: aplikasi SPSE
     waktu: 09.00 s.d. 11.00 WITA
     pokok_penjelasan:
-      - uraian: lingkup pekerjaan dan keluaran perencanaan
-      - uraian: tata cara penyampaian penawaran dan metode evaluasi kualitas dan biaya
+      - uraian: lingkup pekerjaan dan keluarannya
+      - uraian: tata cara penyampaian penawaran dan metode evaluasi
     tanya_jawab:
       - peserta: PT Contoh Dua Konsultan
         pertanyaan: Apakah masa penugasan ahli struktur dapat disesuaikan dengan jadwal pelaksanaan?
@@ -467,8 +463,6 @@ isian:
       - uraian: Biaya langsung nonpersonel
         semula: 1500000000
         menjadi: 1475000000
-    kesepakatan:
-      - uraian: laporan pendahuluan diserahkan paling lambat tiga puluh hari sejak surat perintah mulai kerja
   bahp:
     nomor: 027/90/BAHP/PBJ/VIII/2020
     tanggal: 2020-08-04
@@ -529,7 +523,6 @@ isian:
         sesuai: true
       - uraian: Kewajaran harga hasil negosiasi terhadap HPS dan pagu anggaran
         sesuai: true
-        catatan: Harga hasil negosiasi di bawah HPS
   sppbj:
     nomor: 600/302/PPK-Dinkes/VIII/2020
     tanggal: 2020-08-19
@@ -552,7 +545,6 @@ isian:
     tempat: Kantor Dinas Kesehatan
     permohonan_nomor: 061/CSK/XI/2020
     permohonan_tanggal: 2020-11-27
-    laporan_penyedia: 060/CSK/XI/2020 tanggal 27 November 2020
     hasil_periksa:
       - uraian: Laporan pendahuluan, laporan antara, dan laporan akhir
         volume_kontrak: masing-masing 5 eksemplar
@@ -611,5 +603,4 @@ isian:
         volume: masing-masing 5 eksemplar
       - uraian: Gambar rinci dan rencana anggaran biaya
         volume: 1 paket
-        keterangan: Beserta berkas digitalnya
   belanja: {jenis: jasa biasa}

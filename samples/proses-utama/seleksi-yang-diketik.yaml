@@ -75,14 +75,13 @@ isian:
       - sesuai: tidak
         temuan: Ahli geoteknik belum diperlukan pada tahap perencanaan
         rekomendasi: Ahli geoteknik dikeluarkan dari susunan tenaga ahli
-      - {sesuai: ya, temuan: RAB tidak melebihi pagu}
+      - {sesuai: ya}
     kesimpulan: Kerangka acuan kerja dan RAB sesuai dengan kebutuhan dan pagu anggaran setelah rekomendasi di atas dilaksanakan.
   persetujuan-spek-rab: {nomor: 600/197/Dinkes/V/2020}
   permintaan-pendampingan: {nomor: 600/199/PPK-Dinkes/V/2020}
   hps:
     sumber_data:
       - {uraian: pedoman standar minimal biaya langsung personel jasa konsultansi Tahun 2020}
-      - {uraian: kontrak jasa konsultansi perencanaan sejenis Tahun Anggaran 2019}
       - {uraian: informasi harga pasar setempat untuk biaya langsung nonpersonel}
     rincian:
       - {volume: 120 orang bulan, harga_satuan: 62500000}
@@ -99,11 +98,8 @@ isian:
         - {sesuai: tidak, catatan: Uraian tenaga ahli belum memuat masa penugasan, tindak_lanjut: Dilengkapi PPK}
         - {sesuai: ya}
         - {sesuai: ya}
-    - butir_reviu: [{sesuai: ya, catatan: Telah dilengkapi}, {sesuai: ya}, {sesuai: ya}]
+    - butir_reviu: [{sesuai: ya}, {sesuai: ya}, {sesuai: ya}]
   penetapan-metode:
-    pertimbangan:
-      - {uraian: pekerjaan dilaksanakan oleh badan usaha jasa konsultansi yang berpengalaman merencanakan bangunan rumah sakit}
-      - {uraian: "mutu usulan teknis menentukan hasil pekerjaan, sedangkan lingkup, tenaga ahli, dan waktunya dapat diuraikan dalam kerangka acuan kerja"}
     metode_evaluasi: Kualitas dan biaya
     ambang_teknis: 70
   dok-pemilihan: {nomor: 027/66/DOKPIL/PBJ/VI/2020}
@@ -117,11 +113,7 @@ isian:
     persyaratan:
       - {uraian: izin usaha jasa konsultansi bidang perencanaan arsitektur}
       - {uraian: pengalaman pekerjaan sejenis dalam sepuluh tahun terakhir}
-      - {uraian: kemampuan dan ketersediaan tenaga ahli}
   bapp:
-    pokok_penjelasan:
-      - {uraian: lingkup pekerjaan dan keluaran perencanaan}
-      - {uraian: tata cara penyampaian penawaran dan metode evaluasi kualitas dan biaya}
     tanya_jawab:
       - peserta: PT Contoh Dua Konsultan
         pertanyaan: Apakah masa penugasan ahli struktur dapat disesuaikan dengan jadwal pelaksanaan?
@@ -148,17 +140,15 @@ isian:
     rincian_negosiasi:
       - {semula: 9680000000, menjadi: 9625000000}
       - {semula: 1500000000, menjadi: 1475000000}
-    kesepakatan: [{uraian: laporan pendahuluan diserahkan paling lambat tiga puluh hari sejak surat perintah mulai kerja}]
   bahp: {hal_khusus: []}
   keputusan-reviu-hasil:
-    butir_reviu: [{sesuai: ya}, {sesuai: ya}, {sesuai: ya, catatan: Harga hasil negosiasi di bawah HPS}]
+    butir_reviu: [{sesuai: ya}, {sesuai: ya}, {sesuai: ya}]
   kontrak:
     lingkup: penyusunan rancangan, gambar rinci, dan rencana anggaran biaya Gedung RSUD
     masa_hari: 90
   ba-pemeriksaan-hasil:
     permohonan_nomor: 061/CSK/XI/2020
     permohonan_tanggal: 2020-12-02
-    laporan_penyedia: 060/CSK/XI/2020 tanggal 27 November 2020
     hasil_periksa:
       - uraian: Laporan pendahuluan, laporan antara, dan laporan akhir
         volume_kontrak: masing-masing 5 eksemplar
@@ -175,5 +165,5 @@ isian:
     dokumen_diperiksa: [{ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}, {ada: ya, sesuai: ya}]
   ba-periksa-administratif:
     hasil_tahap: [{hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}]
-  bast: {hasil_pekerjaan: [{}, {keterangan: Beserta berkas digitalnya}], tanggal: 2020-12-02}
+  bast: {tanggal: 2020-12-02}
   belanja: {jenis: jasa biasa}

@@ -54,12 +54,11 @@ isian:
   laporan-reviu-spek-rab:
     nilai_rab: 2370000000
     butir_reviu:
-      - {uraian: Kesesuaian spesifikasi teknis dengan kebutuhan puskesmas, sesuai: ya}
-      - uraian: Uraian spesifikasi kelengkapan medis
-        sesuai: tidak
+      - {sesuai: ya}
+      - sesuai: tidak
         temuan: Defibrilator disebut dengan mereknya
         rekomendasi: Merek diganti dengan uraian fungsi dan kinerja
-      - {sesuai: ya, temuan: RAB tidak melebihi pagu}
+      - {sesuai: ya}
     kesimpulan: Spesifikasi teknis dan RAB sesuai dengan kebutuhan dan pagu anggaran setelah rekomendasi di atas dilaksanakan.
   persetujuan-spek-rab: {nomor: 600/223/Dinkes/VI/2020}
   hps:
@@ -84,9 +83,6 @@ isian:
       - {uraian: memiliki surat dukungan dari agen pemegang merek}
       - {uraian: tidak masuk dalam daftar hitam}
   bapp:
-    pokok_penjelasan:
-      - {uraian: spesifikasi kendaraan dan kelengkapan medisnya}
-      - {uraian: tata cara penyampaian penawaran}
     waktu: 10.00 s.d. 11.30 WITA
     tanya_jawab:
       - peserta: PT Contoh Tujuh
@@ -116,7 +112,7 @@ isian:
       - {sesuai: ya}
       - {sesuai: ya, catatan: Koreksi aritmatik atas penawaran pemenang telah diperiksa}
       - {sesuai: ya}
-      - {sesuai: ya, catatan: "Satu sanggah, telah dijawab"}
+      - {sesuai: ya}
   kontrak:
     jenis: harga satuan
     lingkup: pengadaan empat unit mobil ambulans beserta kelengkapan medisnya
@@ -150,7 +146,7 @@ isian:
       - {ada: ya, sesuai: ya}
       - {ada: ya, sesuai: ya}
       - {ada: ya, sesuai: ya}
-      - {ada: ya, sesuai: ya, catatan: Termasuk berita acara pemeriksaan pertama}
+      - {ada: ya, sesuai: ya}
   ba-periksa-administratif:
     hasil_tahap: [{hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}, {hasil: Dokumen lengkap dan sesuai}]
   bast: {masa_pemeliharaan: garansi pabrik selama 24 bulan sejak serah terima, tanggal: 2020-12-08}

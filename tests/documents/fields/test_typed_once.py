@@ -27,11 +27,6 @@ TYPED: Final = {
 # What is asked instead of guessed, and is counted apart: the kind of purchase, the winner's PKP status, the handover.
 ANSWERS: Final = re.compile(r"isian\.belanja\.jenis|penyedia\[\d+\]\.pkp|isian\.bast\.tanggal")
 MOST_ANSWERS: Final = 3
-# Also counted apart: the package's own requirements and topics, which replace the office's general ones.
-OWN_WORDING: Final = re.compile(
-    r".*\.(pertimbangan|syarat_\w+|persyaratan|pokok_penjelasan|butir_reviu|hasil_periksa)\[\d+\]\.uraian"
-)
-MOST_OWN_WORDING: Final = 12
 # The complete samples type their officials. These are the posts that the profile gives the same people.
 POSTS: Final = {
     "ppk": "Kepala Bidang Sumber Daya Kesehatan",
@@ -97,10 +92,8 @@ def test_what_remains_to_be_typed_is_little(sample: str) -> None:
     typed = read_file(SAMPLES / f"{sample}.yaml").plain()
     answers = [place for place, _ in values_at_places(typed) if ANSWERS.fullmatch(place)]
     assert len(answers) <= MOST_ANSWERS, answers
-    wording = [place for place, _ in values_at_places(typed) if OWN_WORDING.fullmatch(place)]
-    assert len(wording) <= MOST_OWN_WORDING, wording
     counts = {part: len(values(written)) for part, written in typed.items()}
-    assert sum(counts.values()) - len(answers) - len(wording) <= TYPED[sample][1], counts
+    assert sum(counts.values()) - len(answers) <= TYPED[sample][1], counts
 
 
 @pytest.mark.parametrize("sample", TYPED)

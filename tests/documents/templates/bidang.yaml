@@ -1,5 +1,5 @@
 # Yang harus dicetak naskah yang disebut tabel SOP, menurut daftar isian hasil telaah peraturan.
-# Naskah baru tidak perlu didaftarkan: daftar yang disalin dari templatnya tidak menguji apa pun.
+# Daftarkan naskah baru menurut dasar hukumnya: daftar yang disalin dari templatnya tidak menguji apa pun.
 # Yang berupa teks biasa dalam templat (hal surat, sebutan penerima, tempat tanda tangan) tidak ditulis di sini.
 # `@nama` adalah kelompok di bawah; `ppk.@orang` adalah isian kelompok itu pada `ppk`.
 kelompok:

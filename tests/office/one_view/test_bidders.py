@@ -84,3 +84,19 @@ def test_a_papers_warnings_quote_no_withheld_bid(office, monkeypatch):
     assert f"{FIRST} bertanggal 1 April 2026" in told["pokja"]
     assert "1 April 2026" not in told["ukpbj"]
     assert FIRST not in told["ukpbj"]
+
+
+def test_no_warning_quotes_a_withheld_price(office, monkeypatch):
+    desk = staff_office(office, monkeypatch)
+    number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.harga": 612_345_000}), WHO).id
+    desk.accounts.separate_duties("administrator")
+    told = {}
+    for login in "ukpbj", "pokja":
+        reader = desk.as_account(login).acting_for("pokja", "Uji")
+        state = reader.package(number).to_dict()
+        (evaluation,) = (paper for paper in state["naskah"] if paper["id"] == "ba-evaluasi")
+        assert ("612.345" in str(evaluation["peringatan"])) == (login == "pokja")
+        paper = reader.issue(number, WHO, "pengumuman-tender")
+        told[login] = f"{state} {paper.catatan} {paper.peringatan}"
+    assert "612.345" not in told["ukpbj"]
+    assert "612345" not in told["ukpbj"]
