@@ -12,8 +12,8 @@ the list of papers and the comparison with issued papers. An edit computes again
 Issuing runs every check again, and `Office.prepare` does not use this cache. A view without secret values counts as a
 package of its own. Each revision works on its own copy of the results that still hold. Inputs are compared by content
 with the last revision's, so never change a parsed case in place. Wherever the value graph or a check reads
-``case.isian``, call ``note_read(paper)`` or ``note_read(paper, entry)``. tests/office/test_edit_cache.py and
-tests/documents/papers/test_reuse.py compare cached and fresh results over random edits.
+``case.isian``, call ``note_read(paper)`` or ``note_read(paper, entry)``, and add an edit that needs the call to
+tests/app/packages/test_warm_desk.py. That compares what users see with and without this cache.
 """
 
 from __future__ import annotations

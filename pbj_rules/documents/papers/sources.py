@@ -9,7 +9,7 @@ from functools import cache, cached_property
 from itertools import takewhile
 from typing import Any, Final
 
-from attrs import define
+from attrs import define, evolve
 
 from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Entry, Fields
@@ -99,6 +99,21 @@ class Guess(Assumption):
     """A missing value that a formula passed over, by `menduga` or `saring`. ``value`` is what it goes by."""
 
     __slots__ = ()
+
+
+def outline_source(source: ValueSource) -> ValueSource:
+    """Return the part of a source that stays true until its paper reads a changed value.
+
+    An entry of ``isian`` is read whole, so it keeps its value. Any other source may hold more than the paper read,
+    such as all bidders for the winner's name, and keeps only its place. So may the inputs of a computed entry.
+    """
+    if isinstance(source, Assumption):
+        return source
+    if not source.place.startswith("isian."):
+        return ValueSource(source.place, None, None)
+    outline = evolve(source, inputs=())
+    outline.proposals = source.proposals  # they follow from the inputs
+    return outline
 
 
 def note_guess(place: str, value: str) -> None:

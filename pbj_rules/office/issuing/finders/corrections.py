@@ -83,7 +83,9 @@ def find_corrected_terms(subject: Subject) -> Iterator[Doubt]:
 
 def _describe_departures(subject: Subject, paper: Candidate, draft: IssuedPaper) -> str:
     """Return the terms that a new paper states otherwise than an issued draft; an empty text if there are none."""
-    now = collect_printed(subject.get_view(paper).entered, paper.key, paper.sources, "", {}, ())
+    view = subject.get_view(paper)
+    (rendered,) = view.render_drafts([paper.name])  # a candidate may be an outline, which lacks the package's values
+    now = collect_printed(view.entered, paper.key, rendered.sources, "", {}, ())
     return "; ".join(list_departures(subject.templates.fields, draft, now, subject.viewer.hides))
 
 
