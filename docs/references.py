@@ -69,7 +69,7 @@ def resolve_public(name: str) -> Any:
 
 
 def generate_names() -> Iterator[str]:
-    """Yield a table of public names for each subject, and one of the desk's services."""
+    """Yield a table of public names for each subject, for the desk's services and for other objects."""
     for subject, names in PUBLIC_API["names"].items():
         rows = []
         for name, members in names.items():
@@ -84,6 +84,9 @@ def generate_names() -> Iterator[str]:
         rows.append((link, read_summary(getattr(Desk, name)), format_names(service["methods"])))
     yield "## Services of a desk"
     yield format_table(("Service", "Purpose", "Methods"), rows)
+    rows = [(f"`{expression}`", format_names(members)) for expression, members in PUBLIC_API["reached"].items()]
+    yield "## Objects of private classes"
+    yield format_table(("Object", "Members"), rows)
 
 
 def generate_signatures() -> Iterator[str]:

@@ -1,12 +1,12 @@
 """Describe the public surface of the installed package: names, signatures, flags and routes.
 
+The names are those of ``docs/public-names.yaml``.
 Run this file in a release's checkout to write that release's ``surface.json``.
 """
 
 import argparse
 import inspect
 import json
-import re
 from contextlib import redirect_stdout, suppress
 from importlib import import_module
 from importlib.util import find_spec
@@ -18,16 +18,8 @@ from unittest.mock import patch
 import attrs
 import yaml
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
-MODULES = ("pbj_rules", "pbj_rules.documents", "pbj_rules.assurance", "pbj_rules.bulk")
+PUBLIC_API = yaml.safe_load((Path(__file__).resolve().parents[2] / "docs/public-names.yaml").read_bytes())
 CASE = {"kasus": "contoh", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
-# The manual teaches only these members of theirs.
-PARTLY_PUBLIC = {
-    "office.store": ("numbering", "on_event", "writing"),
-    "office.templates": ("files", "isian_shape"),
-    "prepared.reference": ("changes_since", "sheet"),
-}
-WIRING = ("session", "dump_review")
 
 
 def describe_parameters(function):
@@ -55,27 +47,15 @@ def list_members(value):
 
 
 def list_names():
-    """Return the exported names. A class whose members the API page lists has only those that the manual names."""
-    pages = (page for page in DOCS.rglob("*.md") if page.parent.name != "development")
-    manual = "".join(page.read_text("utf-8") for page in pages)
-    documented = set(re.findall(r"[.`](\w+)", manual))
-    public = yaml.safe_load((DOCS / "public-names.yaml").read_bytes())
-    with_listed_members = set()
-    for group in public["names"].values():
-        for name, members in group.items():
-            documented.update([name.rpartition(".")[2], *members])
-            if members:
-                with_listed_members.add(name)
-    for service in public["services"].values():
-        documented.update(service["methods"])
+    """Return the listed names with their listed members. A class that is listed with none has all that it defines."""
     names = {}
-    for module in map(import_module, filter(find_spec, MODULES)):
-        for name in module.__all__:
-            value = getattr(module, name)
-            names[f"{module.__name__}:{name}"] = describe_parameters(value)
-            for member in list_members(value):
-                if member in documented or name not in with_listed_members:
-                    names[f"{module.__name__}:{name}.{member}"] = describe_parameters(getattr(value, member, None))
+    for group in PUBLIC_API["names"].values():
+        for path, members in group.items():
+            module, _, name = f"pbj_rules.{path}".rpartition(".")
+            value = getattr(import_module(module), name)
+            names[f"{module}:{name}"] = describe_parameters(value)
+            for member in members or list_members(value):
+                names[f"{module}:{name}.{member}"] = describe_parameters(getattr(value, member, None))
     return names
 
 
@@ -107,13 +87,15 @@ def reach_objects(folder):
 
 
 def list_reached(folder):
-    """Return the public members of `reach_objects`, without what a service is constructed from."""
+    """Return the listed members of `reach_objects`."""
+    listed = dict(PUBLIC_API["reached"])
+    for name, service in PUBLIC_API["services"].items():
+        listed[f"desk.{name}"] = service["methods"]
+    objects = reach_objects(folder)
     members = {}
-    for expression, owner in reach_objects(folder).items():
-        for name in PARTLY_PUBLIC.get(expression, dir(owner)):
-            if name.startswith("_") or name in WIRING:
-                continue
-            members[f"{expression}:{name}"] = describe_parameters(getattr(owner, name))
+    for expression, names in listed.items():
+        for name in names:
+            members[f"{expression}:{name}"] = describe_parameters(getattr(objects[expression], name))
     return members
 
 

@@ -8,7 +8,15 @@ from pathlib import Path
 import attrs
 import pytest
 
-from tests.releases.surface import describe_parameters, list_flags, list_routes, reach_objects
+from tests.releases.surface import (
+    PUBLIC_API,
+    describe_parameters,
+    list_flags,
+    list_names,
+    list_reached,
+    list_routes,
+    reach_objects,
+)
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
@@ -42,7 +50,9 @@ def accepts_calls(old, new):
 
 
 def find_member(owner, name):
-    """A field of a class without slots exists only on its instances."""
+    """A field of a class without slots exists only on its instances. So does a member that is only annotated."""
+    if not hasattr(owner, name) and name in getattr(owner, "__annotations__", ()):
+        return None
     fields = attrs.fields_dict(owner) if isinstance(owner, type) and attrs.has(owner) else {}
     return fields[name] if name in fields else getattr(owner, name)
 
@@ -68,6 +78,19 @@ def find_broken(names, find_owner):
         if old is not None and not any(one is not None and accepts_calls(old, one) for one in new):
             broken[name] = (old, new)
     return broken
+
+
+def test_the_next_surface_has_only_what_is_listed(monkeypatch, tmp_path):
+    names = list_names()
+    assert find_broken(names, import_module) == {}
+    assert {"pbj_rules:Case.paket", "pbj_rules:Tahap.judul", "pbj_rules.bulk:evaluate_batches"} <= names.keys()
+    assert {"pbj_rules:Package.names", "pbj_rules:PreparedCase.with_values"}.isdisjoint(names)
+    reached = list_reached(tmp_path)
+    assert {"desk.remarks:accept", "desk.verify():terbukti"} <= reached.keys()
+    assert "desk.parties:load_last_file" not in reached
+
+    monkeypatch.setitem(PUBLIC_API, "names", {"Cases": {"Case": ["to_dict"]}})
+    assert list(list_names()) == ["pbj_rules:Case", "pbj_rules:Case.to_dict"]
 
 
 def test_names_are_still_exported(released):
