@@ -119,6 +119,20 @@ def test_a_checklist_starts_unmarked_and_one_button_marks_the_rest(desk, program
     assert stored["akta"] == {"ada": False}  # a missing deed cannot match its original
 
 
+@pytest.mark.parametrize("address", ["tahap?hanya=ba-reviu-dpp.2", "naskah/ba-reviu-dpp.2"])
+def test_a_second_copy_opens_before_the_first_is_typed(desk, program, address):
+    begin(desk, "persiapan-pemilihan/dokumen-diperbaiki-dua-kali", "empty")
+    assert program.get(f"/paket/1/{address}").status_code == 200
+
+
+def test_a_second_copy_is_saved_before_the_first(desk, program):
+    begin(desk, "persiapan-pemilihan/dokumen-diperbaiki-dua-kali", "empty")
+    typed = {"isian.ba-reviu-dpp[2].butir_reviu[1].sesuai": "ya"}
+    assert save(open_form(program, "ba-reviu-dpp.2"), typed).status == 200
+    first, second, *_ = desk.package(1).stored.file["isian"]["ba-reviu-dpp"]
+    assert (first, second["butir_reviu"][0]["sesuai"]) == ({}, True)
+
+
 def test_two_untyped_copies_of_a_paper_are_saved_together(desk, program):
     begin(desk, "persiapan-pemilihan/dokumen-diperbaiki-dua-kali", "empty")
     screen = open_form(program, "ba-reviu-dpp.1,ba-reviu-dpp.2")
