@@ -1,4 +1,7 @@
-"""A clerk who works a package in the browser and counts every value entered."""
+"""Types given values into the papers of a small purchase in the browser, where scripts do the saving.
+
+A whole package is the work of the clerk in `days/clerks.py`.
+"""
 
 from collections import Counter
 from fnmatch import fnmatchcase
@@ -39,11 +42,6 @@ class Clerk:
         self.enter(self.page.locator(f'input[name="metode"][value="{method}"]'), "metode", True)
         self.follow(self.page.get_by_role("button", name="Pakai metode ini"))
 
-    def work(self):
-        """Answer every question, then fill in and issue every paper."""
-        self.answer_questions()
-        self.issue_papers()
-
     def answer_questions(self):
         self.page.goto(self.package_url)
         while self.page.locator('form[action$="/jawaban"]').count():
@@ -75,7 +73,6 @@ class Clerk:
 
     def fill_paper(self):
         """Fill in the open paper's blanks. Numbers come from the register."""
-        self.state_results()
         self.fill_blanks()
         while self.page.locator(_ASKED).count():
             self.answer_beside_paper()
@@ -103,16 +100,6 @@ class Clerk:
             field.press("Tab")
             self.page.wait_for_function("field => !field.isConnected || field.ariaInvalid", arg=field)
             assert not field.get_attribute("aria-invalid"), self.page.locator(".sunting").inner_text()
-            self.state_results()
-
-    def state_results(self):
-        """Pass all bidders at once, if the open paper asks for their results, and come back."""
-        link, url = self.page.get_by_role("link", name="Isi hasil setiap peserta"), self.page.url
-        if link.count():
-            self.follow(link)
-            self.entered.append("luluskan")
-            self.follow(self.page.get_by_role("button", name="semuanya lulus"))
-            self.page.goto(url)
 
     def issue_paper(self):
         button = self.page.locator("form.tindakan [data-terbit]")

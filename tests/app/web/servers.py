@@ -14,15 +14,15 @@ from uvicorn import Config, Server
 
 from pbj_rules.cli.init import write_office
 from tests.app.web.application import create_app
-from tests.app.web.clock import DAY_FILE, PBJ
+from tests.app.web.clock import PBJ
 
 
 @contextmanager
 def serving(home: Path) -> Iterator[str]:
-    """What `pbj serve` prints for a new office; its first package is the example. The file `hari` moves its clock."""
+    """What `pbj serve` prints for a new office; its first package is the example."""
     write_office(home / "kantor")
     command = [*PBJ, "serve", "--kantor", home / "kantor", "--port", "0", "--contoh"]
-    owner = {**os.environ, "LOGNAME": "Staf Contoh", DAY_FILE: str(home / "hari")}
+    owner = {**os.environ, "LOGNAME": "Staf Contoh"}
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=owner) as server:
         try:
             assert server.stdout

@@ -1,12 +1,9 @@
-"""A clerk who works a package on the stage screens in the browser, and counts clicks, loads and values."""
+"""Fills in a few stage forms in the browser with given values, and counts clicks.
 
-import re
-from datetime import date
+A whole package is the work of the clerk in `days/clerks.py`.
+"""
 
 from tests.app.web.clerk import Clerk
-from tests.app.web.clock import NOW
-from tests.app.web.outcomes.tab import find_dates
-from tests.app.web.pages import list_places
 from tests.app.web.places import find_value
 
 _BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'], [name='tanpa_butir'])"
@@ -15,33 +12,15 @@ _BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'], [name='tan
 class StageClerk(Clerk):
     """Issues whatever the package has reached before answering its next question.
 
-    ``values`` may hold a whole table as ``tempel:PLACE``. ``corrections``: what replaces a proposal, by place.
-    ``clicks`` counts links and buttons. ``shown``: the guesses on the check pages.
+    ``values`` may hold a whole table as ``tempel:PLACE``. ``clicks`` counts links and buttons.
     ``refusals``: what each refusal said. ``checks`` counts the check pages; each must issue at the first press.
-    ``day_file``: moves the server's clock, to the day that papers wait for or of which the clerk types.
     """
 
-    def __init__(self, page, values, answers, corrections=(), day_file=None):
+    def __init__(self, page, values, answers):
         super().__init__(page, values, answers)
-        self.day_file, self.today = day_file, NOW.date()
-        self.corrections, self.shown = dict(corrections), set()
-        self.clicks = self.loads = self.checks = 0
+        self.clicks = self.checks = 0
         self.refusals = []
         self._sent = ""
-        page.on("load", self._count_load)
-
-    def _count_load(self, _):
-        self.loads += 1
-
-    def wait_until(self, day):
-        if self.day_file and day > self.today:
-            self.today = day
-            self.day_file.write_text(day.isoformat())
-
-    def enter(self, field, name, value):
-        super().enter(field, name, value)
-        if name.endswith("tanggal") and (day := re.fullmatch(r"(\d+)/(\d+)/(\d{4})", value)):
-            self.wait_until(date(*map(int, reversed(day.groups()))))
 
     def follow(self, control):
         self.clicks += 1
@@ -57,10 +36,7 @@ class StageClerk(Clerk):
     def take_step(self, look=lambda: None):
         """Do what the page offers next; return False if it offers nothing."""
         page = self.page
-        if self.day_file and page.locator("#menunggu").count() and not page.locator('[name="naskah"]:checked').count():
-            self.wait_until(find_dates(page.locator("#menunggu").inner_text())[0])
-            page.goto(page.url.partition("?")[0])
-        elif page.locator("#tahap").count() and not self._waits_for_answer():
+        if page.locator("#tahap").count() and not self._waits_for_answer():
             self.fill_stage()
             look()
             self.issue_stage(look)
@@ -79,10 +55,6 @@ class StageClerk(Clerk):
 
     def fill_stage(self):
         page = self.page
-        for place in self.corrections:
-            if page.locator(f'#jumlah [name="{place}"]').count():  # a computed value shows only on request
-                self.clicks += 1
-                page.goto(f"{page.url.partition('?')[0]}?p={place}")
         names = page.locator(_BLANKS).evaluate_all("fields => fields.map(field => field.name)")
         tables = [name.removeprefix("tempel:") for name in names if name.startswith("tempel:") and name in self.values]
         for name in names:
@@ -90,21 +62,17 @@ class StageClerk(Clerk):
             if not is_pasted and (text := self.values.get(name) if is_table else find_value(self.values, name)):
                 self.enter(page.locator(f'[name="{name}"]'), name, text)
         self.fill_results()
-        for place in [*self.corrections]:
-            if (field := page.locator(f':is(#ditawarkan, #usulan, #jumlah) [name="{place}"]')).count():
-                self.unfold(field)
-                self.enter(field, place, self.corrections.pop(place))
-
-    def unfold(self, field):
-        if not field.is_visible():
-            self.clicks += 1
-            field.locator("xpath=ancestor::details/summary").click()
 
     def fill_results(self):
-        """Pass each bidder that has no result, unless ``values`` says otherwise by exact place."""
+        """Pass each bidder that has no result, unless ``values`` says otherwise by exact place.
+
+        A pattern in ``values`` fills only the cells that are demanded.
+        """
         for field in self.page.locator("#hasil-peserta :is(input, select)").all():
             place = field.get_attribute("name")
             value = self.values.get(place, "ya" if place.endswith(".memenuhi") else "")
+            if not value and field.get_attribute("aria-invalid"):
+                value = find_value(self.values, place)
             if value and not field.input_value():
                 self.enter(field, place, value)
 
@@ -123,11 +91,9 @@ class StageClerk(Clerk):
 
     def _confirm(self):
         page = self.page
-        shown = list_places(page.content(), "usulan")
         papers = page.locator('[name="naskah"]').evaluate_all("fields => fields.map(field => field.value)")
         if (box := page.locator('[name="pasti"]:not(:checked)')).count():
             self.enter(box, "pasti", True)
         self.follow(page.get_by_role("button", name="Terbitkan bersama"))
         assert page.locator("#terbit").count(), page.locator("main").inner_text()
-        self.shown.update(shown)
         self.issued += papers

@@ -37,6 +37,7 @@ SCREENS = (
 
 
 @pytest.mark.parametrize("path", subset(SCREENS, ["/paket/1/naskah/bahp"]))
+@pytest.mark.sample(2)
 def test_everybody_can_use_every_screen_at_any_width(screen: Page, path: str) -> None:
     screen.goto(path)
     for width in (DESK, TABLET, PHONE):
@@ -153,6 +154,17 @@ def fill_in(screen: Page) -> None:
         go_to(screen, screen.locator("[data-terbit]"))
 
 
+def choose_beside_paper(screen: Page) -> None:
+    """Takes the last option of each list that the side column demands, such as whether the catalogue has the goods."""
+    demanded = screen.locator("#utama select:invalid")
+    if not demanded.count():
+        return
+    while demanded.count():
+        go_to(screen, demanded.first)
+        screen.keyboard.press("End")
+    press(screen, screen.locator("#utama").get_by_role("button", name="Simpan"))
+
+
 def issue(screen: Page) -> None:
     """Issues the complete paper on the screen, whose button has the focus, and goes where the page leads then."""
     for box in screen.locator("[data-tanggal-jauh]").all():
@@ -174,6 +186,7 @@ def issue_papers(screen: Page, number: int) -> None:
         if screen.locator("[data-berikut]").count():
             fill_in(screen)
         else:  # the schedule and earlier papers left nothing to type
+            choose_beside_paper(screen)
             go_to(screen, screen.locator("[data-terbit]"))
         issue(screen)
 

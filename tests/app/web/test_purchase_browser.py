@@ -5,20 +5,10 @@ from playwright.sync_api import expect
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.places import called
-from pbj_rules.cli.init import write_office
-from tests.app.web.application import KEY
-from tests.app.web.clerk import Clerk
 from tests.app.web.inspections import check_widths
-from tests.app.web.servers import serve
-from tests.app.web.small_purchase import CATALOGUE_VALUES, EVERY_TIME, FIRST_TIME, fill_screen
+from tests.app.web.small_purchase import EVERY_TIME, FIRST_TIME, fill_screen
 
 pytestmark = pytest.mark.needs("Chromium")
-
-
-def buy(clerk, method, budget):
-    clerk.begin({"Nama paket": "Kertas", "Perangkat daerah": "Dinas Kesehatan", "Barang": True, "Pagu": budget})
-    clerk.choose_method(method)
-    clerk.work()
 
 
 def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_path):
@@ -48,18 +38,3 @@ def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_pat
     proposed = [place for paper in package.papers for place in paper.usulan]
     assert proposed
     assert [place for place in proposed if called(package, place).lower() not in shown] == []
-
-
-@pytest.mark.lama
-def test_a_catalogue_purchase_reaches_payment(chromium, tmp_path):
-    write_office(tmp_path / "kantor")
-    desk = Desk.open(tmp_path / "kantor")
-    with serve(desk) as address, chromium.new_context(base_url=address) as context:
-        page = context.new_page()
-        page.set_default_timeout(60_000)
-        page.goto(f"/?kunci={KEY}")
-        clerk = Clerk(page, CATALOGUE_VALUES, {"katalog elektronik": "tersedia", "?": "ya"})
-        buy(clerk, "e-purchasing", "350 juta")
-        assert clerk.issued[2] == "surat-pesanan"
-        assert clerk.issued[-1] == "ba-pembayaran"
-        expect(page.locator("#lembar")).to_contain_text("Rp295.500.000,00")

@@ -6,12 +6,12 @@ import pytest
 from playwright.sync_api import expect
 
 from pbj_rules.values.formatting import tanggal_panjang
+from tests.app.web.application import KEY
 from tests.app.web.clerk import KIND, Clerk
-from tests.app.web.clock import NOW
+from tests.app.web.clock import NOW, fix_clock
 from tests.app.web.controls import PASTE
 from tests.app.web.pages import list_places
 from tests.app.web.places import find_value
-from tests.app.web.servers import serving
 from tests.app.web.viewports import photograph
 from tests.app.web.workflow.purchases import STATIONERY
 
@@ -25,7 +25,7 @@ SNACKS = "Nama Barang\tJumlah\tSatuan\tHarga Satuan\nKudapan\t75\tkotak\t20.000\
 class WatchfulClerk(Clerk):
     """Compares the proposals that the page shows with those that the issued paper rests on."""
 
-    def __init__(self, page, key, values):
+    def __init__(self, page, values):
         common = {
             "*tanggal": "hari ini",
             "*.pkp": "ya",
@@ -34,7 +34,7 @@ class WatchfulClerk(Clerk):
             "paket.kode_rekening": "5.1.02.01.01.0025",
         }
         super().__init__(page, values | common, {"katalog elektronik": "tidak-tersedia"})
-        self.headers, self.shown = {"Authorization": f"Bearer {key}"}, []
+        self.headers, self.shown = {"Authorization": f"Bearer {KEY}"}, []
 
     def order(self, name, kind, budget):
         self.begin({"Nama paket": name, "Perangkat daerah": "Dinas Kesehatan", kind: True, "Pagu": budget})
@@ -93,21 +93,9 @@ class WatchfulClerk(Clerk):
         return self.page.locator("#lembar").inner_text()
 
 
-@pytest.fixture(scope="module")
-def hire(chromium, tmp_path_factory):
-    with serving(tmp_path_factory.mktemp("pekan")) as address:
-        base, _, key = address.partition("?kunci=")
-        with chromium.new_context(base_url=base, viewport={"width": 1366, "height": 900}) as context:
-            page = context.new_page()
-            page.set_default_timeout(60_000)
-            page.goto(address)
-            yield lambda values: WatchfulClerk(page, key, values)
-
-
 @pytest.mark.lama
-def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
-    clerk = hire({"penyedia[1].nama": "Toko Pena"})
-    page = clerk.page
+def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(page, tmp_path):
+    clerk = WatchfulClerk(page, {"penyedia[1].nama": "Toko Pena"})
     clerk.order("Alat tulis kantor", "Barang", "8,5 juta")
     clerk.paste(STATIONERY, "Amplop coklat")
     clerk.fill_paper()
@@ -137,29 +125,37 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(hire, tmp_path):
     assert ("Rp7.721.500,00" in receipt, "8.031.500" in receipt) == (True, False)
     assert next(one["nomor"] for one in state["naskah"] if one["id"] == SET[0]) in receipt
 
-    start = NOW.date() + timedelta(40)
-    handover = {"isian.bast-pembelian.tanggal": (start + timedelta(2)).isoformat()}
-    copier = hire({"penyedia[1].nama": "Warung Sedap", KIND: "makanan dari restoran atau warung", **handover})
-    snacks = {"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Tanggal mulai": start.isoformat()}
-    copier.begin(snacks | {"Seperti paket terdahulu": clerk.package_url.rpartition("/")[2]})
+    six_weeks_later = NOW + timedelta(weeks=6)
+    with fix_clock(six_weeks_later):
+        copy_for_snacks(page, clerk.package_url.rpartition("/")[2], six_weeks_later.date())
+
+
+def copy_for_snacks(page, original, today):
+    handover = {"isian.bast-pembelian.tanggal": (today + timedelta(2)).isoformat()}
+    values = {"penyedia[1].nama": "Warung Sedap", KIND: "makanan dari restoran atau warung", **handover}
+    copier = WatchfulClerk(page, values)
+    copier.begin({"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Seperti paket terdahulu": original})
     copier.answer_questions()
     copier.open(SET[0])
     copier.paste(SNACKS, "Air mineral")
     copier.fill_paper()
     order = page.locator("#lembar").inner_text()
     assert ("2.625.000" in order, "Kertas" in order) == (True, False)
-    assert any(tanggal_panjang(start + timedelta(days)) in order for days in range(7))
+    assert tanggal_panjang(today) in order
+    copier.issue_paper()
+    copier.open(SET[1])
+    copier.fill_paper()
     expect(page.locator("form.tindakan [data-tanggal-jauh]").first).not_to_be_checked()
     copier.issue_papers()
     assert "Rp2.625.000,00" in copier.read("kuitansi")
 
 
 @pytest.mark.lama
-def test_a_vehicle_service_is_typed_row_by_row(hire):
+def test_a_vehicle_service_is_typed_row_by_row(page):
     rows = {"[1].uraian": "Ganti oli", "[1].volume": "1 paket", "[1].harga_satuan": "850.000"}
     rows |= {"[2].uraian": "Ganti ban", "[2].volume": "4 buah", "[2].harga_satuan": "875.000"}
     cells = {ROWS + cell: text for cell, text in rows.items()}
-    clerk = hire({"penyedia[1].nama": "Bengkel Maju", KIND: "jasa biasa", **cells})
+    clerk = WatchfulClerk(page, {"penyedia[1].nama": "Bengkel Maju", KIND: "jasa biasa", **cells})
     clerk.order("Servis kendaraan dinas", "Jasa Lainnya", "5 juta")
     clerk.fill_paper()
     clerk.page.reload()

@@ -66,6 +66,8 @@ class PunctualClerk(Clerk):
         else:
             self.diary.faults += [] if is_finished else check_end(self.plan, self.desk)
         self.diary.faults += self.notebook.faults
+        self.diary.entered += self.notebook.entered
+        self.diary.typed += self.notebook.typed
 
     def _do_tasks(self, last_paper):
         for self.diary.sitting in range(1, _MOST_TASKS):

@@ -59,6 +59,8 @@ class Diary:
     sitting: int = 0
     pages: list[Page] = Factory(list)
     papers: list[IssuedPaper] = Factory(list)
+    entered: list[str] = Factory(list)
+    typed: list[str] = Factory(list)
     faults: list[str] = Factory(list)
 
     def run_clock(self):

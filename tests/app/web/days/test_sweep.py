@@ -62,6 +62,20 @@ def test_a_clerk_who_accepts_every_proposal_is_never_wrong_or_nagged(walk, name)
 
 
 @pytest.mark.lama
+@pytest.mark.parametrize(("name", "most"), [("goods-tender", 81), ("e-purchasing-late", 44)])
+def test_a_package_is_paid_with_few_entered_values(walk, name, most):
+    diary = walk(name)
+    assert diary.has_issued("ba-pembayaran")
+    assert len(diary.entered) <= most, diary.entered
+
+
+def test_a_direct_procurement_is_paid_with_at_most_45_typed_values(walk):
+    diary = walk("direct-goods")
+    assert diary.has_issued("ba-pembayaran")
+    assert 0 < len(diary.typed) <= 45, diary.typed
+
+
+@pytest.mark.lama
 def test_the_walks_take_few_forms(walk):
     assert sum(walk(name).count_forms() for name in WALKS) <= MOST_FORMS
 
@@ -83,6 +97,7 @@ def test_a_consultancy_announces_its_scores_and_then_negotiates_its_price(walk):
 
 
 @pytest.mark.parametrize("name", trials.subset(TENDERS, slice(1)))
+@pytest.mark.sample(1)
 def test_a_hurried_clerk_breaks_no_period(walk, name):
     diary = walk(name, HurriedClerk)
     assert checks.list_dated_ahead(diary) == checks.list_backdated(diary) == []
@@ -91,6 +106,7 @@ def test_a_hurried_clerk_breaks_no_period(walk, name):
 
 
 @pytest.mark.parametrize("name", trials.subset(TENDERS, slice(2, 3)))
+@pytest.mark.sample(1)
 def test_last_years_package_keeps_its_schedule_and_is_told_so(walk, name):
     diary = walk(name, RecordingClerk, date(2026, 10, 1), today=START)
     assert max(paper.dated for paper in diary.papers) < START
@@ -100,6 +116,7 @@ def test_last_years_package_keeps_its_schedule_and_is_told_so(walk, name):
 
 
 @pytest.mark.parametrize("name", trials.subset(TENDERS, slice(2, 3)))
+@pytest.mark.sample(1)
 def test_papers_that_wait_for_legal_approval_bear_the_day_of_their_issue(walk, name):
     diary = walk(name, WaitingClerk)
     assert checks.list_dated_ahead(diary) == checks.list_backdated(diary) == []

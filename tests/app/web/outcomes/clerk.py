@@ -101,6 +101,7 @@ class Clerk:
         answer = self._choose_answer(fact)
         following = self._choose_following_answers()
         self.notebook.note_step(f"answered {fact}: {answer} {following or ''}".strip())
+        self.notebook.entered += [fact, *following]
         self.tab.send_form(asked, {"nilai": answer or [], **following})
         if self.tab.status >= 400 or "/jawaban" in self.tab.url:
             raise StuckError(f"the answer to {fact} is refused: {self.tab.read(ALERT) or self.tab.text}")
@@ -173,6 +174,8 @@ class Clerk:
             if idle_sends > _MOST_IDLE_SENDS:
                 break
             self.notebook.note_detail(f"alert: {alert or 'none'}; typed: {typed}")
+            self.notebook.entered += typed
+            self.notebook.typed += [name for name in self.tab.list_text_boxes() if name in typed]
             self.tab.press("Periksa", typed)
         message = self.tab.read(ALERT) or self.tab.read("*[@role='status']")
         raise StuckError(f"the form never leads to its check page: {message}")

@@ -15,6 +15,7 @@ class Notebook:
     """``day``: that of the latest paper. ``recalled``: each truth that the clerk has looked up, by place.
 
     ``steps`` says briefly what the clerk did; ``details`` also has every typed value.
+    ``entered``: the names of the questions and fields that it filled in; ``typed``: those that take text.
     """
 
     day: date
@@ -22,6 +23,8 @@ class Notebook:
     recalled: dict[str, str | None] = Factory(dict)
     steps: list[str] = Factory(list)
     details: list[str] = Factory(list)
+    entered: list[str] = Factory(list)
+    typed: list[str] = Factory(list)
     faults: list[str] = Factory(list)
 
     def recall(self, plan: Plan, place: str) -> str | None:

@@ -35,6 +35,10 @@ class Tab(Reader):
     def list_controls(self) -> list:
         return self.find_visible(_CONTROL)
 
+    def list_text_boxes(self) -> list[str]:
+        """Return the names of the controls that are typed into, not chosen from."""
+        return self.find_visible(f"{_CONTROL}[not(self::select or @type='radio' or @type='checkbox')]/@name")
+
     def list_alerted_places(self) -> list[str]:
         """Return the places that an error message links to."""
         links = self.find_visible(f"{ALERT}//a[starts-with(@href, '#')]")

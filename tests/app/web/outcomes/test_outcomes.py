@@ -23,6 +23,7 @@ IN_CI = (
     "national-tender-cepat-barang-2000jt-sebab_gagal_tender_cepat:tidak-ada-yang-lulus.",
     "national-swakelola-konstruksi-150jt-usual.",
 )
+PAST_FAULTS = ("national-tender-barang-2000jt-pemilik_manfaat_sama:ya.",)
 # The walks that are repeated in an office with every customisation. CI takes the first.
 CUSTOMISED = (
     "national-penunjukan-langsung-barang-2000jt-kriteria_penunjukan:tidak-ada.",
@@ -44,7 +45,7 @@ def list_walks():
     """Return the names of the walks. Finding all takes seconds, so only the trials do it while collecting."""
     if not os.environ.get(trials.RUNNING):
         return IN_CI
-    return trials.subset([plan.name for plan in list_plans()], IN_CI)
+    return trials.subset([plan.name for plan in list_plans()], IN_CI, PAST_FAULTS)
 
 
 @pytest.fixture(scope="module")
@@ -76,6 +77,7 @@ def test_the_walk_finishes_as_offered(open_office, name):
 
 
 @pytest.mark.parametrize("name", trials.subset(CUSTOMISED, slice(1)))
+@pytest.mark.sample(1)
 def test_the_walk_finishes_in_a_customised_office(open_office, name):
     plan = find_plan(name)
     check_walk(plan, open_office(plan.procedure.law, set_up_customised_office))

@@ -2,10 +2,12 @@
 
 import re
 
+from axe_playwright_python.sync_playwright import Axe
+
 from tests.app.web.outcomes.clerk import PACKAGE, UNIT
 from tests.app.web.outcomes.tab import StuckError, Tab
 from tests.app.web.sittings.readers import ChromiumReader
-from tests.app.web.viewports import PHONE, photograph
+from tests.app.web.viewports import PHONE, TABLET, photograph
 from tests.staff import PASSWORD
 
 GROUP = "Pokja 1"
@@ -21,14 +23,19 @@ OWNERS = {
 
 
 class ChromiumTab(ChromiumReader, Tab):
-    """The clerk's tab in Chromium. Each page is inspected before its form is sent."""
+    """The clerk's tab in Chromium. Each page is inspected before its form is sent.
 
-    def __init__(self, tab, pictures):
+    ``too_wide``: the pages that scroll sideways. ``barriers``: what axe finds serious, if ``checks_access``.
+    """
+
+    def __init__(self, tab, pictures, *, checks_access=False):
         super().__init__(tab, self.inspect_page)
         self.pictures = pictures
         self.login = ""
         self.inspected = 0
+        self.checks_access = checks_access
         self.too_wide = []
+        self.barriers = []
         tab.on("response", self._note_status)
 
     def _note_status(self, response):
@@ -72,11 +79,18 @@ class ChromiumTab(ChromiumReader, Tab):
 
     def inspect_page(self):
         self.inspected += 1
-        for width in (PHONE, LAPTOP):
+        for width in (PHONE, TABLET, LAPTOP):
             self.tab.set_viewport_size({"width": width, "height": 900})
             if self.tab.evaluate("document.documentElement.scrollWidth") > width:
                 self.too_wide.append(f"{self.tab.url} at {width} px")
             photograph(self.tab, self.pictures / f"{self.inspected:02}-{self.login}-{width}.png")
+            if self.checks_access and width != TABLET:
+                self._note_barriers(width)
+
+    def _note_barriers(self, width):
+        for violation in Axe().run(self.tab).response["violations"]:
+            if violation["impact"] in ("serious", "critical"):
+                self.barriers.append(f"{self.tab.url} at {width} px: {violation['help']}")
 
 
 def separate_duties(desk):

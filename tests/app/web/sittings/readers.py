@@ -70,9 +70,6 @@ class ChromiumReader(Reader):
     def press(self, words, typed=None):
         for name, value in (typed or {}).items():
             self._enter(name, value)
-        if words == "Tandai semua":  # a script fills the rows in, and the page stays
-            self.tab.locator("main button:visible", has_text=words).first.click()
-            words = "Periksa dan terbitkan"
         self.look()
         with self.tab.expect_navigation():
             self.tab.locator("main button:visible", has_text=words).first.click()
