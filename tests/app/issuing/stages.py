@@ -22,6 +22,7 @@ VALUES = {
     "*.tahap_gugur": "",
     "*.kemajuan": "100",
     **{f"penyedia[{at}].penawaran.peringkat": str(at) for at in (1, 2, 3)},
+    **{f"penyedia[{at}].wakil.nama": name for at, name in enumerate(("Indra", "Joko", "Kiki"), 1)},
 }
 BY_KIND = {"hari/bulan/tahun": "2/11/2026", "Rp": "300 juta"}
 
@@ -66,7 +67,9 @@ class Screen:
     def fill(self, pasted):
         typed = {one.name: "Memang demikian" for one in self.page.xpath("//*[@id='temuan']//textarea")}
         typed |= dict.fromkeys(self.page.xpath("//*[@id='hasil-peserta']//select/@name[contains(., 'memenuhi')]"), "ya")
-        for one in self.page.xpath("//*[@id='kosong']//*[self::input or self::select or self::textarea]"):
+        blanks = self.page.xpath("//*[@id='kosong']//*[self::input or self::select or self::textarea]")
+        demanded_cells = self.page.xpath("//*[@id='hasil-peserta']//*[@name][@aria-invalid]")
+        for one in blanks + demanded_cells:
             if one.name == "tanpa_butir":
                 continue
             if one.name.startswith(("tempel:", "pihak:")):

@@ -69,7 +69,8 @@ def test_nothing_that_a_package_says_becomes_markup(sample: str, step: int, desk
     program = TestClient(app, ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     begun = program.post("/api/kasus", json=hostile)
     assert begun.status_code == 201, begun.text
-    reasons = {f"alasan.{one.id}": HOSTILE for one in desk.package(1).result.pemeriksaan}
+    findings = desk.package(1).result.pemeriksaan
+    reasons = {f"alasan.{finding.id}": HOSTILE for finding in findings if finding.takes_reason}
     assert reasons
     desk.fill(1, "Staf Contoh", reasons)
     sign(desk, 1, f"Hukum {HOSTILE}", agreed=False, note=HOSTILE, seen=review_of(desk, 1).seal)

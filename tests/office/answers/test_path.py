@@ -6,17 +6,20 @@ from pbj_rules import InputError
 from pbj_rules.office.issuing import doubts
 from tests.documents.reading_word import whole_text
 from tests.office.answers.routes import AWARD, BEFORE_AWARD, WHO, list_levels, load
+from tests.trials import subset
 
 FAILURE = "ba-tender-gagal"
 REFUTED = "hasil-pemilihan-dibantah-naskah-lain"
 UPHELD = {"fakta.jawaban_pa": "menetapkan", "fakta.ada_sanggah": "ya", "fakta.sanggah_diterima": "ya"}
 MINUTES = {"tanggal": "2026-12-08", "tempat": "Paringin", "tindak_lanjut": [{"uraian": "tender ulang"}]}
 QUESTIONS = {doubts.UNANSWERED, doubts.FINDING, doubts.BLOCKED_STEP, doubts.SANCTION, doubts.CHANGED, doubts.NEW_TERMS}
+# An approved addendum changes its draft contract, so the signer of the contract is rightly asked about that.
+AMENDED_DRAFT = "proses-utama/seleksi-yang-diketik"
 LONG = [
     "mulai/pemenang-oleh-pa",
     "mulai/kuorum-gagal",
     "proses-utama/tender-yang-diketik",
-    "proses-utama/seleksi-yang-diketik",
+    AMENDED_DRAFT,
     "pengadaan-langsung/spk-lengkap-barang",
     "pengadaan-langsung/spk-lengkap-konstruksi-diulang",
     "penunjukan-langsung/penunjukan-lengkap-hak-paten",
@@ -53,7 +56,8 @@ def test_a_later_papers_error_holds_back_only_that_paper(office, issue):
     assert issue(case, [*BEFORE_AWARD, AWARD])[AWARD].nomor
 
 
-@pytest.mark.parametrize("sample", SHORT + [pytest.param(one, marks=pytest.mark.lama) for one in LONG])
+@pytest.mark.parametrize("sample", subset(SHORT + LONG, SHORT, past_faults=[AMENDED_DRAFT]))
+@pytest.mark.sample(1)
 def test_a_person_who_issues_each_step_before_the_next_answer_is_asked_nothing(office, desk, sample):
     whole = office.prepare(load(sample))
     package = desk.begin(load(sample, {"fakta": {}}), WHO)
@@ -67,6 +71,8 @@ def test_a_person_who_issues_each_step_before_the_next_answer_is_asked_nothing(o
             if preview.blanks or preview.awaited:
                 continue
             asked = [one.text for one in preview.list_demanding("TICK", "REASON", "CHANGE") if one.kind in QUESTIONS]
+            if (sample, paper.id) == (AMENDED_DRAFT, "kontrak"):
+                assert asked.pop().startswith("Dokumen pemilihan diubah dengan adendum yang disetujui")
             assert not asked, paper.id
             desk.issue(1, WHO, paper.id)
         if not package.questions:

@@ -64,8 +64,9 @@ def test_a_case_ends_with_its_sop_until_it_is_told_to_go_on(desk, program, sop, 
 
 
 @pytest.mark.lama
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("law", LAWS)
-@pytest.mark.parametrize("sop", STARTS)
+@pytest.mark.parametrize("sop", [STARTS[0], pytest.param(STARTS[1], marks=pytest.mark.past_fault), STARTS[2]])
 def test_going_on_to_payment_corrects_no_issued_paper(desk, program, sop, law):
     begin(desk, sop, law)
     work(program)
