@@ -29,6 +29,7 @@ from tests.first_samples.outcomes import OUTCOMES
 from tests.programs import require
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import describe_office, open_desk
+from tests.trials import scale
 
 pytestmark = [pytest.mark.lama, pytest.mark.posix]
 
@@ -109,7 +110,8 @@ def require_oldest_python():
     return pythons.install_python(version)
 
 
-@pytest.fixture(scope="module", params=["lowest", "newest"])
+# Before a release `dev.py unpinned` tries the newest too.
+@pytest.fixture(scope="module", params=scale(["lowest"], ["lowest", "newest"]))
 def host(request, distributions, tmp_path_factory):
     folder = tmp_path_factory.mktemp(request.param)
     python, pins = sys.executable, []
@@ -136,6 +138,7 @@ def read_papers(folder):
 
 
 @pytest.mark.parametrize("sample", [*FIRST_SAMPLES, TENDER], ids=lambda sample: sample.stem)
+@pytest.mark.sample(3)
 def test_final_papers_have_the_same_text_as_with_the_pinned_libraries(host, sample):
     host.run("pbj", "run", sample, "--final", "--out", "installed")
     assert main(["run", str(sample), "--final", "--out", "pinned"]) == 0

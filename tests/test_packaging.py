@@ -21,7 +21,7 @@ from tests.distributions import HOME, SERVE, SOURCES
 from tests.distributions import run_command as _run
 from tests.first_samples.outcomes import OUTCOMES, assert_outcome
 from tests.programs import require
-from tests.trials import sizes, subset
+from tests.trials import draw, sizes, subset
 
 
 def _commit_sources(source: Path) -> str:
@@ -31,7 +31,7 @@ def _commit_sources(source: Path) -> str:
     return f"git+{source.as_uri()}".replace("file://", "file://localhost")  # older pips demand a host after `name @`
 
 
-@pytest.fixture(scope="module", params=subset(["wheel-alone", "wheel", "git"], ["wheel-alone"]))
+@pytest.fixture(scope="module", params=subset(["wheel-alone", *draw(["wheel", "git"], 1)], ["wheel-alone"]))
 def pbj(request, source: Path, distributions: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The command, installed into an empty environment. `wheel-alone` borrows the libraries of this one."""
     environment = tmp_path_factory.mktemp("lingkungan")
@@ -74,6 +74,7 @@ def test_the_wheel_carries_every_file_of_the_package(source: Path, distributions
 
 
 @pytest.mark.lama
+@pytest.mark.sample(1)
 def test_the_installed_command_checks_what_it_carries(pbj: Path, tmp_path: Path) -> None:
     assert "Tidak ada kesalahan." in _run(pbj, "check", at=tmp_path)
 

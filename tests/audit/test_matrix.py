@@ -406,6 +406,7 @@ def test_the_page_needs_no_network_and_every_link_leads_somewhere(written: Path,
 @pytest.mark.parametrize(
     "layer", subset(["perpres-16-2018", "perpres-12-2021", "peraturan-lkpp-3-2026"], ["perpres-12-2021"])
 )
+@pytest.mark.sample(1)
 def test_a_shipped_layer_has_no_orphan_by_its_id_or_by_its_folder(
     layer: str, capsys: pytest.CaptureFixture[str]
 ) -> None:

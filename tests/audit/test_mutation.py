@@ -21,6 +21,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from tests.audit.law_scenarios import scenarios_under
 from tests.spoiling import SHIPPED
 from tests.totals import count_totals
+from tests.trials import draw
 
 FEW = 12  # one mutant of so many is enough for every day
 
@@ -51,7 +52,8 @@ def test_the_scenarios_notice_altered_rules(engine: Engine, scenarios: Scenarios
 def test_the_scenarios_notice_98_of_100_altered_rules_and_every_altered_paper(
     engine: Engine, scenarios: Scenarios, altered: tuple[Mutant, ...]
 ) -> None:
-    surviving = survivors(scenarios, altered)
+    """The share is of all mutants, so a sample can only refute it."""
+    surviving = survivors(scenarios, draw(altered, 150, name=lambda mutant: f"{mutant.tempat} {mutant.ubahan}"))
     assert unexplained(engine.regulation, surviving) == []
     loading = sum(mutant.loads for mutant in altered)
     assert loading > 1500
@@ -60,8 +62,9 @@ def test_the_scenarios_notice_98_of_100_altered_rules_and_every_altered_paper(
 
 
 @pytest.mark.lama
-@pytest.mark.parametrize(("few", "unseen"), [(FEW, 0.05), (1, 0.02)])
+@pytest.mark.parametrize(("few", "unseen"), [(FEW, 0.05), pytest.param(1, 0.02, marks=pytest.mark.full_only)])
 @pytest.mark.parametrize("law", ["perpres-16-2018", "perpres-12-2021", "perpres-46-2025", "peraturan-lkpp-3-2026"])
+@pytest.mark.sample(1)
 def test_the_scenarios_notice_98_of_100_alterations_of_what_a_law_changed(
     engine: Engine, law: str, few: int, unseen: float
 ) -> None:

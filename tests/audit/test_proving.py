@@ -274,6 +274,7 @@ def place(regulation: Regulation, row: Row, number: int) -> tuple[Row, int, Deci
         ("peraturan-lkpp-3-2026", (21, 16)),
     ],
 )
+@pytest.mark.sample(1)
 def test_the_shipped_layers_leave_nothing_open(layer: str, size: tuple[int, int]) -> None:
     """``size``: the decisions and rows that the layer adds to the SOPs of the Perbup; the national SOPs come on top."""
     _, proof = proved(rules_directory() / layer)

@@ -21,6 +21,7 @@ from pbj_rules.bulk import evaluate_batches
 from pbj_rules.cli.main import main
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from tests.drawing import draw_case
+from tests.trials import scale
 
 CASE = {
     "kasus": "kuorum-kurang",
@@ -150,7 +151,7 @@ def test_pbj_batch_reads_rows_alike(tmp_path: Path) -> None:
         assert out.read_text("utf-8").splitlines() == [answer["hasil"] for answer in answers(batch)]
 
 
-@pytest.mark.parametrize("cases", [50, pytest.param(20_000, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("cases", [50, pytest.param(scale(1_000, 20_000), marks=pytest.mark.lama)])
 def test_both_evaluators_and_the_bulk_path_give_the_same_bytes(engine: Engine, cases: int, tmp_path: Path) -> None:
     plain = Engine(engine.regulation, PlainEvaluator(), engine.templates, engine.regulations)
     rng = random.Random(20_200_318)

@@ -11,7 +11,7 @@ import yaml
 from pbj_rules import InputError, Office, with_values
 from tests.documents.reading_word import highlighted, whole_text
 from tests.first_samples.edits import FOLDER, SAMPLES, expect, list_edits, list_values, load_sample, spell
-from tests.trials import sizes
+from tests.trials import scale, sizes
 
 OFFICE = Office.open()
 DECISIONS = ("kuorum-penawaran", "kuorum-penawaran-perpanjangan", "penetap-pemenang", "daftar-hitam", "masa-audit")
@@ -94,8 +94,9 @@ def judge(name, place, new):
     return "silently wrong" if wrong else "agreeing", wrong + said
 
 
-@sizes("most", 2, None)
+@sizes("most", 2, scale(15, None))
 @pytest.mark.parametrize("name", SAMPLES)
+@pytest.mark.sample(2)
 def test_an_edit_gives_agreeing_papers_or_names_its_cause(name, most):
     edits = list(list_edits(name))
     Random(name).shuffle(edits)

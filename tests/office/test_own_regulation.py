@@ -75,6 +75,7 @@ def build_case(**facts):
 @pytest.mark.parametrize(
     "paper", subset(["surat-jaminan", "kontrak", "surat-peringatan", "daftar-hadir", "hps"], slice(2))
 )
+@pytest.mark.sample(1)
 def test_a_paper_owes_nothing_to_a_shipped_namesake(paper, tmp_path, capsys):
     office = make_office(tmp_path, paper=paper)
     (made,) = office.render(build_case())

@@ -91,6 +91,7 @@ def issued_together(original):
 
 
 @pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER, AUDIT]))
+@pytest.mark.sample(2)
 def test_customisations_change_neither_decisions_nor_text(sample, issued_together, folder):
     case = load_case(sample)
     plain = folder.with_name("polos")
@@ -104,12 +105,14 @@ def test_customisations_change_neither_decisions_nor_text(sample, issued_togethe
 
 
 @pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER]))
+@pytest.mark.sample(2)
 def test_drafts_read_as_the_issued_papers(sample, issued_together, folder):
     drafts = ways.render_drafts(folder, load_case(sample))
     assert drop_warnings(drafts) == drop_warnings(issued_together(sample))
 
 
 @pytest.mark.parametrize(("sample", "issue"), subset(SINGLY, SINGLY_IN_CI))
+@pytest.mark.sample(2)
 def test_papers_issued_singly_read_as_those_issued_together(sample, issue, issued_together, folder):
     singly = issue(folder, load_case(sample))
     assert singly.pop("afterwards") == []
@@ -117,6 +120,7 @@ def test_papers_issued_singly_read_as_those_issued_together(sample, issue, issue
 
 
 @pytest.mark.parametrize(("sample", "issue"), subset(product(SAMPLES, ROUTES), product([AUDIT], ROUTES)))
+@pytest.mark.sample(2)
 def test_every_route_agrees_with_the_library(sample, issue, issued_together, folder):
     expected = issued_together(sample)
     if issue not in WITH_WARNING_CODES:

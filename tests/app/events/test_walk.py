@@ -16,6 +16,7 @@ WITHOUT_STORE = Office.open()
 
 
 @pytest.mark.parametrize("seed", subset(range(23), [0, 2, 4]))
+@pytest.mark.sample(2)
 def test_a_walk_ends_with_papers_that_agree(desk, seed):
     walk = choose_walk(desk, seed)
     walk.run()

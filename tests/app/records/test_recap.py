@@ -41,6 +41,7 @@ def list_amounts(entries):
 
 
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 12))])
+@pytest.mark.sample(2)
 def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed):
     random, files, states, paid = Random(seed), {}, {}, {}
 

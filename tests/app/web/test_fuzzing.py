@@ -13,6 +13,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.trials import scale
 
 BEGUN = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
 TEXT = {"type": "string", "pattern": "^[A-Za-z ]{1,40}$"}
@@ -53,7 +54,7 @@ def aimed(described: dict[str, Any]) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize("key", [KEY, ""], ids=["with a key", "without"])
-@pytest.mark.parametrize("requests", [60, pytest.param(10_000, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("requests", [60, pytest.param(scale(1_000, 10_000), marks=pytest.mark.lama)])
 @pytest.mark.usefixtures("own_folder")
 def test_no_request_breaks_the_server(desk: Desk, key: str, requests: int) -> None:
     app = create_app(desk, names=["testserver"])  # where calls are repeated without their key

@@ -11,6 +11,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, try_issue
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.screens import find_on_page, find_raw, list_ids, list_raw
+from tests.trials import scale
 
 SAMPLES = [
     PURCHASE,
@@ -22,7 +23,7 @@ SAMPLES = [
     "proses-utama/pengadaan-lengkap-barang",
     "proses-utama/pengadaan-lengkap-konsultansi",
 ]
-DEPTHS = [1, pytest.param(1000, marks=pytest.mark.lama)]
+DEPTHS = [1, pytest.param(scale(3, 1000), marks=pytest.mark.lama)]
 
 
 @pytest.mark.parametrize(
@@ -36,6 +37,7 @@ def test_raw_names_are_recognised(text):
 
 @pytest.mark.parametrize("most", DEPTHS)
 @pytest.mark.parametrize("sample", SAMPLES)
+@pytest.mark.sample(1)
 def test_the_screens_of_a_method(desk, program, sample, most):
     file, ids, found = load_unnumbered(sample) | {"kasus": "Paket uji"}, list_ids(desk.office()), {}
     is_full = most > 1 or sample == PURCHASE

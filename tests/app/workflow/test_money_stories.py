@@ -20,7 +20,7 @@ from tests.app.workflow.money import (
     read_rows,
 )
 from tests.documents.reading_word import whole_text
-from tests.trials import sizes
+from tests.trials import draw, sizes
 
 SHORT = {"alasan.volume-kurang-tetapi-sesuai": "Sisanya tidak dikirim dan tidak dibayar"}
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
@@ -593,7 +593,7 @@ def live_randomly(desk, seed):
     return story, payments, received * PRICE, late_days * ordered * 2_000
 
 
-@sizes("seeds", range(4), range(4, 80))
+@sizes("seeds", range(4), draw(range(4, 80), 4))
 def test_random_packages_add_up_and_the_recap_holds_what_was_paid(desk, seeds):
     for seed in seeds:
         story, payments, earned, fine = live_randomly(desk, seed)

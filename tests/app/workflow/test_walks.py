@@ -170,6 +170,7 @@ SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(1, 12
 
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("sample", subset(SAMPLES, [PURCHASE]))
+@pytest.mark.sample(2)
 def test_papers_in_force_agree(own_folder, sample, seed):
     walk = Walk(own_folder, sample, f"{sample}/{seed}")
     for _ in range(24):

@@ -11,7 +11,7 @@ from tests.documents.bidders.tender import AWARD, NAMES, list_rows, load_award, 
 from tests.documents.cases import full_case
 from tests.documents.checks.packages import changed
 from tests.documents.reading_word import whole_text
-from tests.trials import sizes
+from tests.trials import scale, sizes
 
 OFFICE = open_office()
 FAILURES = {
@@ -221,7 +221,7 @@ def issue_award(case):
     return papers
 
 
-@sizes("count", 15, 300)
+@sizes("count", 15, scale(40, 300))
 def test_no_final_paper_passes_a_failed_bidder_and_order_changes_no_winner(count):
     random, awarded = Random(46), 0
     for _ in range(count):

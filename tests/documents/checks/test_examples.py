@@ -13,7 +13,7 @@ from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
-from tests.trials import sizes
+from tests.trials import scale, sizes
 from tests.yaml_files import load_yaml
 
 EXAMPLES = load_yaml((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
@@ -91,7 +91,8 @@ REPLACED = {
 
 
 @pytest.mark.parametrize("name", PACKAGES)
-@sizes("step", 40, 1)
+@sizes("step", 40, scale(7, 1))
+@pytest.mark.sample(1)
 def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_there(step, name: str) -> None:
     asking = {check.id for check in CHECKS.values() if any("ada " in finding.bila for finding in check.temuan)}
     before = {one.id for one in OFFICE.check(changed(name, {}))}

@@ -14,7 +14,7 @@ from pbj_rules import InputError
 from tests.documents.fields.bond_histories import draw_history
 from tests.documents.fields.payments import PAYMENTS, list_findings, prepare, read
 from tests.documents.reading_word import whole_text
-from tests.trials import sizes
+from tests.trials import draw, sizes
 
 FIRST, SECOND, ONLY = "isian.ba-pembayaran[1].", "isian.ba-pembayaran[2].", "isian.ba-pembayaran."
 BOND = "isian.kontrak.jaminan[1]."
@@ -437,7 +437,7 @@ def test_only_papers_that_use_a_kind_of_bond_ask_when_one_was_received():
     check_bond_history(112)
 
 
-@sizes("seeds", range(12), range(12, 400))
+@sizes("seeds", range(12), draw(range(12, 400), 24))
 def test_random_contracts_add_up(seeds):
     for seed in seeds:
         check_bond_history(seed)

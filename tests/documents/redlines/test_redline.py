@@ -30,7 +30,7 @@ from tests.documents.reading_word import W, digest, parts_of, whole_text
 from tests.documents.templates.markup import HOSTILE
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.documents.validators import faults
-from tests.trials import subset
+from tests.trials import draw, scale, subset
 
 DAY = date(2020, 5, 2)
 # Each comparison starts a program, which takes a second: most papers have theirs in the trials.
@@ -107,6 +107,7 @@ def tender(render: Render) -> dict[str, bytes]:
 
 
 @pytest.mark.parametrize("name", subset(CASES, ["perencanaan"]))
+@pytest.mark.sample(1)
 def test_other_words_come_and_go(name: str, render: Render, tmp_path: Path) -> None:
     assert pairs_lead(render(full_case(name)), render(with_other_words(full_case(name))), tmp_path)
 
@@ -115,13 +116,13 @@ def test_other_words_come_and_go(name: str, render: Render, tmp_path: Path) -> N
 def test_blanks_are_filled_in_and_come_back(render: Render, tmp_path: Path) -> None:
     """Each kind of paper once; every other one backwards."""
     kinds: set[str] = set()
-    for name in CASES:
+    for name in draw(CASES, 2):
         for pair in pair_papers(render(minimal_case(name)), render(full_case(name))):
             if pair.id not in kinds and pair.a is not None and pair.b is not None:
                 a, b = (pair.b, pair.a) if len(kinds) % 2 else (pair.a, pair.b)
                 leads(a.content, b.content, tmp_path)
                 kinds.add(pair.id)
-    assert len(kinds) > 50
+    assert len(kinds) > scale(0, 50)
 
 
 @pytest.mark.parametrize(
@@ -129,6 +130,7 @@ def test_blanks_are_filled_in_and_come_back(render: Render, tmp_path: Path) -> N
     [("tender", 6, "pengumuman-pemenang"), *product(["tender", "prakualifikasi"], [1, 60], [None])],
 )
 @pytest.mark.lama
+@pytest.mark.sample(2)
 def test_bidders_come_and_go(only, name: str, count: int, render: Render, tmp_path: Path) -> None:
     few, many = render(full_case(name)), render(with_bidders(full_case(name), count))
     if only:
@@ -142,6 +144,7 @@ def test_bidders_come_and_go(only, name: str, count: int, render: Render, tmp_pa
     [("analisa", "analisa-tidak-tersedia"), ("tender", "tender-tanpa-perubahan-pa"), ("kontrak", "kontrak-barang")],
 )
 @pytest.mark.lama
+@pytest.mark.sample(1)
 def test_another_way_through_the_sop_gives_other_sentences(
     one: str, other: str, render: Render, tmp_path: Path
 ) -> None:
@@ -149,7 +152,7 @@ def test_another_way_through_the_sop_gives_other_sentences(
 
 
 @long
-@settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
+@settings(max_examples=scale(8, 60), deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(data=st.data())
 def test_any_change_of_a_case_comes_and_goes(data: st.DataObject, render: Render, tmp_path: Path) -> None:
     words = st.text(st.characters(codec="utf-8", categories=["L", "N", "P", "S", "Zs"]), min_size=1, max_size=40)
@@ -217,6 +220,7 @@ TEMPLATE_CHANGES: dict[str, Callable[[str], str]] = {
 
 
 @pytest.mark.parametrize("change", subset(TEMPLATE_CHANGES, ["no emblem"]))
+@pytest.mark.sample(2)
 def test_two_versions_of_a_page_differ_in_words_and_form(change: str, tender: dict[str, bytes], tmp_path: Path) -> None:
     other = edited(tender["bapp"], TEMPLATE_CHANGES[change])
     assert changes_in(leads(tender["bapp"], other, tmp_path))

@@ -389,6 +389,7 @@ def outcome(content: bytes, folder: Path) -> tuple[list[str], str]:
     subset(
         REFUSED,
         ["a page of a hundred megabytes", "tables in tables", "loops in loops", "a text that grows when it is joined"],
+        past_faults=REFUSED,
     ),
 )
 def test_what_could_take_all_time_or_memory_is_refused_within_bounds(name: str, tmp_path: Path) -> None:

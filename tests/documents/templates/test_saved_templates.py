@@ -12,7 +12,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.libreoffice import convert
-from tests.trials import sizes
+from tests.trials import draw, sizes
 
 pytestmark = pytest.mark.needs("LibreOffice")
 
@@ -52,7 +52,7 @@ def read_template(file: Path) -> tuple[list[str], set[str]]:
     return read_lines(parts[BODY]), margins
 
 
-@sizes("originals", COVERING, EVERY_FILE)
+@sizes("originals", COVERING, draw(EVERY_FILE, 8, name=lambda file: file.name))
 def test_two_saves_keep_words_lists_and_page_breaks_and_pass_the_check(originals, tmp_path, capsys):
     office = tmp_path / "kantor"
     assert main(["init", str(office)]) == 0
@@ -72,6 +72,6 @@ def test_two_saves_keep_words_lists_and_page_breaks_and_pass_the_check(originals
         if originals == EVERY_FILE:
             status = main(["check", "--kantor", str(office)])
         else:  # checking an office reads every template, which takes long
-            contract = copyfile(office / "naskah/kontrak.docx", tmp_path / save / "kontrak.docx")
-            status = main(["check", str(contract)])
+            name = next(original.name for original in originals if original.parent == SHIPPED)
+            status = main(["check", str(copyfile(office / "naskah" / name, tmp_path / save / name))])
         assert status == 0, capsys.readouterr().err

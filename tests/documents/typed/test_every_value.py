@@ -13,6 +13,7 @@ import pytest
 from pbj_rules import Office
 from tests.documents.typed.probing import list_groups, try_group
 from tests.documents.typed.samples import HERE, Samples, read_yaml
+from tests.trials import subset
 
 EXEMPTIONS = read_yaml(HERE / "exemptions.yaml")
 GROUPS = list_groups(Office.open())
@@ -35,9 +36,8 @@ def samples():
     return Samples(Office.open())
 
 
-@pytest.mark.parametrize(
-    "group", [pytest.param(group, marks=() if group in SEEDED else pytest.mark.lama) for group in GROUPS]
-)
+@pytest.mark.parametrize("group", subset(GROUPS, SEEDED, past_faults=["isian.kontrak"]))
+@pytest.mark.sample(2)
 def test_a_typed_value_acts_or_is_reported(samples, group):
     trials = list(try_group(samples, group))
     assert trials

@@ -108,6 +108,7 @@ def test_for_a_whole_procurement_nothing_smaller_gives_the_value(oracle: Engine,
 
 @pytest.mark.parametrize("sop", ["prakualifikasi", "tender-seleksi", "registrasi-auditor", "registrasi-penyedia"])
 @pytest.mark.parametrize("number", [1, pytest.param(8, marks=pytest.mark.lama)])
+@pytest.mark.sample(1)
 def test_for_cases_drawn_at_random_nothing_smaller_gives_the_value(oracle: Engine, sop: str, number: int) -> None:
     rng = random.Random(f"mengapa-tidak-{sop}")
     for _ in range(number):

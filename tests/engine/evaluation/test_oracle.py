@@ -40,6 +40,7 @@ LAYERED = ("prakualifikasi", "tender-seleksi", "pelaksanaan-kontrak", "proses-ut
 @pytest.mark.parametrize("cases", [60, pytest.param(600, marks=pytest.mark.lama)])
 @pytest.mark.parametrize("layer", ["perpres-16-2018", "perpres-12-2021", "perpres-46-2025"])
 @pytest.mark.parametrize("sop", LAYERED)
+@pytest.mark.sample(2)
 def test_both_evaluators_agree_under_a_layer_too(engine: Engine, layer: str, sop: str, cases: int) -> None:
     durable = Engine(engine.regulation, create_durable_evaluator(), engine.templates, engine.regulations)
     plain = Engine(engine.regulation, PlainEvaluator(), engine.templates, engine.regulations)
@@ -62,6 +63,7 @@ def test_every_sop_is_drawn(engine: Engine) -> None:
 
 @pytest.mark.parametrize("cases", [60, pytest.param(1_600, marks=pytest.mark.lama)])
 @pytest.mark.parametrize("sop", SOPS)
+@pytest.mark.sample(2)
 def test_both_evaluators_give_the_same_result_for_random_cases(
     durable: Engine, oracle: Engine, sop: str, cases: int
 ) -> None:

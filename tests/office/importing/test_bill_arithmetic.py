@@ -13,6 +13,7 @@ from pbj_rules.office.importing.incoming import load_source, read_rows
 from pbj_rules.office.importing.targets import target_named
 from pbj_rules.values.formatting import angka, rupiah
 from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ORDER, ROW, add_up, paste, propose
+from tests.trials import draw
 
 KEYS = ("uraian", "volume", "harga_satuan", "jumlah")
 SUMMED = HEAD + ROW + "|Jumlah||||1.000.000\n"
@@ -215,7 +216,7 @@ def generate(random):
 
 
 @pytest.mark.parametrize(
-    "seeds", [(*range(150), 2639, 2873, 2919), pytest.param(range(150, 3000), marks=pytest.mark.lama)]
+    "seeds", [(*range(150), 2639, 2873, 2919), pytest.param(draw(range(150, 3000), 400), marks=pytest.mark.lama)]
 )
 def test_generated_bills_give_their_total_or_a_question(seeds):
     for seed in seeds:

@@ -179,6 +179,7 @@ def offices(tmp_path_factory):
 @pytest.mark.parametrize(
     ("sample", "seed"), subset([(sample, seed) for sample in SAMPLES for seed in (1, 2)], [(SAMPLES[0], 1)])
 )
+@pytest.mark.sample(2)
 def test_the_routes_agree_at_every_step(sample, seed, offices, tmp_path):
     random = Random(f"{sample} {seed}")
     case, names = load_unnumbered(sample)

@@ -95,6 +95,7 @@ def test_names_of_each_kind(tmp_path):
 @pytest.mark.lama
 @pytest.mark.parametrize("part", range(PARTS))
 @pytest.mark.parametrize("of_papers", [False, True])
+@pytest.mark.sample(1)
 def test_every_shipped_name(tmp_path, of_papers, part):
     names = [name for name in list_shipped_names() if (name in SHIPPED.fields.citable.values()) == of_papers]
     try_names(tmp_path, names[part::PARTS], UNRELATED + WHOLE)

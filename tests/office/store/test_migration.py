@@ -42,6 +42,7 @@ for last in itertools.count(1, int(sys.argv[2])):
 
 @sizes("step", 12, 1)
 @pytest.mark.posix
+@pytest.mark.sample(1)
 def test_killed_migration_loses_nothing_and_the_next_merges(step, old_store, address):
     _, before = read_tables(old_store.address)
     run = subprocess.run([sys.executable, "-c", KILL, address, str(step)], capture_output=True, text=True, check=True)

@@ -174,6 +174,7 @@ def databases(address, request):
 
 
 @pytest.mark.parametrize(("seed", "rounds"), subset([(1, 1), (2, 5), (3, 5), (4, 5)], slice(1)))
+@pytest.mark.sample(1)
 def test_nothing_issued_or_decided_changes(tmp_path, databases, seed, rounds):
     life = OfficeLife(tmp_path, databases, seed)
     steps = ["begin", "issue", "issue", "answer", "answer", "answer", "begin", "issue", "edit_rules", "move"]

@@ -19,7 +19,7 @@ from tests.documents.reading_word import whole_text
 from tests.office.processes import RENDER, child, finish, kill, until
 from tests.office.store.conftest import Render, quick_on
 from tests.office.store.letters import letter, numbers_in, take, unnumbered
-from tests.trials import subset
+from tests.trials import scale, subset
 
 TENDER = MADE["tender"]
 
@@ -157,6 +157,7 @@ def test_numbers_may_be_read_while_another_process_gives_some(address: str, tmp_
 
 @pytest.mark.lama
 @pytest.mark.parametrize("each", [10, 100])
+@pytest.mark.sample(2)
 def test_processes_that_hurry_together_use_every_number_once(each: int, address: str) -> None:
     processes = [child(TAKE_MANY, address, name, each) for name in "abcd"]
     taken = [int(line) for process in processes for line in process.communicate()[0].split()]
@@ -211,7 +212,7 @@ def test_papers_left_by_a_killed_process_are_written_again_byte_by_byte(tmp_path
 
 
 @pytest.mark.lama
-@pytest.mark.parametrize("runs", [3, 60])
+@pytest.mark.parametrize("runs", [3, scale(10, 60)])
 def test_whenever_processes_are_killed_no_number_is_used_twice_or_lost(runs: int, address: str, tmp_path: Path) -> None:
     rng = random.Random(7)
     cases = [f"kasus-{number}" for number in range(runs)]

@@ -167,6 +167,7 @@ def name_series(pattern, paper, unit, day):
 
 
 @pytest.mark.parametrize("seed", subset(range(40), range(6)))
+@pytest.mark.sample(2)
 def test_no_number_repeats_and_no_series_has_a_gap(folder, address, seed):
     random = Random(seed)
     add_notes(folder)

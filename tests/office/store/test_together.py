@@ -21,6 +21,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
 from pbj_rules.office.store import Change
 from tests.databases import postgresql_program
+from tests.trials import scale
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 pytestmark = [
@@ -93,7 +94,7 @@ def check(desk: Desk, acknowledged: Path) -> None:
     assert are_in_order(history)
 
 
-@pytest.mark.parametrize("kills", [5, pytest.param(300, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("kills", [5, pytest.param(scale(30, 300), marks=pytest.mark.lama)])
 @pytest.mark.posix
 def test_whoever_is_killed_loses_nothing_that_was_acknowledged(kills: int, desk: Desk, tmp_path: Path) -> None:
     notes, chance = tmp_path / "diakui", random.Random(7)

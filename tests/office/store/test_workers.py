@@ -29,6 +29,7 @@ def test_sqlite_is_refused_with_a_remedy(tmp_path, capsys):
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 @pytest.mark.parametrize("address", ["postgresql"], indirect=True)
 @pytest.mark.parametrize("ending", subset(["SIGTERM", "SIGINT", "SIGKILL"], ["SIGTERM"]))
+@pytest.mark.sample(1)
 def test_workers_share_the_key_and_edits_are_replaced_and_stop(ending, address, tmp_path):
     write_office(tmp_path)
     command = ["serve", "--kantor", tmp_path, "--database", address, "--port", "0", "--proses", "2"]

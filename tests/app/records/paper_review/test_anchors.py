@@ -17,7 +17,7 @@ from tests.app.web.forms import load_sample
 from tests.reviewer import load_short_case
 from tests.together.observations import read_lines
 from tests.together.office import choose_docxtpl, read_profile, write_profile
-from tests.trials import subset
+from tests.trials import draw, subset
 
 SPK = "pengadaan-langsung/spk-lengkap-barang"
 DECREE = "sk-pejabat-pengadaan"
@@ -151,6 +151,7 @@ def test_an_edit_whose_list_item_is_gone_is_reported(folder):
 
 
 @pytest.mark.parametrize("seed", subset(range(4), slice(1)))
+@pytest.mark.sample(1)
 def test_other_values_leave_an_edit_in_place_or_report_it(folder, seed):
     random = Random(seed)
     desk = Desk.open(folder)
@@ -183,6 +184,7 @@ def test_other_values_leave_an_edit_in_place_or_report_it(folder, seed):
 
 @pytest.mark.parametrize("renderer", ["own", "docxtpl"])
 @pytest.mark.parametrize("seed", subset(range(2), slice(1)))
+@pytest.mark.sample(1)
 def test_the_final_paper_has_each_edit_where_the_draft_had_it(folder, seed, renderer):
     if renderer == "docxtpl":
         choose_docxtpl(folder)
@@ -190,7 +192,9 @@ def test_the_final_paper_has_each_edit_where_the_draft_had_it(folder, seed, rend
     names = list(desk.begin(load_sample(SPK), "Staf").produced)
     for edit in EDITS:
         type_word(desk, edit)
-    edited = names if seed else ["hps", "sppbj", DECREE]
+    edited = ["hps", "sppbj", DECREE]
+    if seed:
+        edited += draw([name for name in names if name not in edited], 2)
     for paper in edited if seed else ():
         type_random_words(desk, paper, Random(f"{seed} {paper}"))
     drafts = {paper: read_draft(desk, paper) for paper in edited}

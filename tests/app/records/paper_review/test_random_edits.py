@@ -13,7 +13,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.markup import w
 from tests.app.web.forms import load_sample
 from tests.reviewer import Draft, create_mark
-from tests.trials import subset
+from tests.trials import draw, subset
 
 SAMPLES = [
     "pembelian-langsung/pembelian-lengkap-kuitansi",
@@ -101,14 +101,16 @@ def docxtpl_office(tmp_path_factory):
 
 
 @pytest.mark.parametrize(("seed", "sample"), subset(enumerate(SAMPLES), slice(1)))
+@pytest.mark.sample(1)
 def test_accepted_edits_print_as_typed(desk, docxtpl_office, seed, sample):
     expected, tally = [], []
-    for name in desk.begin(load_sample(sample), "Staf").produced:
+    names = draw(desk.begin(load_sample(sample), "Staf").produced, 4)
+    for name in names:
         lines, accepted = accept_random_edits(desk, name, seed)
         expected.append(lines)
         tally += accepted
     for office in (desk.office(), docxtpl_office):
-        for paper, lines in zip(office.render(desk.package(1).stored.file), expected, strict=True):
+        for paper, lines in zip(office.render(desk.package(1).stored.file, only=names), expected, strict=True):
             printed = list_paragraphs(docx.Document(BytesIO(paper.content)))
             assert tidy(paragraph.text for paragraph in printed) == lines, paper.name
     assert sum(tally) >= len(tally) / 3 > 0

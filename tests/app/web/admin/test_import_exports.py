@@ -15,6 +15,7 @@ from pbj_rules.documents.fields.scoring import scored
 from pbj_rules.office.importing.incoming import Record
 from pbj_rules.office.importing.matching import identify_package, match_rows
 from tests.app.web.admin.imports import begun, fields, finish, shown, take, workbook
+from tests.trials import scale
 
 INPUTS = Path(__file__).parents[3] / "office/importing/inputs"
 
@@ -130,7 +131,7 @@ def test_a_damaged_form_is_refused(program):
     assert (refused.status_code, "tidak terkirim utuh" in refused.text) == (422, True)
 
 
-@pytest.mark.parametrize("count", [3, pytest.param(50_000, marks=pytest.mark.lama)])
+@pytest.mark.parametrize("count", [3, pytest.param(scale(5_000, 50_000), marks=pytest.mark.lama)])
 def test_a_long_export_is_taken(program, desk, count, monkeypatch):
     monkeypatch.setattr("pbj_rules.app.packages.listing._EVALUATED", 1)
     rows = "".join(f"{code},Meja Contoh,1000000.5,{'x' * 500}\n" for code in range(1, count + 1))

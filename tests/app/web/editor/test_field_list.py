@@ -12,13 +12,16 @@ from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.workflow.drafts import list_requestable
 from pbj_rules.documents.fields.declared import BIDDERS
+from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.editor.forms import parse, submit
 from tests.app.web.workflow.drafts import TYPED, WHO, begin
-from tests.trials import sizes
+from tests.trials import draw, scale, sizes
 
 CONTRACT = "/paket/1/tahap?hanya=kontrak"
+
+USUAL_PAPERS = ("hps", "surat-pesanan", "ba-pembayaran")
 
 
 def list_leaves(place, entries):
@@ -72,7 +75,7 @@ def fill_everything(desk, client, number, address, wanted):
     return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
 
 
-@sizes("only", ("hps", "surat-pesanan", "ba-pembayaran"), None)
+@sizes("only", USUAL_PAPERS, scale((*USUAL_PAPERS, *draw(SHIPPED.files, 6)), None))
 def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(desk, program, only):
     office = desk.office()
     fields, papers = office.templates.fields, set(only or office.templates.files)

@@ -10,6 +10,7 @@ from tests.app.web.inspections import inspect
 from tests.app.web.servers import serve
 from tests.app.web.workflow.cards import TYPED, list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
+from tests.trials import draw
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 
@@ -41,6 +42,7 @@ def edit_input(page, office, card):
 
 
 @pytest.mark.parametrize("is_real", [False, True], ids=["sample", "real"])
+@pytest.mark.sample(1)
 def test_one_edit_flips_every_card_and_gives_filled_files(chromium, own_folder, tmp_path, is_real):
     desk = open_real_office(tmp_path / "baru") if is_real else Desk.open(own_folder)
     with serve(desk) as address, chromium.new_context(base_url=address) as context:
@@ -50,7 +52,7 @@ def test_one_edit_flips_every_card_and_gives_filled_files(chromium, own_folder, 
         follow(page, "link", "Bantuan")
         follow(page, "link", "Contoh")
         inspect(page, tmp_path / "galeri")
-        for card in list_scenarios().values():
+        for card in draw(list_scenarios().values(), 3, name=lambda card: card.id):
             follow(page, "link", card.judul)
             verdict = page.locator("#keputusan h2").inner_text()
             check_downloads(page, is_real)

@@ -45,6 +45,7 @@ def test_one_edit_flips_the_decision_and_its_paper(screen, name):
 
 
 @pytest.mark.parametrize("name", subset(FLIPS, ["daftar-hitam"]))
+@pytest.mark.sample(1)
 def test_the_answer_is_in_sight_and_accessible_at_three_widths(screen, name, tmp_path):
     label, good, *_ = FLIPS[name]
     screen.goto(f"/contoh/{name}")
