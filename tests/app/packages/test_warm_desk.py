@@ -35,13 +35,13 @@ PACKAGES = {
     "before-sanction": (TENDER, BEFORE_SANCTION, ()),
     "issued-account": ("mulai/audit-30-hari", {"isian.surat-info-akun.tanggal": None}, ("surat-info-akun",)),
 }
-# Each of these is stale without one particular call of `note_read`.
+# Edits that reach a result by a side road, which a call of `note_read` must record.
 AIMED_EDITS = {
     "sanction": ("before-sanction", {EVALUATION_DAY: "2020-08-05"}),
     "told-count": ("tender", {"isian.bahp.ringkasan": [{"hasil": "Sembilan penawaran memenuhi syarat."}]}),
-    "twin": ("tender", {"isian.penetapan-metode.metode_evaluasi": "sistem nilai"}),
+    "twin": ("national-spk", {"isian.spk.nomor": "7/SPK/2026", "isian.kontrak.nomor": "8/SPK/2026"}),
     "shared-entry": ("national-spk", {"isian.kontrak.nomor": "7/SPK/2026"}),
-    "decision-day": ("issued-account", {"isian.checklist-berkas-auditor.tanggal": "2020-09-21"}),
+    "decision-day": ("issued-account", {"isian.tanda-terima-surat.tanggal": "2020-09-21"}),
 }
 # A check that reads a paper only through a derived fact.
 OWN_RULES = """
