@@ -36,3 +36,6 @@ diperiksa_pada: [ba-evaluasi, ba-pembuktian, ba-evaluasi-kualifikasi, nota-pesan
 # Daftar disebut usang bila lebih tua daripada hari pemeriksaannya sebanyak hari ini. Ini kebiasaan, bukan ketentuan hukum.
 usang_setelah_hari: 30
 usang_tanpa_tanggal_setelah_hari: 365 # dihitung dari entri terbarunya
+
+# Keterangan pada suatu entri dapat berarti sanksinya diperpanjang. Selama sekian tahun sesudah tanggal selesainya, petugas ditanya.
+ragu_karena_keterangan_tahun: 2

@@ -14,7 +14,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.sanctions.identity import CONFLICTS, compare_identities, describe_mismatch, identify
 from pbj_rules.engine.sanctions.index import Index
 from pbj_rules.engine.sanctions.revocations import cites_decree, is_same_sanction, states_revocation
-from pbj_rules.engine.sanctions.vocabulary import get_denial_key, parse_status
+from pbj_rules.engine.sanctions.vocabulary import get_denial_key, load_vocabulary, parse_status
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.npwp import canonical_npwp
@@ -194,7 +194,8 @@ def _list_matches(
         first, last = date.min, date.max
         doubt = "kolom tanggalnya bercampur teks dan tanggal, jadi hari dan bulannya mungkin tertukar"
     elif "keterangan" in match.entry and parse_status(match.entry.get("status")) != "berakhir":
-        last = date.max
+        is_running = _outlasts_its_days(match.entry, case.sumber_daftar_hitam.get("tanggal", case.tanggal))
+        last = date.max if is_running else _add_years(last, load_vocabulary()["ragu_karena_keterangan_tahun"])
         doubt = "entrinya berketerangan, jadi sanksinya mungkin berlanjut sesudah tanggal selesainya"
     elif asks_conflicts and _outlasts_its_days(match.entry, case.sumber_daftar_hitam.get("tanggal", case.tanggal)):
         last = date.max
@@ -209,6 +210,13 @@ def _list_matches(
     if last > match.last:
         matches.append(evolve(match, first=match.last + _DAY, last=last, doubt=doubt))
     return matches
+
+
+def _add_years(day: date, years: int) -> date:
+    """Return the same date so many years later. An open end stays open."""
+    if day == date.max:
+        return day
+    return date(day.year + years, day.month, 1) + timedelta(days=day.day - 1)
 
 
 def _describe_revocation(entry: Entry, lifting: Sequence[Entry]) -> str:

@@ -23,6 +23,7 @@ VOCABULARY_FILE: Final = Record(
         "ejaan": Field(MapOf(Text(blank=True))),
         "status": Field(Record(dict.fromkeys(("berlaku", "berakhir", "dibatalkan", "ditunda"), _WORDS))),
         **dict.fromkeys(("usang_setelah_hari", "usang_tanpa_tanggal_setelah_hari"), Field(Integer(0, 10_000))),
+        "ragu_karena_keterangan_tahun": Field(Integer(0, 100)),
     }
 )
 
