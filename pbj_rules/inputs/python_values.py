@@ -22,7 +22,7 @@ from pbj_rules.inputs.nodes import (
     unprintable_text,
 )
 
-__all__ = ["node_from_python"]
+__all__ = ["node_from_python", "unwrap_value"]
 
 _PLAIN: Final = frozenset({str, int, bool, dict, list, tuple, date, type(None), WrittenNumber})
 # By name, so that no framework is imported: Django's and Babel's lazy texts, and a primary key.
@@ -40,10 +40,10 @@ def node_from_python(value: Any) -> Node:
     return reader.finish(lambda: reader.place(reader.read(value)))
 
 
-def _unwrap(value: Any) -> Any:
+def unwrap_value(value: Any) -> Any:
     """Return the plain value that an enum, a lazy text, or a value of numpy or pandas stands for."""
     if isinstance(value, Enum):
-        return _unwrap(value.value)
+        return unwrap_value(value.value)
     if isinstance(value, str):
         return str.__str__(value)  # the text itself, whatever its class prints
     kind = type(value)
@@ -53,7 +53,7 @@ def _unwrap(value: Any) -> Any:
         if value.dtype.kind == "M":  # `item` would give nanoseconds
             return None if value != value else str(value)
         if value.dtype.kind == "f":  # through its shortest text, since a float32 is noisy as a float
-            return _unwrap(float(str(value)))
+            return unwrap_value(float(str(value)))
         return value if value.dtype.kind == "m" else value.item()
     if isinstance(value, Decimal):
         return None if value.is_nan() else value
@@ -74,7 +74,7 @@ class _Reader(Builder):
 
     def read(self, value: Any) -> Node:
         if type(value) not in _PLAIN:
-            value = _unwrap(value)
+            value = unwrap_value(value)
         if isinstance(value, str):
             if not value.isprintable():
                 self._check(value)
@@ -93,7 +93,7 @@ class _Reader(Builder):
         self._enter(2 * len(mapping))
         nodes = {}
         for given, item in mapping.items():
-            key = given if type(given) is str else _unwrap(given)
+            key = given if type(given) is str else unwrap_value(given)
             if isinstance(key, str):
                 self.keys[-1] = key
                 if not key.isprintable():

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
-from typing import Any, Final
+from typing import Any, Final, Self
 
 from attrs import frozen
 from markupsafe import escape
@@ -25,6 +25,7 @@ __all__ = [
     "MissingList",
     "NotReached",
     "PartlyBlank",
+    "PlacedBlank",
     "RespelledBlank",
     "Undecided",
     "Withheld",
@@ -194,6 +195,19 @@ class Missing(Withheld):
 
     def __radd__(self, other: object) -> str:
         return f"{other}{self}" if isinstance(other, str) else self
+
+
+class PlacedBlank(Missing):
+    """The text of a blank that knows its ``place`` in the case."""
+
+    place = ""
+
+    @classmethod
+    def of(cls, blank: Blank) -> Self:
+        """Return the text of a blank."""
+        text = cls(blank.text)
+        text.place = blank.path
+        return text
 
 
 class NotReached(Missing):

@@ -3,9 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from typing import Any, Final
+from typing import Any, Final, Self
 
-from pbj_rules.documents.fields.blanks import MARKED, OPEN, Blank, Blanks, Missing, NotReached, PartlyBlank, Undecided
+from pbj_rules.documents.fields.blanks import (
+    MARKED,
+    OPEN,
+    Blank,
+    Blanks,
+    Missing,
+    NotReached,
+    PartlyBlank,
+    PlacedBlank,
+    Undecided,
+)
 from pbj_rules.documents.fields.conclusions import Walk
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.formulas.operands import Sparse
@@ -34,16 +44,15 @@ class _Nobody(dict[str, Any]):
         return False
 
 
-class DistinctBlank(Missing):
+class DistinctBlank(PlacedBlank):
     """The text of a blank that, as in a draft, equals no other blank: two unnamed firms are not the same firm."""
 
-    def __init__(self, _text: str) -> None:
-        self.blank: Blank | None = None
+    blank: Blank | None = None
 
     @classmethod
-    def of(cls, blank: Blank) -> DistinctBlank:
+    def of(cls, blank: Blank) -> Self:
         """Return the text of a blank."""
-        text = cls(blank.text)
+        text = super().of(blank)
         text.blank = blank
         return text
 
@@ -51,10 +60,6 @@ class DistinctBlank(Missing):
         return other.blank is self.blank if isinstance(other, DistinctBlank) else str.__eq__(self, other)
 
     __hash__ = str.__hash__
-
-
-def _spell_blank(blank: Blank) -> Missing:
-    return Missing(blank.text)
 
 
 def build_case_context(view: CaseView) -> dict[str, Any]:
@@ -66,7 +71,7 @@ def build_case_context(view: CaseView) -> dict[str, Any]:
     letter = Production(None, "", "", 1, earlier, (), view.productions, conclusions)
     names = view.profile.templates.names(letter.id)
     of_case = {name: names[name] for name in names if name not in _OF_PAPERS}
-    context = _compute_variables(view, letter, of_case, _spell_blank)
+    context = _compute_variables(view, letter, of_case, PlacedBlank.of)
     context["parameter"] = dict(conclusions.parameters)
     context["hasil"] = dict(conclusions.outcomes)
     if not _has_winner(view):
@@ -74,7 +79,7 @@ def build_case_context(view: CaseView) -> dict[str, Any]:
     return context
 
 
-def build_paper_context(view: CaseView, name: str, spell: _Spelling = _spell_blank) -> dict[str, Any]:
+def build_paper_context(view: CaseView, name: str, spell: _Spelling = PlacedBlank.of) -> dict[str, Any]:
     """Return every variable that a paper's template could read, with blanks as ``spell`` writes them.
 
     Raises InputError.
@@ -129,7 +134,7 @@ def _is_evaluation_ahead(view: CaseView) -> bool:
 def _blank_winner(view: CaseView) -> dict[str, Any]:
     """Return the variables of the winner and its reserves for a case that has none."""
     nobody = blank_winner(Filler(Blanks()), view.profile.templates.definitions.prices, "tidak ada pemenang")
-    return {_WINNER: _Nobody(_simplify(nobody, _spell_blank)), "cadangan": []}
+    return {_WINNER: _Nobody(_simplify(nobody, PlacedBlank.of)), "cadangan": []}
 
 
 def _simplify(value: Any, spell: _Spelling) -> Any:

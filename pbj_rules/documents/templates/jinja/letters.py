@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Mapping
-from datetime import date, datetime
+from datetime import datetime
 from decimal import Decimal
 from functools import wraps
 from types import BuiltinFunctionType
 from typing import Any, ClassVar, Final, NoReturn
 
-from jinja2 import Environment, StrictUndefined, Undefined, nodes, pass_context
+from jinja2 import Environment, StrictUndefined, Template, Undefined, nodes, pass_context
 from jinja2.exceptions import UndefinedError
 from jinja2.runtime import Context
 from jinja2.sandbox import SandboxedEnvironment
@@ -18,8 +18,9 @@ from jinja2.utils import missing
 from jinja2.visitor import NodeTransformer
 from markupsafe import Markup, escape
 
-from pbj_rules.documents.fields.blanks import ABSENT, Missing, NotReached
-from pbj_rules.documents.templates.jinja.host_floats import read_floats, restore_floats
+from pbj_rules.documents.fields.blanks import ABSENT, Missing, NotReached, PlacedBlank, Withheld
+from pbj_rules.documents.templates.jinja.host_values import AbsentValue, read_once, read_value, restore_value
+from pbj_rules.documents.templates.jinja.met_blanks import collect_blanks, note_compared, note_printed
 from pbj_rules.documents.templates.jinja.operations import (
     FILTERS,
     OPERATORS,
@@ -31,26 +32,37 @@ from pbj_rules.documents.templates.jinja.operations import (
 )
 from pbj_rules.documents.templates.jinja.printing import printable
 from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING, template_filters
-from pbj_rules.errors import InputError
-from pbj_rules.inputs.shapes import nearest
-from pbj_rules.values.convention import ParseError
+from pbj_rules.engine.case.parts import MAX_AMOUNT, NIP, NPWP
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.shapes import Day, Host, Integer, Number, Shape, nearest, parse_shape
+from pbj_rules.values.convention import FILE
 from pbj_rules.values.formatting import FILTERS as FORMATS
 from pbj_rules.values.formatting import angka
-from pbj_rules.values.zones import ZONES, find_local_day
+from pbj_rules.values.numbers import parse_number
+from pbj_rules.values.zones import ZONES
 
 __all__ = ["build_letter_environment", "move_to_zone", "template_environment"]
 
 _DECIMAL: Final = "_desimal"
-_READ_FLOATS: Final = "_baca_float"
-_RESTORE_FLOATS: Final = "_pulihkan_float"
+_READ: Final = "_baca"
+_RESTORE: Final = "_pulihkan"
+_COMPARED: Final = "_dibandingkan"
 # A case file's key under which a letter has no list.
 _OTHER_NAMES: Final = {
     "penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"
 }
 # docxtpl turns these into a new paragraph and a new page. XML holds no other control character.
 _NO_DOCXTPL_BREAK: Final = re.compile("[^\a\f]+")
-_ISO_DAY: Final = re.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}")
-_DATE_FORMATS: Final = frozenset(name for name, function in FORMATS.items() if "day" in function.__annotations__)
+# How a case reads a value that a filter is given as text, by the name of the filter's first parameter.
+_SHAPES: Final[Mapping[str, Shape]] = {
+    "day": Day(),
+    "amount": Integer(-MAX_AMOUNT, MAX_AMOUNT, "rupiah"),
+    "number": Number(),
+}
+_IDENTITIES: Final[Mapping[str, Shape]] = {"nip": NIP, "npwp": NPWP}
+_COMPARING_TESTS: Final = (
+    "==", "!=", "<", "<=", ">", ">=", "eq", "equalto", "ne", "lt", "lessthan", "le", "gt", "greaterthan", "ge", "in",
+)  # fmt: skip
 _AGGREGATES: Final = ("max", "min", "sum")
 _Filter = Callable[..., Any]
 
@@ -80,10 +92,11 @@ def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> E
     unknown = type("Unknown", (_Unknown,), {"__slots__": (), "known": names})  # Jinja takes a class
     jinja = _LetterSandbox(autoescape=True, undefined=unknown, finalize=_print_as_papers_do)
     jinja.zone = zone
-    jinja.tests |= {IS_BLANK: _is_missing, "string": _is_stated_text}
+    jinja.tests |= {IS_BLANK: _is_missing, "string": _is_stated_text, "none": _is_none, "float": _is_float}
+    jinja.tests |= {name: _note_operands(jinja.tests[name]) for name in _COMPARING_TESTS}
     filters = jinja.filters | FILTERS | {"d": _default_of_known, "default": _default_of_known}
     jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
-    jinja.filters |= {_DECIMAL: normalize, _READ_FLOATS: read_floats, _RESTORE_FLOATS: restore_floats}
+    jinja.filters |= {_DECIMAL: normalize, _READ: read_value, _RESTORE: restore_value, _COMPARED: note_compared}
     jinja.own_filters = dict(jinja.filters)
     jinja.policies["json.dumps_kwargs"] = {"sort_keys": True, "default": float}
     return jinja
@@ -91,13 +104,10 @@ def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> E
 
 def move_to_zone(value: Any, zone: str | None) -> Any:
     """Return a timestamp as the clocks of a zone show it, and any other value as it is."""
-    if zone in ZONES and _is_timestamp(value):
+    # pandas' empty date is a `datetime` too, and has no zone.
+    if zone in ZONES and isinstance(value, datetime) and value.tzinfo is not None:
         return value.astimezone(ZONES[zone])
     return value
-
-
-def _is_timestamp(value: Any) -> bool:
-    return isinstance(value, datetime) and value.utcoffset() is not None
 
 
 def _is_missing(value: Any) -> bool:
@@ -107,6 +117,24 @@ def _is_missing(value: Any) -> bool:
 def _is_stated_text(value: Any) -> bool:
     """A host's blank is a text, which that of a draft is not."""
     return isinstance(value, str) and not _is_missing(value)
+
+
+def _is_none(value: Any) -> bool:
+    return value is None or isinstance(value, AbsentValue)
+
+
+def _is_float(value: Any) -> bool:
+    return isinstance(restore_value(value), float)
+
+
+def _note_operands(compare: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
+    return lambda left, right: compare(note_compared(left), note_compared(right))
+
+
+class _LetterTemplate(Template):
+    def render(self, *arguments: Any, **values: Any) -> str:
+        with read_once(), collect_blanks():
+            return super().render(*arguments, **values)
 
 
 class _HostEnvironment(Environment):
@@ -125,9 +153,10 @@ class _HostEnvironment(Environment):
 class _LetterSandbox(_HostEnvironment, SandboxedEnvironment):
     """A template reaches no private attribute in it, and computes with decimals.
 
-    Every value enters through `_adapt` or `read_floats`: as a name, a part of another, or the result of a call.
+    Every value enters through `_adapt` or `read_value`: as a name, a part of another, or the result of a call.
     """
 
+    template_class = _LetterTemplate
     intercepted_binops = frozenset(OPERATORS)
     own_filters: Mapping[str, _Filter] = {}
 
@@ -138,13 +167,13 @@ class _LetterSandbox(_HostEnvironment, SandboxedEnvironment):
         return tree.set_environment(self)  # type: ignore[return-value]
 
     def _adapt(self, value: Any) -> Any:
-        return read_floats(super()._adapt(value))
+        return read_value(super()._adapt(value))
 
     def call(self, context: Context, function: Any, /, *arguments: Any, **named: Any) -> Any:
         if not isinstance(function, BuiltinFunctionType):
-            arguments = restore_floats(arguments)
-            named = {name: restore_floats(value) for name, value in named.items()}
-        return read_floats(super().call(context, function, *arguments, **named))
+            arguments = restore_value(arguments)
+            named = {name: restore_value(value) for name, value in named.items()}
+        return read_value(super().call(context, function, *arguments, **named))
 
     def call_binop(self, context: Context, operator: str, left: Any, right: Any) -> Any:
         if isinstance(left, Markup) or isinstance(right, Markup):  # Markup escapes what is joined to it
@@ -153,9 +182,9 @@ class _LetterSandbox(_HostEnvironment, SandboxedEnvironment):
 
 
 class _DecimalWriter(NodeTransformer):
-    """Makes a decimal of a literal such as 0.11, and of a float that a name or a filter gives.
+    """Makes a decimal of a literal such as 0.11, reads what a name or a filter gives, and notes what is compared.
 
-    ``added``: the filters of the host, which get its floats back.
+    ``added``: the filters of the host, which get its own values back.
     """
 
     def __init__(self, added: Collection[str]) -> None:
@@ -165,16 +194,35 @@ class _DecimalWriter(NodeTransformer):
         return _apply(_DECIMAL, node) if isinstance(node.value, float) else node
 
     def visit_Name(self, node: nodes.Name) -> nodes.Node:  # noqa: N802
-        return _apply(_READ_FLOATS, node) if node.ctx == "load" else node
+        return _apply(_READ, node) if node.ctx == "load" else node
+
+    def visit_Compare(self, node: nodes.Compare) -> nodes.Node:  # noqa: N802
+        node.expr = self._note(node.expr)
+        for operand in node.ops:
+            operand.expr = self._note(operand.expr)
+        return node
+
+    def _note(self, operand: nodes.Expr) -> nodes.Filter:
+        written = nodes.Const(_write_name(operand))
+        return nodes.Filter(self.visit(operand), _COMPARED, [written], [], None, None, lineno=operand.lineno)
 
     def visit_Filter(self, node: nodes.Filter) -> nodes.Node:  # noqa: N802
         self.generic_visit(node)
         if node.node is None:  # that of a block, which takes and gives text
             return node
         if node.name in self._added:
-            node.node = _apply(_RESTORE_FLOATS, node.node)
-            node.args = [_apply(_RESTORE_FLOATS, argument) for argument in node.args]
-        return _apply(_READ_FLOATS, node)
+            node.node = _apply(_RESTORE, node.node)
+            node.args = [_apply(_RESTORE, argument) for argument in node.args]
+        return _apply(_READ, node)
+
+
+def _write_name(node: nodes.Node) -> str:
+    """Return the first dotted name in an expression; empty if it has none."""
+    if isinstance(node, nodes.Name):
+        return node.name
+    if isinstance(node, nodes.Getattr):
+        return f"{_write_name(node.node)}.{node.attr}"
+    return next(filter(None, map(_write_name, node.iter_child_nodes())), "")
 
 
 def _apply(name: str, node: nodes.Expr) -> nodes.Filter:
@@ -213,8 +261,10 @@ class _Untestable(Missing):
 
 
 def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
-    """Return a filter that keeps blanks, and takes a host's timestamps and the text of blocks."""
+    """Return a filter that keeps blanks, and takes the text of blocks, and values as a case may write them."""
     position = int(hasattr(function, "jinja_pass_arg"))
+    parameter = next(iter(FORMATS[name].__annotations__), "") if name in FORMATS else ""
+    shape = _IDENTITIES.get(name) or _SHAPES.get(parameter)
 
     @wraps(function)
     def adapted(*arguments: Any, **named: Any) -> Any:
@@ -229,25 +279,35 @@ def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
             return value if result == text else _escape(result)  # Jinja prints the result of a block unescaped
         if name in _AGGREGATES and isinstance(value, list | tuple) and (unknown := find_unknown(value)) is not None:
             return unknown
-        if name in _DATE_FORMATS:
-            value = _read_day(value, zone)
+        if shape is not None:
+            value = _parse_operand(value, shape, name, zone)
         result = function(*passed, value, *others, **named)
-        return Missing(result) if _is_missing(value) and name in RESPELLING else result
+        return _respell(value, result) if _is_missing(value) and name in RESPELLING else result
 
     return adapted
 
 
-def _read_day(moment: Any, zone: str | None) -> Any:
-    """Return the day of a timestamp, or of the ISO text that a result has for a date; any other value as it is."""
-    if isinstance(moment, str) and _ISO_DAY.fullmatch(moment):
-        return date.fromisoformat(moment)
-    if not _is_timestamp(moment):
-        return moment
-    try:
-        return find_local_day(moment, zone or "")
-    except ParseError as error:
-        message = f"waktu `{moment.isoformat()}` {error.reason}"
-        raise InputError.of(message, remedy=error.remedy, kode="bukan-tanggal") from error
+def _respell(blank: Missing, text: str) -> Missing:
+    """Return a blank in other letters, with its place."""
+    if not isinstance(blank, PlacedBlank):
+        return Missing(text)
+    respelt = PlacedBlank(text)
+    respelt.place = blank.place
+    return respelt
+
+
+def _parse_operand(value: Any, shape: Shape, name: str, zone: str | None) -> Any:
+    """Return a value in the type that a filter formats. Raises InputError for one that a case would refuse."""
+    is_typed = not isinstance(value, str | datetime) and not (name in _IDENTITIES and isinstance(value, int | Decimal))
+    if is_typed or isinstance(value, Withheld):
+        return value
+    node = node_from_python(restore_value(value))
+    if node.is_blank():
+        return ABSENT
+    if isinstance(shape, Number):  # a case keeps it as text
+        text = str(parse_shape(shape, node, None, path=f"| {name}"))
+        return int(text) if text.isdecimal() else parse_number(text, FILE)
+    return parse_shape(shape, node, None, path=f"| {name}", host=Host(zone))
 
 
 def _escape(value: Any) -> Markup:
@@ -269,6 +329,7 @@ def _print_as_papers_do(context: Context, value: Any) -> Any:
     if isinstance(value, Mapping):
         parts = ", ".join(f"`{name}`" for name in value)
         raise UndefinedError(f"cetak salah satu bagian nilai ini ({parts}); surat sendiri tidak memiliki blok")
+    note_printed(value)
     if isinstance(value, Decimal):
         value = angka(value)
     return _print_for_host(context, value)
