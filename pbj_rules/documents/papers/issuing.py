@@ -182,8 +182,10 @@ def _left_behind(paper: IssuedPaper, content: bytes, now: Paper) -> str:
     if like == 1:
         return ""
     entry = paper.letter.entry
+    # The first releases recorded no values, so a new template cannot be told from an edit.
+    change = "kasusnya berubah" if paper.values is not None else "kasus atau templatnya kini memberi kata-kata lain"
     return (
-        f"`{paper.letter.paper}` nomor {paper.number} sudah terbit dan tetap berlaku, sedangkan kasusnya berubah: "
+        f"`{paper.letter.paper}` nomor {paper.number} sudah terbit dan tetap berlaku, sedangkan {change}: "
         f"{'; '.join(told)}. Naskah baru yang mengoreksinya: `{entry}.koreksi: {{nomor: {paper.number}, sebab: …}}`"
     )
 
