@@ -6,14 +6,12 @@ import re
 from collections.abc import Callable, Mapping
 from decimal import Decimal
 from operator import methodcaller
-from typing import Any, Final, TypeVar
-
-import attrs
+from typing import Final, TypeVar
 
 from pbj_rules.documents.checks.names import names_of
 from pbj_rules.documents.checks.rate_tables import expand_rate_tables
 from pbj_rules.documents.checks.spacings import derive_spacing
-from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadFinding
+from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadCure, ReadFinding, list_named
 from pbj_rules.documents.checks.values import Name
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.definitions import Definitions
@@ -24,7 +22,7 @@ from pbj_rules.engine.language.check_parser import parse_elements, parse_express
 from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.statements import Elements, Expression, Subject
 from pbj_rules.engine.language.tree import Kind, Literal, Symbol, Type
-from pbj_rules.engine.regulation.checks import Amount, Check, Finding, Formula
+from pbj_rules.engine.regulation.checks import Amount, Check, Cure, Finding, Formula
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem, RuleError
 from pbj_rules.inputs.shapes import nearest
@@ -57,10 +55,10 @@ def list_read_names(checks: ReadChecks) -> dict[str, set[str]]:
     """Return the names that each check reads, with each quantity resolved to its own."""
     quantities: dict[str, tuple[str, ...]] = {}
     for name, amounts in checks.quantities.items():
-        quantities[name] = _named(amounts, quantities)
+        quantities[name] = list_named(amounts, quantities)
     found: dict[str, set[str]] = {}
     for finding in checks.findings:
-        found.setdefault(finding.check, set()).update(_named((finding.values, finding.condition), quantities))
+        found.setdefault(finding.check, set()).update(list_named((finding.values, finding.condition), quantities))
     return found
 
 
@@ -168,7 +166,7 @@ class _Reader:
             if (term := self.read(parse_expression, words, known, check.id, finding)) is not None:
                 values[name] = term
                 known[name] = Subject(name.replace("_", " "), term.type)
-                rests_on[name] = _named(term, rests_on)
+                rests_on[name] = list_named(term, rests_on)
         tree = self.read(parse_statement, finding.bila, known, check.id, finding)
         told: list[str | Expression] = []
         for number, words in enumerate(_VALUE.split(finding.pesan)):
@@ -181,14 +179,24 @@ class _Reader:
             if isinstance(place := self.read(parse_expression, name, known, check.id, finding), Symbol)
             and (value := self.read(parse_expression, words, known, check.id, finding)) is not None
         ]
+        cures = tuple(filter(None, (self.cure(cure, known, check.id, finding) for cure in finding.perbaiki)))
         if tree is None or self.problems[before:]:
             return None
-        deciding, said = _named(tree, rests_on), _named(tuple(told), rests_on)
+        deciding, said = list_named(tree, rests_on), list_named(tuple(told), rests_on)
         both = tuple(name for name in deciding if name in said)
         compared = both if len(both) > 1 else deciding
+        named = tuple(values.items())
         return ReadFinding(
-            check.id, elements, tuple(values.items()), tree, tuple(told), compared, tuple(right), finding.bertanya
+            check.id, elements, named, tree, tuple(told), compared, tuple(right), finding.bertanya, cures
         )
+
+    def cure(self, cure: Cure, known: Mapping[str, Subject], owner: str, at: Finding) -> ReadCure | None:
+        """Parse a cure; None if it is faulty."""
+        before = len(self.problems)
+        condition = self.read(parse_statement, cure.bila, known, owner, at) if cure.bila else None
+        # After `ada`, a name may also be a list or a whole paper.
+        self.read(parse_statement, f"ada {cure.tempat}", known, owner, at)
+        return None if self.problems[before:] else ReadCure(condition, cure.tempat, cure.cara)
 
     def bind(self, words: str, owner: str, at: Finding | Formula) -> tuple[tuple[Elements, ...], dict[str, Subject]]:
         """Parse ``setiap``; return its elements and every name known under it."""
@@ -211,29 +219,3 @@ class _Reader:
                 Problem(error.describe(words), at.file, at.line, owner, error.expected, error.remedy, "kondisi-salah")
             )
             return None
-
-
-def _named(tree: Any, rests_on: Mapping[str, tuple[str, ...]]) -> tuple[str, ...]:
-    """The names that something reads, lists included, but for those of elements that it looks at itself.
-
-    For a value with a name of its own, what it rests on.
-    """
-    found: list[str] = []
-    own: set[str] = set()
-
-    def look(part: Any) -> None:
-        if isinstance(part, Symbol):
-            found.append(part.name)
-        elif isinstance(part, Elements):
-            found.extend(part.of)
-            own.add(part.name)
-        elif isinstance(part, tuple):
-            for one in part:
-                look(one)
-        elif attrs.has(type(part)):
-            for item in attrs.fields(type(part)):
-                look(getattr(part, item.name))
-
-    look(tree)
-    outside = (name for name in found if name.partition(".")[0] not in own)
-    return tuple(dict.fromkeys(one for name in outside for one in rests_on.get(name, (name,))))

@@ -30,6 +30,11 @@ _COLUMNS: Final = {
     "kode": ("kode pertanyaan", Kind.TEXT),
     "mulai": ("hari pertama sanksi", Kind.DAY),
     "selesai": ("hari terakhir sanksi", Kind.DAY),
+    # These stand for the places at which a listed firm is put out, and have no value.
+    "digugurkan": ("pengguguran penyedia", Kind.TEXT),
+    "tidak_diluluskan": ("hasil kualifikasi penyedia", Kind.TEXT),
+    "dicatat_keluar": ("tanggal keluar sebagai pemenang", Kind.TEXT),
+    "diganti": ("penyedia yang dipilih", Kind.TEXT),
 }
 _NO_PLACES: Final = dict.fromkeys(_COLUMNS, "")
 
@@ -55,8 +60,19 @@ def _build_rows(registrations: Collection[str], known: CaseValues) -> tuple[Row,
             _clear_row(case, firm, path)
         ]:
             row.update(nama=firm.get("nama"), kedudukan=role, lulus_kualifikasi=_is_qualified(firm))
+            row.places = {**row.places, **_locate_cures(firm, path)}
             rows.append(row)
     return tuple(rows)
+
+
+def _locate_cures(firm: Mapping[str, Any], path: str) -> dict[str, str]:
+    failure = "penawaran.gugur" if firm.get("penawaran") else "pembuktian.sesuai"
+    return {
+        "digugurkan": f"{path}.{failure}",
+        "tidak_diluluskan": f"{path}.kualifikasi.lulus",
+        "dicatat_keluar": f"{path}.keluar.tanggal",
+        "diganti": f"{path}.nama",
+    }
 
 
 def _role(firm: Mapping[str, Any]) -> str:

@@ -41,13 +41,15 @@ def select_findings(
     """
     selected = []
     for finding in findings:
-        is_first_owner = paper.key in map(find_paper, finding.tempat[:1])
+        is_first_owner = paper.key in map(find_paper, finding.conflicting[:1])
         if is_first_owner or is_touched(finding, paper, prints):
             weighed = weigh(finding, paper, prints) if weigh else finding
             is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
             if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers):
                 selected.append(weighed)
-        elif finding.tingkat == "salah" and is_about_bidders(finding.tempat) and chooses_firm(paper, prints, papers):
+        elif (
+            finding.tingkat == "salah" and is_about_bidders(finding.conflicting) and chooses_firm(paper, prints, papers)
+        ):
             selected.append(evolve(finding, tingkat="periksa"))
     return tuple(selected)
 
@@ -58,7 +60,7 @@ def _is_at_home(finding: Pemeriksaan, paper: Production, prints: Prints, papers:
     terms = templates.definitions.findings
     if not finding.takes_reason or finding.id in terms.sanctions:
         return True
-    places = finding.tempat[:1] if finding.id in terms.upkeep else finding.tempat
+    places = finding.conflicting[:1] if finding.id in terms.upkeep else finding.conflicting
     positions = {made.key: position for position, made in enumerate(papers.productions)}
     owners = {place: owner for place in places if (owner := _find_owner(place, papers)) in positions}
     if paper.key in owners.values():

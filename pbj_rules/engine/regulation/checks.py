@@ -34,7 +34,7 @@ from pbj_rules.inputs.shapes import (
 )
 from pbj_rules.runtime.records import frozen
 
-__all__ = ["CHECKS", "Check", "Finding", "Formula", "Ground", "Quantity", "Severity", "Source"]
+__all__ = ["CHECKS", "Check", "Cure", "Finding", "Formula", "Ground", "Quantity", "Severity", "Source"]
 
 _PLACE: Final = r"[a-z][a-z0-9_-]*(?:\.[a-z][a-z0-9_]*)+"  # `hps.ppn`
 _CASE_PLACE: Final = r"[a-z][a-z0-9_.-]*"
@@ -115,6 +115,15 @@ class Quantity(Formula):
 
 
 @frozen(kw_only=True)
+class Cure:
+    """Where an error is cured, if not at the first value that its condition compares."""
+
+    bila: str = key(_SAID, "tanpa ini selalu berlaku", "")
+    tempat: str = key(Text(pattern=_CASE_PLACE), "nama nilai yang harus diubah, mis. `p.peringkat`")
+    cara: str = key(WORDS, "yang harus dilakukan di situ, bila nilai itu tidak ikut dibandingkan", "")
+
+
+@frozen(kw_only=True)
 class Finding:
     """What a check finds: the elements that it looks at one by one, values with names, the condition, what is told.
 
@@ -129,6 +138,7 @@ class Finding:
     seharusnya: Mapping[str, str] = key(
         MapOf(_SAID, _PLACE), "nilai yang benar menurut tempatnya, bila hanya itu perbaikannya", {}
     )
+    perbaiki: tuple[Cure, ...] = key(TupleOf(Made(Cure), 1), "tempat perbaikannya: yang pertama berlaku", ())
     file: str | None = beside(lambda node, place: place.within(node).at("bila").file)
     line: int | None = beside(lambda node, place: place.within(node).at("bila").line)
 
@@ -154,6 +164,7 @@ class Check:
                 nilai={**own.nilai, **one.nilai},
                 pesan=one.pesan or own.pesan,
                 seharusnya=one.seharusnya or own.seharusnya,
+                perbaiki=one.perbaiki or own.perbaiki,
             )
             for one in self.several
         ) or (own,)
