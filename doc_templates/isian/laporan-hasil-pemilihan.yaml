@@ -3,7 +3,7 @@
 mungkin: [masa-sanggah, sanggah, hasil-sanggah, sanggah-banding]
 premis:
   sanggah: [tidak-ada, ada]
-  hasil-sanggah: [{nilai: ditolak, kecuali: sanggah_dibenarkan}]
+  hasil-sanggah: [{nilai: ditolak, kecuali: sanggah_dibenarkan, dinyatakan: ya}]
   sanggah-banding: [tidak-ada, ditolak]
 isian:
   kronologi: # bila tidak diketik: naskah pemilihan yang sudah dibuat

@@ -15,6 +15,7 @@ from pbj_rules.documents.tables.conversion import Converter, Record
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.budgets import SMALL_BUDGET_WARNING
 from pbj_rules.office.importing.exports import (
     Spellings,
     adjust_package,
@@ -111,8 +112,7 @@ def _question_budget(case: Mapping[str, Any], record: Record) -> list[str]:
     budget = int(written) if isinstance(written, str) and re.fullmatch("[0-9]{1,5}", written) else written
     if not isinstance(budget, int | float | Decimal) or not is_too_small(budget, record.cells.get(_BUDGET)):
         return []
-    question = "pagu di bawah Rp10.000: apakah angkanya dalam ribuan, jutaan, atau miliaran rupiah?"
-    return [f"{_BUDGET}: {question} Bila ya, tulis jumlah penuhnya, atau satuannya di judul kolom: “Pagu (Rp juta)”"]
+    return [f"{SMALL_BUDGET_WARNING}, atau satuannya di judul kolom: “Pagu (Rp juta)”"]
 
 
 def name_case(record: Record) -> Any:

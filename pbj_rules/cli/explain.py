@@ -42,7 +42,7 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Evaluates the case and prints its story."""
-    case = office.engine.read(options.file)
+    case = office.read(options.file)
     result = office.evaluate(case)
     _Story(office.engine.ruling(case).regulation, case, result, screen(), by_visit(result)).tell()
     return 0

@@ -30,7 +30,7 @@ def arguments(command: Parser) -> None:
 def run(options: argparse.Namespace, office: Office) -> int:
     """Prints what is missing; that something is, is an answer, no fault."""
     engine = office.engine
-    found = missing(engine, engine.read(options.file))
+    found = missing(engine, office.read(options.file))
     if options.json:
         print_json(_as_json(found))
     else:

@@ -43,6 +43,8 @@ def run(options: argparse.Namespace, office: Office) -> int:
     engine = (
         office.engine if options.rules is None else office.with_papers(Engine.from_directory(rules_of(options.rules)))
     )
+    if not options.folders:  # the samples' answers are for the default law
+        engine = engine.under(engine.regulation.id)
     tried: dict[Path, Tried] = {}
     problems: list[Problem] = []
     for folder in map(Path, options.folders or [samples_directory()]):

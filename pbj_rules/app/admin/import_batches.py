@@ -89,7 +89,7 @@ class BatchWriter:
             self.report("Menyimpan paket" if keep else "Memeriksa perubahan", start, len(work))
             sleep(_PAUSE if start else 0)
             batch = work[start : start + _BATCH]
-            new = [office.engine.read({**self.head, **one}) for one in batch if not isinstance(one, _Update)]
+            new = [office.engine.read_package({**self.head, **one}) for one in batch if not isinstance(one, _Update)]
             updates = self._load_updates([one for one in batch if isinstance(one, _Update)])
             if updates is None:
                 return False

@@ -57,8 +57,7 @@ class Importing:
         if self.package is not None:
             return self.session.package(self.package).stored.file
         office = self.session.office()
-        law = {"regulasi": office.profile.regulasi} if office.profile.regulasi else {}
-        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self._starts.day, **law}
+        file = {"kasus": "baru", "sop": next(iter(office.engine.sops)), "tanggal": self._starts.day}
         return with_values(file, list_presets(office, file))
 
     def explain_starts(self, arrival: Arrival, account: Account) -> None:

@@ -77,7 +77,7 @@ def _find_sample(office: Office, paper: str) -> Mapping[str, Any]:
     for file in (*first, *sort_paths(folder.glob("*/*.yaml"))):
         if f"\n  {paper}:" in file.read_text(encoding="utf-8"):
             with suppress(InputError):  # the office's rules may refuse a sample
-                return office.prepare(file, issued=()).context(paper)
+                return office.prepare(office.sample_engine.read(file), issued=()).context(paper)
     with suppress(InputError):
         prepared = office.prepare(first[0], issued=())
         for made in prepared.productions[-1:]:

@@ -143,7 +143,7 @@ def _start_case(office: Office, scenario: Scenario, today: date) -> tuple[Case, 
     file = {**scenario.kasus, "kasus": f"Contoh: {scenario.judul}", "tanggal": today}
     if "paket" in file:
         file["paket"] = file["paket"] | {"tahun_anggaran": today.year}
-    case = office.engine.read(file)
+    case = office.sample_engine.read(file)
     for question in office.engine.questions(case, optional=True):
         if question.fakta == scenario.tanya:
             return case, question

@@ -133,9 +133,8 @@ class Purchases:
         access.kept.cases.lock_named([file["kasus"]])
         file["kasus"] = next(name for name in names if access.kept.cases.find(name) is None)
         office = access.office
-        return store_package(
-            access, self.session.now(), office.pins.validate_current(), office.engine.read(file), file, note
-        )
+        rules, case = office.pins.validate_current(), office.engine.read_package(file)
+        return store_package(access, self.session.now(), rules, case, file, note)
 
 
 def _validate(screen: Screen, act: Act) -> None:

@@ -39,9 +39,11 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
     """Store a new package; see `Desk.begin`."""
     office = session.office()
     office.profile.require_set_up()
-    if office.profile.regulasi and isinstance(file, Mapping) and not file.get("regulasi"):
-        file = {**file, "regulasi": office.profile.regulasi}
-    rules, case = office.pins.validate_current(), office.engine.read(file).as_typed()
+    rules = office.pins.validate_current()
+    # A file or a `Case` is read as a program reads it.
+    case = office.engine.read_package(file) if isinstance(file, Mapping) else office.engine.read(file).as_typed()
+    if office.engine.applies_office_law and case.regulasi == office.engine.office_law:
+        case = evolve(case, regulasi_bawaan=False)
     with session.open_access(who, "mengisi", write=True, packages=()) as access:
         given = file if isinstance(file, Mapping) else case.to_dict()
         return access.view(store_package(access, session.now(), rules, case, given))
@@ -63,7 +65,7 @@ def store_package(
 
 def example(session: Session, who: str) -> Package:
     """Takes in a complete sample as it stood in the middle of its way; whoever clicks twice sees the same."""
-    case = session.office().engine.read(samples_directory() / _SAMPLE)
+    case = session.office().sample_engine.read(samples_directory() / _SAMPLE)
     answered = dict(islice(case.fakta.items(), _ANSWERED))
     try:
         return begin_package(session, evolve(case, fakta=answered).to_dict(), who)
@@ -111,8 +113,8 @@ def new_package(
         with session.open_access(who, "mengisi") as access:
             reader = evolve(session, login=access.account.login) if access.account else session
         file = like_earlier(reader.package(int(seperti)), name, start, year)
-        if law := access.office.profile.regulasi:
-            file["regulasi"] = law
+        if access.office.profile.regulasi:  # it replaces that of the earlier package
+            file.pop("regulasi", None)
         if access.separated:  # assigning is an act of its own
             file["paket"].pop("kelompok_kerja", None)
     told = {key: value for key, value in told.items() if value not in ("", None)}

@@ -22,6 +22,7 @@ class Premise:
         void_if: As ``unless``, but the value says that the paper's act did not take place, so nobody need issue it.
         until: Later decisions that settle the matter. The paper is true only once one of them is taken.
         needs_branch: The paper is true only if its template reads the decision.
+        is_stated: The paper states the outcome, although it has an exception.
     """
 
     value: str = key(Text(), name="nilai")
@@ -29,6 +30,7 @@ class Premise:
     void_if: str = key(Text(), default="", name="tiada_bila")
     until: tuple[str, ...] = key(TupleOf(Text()), default=(), name="lalu")
     needs_branch: bool = key(Flag(), default=False, name="bercabang")
+    is_stated: bool = key(Flag(), default=False, name="dinyatakan")
 
     @property
     def exceptions(self) -> tuple[str, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date
+from functools import partial
 from itertools import takewhile
 from typing import Any, Final
 
@@ -119,17 +120,12 @@ def appointed(case: Case, profile: Profile, people: Mapping[str, Any], decided: 
 def holder_of(case: Case, profile: Profile, role: str, decided: Collection[str]) -> str:
     """The role under which case or office name the person that papers know as ``role``; ``decided`` as above."""
     defined = profile.templates.definitions.roles
-    if role != "penetap" and role not in defined.stand_ins:
+    if role == "penetap":
+        return defined.choose_appointer(case.pejabat, partial(profile.defaults.resolve_official, case), decided)
+    if role not in defined.stand_ins:
         return role
-    roles = defined.appointers if role == "penetap" else (role, defined.stand_ins[role])
-    given = {each: profile.defaults.resolve_official(case, each) for each in roles}
-    return _appointer(case, given, decided, defined) if role == "penetap" else _source(case, given, role, defined)
-
-
-def _appointer(case: Case, given: Mapping[str, Any], decided: Collection[str], defined: Roles) -> str:
-    roles = defined.appointers
-    named = [role for role in roles if role in case.pejabat] or [role for role in roles if given[role]]
-    return next((role for role in roles if role in decided), next(iter(named), defined.default_appointer))
+    given = {each: profile.defaults.resolve_official(case, each) for each in (role, defined.stand_ins[role])}
+    return _source(case, given, role, defined)
 
 
 def _lacks_capacity(post: Any, capacities: Sequence[str]) -> bool:

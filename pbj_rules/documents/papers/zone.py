@@ -9,8 +9,10 @@ from typing import Final
 
 from attrs import evolve
 
+from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS
 from pbj_rules.errors import InputError, OfficeError
 from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs.shapes import Flag
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.values.zones import ZONES
@@ -26,18 +28,23 @@ def locate_printed_zone() -> tuple[str, ...]:
     return tuple(read_file(default_profile().with_name("penyiapan.yaml")).plain()[ZONE]["tempat"].split("."))
 
 
-def read_zone_and_law(profile: Path) -> tuple[str | None, str | None]:
-    """Return the two values of a profile that decisions need, without validating the rest. Raises OfficeError."""
+def read_zone_and_law(profile: Path) -> tuple[str | None, str | None, bool]:
+    """Return a profile's zone, its law, and whether that is for programs too, without validating the rest.
 
-    def read() -> tuple[str | None, str | None]:
+    Raises OfficeError.
+    """
+
+    def read() -> tuple[str | None, str | None, bool]:
         try:
             node = read_file(profile, cached=True)
         except InputError as error:
             if error.problems[0].kode in ("berkas-tidak-ditemukan", "berkas-tidak-terbaca"):
                 raise OfficeError(error.problems) from None
-            return None, None  # reading the profile itself reports it
-        law = node.value.get("regulasi") if isinstance(node.value, dict) else None
-        return _find_zone(node), str(law.value) if law is not None and law.value else None
+            return None, None, False  # reading the profile itself reports it
+        keys = node.value if isinstance(node.value, dict) else {}
+        law = keys.get("regulasi", Node(None)).value
+        is_for_programs = Flag.meant(keys.get(FOR_PROGRAMS, Node(None)).value)
+        return _find_zone(node), str(law) if law else None, bool(is_for_programs)
 
     return get_or_build(make_key([ZONE.encode(), profile, default_profile().with_name("penyiapan.yaml")]), read)
 

@@ -9,10 +9,13 @@ from typing import Final, NamedTuple
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.notices import DOUBTFUL_MATCH, Notice
 from pbj_rules.engine.evaluation.assembling import describe_decision, list_decision_warnings
-from pbj_rules.engine.evaluation.decision_days import list_paper_dates, list_screening_notices
+from pbj_rules.engine.evaluation.bypassing import GivenWay, count_visits
+from pbj_rules.engine.evaluation.decision_days import list_screening_notices, view_screening
 from pbj_rules.engine.evaluation.memory import Memory, memory_of
 from pbj_rules.engine.evaluation.program import Program
+from pbj_rules.engine.evaluation.routing import find_diversion
 from pbj_rules.engine.evaluation.steps import Outcome
+from pbj_rules.engine.evaluation.trace import PARTS_KEPT, Firing
 from pbj_rules.engine.evaluation.walking import Walker
 from pbj_rules.engine.language.tree import Source, Symbol, symbols_of
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Decision
@@ -21,21 +24,41 @@ from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Keputusan
+from pbj_rules.engine.sanctions.notices import describe_sanctions, list_further_matches, list_unscreened
 from pbj_rules.errors import EvaluationError, InputError, Problem
 from pbj_rules.inputs.shapes import nearest, shown
+from pbj_rules.runtime.rule_caches import cache_with_rules
 
-__all__ = ["LoneDecision", "find_sop", "list_path_warnings", "refuse_missing", "refuse_unknown", "take_decision"]
+__all__ = [
+    "LoneDecision", "check_way", "find_sop", "list_read_facts", "refuse_missing", "refuse_unknown", "take_decision",
+]  # fmt: skip
 
 _Compiler = Callable[[Regulation, str], Program]
-_ONLY_FIRST: Final = "hanya `penyedia[1]` yang diperiksa; tanyakan setiap pelaku usaha lain dengan panggilannya sendiri"
+_BYPASSED: Final = "keputusan-terlewati"
 
 
 class LoneDecision(NamedTuple):
-    """What comes of a decision. ``taken`` is None while it waits for the facts in ``missing``."""
+    """What comes of a decision. ``taken`` is None while it waits for the facts in ``missing``.
+
+    ``decided``: the decisions whose outcomes it read, and last itself, each with the number of its visit.
+    ``problems``: the given values that forbid this answer.
+    """
 
     taken: Keputusan | None
-    missing: tuple[Symbol, ...]
-    notices: tuple[Notice, ...]
+    missing: list[Symbol]
+    notices: list[Notice]
+    decided: list[tuple[Keputusan, int]]
+    problems: list[Problem]
+    memory: Memory
+
+
+class _Need(NamedTuple):
+    """A decision that must be taken. ``lookups``: those of its ``answers`` that the blacklist can give."""
+
+    row: Row
+    decision: Decision
+    answers: tuple[str, ...]
+    lookups: tuple[str, ...]
 
 
 def find_sop(name: str, chosen: Regulation, regulations: Mapping[str, Regulation], day: date) -> str:
@@ -64,57 +87,68 @@ def take_decision(
         EvaluationError: The rules give no answer to facts that are there, or two.
     """
     memory = memory_of(case, regulation)
-    decided: dict[str, str] = {}
+    outcomes: dict[str, str] = {}
+    decided: list[tuple[Keputusan, int]] = []
     notices: list[Notice] = []
     missing: list[Symbol] = []
+    problems: list[Problem] = []
     taken = None
-    for row, decision in _list_needed(name, regulation, set()):
-        visit = _count_visits(decision, case, regulation, memory)
-        outcome = walker.take_decision(compile_sop(regulation, row.sop), memory, decision, visit, decided)
-        if _reads_blacklist(decision, regulation):
+    for row, decision, answers, lookups in _list_needs(name, regulation):
+        program = compile_sop(regulation, row.sop)
+        visit = count_visits(decision, answers, case, memory)  # the latest is meant, as in `Result.get_decision`
+        outcome = walker.take_step(program, memory, program.stage_of[decision], visit, outcomes)
+        if lookups:
             notices += list_screening_notices(case, regulation, (row.id,) * visit)
-            if len(case.penyedia) > 1:
-                notices.append(Notice("", _ONLY_FIRST))
         unknown = _list_unknown(outcome, memory, visit)
-        missing += unknown + _list_further(unknown, decision, regulation, memory, visit)
-        taken = None
-        if outcome.branch is not None and not unknown:
-            taken = describe_decision(case, regulation, memory, outcome.leg[-1])
-            decided[decision.id] = taken.nilai
-            warnings = list_decision_warnings(case, regulation, memory, outcome.leg, taken)
-            notices += [Notice("", text) for text in warnings]
-        elif not missing:
+        if unknown or outcome.branch is None:
+            missing += unknown + _list_further(unknown, decision, regulation, memory, visit)
+            taken = None
+            if missing:
+                continue
             raise EvaluationError(f"tidak ada cabang yang berlaku di baris {row.id}: lengkapi kondisi cabang-cabangnya")
-    return LoneDecision(taken, tuple(dict.fromkeys(missing)), tuple(dict.fromkeys(notices)))
+        taken = describe_decision(case, regulation, memory, outcome.leg[-1])
+        outcomes[decision.id] = taken.nilai
+        decided.append((taken, visit))
+        warnings = list_decision_warnings(case, regulation, memory, outcome.leg, taken)
+        if lookups:
+            screened = view_screening(case, regulation, (row.id,) * visit)
+            if any(taken.fakta.get(lookup) for lookup in lookups):
+                warnings += describe_sanctions(screened)
+            else:
+                problems += list_further_matches(screened)
+            warnings += list_unscreened(screened)
+        for text in warnings:
+            notices.append(Notice("", text))
+    return LoneDecision(taken, missing, notices, decided, problems, memory)
+
+
+@cache_with_rules(PARTS_KEPT)
+def _list_needs(name: str, regulation: Regulation) -> tuple[_Need, ...]:
+    """Return the decisions whose outcomes a decision reads, each after those that it reads, and last itself."""
+    needs = []
+    for row, decision in _list_needed(name, regulation, set()):
+        answers = tuple(answer.name for answer in regulation.list_answers(decision))
+        lookups = tuple(answer for answer in answers if regulation.fakta[answer].lookups)
+        needs.append(_Need(row, decision, answers, lookups))
+    return tuple(needs)
 
 
 def _list_needed(name: str, regulation: Regulation, seen: set[str]) -> Iterator[tuple[Row, Decision]]:
-    """Yield the decisions whose outcomes a decision reads, each after those that it reads, and last itself."""
     seen.add(name)
     row = regulation.row(regulation.decision_rows[name])
     decision = next(decision for decision in row.keputusan if decision.id == name)
-    for symbol in _list_read(decision, regulation):
+    conditions = (symbol for branch in decision.cabang for symbol in symbols_of(branch.jika))
+    for symbol in regulation.with_inputs(conditions):
         earlier = symbol.name.removeprefix("keputusan.")
         if symbol.source is Source.DECISION and earlier not in seen:
             yield from _list_needed(earlier, regulation, seen)
     yield row, decision
 
 
-def _list_read(decision: Decision, regulation: Regulation) -> tuple[Symbol, ...]:
-    """Return the names in a decision's conditions, with all that they are derived from."""
-    return regulation.with_inputs(symbol for branch in decision.cabang for symbol in symbols_of(branch.jika))
-
-
-def _reads_blacklist(decision: Decision, regulation: Regulation) -> bool:
-    return any(regulation.fakta[answer.name].lookups for answer in regulation.list_answers(decision))
-
-
-def _count_visits(decision: Decision, case: Case, regulation: Regulation, memory: Memory) -> int:
-    """Return how often the case has come to a decision: the latest visit is meant, as in `Result.get_decision`."""
-    counts = [len(memory.answers.get(answer.name, ())) for answer in regulation.list_answers(decision)]
-    if decision.hari is not None:
-        counts.append(len(list_paper_dates(case, decision.hari.naskah)))
-    return max([1, *counts])
+def list_read_facts(name: str, regulation: Regulation) -> list[str]:
+    """Return the facts that a decision reads, also through derived facts and earlier decisions."""
+    symbols = [symbol for need in _list_needs(name, regulation) for symbol in need.decision.fakta]
+    return [symbol.name for symbol in regulation.with_inputs(symbols) if symbol.source in CASE_FACTS]
 
 
 def _list_unknown(outcome: Outcome, memory: Memory, visit: int) -> list[Symbol]:
@@ -139,14 +173,49 @@ def _list_further(
     return asked if unknown and set(unknown) <= set(asked) else []
 
 
-def list_path_warnings(decision: Keputusan, program: Program) -> list[str]:
-    """Return a warning if the SOP that the case names, or that its method leads to, never takes the decision."""
-    own_sop = decision.baris.partition("/")[0]
-    if any(sop.id == own_sop for sop in program.sops):
-        return []
-    return [
-        f"kasus ini menjalani SOP `{program.start.id}`, yang tidak memutus `{decision.id}`: periksa `sop` dan `paket`"
-    ]
+def check_way(
+    name: str, answer: LoneDecision, case: Case, program: Program, walker: Walker, compile_sop: _Compiler
+) -> list[str]:
+    """Return a warning if the SOP that a case names never takes a decision. ``program``: that of the whole case.
+
+    Raises:
+        InputError: A given value leads the case past the decision, or past the visit that is asked.
+    """
+    regulation = program.regulation
+    row, decision, _, _ = _list_needs(name, regulation)[-1]
+    warnings = []
+    if decision not in program.stage_of:
+        elsewhere = f"kasus ini menjalani SOP `{program.start.id}`, yang tidak memutus `{name}`"
+        if referral := find_diversion(case, row.sop, regulation):
+            remedy = f"periksa `{referral.fakta}`; keputusan SOP itu ditunjukkan `pbj sop {program.start.id}`"
+            raise InputError.of(elsewhere, path=referral.fakta, remedy=remedy, kode=_BYPASSED)
+        warnings.append(f"{elsewhere}: periksa `sop` dan `paket`")
+        program = compile_sop(regulation, row.sop)
+    way = GivenWay(program, case, answer.memory, walker)
+    if bypass := way.find_bypass(decision):
+        raise _refuse_bypass(bypass, f"kasus ini tidak sampai pada keputusan `{name}`", regulation)
+    if answer.taken is not None and answer.decided[-1][1] > 1:
+        for last in way.follow(program.stage_of[decision])[-1:]:
+            stands = describe_decision(case, regulation, answer.memory, last)
+            if (stands.nilai, stands.hasil) != (answer.taken.nilai, answer.taken.hasil):
+                raise _refuse_bypass(last, f"kasus ini tidak kembali lagi pada keputusan `{name}`", regulation)
+    return warnings
+
+
+def _refuse_bypass(firing: Firing, effect: str, regulation: Regulation) -> InputError:
+    """Return the error that names the value which leads elsewhere."""
+    rule = firing.rule
+    read = [symbol.name.removeprefix("keputusan.") for symbol in rule.names if symbol.source is Source.DECISION]
+    facts = [name for name in firing.premises if name in regulation.fakta]
+    for earlier in read:
+        facts += list_read_facts(earlier, regulation)
+    places = list(dict.fromkeys(regulation.get_asked(name).place for name in facts))
+    cause = f"baris {rule.row.id} mengambil jalan lain"
+    if rule.decision is not None and rule.branch is not None:
+        cause = f"`{rule.decision.id}` diputus `{rule.branch.nilai}` di baris {rule.row.id}"
+    named = ", ".join(f"`{place}`" for place in places)
+    remedy = f"bila {named} benar, ikuti hasil itu dan jangan tanyakan keputusan ini; bila tidak, perbaikilah"
+    return InputError.of(f"{cause}, jadi {effect}", path=next(iter(places), ""), remedy=remedy, kode=_BYPASSED)
 
 
 def refuse_unknown(name: str, applied: Regulation, regulations: Mapping[str, Regulation], day: date) -> InputError:
@@ -166,9 +235,9 @@ def refuse_unknown(name: str, applied: Regulation, regulations: Mapping[str, Reg
 
 def refuse_missing(name: str, waiting: LoneDecision, regulation: Regulation) -> InputError:
     """Return the error that names each missing fact, and for a doubtful match in the blacklist the entry."""
-    doubts = [notice.pesan for notice in waiting.notices if notice.kode == DOUBTFUL_MATCH]
+    doubts = [notice.pesan for notice in dict.fromkeys(waiting.notices) if notice.kode == DOUBTFUL_MATCH]
     problems = []
-    for symbol in waiting.missing:
+    for symbol in dict.fromkeys(waiting.missing):
         fact = regulation.fakta[symbol.name]
         remedy = f"isi `{fact.place}`"
         if fact.lookups and doubts:

@@ -7,7 +7,7 @@ at after the row that leads to them.
 from __future__ import annotations
 
 from collections import Counter, deque
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from attrs import Factory, define, evolve
@@ -20,9 +20,9 @@ from pbj_rules.engine.regulation.citations import Article
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
-from pbj_rules.engine.result import Perbedaan, Result
+from pbj_rules.engine.result import Keputusan, Perbedaan, Result
 
-__all__ = ["differences"]
+__all__ = ["compare_decision", "differences"]
 
 
 class _Visit(NamedTuple):
@@ -59,9 +59,26 @@ def differences(case: Case, result: Result, own: Regulation, other: Program) -> 
 
     ``own``: the law that gave that result. The case's own parameter values are ignored, so the other law uses its own.
     """
+    return _compare_visits(case, _list_visits(result, own), own, other)
+
+
+def compare_decision(
+    case: Case, decided: Sequence[tuple[Keputusan, int]], own: Regulation, other: Program
+) -> list[Perbedaan]:
+    """Return the `differences` in one decision that was taken alone.
+
+    ``decided``: the decisions whose outcomes it read, and last itself, each with the number of its visit.
+    """
+    visits = [_Visit(own.row(taken.baris), number, {taken.id: taken.nilai}) for taken, number in decided]
+    asked = decided[-1][0].id
+    found = [difference for difference in _compare_visits(case, visits, own, other) if difference.keputusan == asked]
+    return [difference for difference in found if difference.nilai is not None]
+
+
+def _compare_visits(case: Case, visits: Iterable[_Visit], own: Regulation, other: Program) -> Iterator[Perbedaan]:
     memory = memory_of(evolve(case, parameter={}), other.regulation)
     replay = _Replay(own, other, memory)
-    for visit in _list_visits(result, own):
+    for visit in visits:
         found = _list_abolished(visit, other)
         for verdict in replay.decide_rows(visit):
             found += _compare_verdict(verdict, visit)

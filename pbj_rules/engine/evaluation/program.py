@@ -127,7 +127,7 @@ class Program:
 
     ``decision_at``: by stage, each decision and each gate. A gate stands for the papers or the call of a stage whose
     conditions read a fact that may be unknown: the walk waits there as at a decision, but no result lists it.
-    ``shared``: the answers that more than one of them reads.
+    ``stage_of``: the reverse. ``shared``: the answers that more than one of them reads.
     """
 
     regulation: Regulation
@@ -136,6 +136,7 @@ class Program:
     rules: tuple[Rule, ...]
     decision_at: Mapping[str, Decision] = field(repr=False)
     rules_at: dict[str, tuple[Rule, ...]] = field(init=False, repr=False)
+    stage_of: Mapping[Decision, str] = field(init=False, repr=False)
     shared: frozenset[str] = field(init=False, repr=False)
 
     def __attrs_post_init__(self) -> None:
@@ -143,6 +144,7 @@ class Program:
         for rule in self.rules:
             at.setdefault(str(rule.stage), []).append(rule)
         object.__setattr__(self, "rules_at", {stage: tuple(rules) for stage, rules in at.items()})
+        object.__setattr__(self, "stage_of", {decision: stage for stage, decision in self.decision_at.items()})
         read = map(self.regulation.list_answers, self.decision_at.values())
         readers = Counter(one.name for answers in read for one in answers)
         object.__setattr__(self, "shared", frozenset(name for name, count in readers.items() if count > 1))

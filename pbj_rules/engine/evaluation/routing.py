@@ -16,7 +16,7 @@ from pbj_rules.engine.regulation.referrals import Procedure, Referral
 from pbj_rules.errors import EvaluationError, InputError
 from pbj_rules.values.spellings import find_mention
 
-__all__ = ["list_incomparable_sops", "route_case"]
+__all__ = ["find_diversion", "list_incomparable_sops", "route_case"]
 
 
 def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation], *, is_inside: bool = False) -> Ruling:
@@ -26,7 +26,7 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     Raises InputError where no loaded law has one.
     """
     own = ruling.regulation
-    referral, start = _find_referral(case, own), own.sop.get(case.sop)
+    referral, start = find_diversion(case, case.sop, own), own.sop.get(case.sop)
     if referral is None and start is not None and _find_procedure(case, own) is None:
         return ruling
     is_beneath = own.id == in_force(regulations, case.tanggal).base
@@ -45,6 +45,14 @@ def route_case(case: Case, ruling: Ruling, regulations: Mapping[str, Regulation]
     dated = f" yang berlaku pada {case.tanggal.isoformat()}" if is_beneath else ""
     warning = f"{why}; yang dijalankan SOP `{sop}` menurut hukum nasional{dated}, `{law.nama}`"
     return Ruling(law, (*ruling.notices, Notice("", warning)), ruling.menunggu if sop == case.sop else None, sop)
+
+
+def find_diversion(case: Case, sop: str, regulation: Regulation) -> Referral | None:
+    """Return the referral by which a value of the case, such as its method, takes it away from an SOP."""
+    for referral in regulation.rujukan.values():
+        if sop in referral.sop and _get_value(case, referral) in referral.nilai:
+            return referral
+    return None
 
 
 def list_incomparable_sops(case: Case, regulation: Regulation) -> Iterator[str]:
@@ -88,13 +96,6 @@ def _find_procedure(case: Case, law: Regulation) -> Procedure | None:
     for name, hook in law.prosedur.items():
         if name == case.sop or (case.sop in hook.bagian and _get_value(case, law.rujukan[hook.rujukan])):
             return hook
-    return None
-
-
-def _find_referral(case: Case, regulation: Regulation) -> Referral | None:
-    for referral in regulation.rujukan.values():
-        if case.sop in referral.sop and _get_value(case, referral) in referral.nilai:
-            return referral
     return None
 
 

@@ -9,10 +9,14 @@ from typing import Any
 
 from attrs import field, frozen
 
-from pbj_rules.engine.case.blacklist_entries import Entry
+from pbj_rules.engine.case.blacklist_entries import ENTRY, Entry
 from pbj_rules.engine.sanctions.index import Index
+from pbj_rules.errors import InputError, Problem, collect_problems, refuse_argument
+from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.nodes import MAX_PROBLEMS
+from pbj_rules.inputs.shapes import Host, parse_shape
 
-__all__ = ["Blacklist"]
+__all__ = ["Blacklist", "read_blacklist"]
 
 
 @frozen
@@ -43,3 +47,17 @@ class Blacklist:
     @cached_property
     def _index(self) -> Index:
         return Index(self.entries)
+
+
+def read_blacklist(entries: Iterable[Mapping[str, Any]], zone: str | None) -> Blacklist:
+    """Validate a host's entries as those of a case are. Raises InputError."""
+    if isinstance(entries, str | bytes | Mapping) or not isinstance(entries, Iterable):
+        raise refuse_argument("blacklist", entries, "daftar entri, masing-masing dengan nama, npwp, mulai dan selesai")
+    problems: list[Problem] = []
+    read = []
+    for number, entry in enumerate(entries, 1):  # one by one, because a whole list may exceed the limits of a case
+        with collect_problems(problems):
+            read.append(parse_shape(ENTRY, node_from_python(entry), None, path=f"blacklist[{number}]", host=Host(zone)))
+    if problems:
+        raise InputError(problems[:MAX_PROBLEMS])
+    return Blacklist.of(read)

@@ -4,19 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from datetime import date
-from typing import Any
+from typing import Any, Final
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.notices import BLACKLIST, DOUBTFUL_MATCH, Notice
 from pbj_rules.engine.sanctions.identity import identify
-from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant
+from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant, screen_bidders
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
+from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
 __all__ = [
-    "applicant_warnings", "describe_source", "list_applicant_notices", "list_gaps", "list_mismatch_notices",
-    "list_warnings",
+    "applicant_warnings", "describe_sanctions", "describe_source", "list_applicant_notices", "list_further_matches",
+    "list_gaps", "list_mismatch_notices", "list_unscreened", "list_warnings",
 ]  # fmt: skip
+
+_ASK_EACH: Final = "tanyakan setiap pelaku usaha lain dengan panggilannya sendiri"
 
 
 def describe_source(source: Mapping[str, Any], day: date) -> str | None:
@@ -77,6 +80,38 @@ def list_applicant_notices(case: Case, answers: tuple[bool, ...], *, is_asked: b
 def applicant_warnings(case: Case, answers: tuple[bool, ...]) -> list[str]:
     """Return the sentences of `list_applicant_notices`."""
     return [notice.pesan for notice in list_applicant_notices(case, answers)]
+
+
+def describe_sanctions(case: Case) -> list[str]:
+    """Return a sentence for each sanction that the applicant is certainly under on the day of the case."""
+    sentences = []
+    for match in screen_applicant(case):
+        if not match.doubt and not match.remark:  # a remark has drawn its own warning, with the entry
+            sentences.append(f"{match.firm.get('nama', 'Pemohon')} masuk daftar hitam. Entrinya: {match.description}")
+    return sentences
+
+
+def list_further_matches(case: Case) -> list[Problem]:
+    """Return a problem for each firm after the first that is or may be listed on the day of the case."""
+    problems = []
+    for match in screen_bidders(case) if len(case.penyedia) > 1 else ():
+        if match.bidder == 1 or match.is_listed is False or not match.first <= case.tanggal <= match.last:
+            continue
+        verdict = "masuk daftar hitam" if match.is_listed else f"mungkin masuk daftar hitam ({match.doubt})"
+        message = (
+            f"keputusan ini hanya mengenai `penyedia[1]`, padahal {match.firm.get('nama', 'pelaku usaha ini')} "
+            f"{verdict}. Entrinya: {match.description}"
+        )
+        path = f"penyedia[{match.bidder}]"
+        problems.append(Problem(message, path=path, remedy=_ASK_EACH, kode="penyedia-lain-dalam-daftar-hitam"))
+    return problems
+
+
+def list_unscreened(case: Case) -> list[str]:
+    """Return a warning if a decision about the first firm could be taken for one about all."""
+    if len(case.penyedia) < 2:
+        return []
+    return [f"hanya `penyedia[1]` yang diputus; {_ASK_EACH}"]
 
 
 def _describe_matches(case: Case, answers: tuple[bool, ...], is_asked: bool) -> Iterator[str]:

@@ -16,6 +16,7 @@ from pbj_rules.documents.tables.reader import Record, Table
 from pbj_rules.documents.tables.vocabulary import get_implied_methods, matches
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError
+from pbj_rules.office.budgets import SMALLEST_BUDGET
 from pbj_rules.values.npwp import parse_npwp, restore_npwp
 from pbj_rules.values.spellings import match_spelling
 
@@ -38,7 +39,6 @@ __all__ = [
 
 Spellings = tuple[tuple[str, str], ...]
 _METHOD_WORDS: Final = 5  # in the longest name of a method
-_SMALLEST_BUDGET: Final = 10_000  # below it, the table is more likely in thousands or millions
 
 TENDER: Final = "_kode_tender"
 START: Final = "_mulai"
@@ -159,7 +159,7 @@ def _names_only_known(text: str, kinds: Container[str]) -> bool:
 
 def is_too_small(budget: Any, cell: object) -> bool:
     """Whether a pagu probably lacks its unit. A cell that says `Rp` means what it says."""
-    return bool(budget) and 0 < budget < _SMALLEST_BUDGET and "rp" not in str(cell).casefold()
+    return bool(budget) and 0 < budget < SMALLEST_BUDGET and "rp" not in str(cell).casefold()
 
 
 def is_cancelled(values: Mapping[str, Any]) -> bool:

@@ -312,7 +312,7 @@ def _validate(office: Office, head: Mapping[str, Any], slot: str, value: Mapping
     if slot.startswith(BIDDERS_PLACE) and "nama" not in value:
         return [Problem("nama penyedia belum ada", kode="kunci-wajib-tidak-ada")]
     try:
-        office.engine.read({**head, **with_values({}, {slot: value})})
+        office.engine.read_package({**head, **with_values({}, {slot: value})})
     except InputError as error:
         return error.problems
     return ()

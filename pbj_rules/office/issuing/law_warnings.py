@@ -10,21 +10,20 @@ from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered
 from pbj_rules.engine.case.notices import LAW
-from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.result import Perbedaan
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.checking.unchosen_law import is_law_unchosen, warn_reversal
 
 _BASIS: Final = "dasar_hukum"
 
 
 def warn_unchosen_law(view: CaseView, paper: Production) -> Iterator[Peringatan]:
     """Yield a warning for each decision of a paper that national law takes otherwise, if nobody chose the law."""
-    case, engine = view.typed, view.office.engine
-    is_unchosen = case.regulasi_bawaan and case.regulasi == engine.regulation.id and engine.office_law is None
-    for difference in list_differing(view, paper) if is_unchosen else ():
-        if difference.nilai_berlaku != "":
-            yield Peringatan("hukum-tak-dipilih", _describe_difference(difference, case.regulasi), tempat=(LAW,))
+    if is_law_unchosen(view.office.engine, view.typed):
+        for difference in list_differing(view, paper):
+            for text in warn_reversal(view.office, view.typed, difference):
+                yield Peringatan("hukum-tak-dipilih", text, tempat=(LAW,))
 
 
 def list_differing(view: CaseView, paper: Production) -> list[Perbedaan]:
@@ -38,15 +37,6 @@ def list_differing(view: CaseView, paper: Production) -> list[Perbedaan]:
         if difference is not None and paper.key in map(PaperKey.from_name, decision.naskah or ()):
             found.append(difference)
     return found
-
-
-def _describe_difference(difference: Perbedaan, law: str) -> str:
-    national = f"memutus `{difference.nilai_berlaku}`" if difference.nilai_berlaku else "tidak mengenal langkah itu"
-    return (
-        f"Kasus dan profil tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
-        f"`{law}`; hukum nasional yang berlaku {national} ({difference.pasal}). "
-        f"Pilihlah: `{LAW}: {IN_FORCE}` atau `{LAW}: {law}`"
-    )
 
 
 def warn_empty_basis(paper: Rendered | BoundTemplate) -> Iterator[Peringatan]:

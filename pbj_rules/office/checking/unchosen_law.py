@@ -1,0 +1,43 @@
+"""The warning that national law reverses a decision of a case for which nobody chose a law."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from pbj_rules.engine.case.notices import LAW
+from pbj_rules.engine.regulation.in_force import IN_FORCE
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.case.model import Case
+    from pbj_rules.engine.model import Engine
+    from pbj_rules.engine.result import Perbedaan
+    from pbj_rules.office.parts import OfficeParts
+
+
+def is_law_unchosen(engine: Engine, case: Case) -> bool:
+    """Return whether neither a case nor its office's profile names a law."""
+    return case.regulasi_bawaan and case.regulasi == engine.regulation.id and engine.office_law is None
+
+
+def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> list[str]:
+    """Return the warning about a difference; none if national law only asks more, or names the same signer."""
+    if difference.nilai_berlaku == "" or _has_same_signer(office, case, difference):
+        return []
+    national = f"memutus `{difference.nilai_berlaku}`" if difference.nilai_berlaku else "tidak mengenal langkah itu"
+    return [
+        f"Kasus dan profil tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
+        f"`{case.regulasi}`; hukum nasional yang berlaku {national} ({difference.pasal}). "
+        f"Pilihlah: `{LAW}: {IN_FORCE}` atau `{LAW}: {case.regulasi}`"
+    ]
+
+
+def _has_same_signer(office: OfficeParts, case: Case, difference: Perbedaan) -> bool:
+    """Return whether national law narrows a joint role to one of its officials, and no other is named to sign."""
+    roles = office.templates.definitions.roles
+    joint = roles.default_appointer.replace("_", "-")
+    if difference.nilai != joint or difference.nilai_berlaku not in roles.appointers:
+        return False
+    find_holder = partial(office.defaults.resolve_official, case)
+    signer = roles.choose_appointer(case.pejabat, find_holder, ())
+    return signer == difference.nilai_berlaku or not find_holder(signer)

@@ -1,0 +1,112 @@
+"""What an office adds to one decision: the findings on its values, the law that nobody chose, and its papers."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from os import PathLike
+from typing import Any, Final
+
+from attrs import evolve
+
+from pbj_rules.documents.papers.called_papers import list_called_papers
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.lone_decision import list_read_facts
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Keputusan, Pemeriksaan
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.budgets import BUDGET, SMALL_BUDGET_WARNING, SMALLEST_BUDGET
+from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.checking.unchosen_law import is_law_unchosen, warn_reversal
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import keep_issued_law
+from pbj_rules.runtime.rule_caches import cache_with_rules
+from pbj_rules.values.arithmetic import use_own_arithmetic
+
+_BIDDERS: Final = "penyedia"
+_BLACKLIST: Final = "daftar_hitam"
+
+
+@use_own_arithmetic
+def decide_in_office(
+    office: OfficeParts, name: str, values: Case | Mapping[str, Any] | str | PathLike[str], *, is_package: bool = False
+) -> Keputusan:
+    """Do `Office.decide`. ``is_package``: by the law that a new package would get."""
+    engine = office.engine
+    case, is_inside = engine.read_at(name, values, is_package=is_package)
+    case = keep_issued_law(office, case.as_typed())
+    answer, ruling = engine.decide_at(name, case, is_inside=is_inside)
+    regulation = ruling.regulation
+    decision = answer.taken
+    assert decision is not None  # else the engine has refused
+    warnings = list(decision.peringatan or ())
+    read = _list_read_places(name, regulation)
+    if BUDGET in read and case.paket.get("pagu", SMALLEST_BUDGET) < SMALLEST_BUDGET:
+        warnings.append(SMALL_BUDGET_WARNING)
+    papers: tuple[str, ...] = ()
+    try:
+        papers = tuple(list_called_papers(decision, regulation, office.templates.fields, engine.templates))
+        given = _list_given_places(case)
+        if given <= read:
+            findings = office.checks(regulation).list_failed_among(case, given)
+        else:
+            view = CaseView(office, case, engine.evaluate(case), opens_store=False)
+            result = view.link_papers(view.evaluated)
+            visits = [taken for taken in result.keputusan if taken.id == name]
+            if visits[-1:] == [decision]:
+                papers = (*(visits[-1].naskah or ()), *view.list_held_papers(result, visits[-1]))
+            findings = _select_findings(view, read, is_whole=bool(visits))
+        warnings += [_describe_finding(finding) for finding in findings]
+        if is_law_unchosen(engine, case):
+            national = engine.find_national_law(case, ruling)
+            for difference in engine.compare_decision(answer, case, regulation, national):
+                warnings += warn_reversal(office, case, difference)
+    except InputError as error:  # the decision needs the rules alone, and stands
+        warnings.append(f"nilai yang diberikan tidak dapat diperiksa: {error.problems[0]}")
+    return evolve(decision, naskah=papers, peringatan=tuple(dict.fromkeys(warnings)))
+
+
+@cache_with_rules()
+def _list_read_places(name: str, regulation: Regulation) -> frozenset[str]:
+    """Return the places of a case that a decision reads, without the numbers of rows."""
+    places = set()
+    for fact in map(regulation.fakta.__getitem__, list_read_facts(name, regulation)):
+        places.update(fact.dari, [strip_indexes(fact.place)])
+        if fact.lookups:  # the name decides a doubtful match
+            places.update([_BLACKLIST, f"{_BIDDERS}.nama"])
+    return frozenset(places)
+
+
+def _list_given_places(case: Case) -> frozenset[str]:
+    """Return the places that a case fills, apart from its day, its law and its settings."""
+    places = set()
+    parts = {"fakta": case.fakta, "paket": case.paket, "pejabat": case.pejabat, "isian": case.isian, **case.bagian}
+    for part, values in parts.items():
+        for name in values:
+            places.add(f"{part}.{name}")
+    for firm in case.penyedia:
+        places.update(f"{_BIDDERS}.{name}" for name in firm)
+    if case.daftar_hitam is not None:
+        places.add(_BLACKLIST)
+    return frozenset(places)
+
+
+def _select_findings(view: CaseView, read: Collection[str], *, is_whole: bool) -> tuple[Pemeriksaan, ...]:
+    """Return the findings about the values that a decision reads. ``is_whole``: the case's walk comes to it."""
+    counts_bidders = view.office.checks(view.regulation).compares(read, _BIDDERS)
+    unanswered = {fact.place for fact in view.regulation.fakta.values() if "." not in fact.id}
+    unanswered -= {f"fakta.{name}" for name in view.typed.fakta}
+    selected = []
+    for finding in view.findings:
+        places = {strip_indexes(place) for place in finding.tempat}
+        is_about_bidders = bool(places) and all(place.startswith((_BIDDERS, _BLACKLIST)) for place in places)
+        is_related = not places.isdisjoint(read) or (counts_bidders and is_about_bidders)
+        # Earlier rows need no answers, so a finding that names one that is lacking may rest on just that.
+        if is_related and (is_whole or places.isdisjoint(unanswered)):
+            selected.append(finding)
+    return tuple(selected)
+
+
+def _describe_finding(finding: Pemeriksaan) -> str:
+    reason = f"; alasan: {finding.alasan}" if finding.alasan else ""
+    return f"{finding.pesan} (pemeriksaan `{finding.id}`{reason})"
