@@ -61,6 +61,7 @@ outcomes.Premise:
     tiada_bila: As `kecuali`, where the value means that the paper's act did not take place. Nobody is then asked to issue it
     lalu: The paper is true only once one of these decisions is taken
     bercabang: The paper is true only if its template reads the decision, or `melayani` lists the outcome
+    dinyatakan: The paper states the outcome although it has an exception, so it is among the decision's `naskah`
 
 declared.Extra:
   title: Supplement

@@ -33,7 +33,7 @@ def describe(public: Any, members: Sequence[str], *, constructor: bool = True) -
         heading += f"({', '.join(map(ast.unparse, definition.bases))})"
     fields, methods = [], []
     for name in names:
-        member = declared[name]
+        member = declared.get(name) or _find_instance_field(definition, name)
         if isinstance(member, ast.FunctionDef):
             methods.append(_format_function(member))
         else:
@@ -66,6 +66,14 @@ def _list_members(public: type) -> dict[str, ast.FunctionDef | ast.AnnAssign]:
                 case ast.FunctionDef(name) | ast.AnnAssign(ast.Name(name)):
                     members[name] = node
     return members
+
+
+def _find_instance_field(definition: ast.ClassDef, name: str) -> ast.AnnAssign:
+    """Return a field that only a method annotates, as `self.name: type`."""
+    for node in ast.walk(definition):
+        if isinstance(node, ast.AnnAssign) and ast.unparse(node.target) == f"self.{name}":
+            return node
+    raise LookupError(f"{definition.name} does not declare {name}")
 
 
 def _format_function(function: ast.FunctionDef) -> str:

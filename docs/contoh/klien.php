@@ -15,8 +15,9 @@ $case = [
     'paket' => ['nama' => 'Gedung Contoh', 'pagu' => 850000000],
     'fakta' => ['jumlah_peserta' => 5, 'jumlah_lulus' => 3],
 ];
-foreach (json_decode(post('/evaluasi', $case), true)['hasil']['keputusan'] as $decision) {
-    echo "{$decision['id']}: {$decision['nilai']}\n";
+$decisions = json_decode(post('/evaluasi', $case), true)['hasil']['keputusan'];
+foreach ($decisions as $decision) echo "{$decision['id']}: {$decision['nilai']}\n";
+if ($papers = $decisions[0]['naskah']) {  // an empty `hanya` would give all drafts
+    file_put_contents('naskah.zip', post('/evaluasi/naskah.zip?hanya=' . implode(',', $papers), $case));
+    (new PharData('naskah.zip'))->extractTo('naskah', null, true);
 }
-file_put_contents('naskah.zip', post('/evaluasi/naskah.zip?hanya=ba-pembuktian', $case));
-(new PharData('naskah.zip'))->extractTo('naskah', null, true);

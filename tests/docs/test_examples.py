@@ -49,13 +49,13 @@ def test_review_sheet_and_schedule_take_other_cases(case):
     assert names["deadline"] > names["announced"]
 
 
-def test_guide_passes_mypy(tmp_path):
+def test_guide_passes_strict_mypy(tmp_path):
     pytest.importorskip("mypy")
     (sequel,) = [block.code for block in find_blocks(GUIDE_SEQUEL) if '"kasus.yaml"' in block.code]
     guide, life = tmp_path / "guide.py", tmp_path / "life.py"
     guide.write_text(join_python(GUIDE) + sequel, encoding="utf-8")
     life.write_text(join_python(LIFE), encoding="utf-8")
-    command = [sys.executable, "-m", "mypy", "--follow-imports=silent", str(guide), str(life)]
+    command = [sys.executable, "-m", "mypy", "--strict", "--follow-imports=silent", str(guide), str(life)]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
 
