@@ -1,7 +1,7 @@
 """Evaluates once for all packages whose amounts lie on the same side of every limit.
 
-Rules only compare amounts and never compute with them, so such results differ in nothing but the name of the case
-and the amounts that they quote. The engine's own caches miss here, because nearly every row has another budget.
+Where rules only compare amounts, such results differ in nothing but the name of the case and the amounts that they
+quote. The engine's own caches miss here, because nearly every row has another budget.
 """
 
 from __future__ import annotations
@@ -101,8 +101,13 @@ class WalkCache:
 
 
 def _find_inputs(program: Program) -> _Inputs | None:
-    """None if an amount is compared with something that is only known during the walk."""
+    """None if a rule calculates or hands on an amount, or compares one with what is only known during the walk."""
     rules = [rule for stage in program.rules_at.values() for rule in stage]
+    results = [result for rule in rules if rule.branch for _, result, _ in rule.branch.list_results()]
+    if any(rule.fact and rule.fact.calculation for rule in rules):
+        return None
+    if any(result.kind is not Kind.DAY or not result.is_certain for result in results):
+        return None
     read = {one for rule in rules for one in (*rule.names, *rule.needs) if one.source is Source.PACKAGE}
     amounts = {one for one in read if one.type.kind is Kind.RUPIAH}
     leaves = {leaf for rule in rules if rule.condition is not None for leaf in list_tests(rule.condition)}

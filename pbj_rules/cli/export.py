@@ -43,4 +43,6 @@ def run(options: argparse.Namespace, office: Office) -> int:
     called = {call.sop for row in rows for call in row.panggil if not call.mulai}
     if missing := sorted(called - {file.id for file in files}):
         console.print(f"Untuk dijalankan perlu juga SOP yang dipanggilnya: {', '.join(missing)}.")
+    if calculated := regulation.list_calculated():
+        console.print(f"Hitungan tidak diekspor, jadi proses harus diberi nilainya: {', '.join(calculated)}.")
     return 0

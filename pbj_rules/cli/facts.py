@@ -11,7 +11,7 @@ from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import add_day_option, chosen_regulation, find_national, parse_day
 from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.engine.explanation.cases import basis_in_short
-from pbj_rules.engine.explanation.facts import possible_answers
+from pbj_rules.engine.explanation.facts import describe_calculation, possible_answers
 from pbj_rules.engine.language.saying import say, say_value
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
@@ -75,8 +75,14 @@ def _fact_json(regulation: Regulation, fact: Fact) -> dict[str, Any]:
         "pertanyaan": fact.pertanyaan,
         "baris": list(fact.baris),
         "keputusan": deciding,
-        "turunan": say(fact.condition) if fact.condition is not None else None,
+        "turunan": _say_derivation(fact),
     }
+
+
+def _say_derivation(fact: Fact) -> str | None:
+    if fact.calculation is not None:
+        return describe_calculation(fact)
+    return say(fact.condition) if fact.condition is not None else None
 
 
 def _show(regulation: Regulation) -> None:
@@ -87,6 +93,10 @@ def _show(regulation: Regulation) -> None:
         answers = possible_answers(fact) + optional
         is_inferred = fact.condition is not None and not fact.lookups
         asked = f"Disimpulkan: ya, jika {say(fact.condition)}" if fact.condition and is_inferred else fact.pertanyaan
+        if fact.calculation is not None:
+            asked = f"Dihitung, {describe_calculation(fact)}"
+        elif fact.stands_in:
+            answers += " (hanya bila tidak dapat dihitung)"
         table.add_row(Text(fact.id, style="cyan"), answers, asked, "\n".join(fact.baris))
     console.print(table)
     console.print()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import argparse
 from collections import Counter
+from datetime import date
 from pathlib import Path
 from typing import Any, Final
 
@@ -42,7 +43,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--out", metavar="FOLDER", help="tulis kasus bagi syarat yang pengaruhnya belum tampak")
 
 
-def run(options: argparse.Namespace, _office: Office) -> int:
+def run(options: argparse.Namespace, office: Office) -> int:
     """Test the samples with mutants, or with ``--rules`` test a folder by the samples. Return 1 for a finding."""
     other = None if options.rules is None else Engine.from_directory(rules_of(options.rules)).regulation
     engine = Engine.default(evaluator="plain")
@@ -59,10 +60,13 @@ def run(options: argparse.Namespace, _office: Office) -> int:
         passed = report["persen"] >= _ENOUGH and all(one["alasan"] for one in report["selamat"]) and not lacking
         if options.out is not None:
             write_cases((("", one["contoh"]) for one in lacking), Path(options.out))
+    calculated = (other or office.engine.on(date.max).regulation).list_calculated()
     if options.json:
-        print_json(report)
+        print_json(report | ({"hitungan_tidak_diubah": calculated} if calculated else {}))
     else:
         show(report, "bold green" if passed else "bold red")
+        if calculated:
+            screen().print(Text(f"Hitungan tidak ikut diubah: {', '.join(calculated)}. Ujilah dengan `pbj test`."))
     return 0 if passed else 1
 
 

@@ -38,6 +38,11 @@ from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]
 
+_FREE_VALUES = (
+    "Fakta hitungan dicoba dengan setiap nilai, juga yang tidak mungkin dihasilkannya; hitungannya sendiri tidak "
+    "dibuktikan: {}. Ujilah dengan `pbj test`."
+)
+
 
 def arguments(command: Parser) -> None:
     command.description = (
@@ -62,15 +67,19 @@ def run(options: argparse.Namespace, office: Office) -> int:
         laws = dict.fromkeys(national.sop, national) | laws
     periods = _prove_changes(regulation, options, office) if not problems else []
     whole = reduce(Proof.join, (one.proof for one in periods), proof)
+    proved = (*laws.values(), *(period.regulation for period in periods))
+    calculated = list(dict.fromkeys(name for law in proved for name in law.list_calculated()))
     if options.out is not None:
         write_cases(_cases(whole), Path(options.out))
     if options.json:
-        print_json(_as_json(whole))
+        print_json(_as_json(whole) | ({"hitungan_tidak_dibuktikan": calculated} if calculated else {}))
     else:
         if added := [name for name in laws if name not in regulation.sop]:
             screen().print(Text(f"Termasuk prosedur nasional menurut {laws[added[0]].id}: {', '.join(added)}."))
         if inferred := [one.id for one in regulation.fakta.values() if one.condition and not one.lookups and one.baris]:
             screen().print(Text(f"Fakta turunan dibuktikan menurut kondisinya: {', '.join(inferred)}."))
+        if calculated:
+            screen().print(Text(_FREE_VALUES.format(", ".join(calculated))))
         _Report(proof, laws, screen()).show()
         for one in periods:
             law = one.regulation
@@ -193,9 +202,8 @@ class _Report:
 
     def case(self, case: Mapping[str, Any], decision: Decision | None) -> None:
         regulation = self.laws[case["sop"]]
-        inferred = [
-            one for one in list_derived(decision.fakta if decision else (), regulation.fakta) if not one.lookups
-        ]
+        derived = list_derived(decision.fakta if decision else (), regulation.fakta)
+        inferred = [fact for fact in derived if fact.condition is not None and not fact.lookups]
         self.console.print(Text(f"  contoh: {_values(case, decision, inferred)}"))
         for fact in inferred:
             self.console.print(Text(f"  `{fact.id}` disimpulkan: ya, jika {say(fact.condition or And(()))}"))

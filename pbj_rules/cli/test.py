@@ -5,12 +5,13 @@ from __future__ import annotations
 import argparse
 import json
 from collections.abc import Iterable
+from decimal import Decimal
 from itertools import groupby, takewhile
 from pathlib import Path
 from typing import Any
 
 import yaml
-from attrs import asdict
+from attrs import asdict, evolve
 from rich.console import Console
 from rich.text import Text
 
@@ -45,11 +46,12 @@ def run(options: argparse.Namespace, office: Office) -> int:
     )
     if not options.folders:  # the samples' answers are for the default law
         engine = engine.under(engine.regulation.id)
+    checking = evolve(office, given_engine=engine)
     tried: dict[Path, Tried] = {}
     problems: list[Problem] = []
     for folder in map(Path, options.folders or [samples_directory()]):
         with collect_problems(problems):
-            tried.update((one.file, one) for one in try_cases(engine, folder))
+            tried.update((one.file, one) for one in try_cases(engine, folder, checking.evaluate))
     if problems:
         raise InputError(problems)
     if options.json:
@@ -109,6 +111,8 @@ def _told(one: Difference) -> str:
 def _value(value: Any) -> str:
     if isinstance(value, tuple):
         return ", ".join(value) or "tidak ada"
+    if isinstance(value, bool):
+        return "ya" if value else "tidak"
     return "tidak ada lagi" if value is None else str(value)
 
 
@@ -139,3 +143,4 @@ def _values(dumper: yaml.SafeDumper, values: tuple[str, ...]) -> yaml.Node:
 
 
 _Writer.add_representer(tuple, _values)
+_Writer.add_representer(Decimal, lambda dumper, amount: dumper.represent_str(f"{amount:f}"))

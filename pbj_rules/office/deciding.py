@@ -9,6 +9,7 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.documents.papers.called_papers import list_called_papers
+from pbj_rules.engine.case.columns import BIDS
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.lone_decision import list_read_facts
 from pbj_rules.engine.regulation.model import Regulation
@@ -69,11 +70,12 @@ def decide_in_office(
 @cache_with_rules()
 def _list_read_places(name: str, regulation: Regulation) -> frozenset[str]:
     """Return the places of a case that a decision reads, without the numbers of rows."""
-    places = set()
+    places: set[str] = set()
     for fact in map(regulation.fakta.__getitem__, list_read_facts(name, regulation)):
         places.update(fact.dari, [strip_indexes(fact.place)])
         if fact.lookups:  # the name decides a doubtful match
             places.update([_BLACKLIST, f"{_BIDDERS}.nama"])
+        places.update(_BIDDERS if name == BIDS else name for name in fact.lists if not fact.lookups)
     return frozenset(places)
 
 
@@ -93,13 +95,14 @@ def _list_given_places(case: Case) -> frozenset[str]:
 
 def _select_findings(view: CaseView, read: Collection[str], *, is_whole: bool) -> tuple[Pemeriksaan, ...]:
     """Return the findings about the values that a decision reads. ``is_whole``: the case's walk comes to it."""
-    counts_bidders = view.office.checks(view.regulation).compares(read, _BIDDERS)
+    counts_bidders = _BIDDERS in read or view.office.checks(view.regulation).compares(read, _BIDDERS)
     unanswered = {fact.place for fact in view.regulation.fakta.values() if "." not in fact.id}
     unanswered -= {f"fakta.{name}" for name in view.typed.fakta}
     selected = []
     for finding in view.findings:
         places = {strip_indexes(place) for place in finding.tempat}
         is_about_bidders = bool(places) and all(place.startswith((_BIDDERS, _BLACKLIST)) for place in places)
+        places |= {place.rpartition(".")[0] for place in places} & set(read) - {_BIDDERS}  # the cells of a list
         is_related = not places.isdisjoint(read) or (counts_bidders and is_about_bidders)
         # Earlier rows need no answers, so a finding that names one that is lacking may rest on just that.
         if is_related and (is_whole or places.isdisjoint(unanswered)):

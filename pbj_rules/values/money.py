@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from decimal import ROUND_HALF_UP, Context, Decimal
+from numbers import Rational
 from typing import Final
 
 from pbj_rules.values.arithmetic import use_own_arithmetic
@@ -23,10 +24,12 @@ _CURRENCY: Final = r"^(-?) ?(?:rp|idr) ?\.? ?|(?:[.,]? ?-+)?(?: ?(?:rupiah|idr|r
 _SHORTENED: Final = r"[1-9][.,][0-9]{5}E\+1[1-9]"  # how Excel saves a number of twelve digits or more to CSV
 
 
-def round_money(amount: Money) -> Money:
+def round_money(amount: Money | Rational) -> Money:
     """Round half up to the sen; the result is an int where it is whole."""
     if isinstance(amount, int):
         return amount
+    if not isinstance(amount, Decimal):
+        amount = _ROUNDING.divide(int(amount.numerator), int(amount.denominator))
     rounded = amount.quantize(SEN, context=_ROUNDING)
     return int(rounded) if rounded == int(rounded) else rounded
 

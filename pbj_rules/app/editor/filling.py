@@ -52,7 +52,7 @@ class OvertakenError(StaleError):
 
 @frozen
 class Filling:
-    """Somebody who fills in a paper of a package."""
+    """Somebody who fills in a paper of a package; without a ``paper``, what its rules read."""
 
     session: Session
     package: int
@@ -75,14 +75,26 @@ class Filling:
         """Store texts as `type` does, then append or remove a row. Removing needs the revision that was shown."""
 
         def values(package: Package) -> dict[str, Any]:
-            if not (texts or add or remove):
+            if self.paper and not (texts or add or remove):
                 one_paper(package, self.paper)  # nothing below would refuse an unknown paper
             self._check(package, {place: text for place, text in seen.items() if place in texts})
             if remove and revision != str(package.revision):
                 raise StaleError
             return self.plan_row(package, self._read(package, texts), add, remove)
 
-        self._fill(values)
+        self._store(values)
+
+    def record_no_rows(self, table: str) -> None:
+        """Store that a table has no rows, which differs from one that nobody has filled in."""
+
+        def values(package: Package) -> dict[str, Any]:
+            if _declared(package, table).kind != "daftar":
+                raise _unknown(table)
+            if value_at(package.stored.file, table):  # somebody has added one since
+                raise StaleError
+            return {table: []}
+
+        self._store(values)
 
     def change_rows(self, row: str, change: str, first: Mapping[str, str]) -> Sheet:
         """Adds a row below another (`tambah`), takes one away (`hapus`), or says that there are none (`kosongkan`).
@@ -172,13 +184,17 @@ class Filling:
         return {place: value for place, value in values.items() if not place.startswith(row)} | {row: None}
 
     def _fill(self, values: Callable[[Package], Mapping[str, Any]]) -> Sheet:
+        return Sheet(self._store(values), self.paper)
+
+    def _store(self, values: Callable[[Package], Mapping[str, Any]]) -> Package:
         """Changes the package as it stands."""
 
         def given(package: Package) -> dict[str, Any]:
-            package.require_paper(self.paper)
+            if self.paper:
+                package.require_paper(self.paper)
             return complete_failed_bids(package, values(package))
 
-        return Sheet(fill_package(self.session, self.package, self.who, given), self.paper)
+        return fill_package(self.session, self.package, self.who, given)
 
     def _read(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:
         """The values of what was typed. Raises InputError with all that cannot be read."""

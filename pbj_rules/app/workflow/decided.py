@@ -10,6 +10,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.answers import AnswerCounter
 from pbj_rules.engine.explanation.cases import CaseTeller
@@ -27,6 +28,7 @@ class Decided:
 
     ``answers``: the questions whose answers it read, each with the visit that asked. ``otherwise``: where national
     law in force decides it differently. ``count``: the number that it rests on, where that is all it read.
+    ``calculated``: each fact that the rules worked out for it and each of its results, with their figures.
     """
 
     decision: Keputusan
@@ -39,6 +41,7 @@ class Decided:
     answers: tuple[tuple[str, int], ...]
     otherwise: tuple[Perbedaan, ...]
     count: str = ""
+    calculated: tuple[str, ...] = ()
 
     @property
     def shown(self) -> str:
@@ -97,6 +100,7 @@ def _told(package: Package) -> Iterator[Decided]:
                 if (law.keputusan, law.baris, law.kunjungan) == (one.id, one.baris, visit)
             ),
             count,
+            tuple(teller.list_links(one, package.result.jejak)) if regulation.calculates else (),
         )
 
 
@@ -145,6 +149,15 @@ def compare_packages(package: Package, then: Package) -> Consequences:
         left = paper.key in package.issued
         if made_then is None and not left:
             gone.append(package.called(name))
-        elif left and (made_then is None or made_then.conclusions.decisions != paper.conclusions.decisions):
+        elif left and (made_then is None or _list_grounds(made_then, package) != _list_grounds(paper, package)):
             standing.append(package.called(name))
     return Consequences(changed, tuple(gone), tuple(standing), then.questions[0].pertanyaan if then.questions else "")
+
+
+def _list_grounds(paper: Production, package: Package) -> tuple[object, ...]:
+    """Return the decisions before a paper, and what their rules calculated."""
+    concluded = paper.conclusions
+    if not package.regulation.calculates:
+        return (concluded.decisions,)
+    calculated = [concluded.facts.get(name) for name in package.regulation.list_calculated()]
+    return concluded.decisions, concluded.outcomes, calculated

@@ -15,7 +15,6 @@ from attrs import frozen
 
 from pbj_rules.engine.language.python import Writer, all_of, any_of, item_of, name_of
 from pbj_rules.engine.language.tree import (
-    AddDays,
     Compare,
     Condition,
     Exists,
@@ -87,10 +86,6 @@ class Expressions(Writer):
                 return item_of(name_of(head), part) if part else name_of(head)
             case Literal(date() as day):
                 return ast.Constant(day.isoformat())
-            case AddDays(day_term, days):
-                start = ast.Call(ast.Attribute(name_of("date"), "fromisoformat", ast.Load()), [self.term(day_term)], [])
-                added = ast.Call(name_of("timedelta"), [], [ast.keyword("days", self.term(days))])
-                return ast.Call(name_of("str"), [ast.BinOp(start, ast.Add(), added)], [])
         return super().term(term)
 
     def _derived(self, fact: Fact) -> ast.expr:

@@ -16,13 +16,18 @@ from pbj_rules.audit.proofs.rule_effects import find_rule_effects
 from pbj_rules.bulk.mapping_checks import list_mapping_problems
 from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.documents.lint.linting import list_unused_fields
+from pbj_rules.documents.lint.linting import list_unused_fields, read_template
 from pbj_rules.documents.lint.outcome_checks import check_premises, check_triggers, find_added_outcomes, find_undeclared
 from pbj_rules.engine.regulation.in_force import IN_FORCE, describe_discarded
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.office.checking.fixed_letterheads import list_block_warnings
 from pbj_rules.office.checking.idle_settings import list_idle_settings, list_uncounted_patterns
+from pbj_rules.office.checking.own_calculations import (
+    find_unknown_sources,
+    list_unread_calculations,
+    list_weekday_formulas,
+)
 from pbj_rules.office.checking.own_templates import list_template_warnings
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import BLOCKS, rules_directory, templates_directory
@@ -135,10 +140,25 @@ def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None
     report.regulations = [newest[regulation.id] for regulation in report.regulations]
     if has_all_laws:
         report.problems += find_unused_templates(office, report.regulations)
+    if office.folder is not None:
+        _check_calculations(office, report)
     if not report.problems:
         _check_effects(office, report)
     if has_all_laws:
         _check_outcomes(office, report)
+
+
+def _check_calculations(office: Office, report: Report) -> None:
+    """Report sources that nobody can type, formulas that ignore holidays, and calculations that are never made."""
+    templates = office.templates
+    report.warnings += list_weekday_formulas(templates)
+    for regulation in report.regulations:
+        report.problems += find_unknown_sources(regulation, templates.fields)
+    if templates.rules is not None and templates.rules.calculates:
+        printed: set[str] = set()
+        for paper in templates.own_files:
+            printed.update(templates.follow_names(paper, read_template(paper, templates).used))
+        report.warnings += list_unread_calculations([*templates.ended_rules, *report.regulations], printed)
 
 
 def _check_chosen_law(office: Office) -> list[str]:

@@ -13,8 +13,9 @@ from typing import Any, Final
 from attrs import evolve, frozen
 
 from pbj_rules.audit.mutation.altering import THRESHOLD, alterations
-from pbj_rules.engine.language.saying import say
-from pbj_rules.engine.language.tree import AddDays, Condition, Exists, Literal, Term
+from pbj_rules.engine.language.check_saying import say_calculation
+from pbj_rules.engine.language.statements import Expression, Statement
+from pbj_rules.engine.language.tree import AddDays, Condition, Exists, Literal
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import STATUSES, Branch, Decision
 from pbj_rules.engine.regulation.flow import find_reachable, flow_problems, successors
@@ -105,7 +106,7 @@ class _RowMutants:
         for name, term in branch.hasil.items():
             for altered in _altered_terms(term):
                 results = {**branch.hasil, name: altered}
-                words = f"{name}: {say(term)} → {say(altered)}"
+                words = f"{name}: {say_calculation(term)} → {say_calculation(altered)}"
                 yield self.mutant(THRESHOLD, where, words, row(hasil=results))
         for target in self.targets(branch.lanjut):
             yield self.mutant(TARGET, where, f"lanjut {branch.lanjut} → {target}", row(lanjut=target))
@@ -220,7 +221,7 @@ def _fact_mutants(regulation: Regulation, fact: Fact) -> Iterator[Mutant]:
         altered = evolve(fact, derivation=evolve(derived, **parts))
         return evolve(regulation, fakta={**regulation.fakta, fact.id: altered})
 
-    for change in alterations(derived.jika):
+    for change in alterations(derived.jika) if derived.jika is not None else ():
         if fact.turunan is None or isinstance(change.tree, Exists):
             yield Mutant(change.kind, where, change.words, None, changed(jika=change.tree))
     for citation, words in _altered_citations(derived.citation, regulation):
@@ -239,10 +240,10 @@ def _altered_citations(citation: Citation, regulation: Regulation) -> Iterator[t
         yield evolve(citation, dasar=Basis.INTERPRETATION, anomali=(other,)), f"tersurat → tafsir {other}"
 
 
-def _altered_terms(term: Term) -> Iterator[Term]:
+def _altered_terms(term: Expression | Statement) -> Iterator[Expression]:
     match term:
-        case AddDays(day, Literal(int() as days, of)):
-            yield from (AddDays(day, Literal(days + step, of)) for step in (-1, 1))
+        case AddDays(_, Literal(int() as days, of)):
+            yield from (evolve(term, days=Literal(days + step, of)) for step in (-1, 1))
         case AddDays(day, _):
             yield day
 

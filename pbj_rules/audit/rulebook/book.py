@@ -11,7 +11,7 @@ from attrs import frozen
 from pbj_rules.documents.charts.printed import PrintedRow, PrintedTable
 from pbj_rules.documents.checks.telling import ToldCheck
 from pbj_rules.engine.explanation.departures import BESIDE, ENDED, Departures, when_in_force, with_links
-from pbj_rules.engine.explanation.facts import possible_answers
+from pbj_rules.engine.explanation.facts import describe_calculation, possible_answers
 from pbj_rules.engine.explanation.paragraphs import (
     Look,
     Paragraph,
@@ -287,6 +287,10 @@ def _facts(regulation: Regulation, teller: RuleTeller) -> Iterator[Block]:
             asked.append(plain(f"Bila tidak dijawab: ya, jika {teller.said(fact.turunan)}.", Style.NOTE))
         elif fact.condition is not None:
             asked = [plain(f"Disimpulkan: ya, jika {teller.said(fact.condition)}.")]
+        elif fact.calculation is not None:
+            asked = [plain(f"Dihitung, {describe_calculation(fact, teller.settings)}.")]
+        elif fact.stands_in:
+            asked.append(plain("Hanya ditanyakan bila `hasil` ini tidak dapat dihitung.", Style.NOTE))
         rows.append(TableRow((name, tuple(asked), _places(regulation, fact.baris)), anchor_of("fakta", fact.id)))
     yield Table(("Fakta", "Pertanyaan", "Baris"), (27, 50, 23), tuple(rows))
 

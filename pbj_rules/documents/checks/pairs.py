@@ -7,12 +7,12 @@ from datetime import date
 from itertools import pairwise
 from typing import Any, Final
 
-from pbj_rules.documents.checks.compiling import Row
 from pbj_rules.documents.checks.values import DATED, CaseValues, list_papers
 from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_letter_number
 from pbj_rules.documents.fields.twins import read_typed
 from pbj_rules.documents.timeline.statements import count_cited
 from pbj_rules.engine.case.model import PlannedDay, PlannedValue
+from pbj_rules.engine.language.computing import Row
 from pbj_rules.values.formatting import tanggal_panjang
 
 _EARLIER: Final = {f"{key}_terdahulu": key for key in DATED}

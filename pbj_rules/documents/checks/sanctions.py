@@ -7,15 +7,15 @@ from datetime import date
 from functools import partial
 from typing import Any, Final
 
-from pbj_rules.documents.checks.compiling import Row
 from pbj_rules.documents.checks.values import CaseValues, Name
 from pbj_rules.engine.case.bids import find_failure
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
+from pbj_rules.engine.evaluation.lists import find_screening_gap
+from pbj_rules.engine.language.computing import Row
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Type
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import Match, screen_bidders
 
 __all__ = ["declare_screening"]
@@ -57,7 +57,7 @@ def _build_rows(registrations: Collection[str], known: CaseValues) -> tuple[Row,
         path = f"penyedia[{number}]"
         role = "pemohon" if case.sop in registrations else "pemenang" if winner and winner.path == path else _role(firm)
         for row in [_match_row(match, path, role) for match in matches.get(number, ())] or [
-            _clear_row(case, firm, path)
+            _clear_row(case, number, path)
         ]:
             row.update(nama=firm.get("nama"), kedudukan=role, lulus_kualifikasi=_is_qualified(firm))
             row.places = {**row.places, **_locate_cures(firm, path)}
@@ -100,11 +100,7 @@ def _match_row(match: Match, path: str, role: str) -> Row:
     return Row(values, path, places)
 
 
-def _clear_row(case: Case, firm: Mapping[str, Any], path: str) -> Row:
-    """A firm is cleared only by a list, and only with its whole NPWP."""
-    if case.daftar_hitam is None or case.sumber_daftar_hitam.get("jumlah") == 0:
-        lacking = "daftar_hitam"
-    else:
-        lacking = "" if identify(firm).whole else f"{path}.npwp"
+def _clear_row(case: Case, number: int, path: str) -> Row:
+    lacking = find_screening_gap(case, number)
     values = {"tercantum": None if lacking else False, "mulai": date.min, "selesai": date.max}
     return Row(values, path, _NO_PLACES | {"tercantum": lacking})

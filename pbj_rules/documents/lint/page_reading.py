@@ -17,8 +17,9 @@ from pbj_rules.documents.templates.blocks import MAX_CALLS, BlockError, Call, ca
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.sayings import said
 from pbj_rules.documents.templates.jinja.templating import Cut, cuts_of, parsed, patched
+from pbj_rules.documents.templates.literals import describe_dotted_number, list_dotted_numbers
 from pbj_rules.documents.templates.mending import mend_tags
-from pbj_rules.documents.templates.signposts import SIGN, Place, Signs, one_sign_a_line, signs_on
+from pbj_rules.documents.templates.signposts import SIGN, Place, Signs, one_sign_a_line, own_text, signs_on
 from pbj_rules.errors import Problem
 
 __all__ = ["ReadPage", "Source", "parsed_source", "problem_at", "read_page", "read_source"]
@@ -77,6 +78,8 @@ def read_page(
     if page.ready:
         mend_tags(root)
     for paragraph in root.iter(w("p")):
+        for number in list_dotted_numbers(own_text(paragraph)):
+            page.problems.append(problem_at(signs.places[_sign_of(paragraph)], *describe_dotted_number(number)))
         try:
             call = call_of(paragraph)
         except BlockError:  # noted above

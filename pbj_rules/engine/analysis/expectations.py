@@ -4,26 +4,26 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping
-from datetime import date
+from collections.abc import Callable, Iterable, Mapping
 from itertools import groupby, takewhile
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from attrs import frozen
 
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.parts import shape_of
+from pbj_rules.engine.language.tree import Kind, Type
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.decisions import STATUSES, Branch
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Result
+from pbj_rules.engine.result import Result, restore_day
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import Node, one_line
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import (
     Anything,
     Choice,
-    Day,
     Field,
     Integer,
     Place,
@@ -37,6 +37,9 @@ from pbj_rules.inputs.shapes import (
 from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, sort_paths
 
 __all__ = ["Difference", "Tried", "described", "expectation_shape", "short_way", "try_cases"]
+
+_NO_FINDING: Final = "tidak-ada"
+_LEVELS: Final = Choice(("salah", "periksa", _NO_FINDING))
 
 
 @frozen
@@ -67,8 +70,10 @@ class Tried:
     beda: tuple[Difference, ...]
 
 
-def try_cases(engine: Engine, folder: Path) -> tuple[Tried, ...]:
+def try_cases(engine: Engine, folder: Path, check: Callable[[Case], Result] | None = None) -> tuple[Tried, ...]:
     """Evaluate every case under a folder and return how each compares with its ``harapan.yaml``.
+
+    ``check``: gives a result with its findings, such as `Office.evaluate`; for the cases of which any are expected.
 
     Raises:
         InputError: A case or an expectation is invalid, or the folder has no cases.
@@ -95,9 +100,13 @@ def try_cases(engine: Engine, folder: Path) -> tuple[Tried, ...]:
         problems += found
         if not found:
             stated |= {path: (values[path.stem], node.value[path.stem]) for path in beside if values[path.stem]}
+    checked = [file for file, (expected, _) in stated.items() if any(expected["pemeriksaan"].values())]
+    if checked and check is None:
+        remedy = "jalankan dengan `pbj test`, atau beri `try_cases` argumen `check=office.evaluate`"
+        problems.append(Problem("`pemeriksaan` hanya dijalankan sebuah kantor", str(checked[0]), remedy=remedy))
     if problems:
         raise InputError(problems)
-    results = {file: engine.evaluate(case) for file, case in cases.items()}
+    results = {file: (check if check and file in checked else engine.evaluate)(case) for file, case in cases.items()}
     return tuple(
         Tried(file, result, file in stated, _differences(result, *stated[file]) if file in stated else ())
         for file, result in results.items()
@@ -123,7 +132,13 @@ def expectation_shape(regulations: Iterable[Regulation], sop: str) -> Record:
         name: _choice([*(_basis(one.citation.dasar, one.citation.anomali) for one in found), "setelan-lokal"])
         for name, found in branches.items()
     }
-    days = dict.fromkeys((name for found in branches.values() for branch in found for name in branch.hasil), Day())
+    results = {
+        name: shape_of(calculation.kind, getattr(calculation.tree, "type", Type(Kind.FLAG)).values)
+        for found in branches.values()
+        for branch in found
+        for name, calculation, _ in branch.list_results()
+    }
+    checks = dict.fromkeys((name for regulation in regulations for name in regulation.pemeriksaan), _LEVELS)
     papers = dict.fromkeys((name for regulation in regulations for name in regulation.dokumen), Integer(0, 1000))
     facts = tuple(dict.fromkeys(name for regulation in regulations for name in regulation.fakta))
     return Record(
@@ -133,7 +148,8 @@ def expectation_shape(regulations: Iterable[Regulation], sop: str) -> Record:
             "jalur": Field(_Way(tuple(row.id for row in rows), sop), False, "baris yang dilalui, mis. 1-7 10 12"),
             "keputusan": Field(_record(values), False, "nilai keputusan; beberapa kunjungan: [ditolak, disetujui]", {}),
             "dasar": Field(_record(bases), False, "dasar keputusan", {}),
-            "hasil": Field(_record(days), False, "tanggal yang dihitung keputusan", {}),
+            "hasil": Field(_record(results), False, "tanggal, jumlah uang atau nilai lain yang dihitung keputusan", {}),
+            "pemeriksaan": Field(_record(checks), False, "tingkat temuan; `tidak-ada` bila tidak ada temuan", {}),
             "dokumen": Field(_record(papers), False, "berapa kali naskah dibuat; 0: tidak dibuat", {}),
             "peringatan": Field(_Several(Text()), False, "apa saja yang diperingatkan, mis. fakta yang tidak terpakai"),
         },
@@ -227,7 +243,9 @@ def described(result: Result) -> dict[str, Any]:
         "jalur": result.jalur,
         "keputusan": values,
         "dasar": {one.id: _basis(one.dasar, one.anomali) for one in result.keputusan},
-        "hasil": {name: date.fromisoformat(value) for one in result.keputusan for name, value in one.hasil.items()},
+        "hasil": {name: restore_day(value) for one in result.keputusan for name, value in one.hasil.items()},
+        # In this order, an error wins over a doubt of the same check.
+        "pemeriksaan": {one.id: one.tingkat for one in sorted(result.pemeriksaan or (), key=lambda one: one.tingkat)},
         "dokumen": dict(Counter(paper.id for paper in result.dokumen)),
         "peringatan": tuple(subject for warning in result.peringatan for subject in _list_subjects(warning)),
     }
@@ -243,7 +261,7 @@ def _differences(result: Result, expected: Mapping[str, Any], node: Node) -> tup
     found = []
     for key, value in expected.items():
         if isinstance(value, Mapping):
-            absent = 0 if key == "dokumen" else ()
+            absent = {"dokumen": 0, "pemeriksaan": _NO_FINDING}.get(key, ())
             pairs = [(name, one, told[key].get(name, absent)) for name, one in value.items()]
         else:
             pairs = [("", value, told[key])]

@@ -58,6 +58,7 @@ class Guesses:
         conditions += [test for fact in derived for test in list_tests(fact.condition or And(()))]
         trees = [settled(tree, settings) for tree in conditions if not isinstance(tree, Exists)]
         asked = [name for decision in decisions for name in names_read(walks.regulation, decision)]
+        asked += [fact.symbol for fact in walks.regulation.fakta.values() if fact.stands_in]
         # A fact that no condition of its decision reads is asked for all the same.
         unread = [Present(name) for name in asked if name.type.kind is not Kind.TEXT and name.source is not Source.CASE]
         found = Domains(walks.regulation).of((*trees, *unread), answering=True)

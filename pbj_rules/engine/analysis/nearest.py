@@ -39,6 +39,7 @@ __all__ = ["Way", "WhyNot", "why_not"]
 
 _MOST: Final = 200_000  # cases to walk; the largest question of the shipped rules needs a fraction of it
 _MOST_WAYS: Final = 500  # equally small changes that are compared
+_NOT_FOUND: Final = "tidak ada di antara perubahan yang dicoba"
 _Place: TypeAlias = Hashable
 
 
@@ -57,7 +58,8 @@ class WhyNot:
     """What a decision is now (None: not made), and the smallest changes that make it what was wanted, nearest first.
 
     Nothing has to change where ``sudah``. No ``ways`` and not ``sudah``: no facts give the value, and ``sebab`` says
-    why.
+    why. ``hitungan``: the calculated facts on the way. They are not solved for their inputs, so with any, a smaller
+    change may exist, or one that was not found.
     """
 
     wanted: Wanted
@@ -66,6 +68,7 @@ class WhyNot:
     sudah: bool
     ways: tuple[Way, ...]
     sebab: str
+    hitungan: tuple[str, ...] = ()
 
     def __repr__(self) -> str:
         return f"<WhyNot {self.result.kasus}: sudah={self.sudah}, perubahan={self.perubahan}>"
@@ -100,7 +103,16 @@ def why_not(
         return WhyNot(wanted, result, now, False, (), "nilai itu tidak pernah dicatat: kasusnya berjalan seperti biasa")
     walks = Walks.of(engine, case)
     ways = tuple(_evaluated(engine, case, wanted, changes) for changes in _Search(walks, wanted, engine).smallest())
-    return WhyNot(wanted, result, now, False, ways, "" if ways else why_impossible(walks, wanted))
+    derived = (rule for rule in walks.program.rules if rule.fact is not None and rule.fact.calculation is not None)
+    leading = (rule.fact.id for rule in derived if rule.fact and wanted.row.id in _list_reached(walks, rule.row))
+    calculated = tuple(dict.fromkeys(leading))
+    reason = "" if ways else _NOT_FOUND if calculated else why_impossible(walks, wanted)
+    return WhyNot(wanted, result, now, False, ways, reason, calculated)
+
+
+def _list_reached(walks: Walks, row: Row) -> set[str]:
+    """Return the rows that may follow one; after a called SOP any may."""
+    return walks.reached(row) if row.sop == walks.program.start.id else {other.id for other in walks.rows()}
 
 
 def _evaluated(engine: Engine, case: Case, wanted: Wanted, changes: Step) -> Way:

@@ -11,14 +11,16 @@ from collections.abc import Callable, Collection, Hashable, Iterator, Mapping
 from os import PathLike
 from typing import Any, Final, TypeAlias
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.engine.analysis.guesses import Guesses
 from pbj_rules.engine.analysis.walks import Asked, HasEngine, Walk, Walks, get_engine
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.memory import memory_of
+from pbj_rules.engine.evaluation.program import program_for
 from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.engine.model import Engine
+from pbj_rules.engine.regulation.decisions import CASE_FACTS
 from pbj_rules.engine.regulation.flow import find_reachable
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
@@ -81,13 +83,33 @@ def missing(engine: Engine | HasEngine, case: Case | Mapping[str, Any] | str | P
     engine = get_engine(engine)
     case = engine.read(case)
     result = engine.evaluate(case)
-    found = _Search(Walks.of(engine, case))
+    found = _Search(*_open_calculations(Walks.of(engine, case), engine.ruling(case).sop or case.sop))
     found.explore()
     needed = sorted((found.needed(result, symbol) for symbol in found.askers), key=found.turn(result))
     if (fact := engine.ruling(case).menunggu) is not None:  # which law it is that asks for the others
         needed.insert(0, Needed.alone(fact, result.jalur[0], 1, now=True))
     needed += _asked_by_law(engine, case)
     return Missing(result, tuple(one for one in needed if one.wajib), tuple(one for one in needed if not one.wajib))
+
+
+def _open_calculations(walks: Walks, sop: str) -> tuple[Walks, dict[Symbol, list[Symbol]]]:
+    """Return walks in which each calculation that lacks inputs is an answer, and the inputs that each such one lacks.
+
+    No condition names the thresholds of those inputs, so only the values of the results can tell all ways on.
+    """
+    regulation, case = walks.regulation, walks.base
+    if not regulation.calculates:
+        return walks, {}
+    memory = memory_of(case, regulation)
+    lacking: dict[Symbol, list[Symbol]] = {}
+    for fact in (fact for fact in regulation.fakta.values() if fact.calculation is not None):
+        read = (regulation.fakta[symbol.name] for symbol in _list_inputs(fact, regulation))
+        stated = [one.symbol for one in read if one.wajib and one.asal in CASE_FACTS and not one.is_derived]
+        if absent := [regulation.get_asked(one.name).symbol for one in stated if memory.value(one, 1) is None]:
+            lacking[fact.symbol] = absent
+    answers = {symbol.name: evolve(regulation.fakta[symbol.name], derivation=None) for symbol in lacking}
+    opened = evolve(regulation, fakta={**regulation.fakta, **answers})
+    return Walks(program_for(opened, sop, case.berlanjut, walks.program.conventions), case), lacking
 
 
 def _asked_by_law(engine: Engine, case: Case) -> Iterator[Needed]:
@@ -106,10 +128,11 @@ class _Search:
     """All ways on from a case. ``askers``: where each fact is asked for; ``following``: the places after each.
 
     ``readers``: the rows that read a fact of the package again, after the row that asked for it. ``decided``: what a
-    decision with the same other facts came to be.
+    decision with the same other facts came to be. ``lacking``: what is asked for a calculation that is tried freely.
     """
 
     walks: Walks
+    lacking: Mapping[Symbol, list[Symbol]]
     askers: dict[Symbol, dict[_Place, Asked]] = field(factory=dict)
     following: dict[_Place, dict[_Place, None]] = field(factory=dict)
     readers: dict[Symbol, dict[str, None]] = field(factory=dict)
@@ -132,7 +155,8 @@ class _Search:
                     raise PbjError("terlalu banyak jalan lanjutan untuk ditelusuri semuanya: lengkapi dulu kasusnya")
                 open_here = asked.kurang or asked.open_facts(walk.memory)
                 for symbol in open_here:
-                    self.askers.setdefault(symbol, {})[before] = asked
+                    for wanted in self.lacking.get(symbol, (symbol,)):
+                        self.askers.setdefault(wanted, {})[before] = asked
                 self.note_read_again(walk, asked)
                 answered = {
                     values: on
@@ -153,7 +177,7 @@ class _Search:
             for values, value in decided.items():
                 by_others.setdefault((*values[:position], *values[position + 1 :]), set()).add(value)
             if not symbol.wajib or any(len(found) > 1 for found in by_others.values()):
-                self.deciding.add(symbol)
+                self.deciding.update(self.lacking.get(symbol, (symbol,)))
 
     def note_read_again(self, walk: Walk, asked: Asked) -> None:
         """Notes that a row reads a fact that was missing before it, and whether that decides anything there."""
@@ -190,10 +214,14 @@ class _Search:
         """Return the derived facts of this program that rest on a fact."""
         regulation = self.walks.regulation
         derived = {rule.fact.id: rule.fact for rule in self.walks.program.rules if rule.fact is not None}
-        return tuple(
-            name
-            for name, one in derived.items()
-            if any(regulation.get_asked(each.name) is fact for each in _list_inputs(one, regulation))
+        calculated = [symbol.name for symbol, inputs in self.lacking.items() if fact.symbol in inputs]
+        return (
+            *calculated,
+            *(
+                name
+                for name, one in derived.items()
+                if any(regulation.get_asked(each.name) is fact for each in _list_inputs(one, regulation))
+            ),
         )
 
     def turn(self, result: Result) -> Callable[[Needed], tuple[bool, int]]:
@@ -211,6 +239,7 @@ class _Search:
         inputs = _list_inputs(fact, self.walks.regulation)
         names = [one.name for one in inputs if one.source is not Source.ANSWER and one.name not in memory.constants]
         lists = [one.collection for one in fact.lookups if self.walks.base.daftar_hitam is None]
+        lists += fact.calculation.lists if fact.calculation is not None else ()
         return tuple(dict.fromkeys((*names, *lists)))
 
 

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from datetime import date
 from typing import Any, Final
 
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import (
     INVALID,
+    LAST_DAY,
     Choice,
     Day,
     Field,
@@ -48,6 +50,7 @@ __all__ = [
     "kinds_of",
     "kinds_of_case",
     "largest",
+    "limit_value",
     "shape_of",
 ]
 
@@ -261,6 +264,13 @@ def shape_of(kind: Kind, words: tuple[str, ...] = (), unit: str = "") -> Shape:
 def largest(kind: Kind) -> int:
     """The largest number of a kind; only an amount may exceed what can be added to a day."""
     return MAX_AMOUNT if kind is Kind.RUPIAH else MAX_COUNT
+
+
+def limit_value(kind: Kind) -> int | date | None:
+    """Return the largest number or the last day that a case can hold; None for a kind without an order."""
+    if kind is Kind.DAY:
+        return LAST_DAY
+    return largest(kind) if kind in (Kind.COUNT, Kind.RUPIAH, Kind.DAYS) else None
 
 
 def kinds_of_case(source: Source) -> dict[str, frozenset[Kind]]:

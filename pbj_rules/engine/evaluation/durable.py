@@ -1,7 +1,8 @@
 """Matches the rules of a step by forward chaining on durable-rules.
 
 Each alternative of a condition is a production. Those of a derived fact assert it, which fires the productions that
-read it; the core finds the order. Fact types (``t``) in a session:
+read it; the core finds the order. A calculated fact is one production, which waits for the derived facts that it reads
+and asserts its value. Fact types (``t``) in a session:
 
 =============  ================================================================================
 masukan:GROUP  what the case says, as far as one derived fact or the step's own conditions read it
@@ -20,7 +21,7 @@ from datetime import date
 from decimal import Decimal
 from itertools import product
 from string import ascii_lowercase
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from pbj_rules.engine.evaluation.durable_core import (
     MAX_RULES_A_TYPE,
@@ -55,6 +56,9 @@ from pbj_rules.engine.language.tree import (
 )
 from pbj_rules.runtime.rule_caches import cache_with_rules
 
+if TYPE_CHECKING:
+    from pbj_rules.engine.language.calculations import Calculator
+
 __all__ = ["DurableEvaluator"]
 
 _AGENDAS_KEPT: Final = 1_000  # the laws share most of their steps
@@ -80,8 +84,8 @@ class _Network:
     def __init__(self, agenda: Agenda) -> None:
         self._agenda = agenda
         derived = {name for name, _ in agenda.derivations}
-        # By production: the fact that it derives with its value, or the position of its condition.
-        self._derives: dict[str, tuple[str, bool]] = {}
+        # By production: the fact that it derives with its value or its calculator, or the position of its condition.
+        self._derives: dict[str, tuple[str, bool | Calculator]] = {}
         self._positions: dict[str, int] = {}
         self._columns: dict[str, dict[str, None]] = {}
         self._groups: list[_Group] = []
@@ -96,6 +100,10 @@ class _Network:
 
         for name, tree in agenda.derivations:
             self._groups.append(group := _Group(name, derived, self._columns))
+            if callable(tree):
+                productions.append(Production(f"r{len(productions)}", 0, group.await_inputs(tree.calculation.inputs)))
+                self._derives[productions[-1].name] = name, tree
+                continue
             self._derives |= dict.fromkeys(add(group, tree), (name, True))
             self._derives |= dict.fromkeys(add(group, Not(tree)), (name, False))
         self._groups.append(group := _Group("", derived, self._columns))
@@ -103,19 +111,19 @@ class _Network:
             self._positions |= dict.fromkeys(add(group, tree), position)
         self._base = RuleBase(tuple(productions))
 
-    def match(self, values: Values, collections: Collections) -> tuple[Mapping[str, bool], Collection[int]]:
-        derived: dict[str, bool] = {}
+    def match(self, values: Values, collections: Collections) -> tuple[Mapping[str, Any], Collection[int]]:
+        derived: dict[str, Any] = {}
         holding: list[int] = []
 
         def conclude(production: str) -> Sequence[EncodedFact]:
             if production in self._positions:
                 holding.append(self._positions[production])
                 return ()
-            name, truth = self._derives[production]
+            name, how = self._derives[production]
             if name in derived:  # by another alternative, or another element
                 return ()
-            derived[name] = truth
-            return (encode_fact("t nilai", f"turunan:{name}", truth),)
+            value = derived[name] = how({**values, **derived}, collections) if callable(how) else how
+            return () if value is None else (encode_fact("t nilai", f"turunan:{name}", _encode(value)),)
 
         try:
             elements = [
@@ -151,6 +159,17 @@ class _Group:
         self._patterns = {_INPUT: (self._type, [], False)}
         for test in way:
             self._add(test)
+        return self._list_patterns()
+
+    def await_inputs(self, inputs: Sequence[Symbol]) -> tuple[Pattern, ...]:
+        """Return the patterns that match once the derived facts among some names are asserted."""
+        self._patterns = {_INPUT: (self._type, [], False)}
+        for symbol in inputs:
+            if symbol.name in self._derived:
+                self._bind(symbol)
+        return self._list_patterns()
+
+    def _list_patterns(self) -> tuple[Pattern, ...]:
         return tuple(Pattern(alias, kind, (*tests,), denied) for alias, (kind, tests, denied) in self._patterns.items())
 
     def _add(self, test: Test) -> None:
@@ -196,7 +215,6 @@ class _Group:
         """Return a constant, or the property of a matched fact that holds a name's value."""
         if isinstance(term, Literal):
             return _encode(term.value)
-        assert isinstance(term, Symbol)  # sums stand only in `hasil`
         name = term.name
         if name not in self._derived:
             return Reference(_INPUT, self._declare(name, lambda values: _encode(values.get(name, ""))))

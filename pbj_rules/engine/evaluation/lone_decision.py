@@ -41,7 +41,7 @@ class LoneDecision(NamedTuple):
     """What comes of a decision. ``taken`` is None while it waits for the facts in ``missing``.
 
     ``decided``: the decisions whose outcomes it read, and last itself, each with the number of its visit.
-    ``problems``: the given values that forbid this answer.
+    ``problems``: the given values that forbid this answer. ``reasons``: why a missing fact cannot be calculated.
     """
 
     taken: Keputusan | None
@@ -50,6 +50,7 @@ class LoneDecision(NamedTuple):
     decided: list[tuple[Keputusan, int]]
     problems: list[Problem]
     memory: Memory
+    reasons: Mapping[str, str]
 
 
 class _Need(NamedTuple):
@@ -92,6 +93,7 @@ def take_decision(
     notices: list[Notice] = []
     missing: list[Symbol] = []
     problems: list[Problem] = []
+    reasons: dict[str, str] = {}
     taken = None
     for row, decision, answers, lookups in _list_needs(name, regulation):
         program = compile_sop(regulation, row.sop)
@@ -102,6 +104,7 @@ def take_decision(
         unknown = _list_unknown(outcome, memory, visit)
         if unknown or outcome.branch is None:
             missing += unknown + _list_further(unknown, decision, regulation, memory, visit)
+            reasons |= outcome.reasons
             taken = None
             if missing:
                 continue
@@ -119,7 +122,7 @@ def take_decision(
             warnings += list_unscreened(screened)
         for text in warnings:
             notices.append(Notice("", text))
-    return LoneDecision(taken, missing, notices, decided, problems, memory)
+    return LoneDecision(taken, missing, notices, decided, problems, memory, reasons)
 
 
 @cache_with_rules(PARTS_KEPT)
@@ -137,8 +140,8 @@ def _list_needed(name: str, regulation: Regulation, seen: set[str]) -> Iterator[
     seen.add(name)
     row = regulation.row(regulation.decision_rows[name])
     decision = next(decision for decision in row.keputusan if decision.id == name)
-    conditions = (symbol for branch in decision.cabang for symbol in symbols_of(branch.jika))
-    for symbol in regulation.with_inputs(conditions):
+    trees = (tree for branch in decision.cabang for tree in (branch.jika, *branch.hasil.values()))
+    for symbol in regulation.with_inputs(symbol for tree in trees for symbol in symbols_of(tree)):
         earlier = symbol.name.removeprefix("keputusan.")
         if symbol.source is Source.DECISION and earlier not in seen:
             yield from _list_needed(earlier, regulation, seen)
@@ -239,7 +242,7 @@ def refuse_missing(name: str, waiting: LoneDecision, regulation: Regulation) -> 
     problems = []
     for symbol in dict.fromkeys(waiting.missing):
         fact = regulation.fakta[symbol.name]
-        remedy = f"isi `{fact.place}`"
+        remedy = waiting.reasons.get(fact.id, f"isi `{fact.place}`")
         if fact.lookups and doubts:
             remedy = f"{'. '.join(doubts)}; jawabannya diisi dalam `{fact.place}`"
         elif fact.lookups:

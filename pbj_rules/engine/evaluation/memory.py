@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from attrs import evolve
+from attrs import evolve, field
 
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.evaluation.conventions import Conventions, compile_calculation
 from pbj_rules.engine.evaluation.decision_days import (
     asks_conflicts,
     collect_dated_decisions,
@@ -16,7 +17,7 @@ from pbj_rules.engine.evaluation.decision_days import (
     list_visits,
 )
 from pbj_rules.engine.evaluation.fallbacks import fill_fallbacks
-from pbj_rules.engine.language.python import compile_condition
+from pbj_rules.engine.language.python import Collections, compile_condition
 from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
@@ -34,7 +35,7 @@ class Memory:
     """The facts of one case.
 
     ``answers``: the answers to each fact, one a visit. ``constants``: what serves every visit, by name;
-    a name without a value is absent. ``collections``: the lists that the case gives; absent is not empty.
+    a name without a value is absent. ``collections``: the blacklist, if the case gives one; absent is not empty.
     ``visits``: for a decision that is taken on another day than the case's, the memory of each visit.
     ``implied``: the answers that a paper's date gave, which a person may still give.
     """
@@ -44,6 +45,13 @@ class Memory:
     collections: Mapping[str, tuple[Mapping[str, Any], ...]]
     visits: Mapping[str, tuple[Memory, ...]] | None = None
     implied: tuple[str, ...] = ()
+    case: Case = field(kw_only=True, eq=False)
+
+    def add_lists(self, names: Sequence[str], conventions: Conventions) -> Collections:
+        """Return ``collections`` with those of the named lists that the case gives in full."""
+        from pbj_rules.engine.evaluation.lists import read_lists  # most rules calculate nothing
+
+        return {**self.collections, **read_lists(self.case, names, conventions)}
 
     def get_visit(self, decision: str, visit: int) -> Memory:
         """Return the facts as one visit to a decision reads them."""
@@ -65,11 +73,17 @@ class Memory:
             and all(symbol.name in self.constants for symbol in fact.needed_to_derive)
         )
 
-    def infer(self, name: str, regulation: Regulation) -> bool | None:
-        """Return a derived fact by the latest answers, outside any walk. It may rest on no decision or list."""
+    def infer(self, name: str, regulation: Regulation, conventions: Conventions) -> Any:
+        """Return a derived fact by the latest answers, outside any walk. It may rest on no decision or look-up."""
         values = {**self.constants, **{fact: answers[-1] for fact, answers in self.answers.items() if answers}}
         for fact in list_derived((regulation.fakta[name].symbol,), regulation.fakta):
-            if fact.condition and all(one.name in values or not one.wajib for one in fact.needed_to_derive):
+            if not all(one.name in values or not one.wajib for one in fact.needed_to_derive):
+                continue
+            if fact.calculation is not None:
+                calculate = compile_calculation(fact.calculation, conventions)
+                if (value := calculate(values, self.add_lists(fact.lists, conventions))) is not None:
+                    values[fact.id] = value
+            elif fact.condition is not None:
                 values[fact.id] = compile_condition(fact.condition)(values, {})
         return values.get(name)
 
@@ -125,8 +139,8 @@ def _read_case(case: Case, regulation: Regulation) -> Memory:
     if "pemohon.npwp" in constants:
         constants["pemohon.npwp"] = canonical_npwp(constants["pemohon.npwp"])
     if (entries := entries_for_rules(case, asks_conflicts=asks_conflicts(regulation))) is None:
-        return Memory(case.fakta, constants, {})
-    memory = Memory(case.fakta, constants, {"daftar_hitam": entries})
+        return Memory(case.fakta, constants, {}, case=case)
+    memory = Memory(case.fakta, constants, {"daftar_hitam": entries}, case=case)
     # An answer that the case's own lists decide is left out (a contradiction was refused).
     decided = [name for name in case.fakta if name in regulation.fakta and memory.decides(regulation.fakta[name])]
     if any(True in case.fakta[name] and not memory.derived(regulation)[name] for name in decided):

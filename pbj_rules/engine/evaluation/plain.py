@@ -6,6 +6,7 @@ It shares no matching with the durable evaluator, so that a difference between t
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from typing import Any
 
 from pbj_rules.engine.evaluation.steps import Agenda, Matcher
 from pbj_rules.engine.evaluation.walking import Walker
@@ -19,13 +20,15 @@ class PlainEvaluator(Walker):
 
     @staticmethod
     def compile_agenda(agenda: Agenda) -> Matcher:
-        derivations = [(name, compile_condition(tree)) for name, tree in agenda.derivations]
+        derivations = [(name, how if callable(how) else compile_condition(how)) for name, how in agenda.derivations]
         conditions = [*enumerate(map(compile_condition, agenda.conditions))]
 
-        def match(given: Values, collections: Collections) -> tuple[Mapping[str, bool], Collection[int]]:
+        def match(given: Values, collections: Collections) -> tuple[Mapping[str, Any], Collection[int]]:
             values, derived, holding = given, {}, []
-            for name, holds in derivations:
-                derived[name] = holds(values, collections)
+            for name, derive in derivations:
+                derived[name] = derive(values, collections)
+                if derived[name] is None:
+                    return derived, ()
                 values = {**given, **derived}
             for position, holds in conditions:
                 if holds(values, collections):

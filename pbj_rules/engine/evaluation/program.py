@@ -23,6 +23,7 @@ from itertools import dropwhile
 
 from attrs import evolve, field
 
+from pbj_rules.engine.evaluation.conventions import SHIPPED_CONVENTIONS, Conventions
 from pbj_rules.engine.language.tree import Condition, Not, Source, Symbol, symbols_of
 from pbj_rules.engine.regulation.citations import Citation
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch, Decision
@@ -135,6 +136,7 @@ class Program:
     sops: tuple[Sop, ...]
     rules: tuple[Rule, ...]
     decision_at: Mapping[str, Decision] = field(repr=False)
+    conventions: Conventions = field(default=SHIPPED_CONVENTIONS, repr=False)
     rules_at: dict[str, tuple[Rule, ...]] = field(init=False, repr=False)
     stage_of: Mapping[Decision, str] = field(init=False, repr=False)
     shared: frozenset[str] = field(init=False, repr=False)
@@ -159,7 +161,9 @@ class Program:
         return self.rules_at[stage][0].row
 
 
-def program_for(regulation: Regulation, sop_id: str, goes_on: bool = False) -> Program:
+def program_for(
+    regulation: Regulation, sop_id: str, goes_on: bool = False, conventions: Conventions = SHIPPED_CONVENTIONS
+) -> Program:
     """The program of walks from the first row of ``sop_id``, with the SOPs that it calls.
 
     ``goes_on``: the walk continues in the main process, if that calls the SOP.
@@ -185,7 +189,7 @@ def program_for(regulation: Regulation, sop_id: str, goes_on: bool = False) -> P
             evolve(rule, needs=rule.needs if rule.decision else required, asks=_select_asked(rule, asks))
             for rule in own
         )
-    return Program(regulation, start, sops, tuple(rules), decision_at)
+    return Program(regulation, start, sops, tuple(rules), decision_at, conventions)
 
 
 def _select_asked(rule: Rule, facts: tuple[Symbol, ...]) -> tuple[Symbol, ...]:
@@ -212,7 +216,10 @@ def _derivation_rules(regulation: Regulation, rules: Sequence[Rule]) -> Iterator
     """A stage derives the facts that it reads itself, so that they follow the latest answers and decisions."""
     stage, row = rules[0].stage, rules[0].row
     for fact in list_derived((one for rule in rules for one in rule.names), regulation.fakta):
-        assert fact.condition is not None
+        if fact.condition is None:
+            name = f"{row.id}:turunan:{fact.id}"
+            yield Rule(name, RuleKind.DERIVE, stage, row, None, fact.needed_to_derive, fact=fact)
+            continue
         for suffix, condition in (("ya", fact.condition), ("tidak", Not(fact.condition))):
             name = f"{row.id}:turunan:{fact.id}:{suffix}"
             yield Rule(name, RuleKind.DERIVE, stage, row, condition, fact.needed_to_derive, fact=fact)

@@ -7,18 +7,22 @@ on and where the token goes are the same for both, and are decided here.
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeAlias
 
+from pbj_rules.engine.evaluation.conventions import compile_calculation
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.engine.evaluation.stretches import Stretch
 from pbj_rules.engine.evaluation.trace import Firing, Leg, overlap
 from pbj_rules.engine.language.normal import count_alternatives
-from pbj_rules.engine.language.python import Collections, TermFunction, Values, compile_condition, compile_term
+from pbj_rules.engine.language.python import Collections, Values, compile_condition
 from pbj_rules.engine.language.tree import And, Condition, Not, Or, Source, Symbol, symbols_of
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.language.calculations import Calculator
 
 __all__ = ["Agenda", "Compiler", "Matcher", "Outcome", "Step"]
 
@@ -29,15 +33,16 @@ _NOTHING: Final[dict[str, Any]] = {}  # never changed
 class Agenda:
     """What an evaluator is asked at one step. Every required name that it does not derive has a value.
 
-    ``derivations``: facts by name, each after those that it reads.
+    ``derivations``: facts by name, each after those that it reads, with its condition or its calculator.
     """
 
-    derivations: tuple[tuple[str, Condition], ...]
+    derivations: tuple[tuple[str, Condition | Calculator], ...]
     conditions: tuple[Condition, ...]
 
 
-# Returns the derived facts, and the positions of the conditions that hold.
-Matcher: TypeAlias = "Callable[[Values, Collections], tuple[Mapping[str, bool], Collection[int]]]"
+# Returns the derived facts, and the positions of the conditions that hold. A calculation without a value is among the
+# facts as None, and then nothing else of the answer counts.
+Matcher: TypeAlias = "Callable[[Values, Collections], tuple[Mapping[str, Any], Collection[int]]]"
 Compiler: TypeAlias = "Callable[[Agenda], Matcher]"
 
 
@@ -45,7 +50,8 @@ class Outcome(NamedTuple):
     """What fires at a stage, and how the token stands then, but for the visit of a row that it arrives at.
 
     ``stage``: empty where it does not move; ``missing`` is then what it waits for. ``stretch``: that which begins
-    there, if any. ``branch``: that which holds, if any; ``decided``: its value, by name.
+    there, if any. ``branch``: that which holds, if any; ``decided``: its value, by name. ``reasons``: why a missing
+    fact cannot be calculated.
     """
 
     leg: Leg
@@ -58,6 +64,7 @@ class Outcome(NamedTuple):
     stretch: Stretch | None = None
     branch: Branch | None = None
     decided: Mapping[str, str] = {}
+    reasons: Mapping[str, str] = {}
 
 
 @frozen(eq=False)
@@ -66,7 +73,7 @@ class _Candidate:
 
     ``position``: of its condition in the agenda, None without one. ``returns``: whether it ends a call; ``moves``,
     ``arrives`` and ``calls`` likewise tell its kind. ``premises``: the names that it rests on, unless they depend on
-    the values, for which there is ``list_premises``.
+    the values, for which there is ``list_premises``. ``results``: each with the fact that is asked in its place.
     """
 
     rule: Rule
@@ -77,7 +84,7 @@ class _Candidate:
     calls: bool
     premises: Sequence[str]
     list_premises: Callable[[Values], Iterable[str]] | None
-    results: tuple[tuple[str, TermFunction], ...]
+    results: tuple[tuple[str, Calculator, Symbol | None], ...]
     target: str
     following: str
     decided: Mapping[str, str]
@@ -85,7 +92,7 @@ class _Candidate:
 
 @frozen(eq=False)
 class _Plan:
-    """The rules of a stage that can fire when certain names have values. ``derived``: each with its two rules."""
+    """The rules of a stage that can fire when certain names have values. ``derived``: each with its rules."""
 
     match: Matcher | None
     derived: tuple[tuple[Fact, Mapping[bool, Rule]], ...]
@@ -96,7 +103,8 @@ class Step:
     """The rules of one stage.
 
     ``asked``: the names that each visit has answers for. ``decisions``: earlier ones. ``constants``: the others.
-    ``collections``: the lists that it reads. ``counted``: its answers, if another decision reads one of them too.
+    ``collections``: the lists that its conditions read, and ``lists`` those that it calculates from. ``counted``: its
+    answers, if another decision reads one of them too.
     """
 
     def __init__(
@@ -109,11 +117,17 @@ class Step:
         symbols = dict.fromkeys(symbol for rule in self._rules for symbol in rule.names)
         self._derived = list_derived(symbols, program.regulation.fakta)
         unstated = _list_never_stated(self._derived)
+        results = [result for rule in self._rules if rule.branch for result in rule.branch.list_results()]
         self.asked = tuple(one.name for one in symbols if one.source is Source.ANSWER and one.name not in unstated)
+        self.asked += tuple(stand_in.name for _, _, stand_in in results if stand_in is not None)
         self.constants = tuple(one.name for one in symbols if one.source not in (Source.ANSWER, Source.DECISION))
         self.decisions = tuple(one.name for one in symbols if one.source is Source.DECISION)
         self._names = self.asked + self.constants + self.decisions
         self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
+        calculations = [fact.calculation for fact in self._derived if fact.calculation is not None]
+        self._calculates = bool(calculations)
+        calculations += [calculation for _, calculation, _ in results]
+        self.lists = tuple(dict.fromkeys(name for calculation in calculations for name in calculation.lists))
         answers = program.regulation.list_answers(self.decision) if self.decision is not None else ()
         self.counted = answers if any(one.name in program.shared for one in answers) else ()
 
@@ -135,6 +149,15 @@ class Step:
         known = (*values, *collections) if collections or len(values) < len(given) else None
         plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
         derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
+        unknown: tuple[str, ...] = ()
+        while self._calculates and None in derived.values():
+            # Match again without those. An answer may stand in for one; else nothing that reads it fires.
+            unknown += tuple(name for name, value in derived.items() if value is None)
+            known = (*values, *collections, "", *unknown)
+            plan = self._plans.get(known) or self._plans.setdefault(
+                known, self._plan(set(values), collections, unknown)
+            )
+            derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
         leg: Leg = ()
         if derived:
             values.update(derived)
@@ -151,15 +174,19 @@ class Step:
                     raise overlap(moving.rule, rule)
                 moving = one
             results = arrival(following) if one.arrives else _NOTHING
-            if one.results:
-                results = {name: compute(values, {}) for name, compute in one.results} | results
-            premises = {}
+            premises: dict[str, Any] = {}
             for name in one.premises if one.list_premises is None else one.list_premises(values):
                 if name in values:
                     premises[name] = values[name]
+            if one.results:
+                results, stand_ins = _compute_results(one, values, collections)
+                if None in results.values():
+                    return self._wait_for_results(leg, one, results, values, collections)
+                premises |= stand_ins
             leg += (Firing(rule, visit, premises, results),)
         if moving is None:
-            return Outcome(leg, self._list_missing(values, collections))
+            missing = self._list_missing(values, collections)
+            return Outcome(leg, missing, reasons=self._explain_missing(missing, values, collections))
         rule, target = moving.rule, moving.target or following
         if moving.returns:
             visit, caller = caller[1], ("", 0)
@@ -170,15 +197,19 @@ class Step:
 
     def prepare(self) -> None:
         """Compile the stage for a case that lacks nothing."""
-        self._plan({*self._names}, self.collections)
+        self._plan({*self._names}, self.collections + self.lists)
 
-    def _plan(self, known: set[str], collections: Collection[str]) -> _Plan:
-        """A fact is derived once all its inputs are known; until then an answer to it may stand in."""
+    def _plan(self, known: set[str], collections: Collection[str], unknown: Collection[str] = ()) -> _Plan:
+        """A fact is derived once all its inputs are known; until then an answer to it may stand in.
+
+        ``unknown``: the facts whose calculation has all its inputs, and no value.
+        """
         derived = []
         inputs: dict[str, set[str]] = {}
         for fact in self._derived:
-            has_lists = all(one.collection in collections for one in fact.lookups)
-            if has_lists and all(one.name in known or not one.wajib for one in fact.needed_to_derive):
+            has_lists = all(name in collections for name in fact.lists)
+            has_inputs = all(one.name in known or not one.wajib for one in fact.needed_to_derive)
+            if has_lists and has_inputs and fact.id not in unknown:
                 known.add(fact.id)
                 rules = {rule.condition is fact.condition: rule for rule in self._rules if rule.fact is fact}
                 derived.append((fact, rules))
@@ -188,14 +219,38 @@ class Step:
         candidates = []
         for rule in self._rules:
             if rule.kind is not RuleKind.DERIVE and all(one.name in known for one in rule.needs):
-                candidates.append(_make_candidate(rule, None if rule.condition is None else len(conditions), inputs))
+                position = None if rule.condition is None else len(conditions)
+                candidates.append(_make_candidate(rule, position, inputs, self._program))
                 conditions += [] if rule.condition is None else [rule.condition]
-        derivations = tuple((fact.id, fact.condition) for fact, _ in derived if fact.condition is not None)
+        derivations = tuple((fact.id, fact.condition or self._get_calculator(fact)) for fact, _ in derived)
         match = self._compile_agenda(Agenda(derivations, tuple(conditions))) if derivations or conditions else None
         return _Plan(match, tuple(derived), tuple(candidates))
 
+    def _get_calculator(self, fact: Fact) -> Calculator:
+        assert fact.calculation is not None
+        return compile_calculation(fact.calculation, self._program.conventions)
+
+    def _explain_missing(self, missing: Iterable[Symbol], values: Values, collections: Collections) -> dict[str, str]:
+        """Return why each calculated fact among the missing ones has no value."""
+        return {
+            fact.id: _explain_unknown(fact.judul, fact.id, self._get_calculator(fact), values, collections)
+            for fact in self._derived
+            if fact.calculation is not None and fact.symbol in missing
+        }
+
+    def _wait_for_results(
+        self, leg: Leg, candidate: _Candidate, results: Values, values: Values, collections: Collections
+    ) -> Outcome:
+        """Return the outcome of a branch that holds, but some of whose `hasil` cannot be calculated."""
+        missing, reasons = [], {}
+        for name, calculator, stand_in in candidate.results:
+            if stand_in is not None and results[name] is None:
+                missing.append(stand_in)
+                reasons[stand_in.name] = _explain_unknown(stand_in.title, name, calculator, values, collections)
+        return Outcome(leg, tuple(missing), reasons=reasons)
+
     def _list_missing(self, values: Values, collections: Collections) -> tuple[Symbol, ...]:
-        """Return the facts to ask for: a derived fact's inputs, or the fact itself where it needs a list."""
+        """Return the facts to ask for: a derived fact's inputs, or the fact itself where these do not give it."""
         if self.decision is None:
             return ()
         instead: dict[str, list[Symbol]] = {}
@@ -206,7 +261,9 @@ class Step:
             return [*dict.fromkeys(asked)]
 
         for fact in self._derived:
-            if fact.turunan is None and all(one.collection in collections for one in fact.lookups):
+            if fact.calculation is not None:
+                instead[fact.id] = list_unknown(fact.needed_to_derive) or [fact.symbol]
+            elif fact.turunan is None and all(one.collection in collections for one in fact.lookups):
                 instead[fact.id] = list_unknown(fact.needed_to_derive)
         lazy, get_asked = self.decision.tanya_bila_perlu, self._program.regulation.get_asked
         missing = list_unknown(one for one in self.decision.fakta if get_asked(one.name).id not in lazy)
@@ -214,13 +271,33 @@ class Step:
 
 
 def _list_never_stated(derived: Sequence[Fact]) -> set[str]:
-    """Return the facts that rest on an answer. Stating one would skip a visit in the list of that answer."""
+    """Return the conditions that rest on an answer. Stating one would skip a visit in the list of that answer.
+
+    A calculation may always be stated, because it can lack a value whatever is answered.
+    """
     names, found = {fact.id for fact in derived if not fact.lookups}, set[str]()
     for fact in (one for one in derived if not one.lookups):
         answers = (one.name for one in fact.needed_to_derive if one.source is Source.ANSWER)
         if any(name in found or name not in names for name in answers):
             found.add(fact.id)
-    return found
+    return found - {fact.id for fact in derived if fact.calculation is not None}
+
+
+def _compute_results(candidate: _Candidate, values: Values, lists: Collections) -> tuple[dict[str, Any], Values]:
+    """Return the `hasil` of a branch, with None for what is unknown, and the answers that stood in for any."""
+    results, stand_ins = {}, {}
+    for name, calculate, stand_in in candidate.results:
+        results[name] = calculate(values, lists)
+        if results[name] is None and stand_in is not None and stand_in.name in values:
+            results[name] = stand_ins[stand_in.name] = values[stand_in.name]
+    return results, stand_ins
+
+
+def _explain_unknown(title: str, name: str, calculator: Calculator, values: Values, lists: Collections) -> str:
+    from pbj_rules.engine.evaluation.lists import describe_absent_list
+
+    absent = [describe_absent_list(listed) for listed in calculator.calculation.lists if listed not in lists]
+    return f"{title} (`{name}`) belum dapat dihitung: {'; '.join(absent) or calculator.explain(values, lists)}"
 
 
 def _is_answer(symbol: Symbol, value: Any) -> bool:
@@ -233,6 +310,9 @@ def _record_derivation(
     fact: Fact, rules: Mapping[bool, Rule], visit: int, values: Values, collections: Collections
 ) -> Firing:
     premises = {name: values[name] for name in sorted(one.name for one in fact.needed_to_derive) if name in values}
+    if fact.calculation is not None:
+        premises |= {name: len(collections[name]) for name in fact.lists}
+        return Firing(rules[True], visit, premises, {fact.id: values[fact.id]})
     matches = set()
     for lookup in fact.lookups:
         holds, name = compile_condition(lookup), lookup.collection
@@ -244,9 +324,10 @@ def _add_inputs(names: Iterable[str], inputs: Mapping[str, set[str]]) -> set[str
     return {each for name in names for each in (name, *inputs.get(name, ()))}
 
 
-def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[str]]) -> _Candidate:
+def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[str]], program: Program) -> _Candidate:
     """A conclusion rests on the facts that its row asks for, on the way in which it held, and on their inputs."""
     terms = rule.branch.hasil if rule.branch is not None else {}
+    results = rule.branch.list_results() if rule.branch is not None else ()
     fixed = {one.name for one in rule.needs if one.source is not Source.PARAMETER}
     fixed |= {one.name for term in terms.values() for one in symbols_of(term)}
     condition = rule.condition or And(())
@@ -267,7 +348,7 @@ def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[s
         rule.kind is RuleKind.CALL,
         list_premises({}) if is_constant else (),
         None if is_constant else list_premises,
-        tuple((name, compile_term(term)) for name, term in terms.items()),
+        tuple((name, compile_calculation(result, program.conventions), asked) for name, result, asked in results),
         str(rule.target) if rule.target is not None else "",
         stage_after(rule.row, rule.branch) if rule.branch is not None else "",
         {f"keputusan.{rule.decision.id}": rule.branch.nilai} if rule.decision and rule.branch else {},

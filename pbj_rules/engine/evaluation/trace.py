@@ -91,6 +91,7 @@ class Trace:
     ``legs``: what fired, leg by leg: what lies between two choices is one and the same for all cases that go there.
     ``awaited``: the facts that it waits for there. ``numbers``: by each stage and visit that read a fact which several
     decisions read, the number of the latest answers then. Of any other fact a row reads the answer of its own visit.
+    ``reasons``: for each awaited fact that the rules calculate, why they cannot.
     """
 
     legs: tuple[Leg, ...]
@@ -99,6 +100,7 @@ class Trace:
     status: str
     awaited: tuple[Symbol, ...] = ()
     numbers: Mapping[tuple[str, int], Mapping[str, int]] = field(factory=dict)
+    reasons: Mapping[str, str] = {}
 
     def get_number(self, stage: str, visit: int, name: str) -> int:
         """Return which answer to a fact, from 1, a stage read at a visit."""

@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any, Final
 
 from attrs import frozen
 
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.explanation.facts import describe_calculation
+from pbj_rules.engine.language.check_saying import say_calculation
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.saying import say, say_reason, say_value
 from pbj_rules.engine.language.tree import Condition, Kind, Or, symbols_of
 from pbj_rules.engine.regulation.citations import Basis, Citation
-from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Anomaly
-from pbj_rules.engine.result import Dokumen, Keputusan, Sumber
+from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Sumber
 from pbj_rules.values.money import Money
 
 __all__ = ["CaseTeller", "basis_in_short", "reading_of", "readings_used"]
@@ -46,9 +48,7 @@ class CaseTeller:
             "karena": _reason(branch.jika, {**decision.fakta, **decision.parameter}),
             "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
             "parameter": "; ".join(self._parameter(name, one) for name, one in decision.parameter.items()),
-            "hasil": "; ".join(
-                f"{name.replace('_', ' ')} = {say_value(one, Kind.DAY)}" for name, one in decision.hasil.items()
-            ),
+            "hasil": "; ".join(_list_results(decision, branch)),
             **grounds,
             "penjelasan": said if said != grounds.get("isinya") else "",  # a layer explains most rules by its point
         }
@@ -57,22 +57,38 @@ class CaseTeller:
     def derivation(self, name: str, values: Mapping[str, Any]) -> str:
         """Return a derived fact with its reason. ``values``: the fact and its inputs, as a result holds them."""
         fact = self.regulation.fakta[name]
-        assert fact.condition is not None
-        lead = f"{fact.judul}: {say_value(values[name])}"
+        lead = f"{fact.judul}: {self.value(name, values[name])}"
+        if fact.condition is None:
+            if fact.tipe is Kind.FLAG and fact.calculation is not None:
+                said = say_calculation(fact.calculation.tree, values)
+                return f"{lead}, karena syaratnya {'' if values[name] else 'tidak '}terpenuhi: {said}"
+            return f"{lead}, {describe_calculation(fact, values)}"
         if values[name] and not fact.lookups:
             return f"{lead}, karena {_reason(fact.condition, values)}"
         return f"{lead}, karena syaratnya {'' if values[name] else 'tidak '}terpenuhi: {say(fact.condition, values)}"
 
-    def list_derivations(self, decision: Keputusan) -> list[str]:
-        """Return the facts that were inferred for a decision, each after those that it rests on."""
+    def list_derivations(self, decision: Keputusan, steps: Iterable[Jejak] = ()) -> list[str]:
+        """Return the facts that were inferred for a decision, each after those that it rests on.
+
+        ``steps``: the trace, which alone tells whether a list was read or a value was typed in its place.
+        """
         values = {**decision.fakta, **decision.parameter}
+        for step in steps:
+            if step.jenis == "turunan" and step.baris == decision.baris and step.kesimpulan.items() <= values.items():
+                values = {**step.premis, **values}
         return [
             self.derivation(fact.id, values)
             for fact in list_derived(self.named(decision).fakta, self.regulation.fakta)
             if fact.turunan is None
             and fact.id in values
+            and (fact.calculation is None or all(name in values for name in fact.lists))
             and all(one.name in values or not one.wajib for one in fact.needed_to_derive)
         ]
+
+    def list_links(self, decision: Keputusan, steps: Iterable[Jejak]) -> list[str]:
+        """Return the chain of a decision: the facts that were inferred for it, then what it calculates."""
+        branch = next(branch for branch in self.named(decision).cabang if branch.aturan == decision.aturan)
+        return [*self.list_derivations(decision, steps), *_list_results(decision, branch)]
 
     def named(self, decision: Keputusan) -> Decision:
         """The decision as the rules have it."""
@@ -140,6 +156,18 @@ class CaseTeller:
             whose = f"menurut {parameter.citation.setelan.dasar_hukum}"
         source = whose if said == own else f"setelan lokal kasus ini; {whose} {own}"
         return f"{self.title(name)} = {said} ({source})"
+
+
+def _list_results(decision: Keputusan, branch: Branch) -> Iterator[str]:
+    """Yield each `hasil` with its value, and with the figures that it was calculated from."""
+    for name, calculation, stand_in in branch.list_results():
+        said = f"{name.replace('_', ' ')} = {say_value(decision.hasil[name], calculation.kind)}"
+        if stand_in is None:
+            yield said
+        elif stand_in.name in decision.fakta:
+            yield f"{said}, sebagaimana dijawab"
+        else:
+            yield f"{said}, yaitu {say_calculation(calculation.tree, {**decision.fakta, **decision.parameter})}"
 
 
 def reading_of(anomaly: Anomaly) -> dict[str, str]:

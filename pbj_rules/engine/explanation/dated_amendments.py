@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 
 from attrs import evolve
 
@@ -16,22 +16,40 @@ __all__ = ["list_amendments"]
 
 
 def list_amendments(old: Library, new: Library) -> tuple[Amendment, ...]:
-    """Compare the default regulations, and name each change once with its first day. Raises RuleError.
+    """Compare the default regulations, and name each change once with its first and last day. Raises RuleError.
 
     An office's change to what only national law has comes last, at no row.
     """
     found: list[Amendment] = []
-    standing: set[tuple[object, ...]] = set()
+    standing: dict[tuple[object, ...], int] = {}  # the position of each in `found`
     days = sorted({date.min, *old.periods, *new.periods})
     for day in days:
         current = list(_compare(old.on(day), new.on(day), day))
         since = f", sejak {tanggal_panjang(day)}" if day > date.min else ""
-        found += [evolve(one, hal=one.hal + since) for one in current if _identify(one) not in standing]
-        standing = set(map(_identify, current))
+        changed = {(one.jenis, one.id, one.baris) for one in current}
+        for position in standing.values():
+            if (found[position].jenis, found[position].id, found[position].baris) not in changed and _ends(new, day):
+                last_day = tanggal_panjang(day - timedelta(days=1))
+                found[position] = evolve(found[position], hal=f"{found[position].hal}, sampai {last_day}")
+        kept = {}
+        for one in current:
+            if _identify(one) not in standing:
+                found.append(evolve(one, hal=one.hal + since))
+            kept[_identify(one)] = standing.get(_identify(one), len(found) - 1)
+        standing = kept
     if len(days) > 1:  # readers group by SOP and row
         sops, rows = [one.sop for one in found], [one.baris for one in found]
         found.sort(key=lambda one: (one.sop is None, sops.index(one.sop), rows.index(one.baris)))
     return tuple(found)
+
+
+def _ends(library: Library, day: date) -> bool:
+    """Return whether a change had its last day just before this one."""
+    last = day - timedelta(days=1)
+    regulation = next(iter(library.on(last).values()))
+    last_days = [act.sampai for act in regulation.perubahan]
+    last_days += [setting.sampai for setting in regulation.setelan.values()]
+    return last in last_days
 
 
 def _identify(one: Amendment) -> tuple[object, ...]:

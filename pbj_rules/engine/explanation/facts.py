@@ -1,13 +1,15 @@
-"""What may be answered to the question of a fact."""
+"""What may be answered to the question of a fact, or how it is calculated."""
 
 from __future__ import annotations
 
-from typing import Final
+from collections.abc import Mapping
+from typing import Any, Final
 
+from pbj_rules.engine.language.check_saying import say_calculation
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.vocabulary import Fact
 
-__all__ = ["possible_answers"]
+__all__ = ["describe_calculation", "possible_answers"]
 
 _KINDS: Final = {
     Kind.COUNT: "bilangan bulat",
@@ -19,6 +21,16 @@ _KINDS: Final = {
     Kind.DAY: "tanggal, mis. 2020-04-01",
     Kind.TEXT: "teks",
 }
+_ROUNDINGS: Final = {"ke-atas": "ke atas", "ke-bawah": "ke bawah", "terdekat": "ke bilangan bulat terdekat"}
+
+
+def describe_calculation(fact: Fact, values: Mapping[str, Any] | None = None) -> str:
+    """Return how a fact is calculated, as a clause. A name in ``values`` is followed by its value."""
+    calculation = fact.calculation
+    assert calculation is not None
+    rounded = f", dibulatkan {_ROUNDINGS[calculation.rounding]}" if calculation.rounding else ""
+    lead = "ya jika" if fact.tipe is Kind.FLAG else "yaitu"
+    return f"{lead} {say_calculation(calculation.tree, values)}{rounded}"
 
 
 def possible_answers(fact: Fact) -> str:

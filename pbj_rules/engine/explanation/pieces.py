@@ -6,14 +6,14 @@ import ast
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
-from attrs import field, frozen
+from attrs import asdict, field, frozen, has
 
 from pbj_rules.engine.explanation.cases import basis_in_short
-from pbj_rules.engine.explanation.facts import possible_answers
+from pbj_rules.engine.explanation.facts import describe_calculation, possible_answers
 from pbj_rules.engine.explanation.rules import RuleTeller, format_items
 from pbj_rules.engine.language.python import Writer
 from pbj_rules.engine.language.saying import say_value
-from pbj_rules.engine.language.tree import Condition
+from pbj_rules.engine.language.tree import Condition, Symbol, list_nodes
 from pbj_rules.engine.regulation.checks import Check, Severity
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
@@ -142,7 +142,7 @@ class PieceTeller:
         numbers = self.regulation.parameter.values()
         follows = branch.citation.sumber is not None and any(one.citation == branch.citation for one in numbers)
         follows |= branch.citation.setelan is not None and branch.citation.setelan.jenis == "parameter"
-        results = tuple((name, ast.dump(_WRITER.term(term))) for name, term in branch.hasil.items())
+        results = tuple((name, _spell(term)) for name, term in branch.hasil.items())
         key = (_code(branch.jika), branch.nilai, self.target(branch.lanjut), branch.status, results)
         words = "".join(span.text for span in self.teller.outcome(branch)) + "."
         return Piece("aturan", branch.aturan, title, words, key, branch.citation, follows)
@@ -201,7 +201,13 @@ class PieceTeller:
     def question(self, fact: Fact) -> Piece:
         derived = fact.derivation
         said = [fact.pertanyaan, f"Jawaban: {possible_answers(fact)}."]
-        if derived is not None:
+        if fact.calculation is not None:
+            said = [f"Dihitung: {fact.judul}, {describe_calculation(fact, self.teller.settings)}."]
+            key: tuple[object, ...] = (fact.judul, fact.tipe, _spell(fact.calculation))
+            return Piece(
+                "fakta", fact.id, "Hitungan", said[0], key, fact.turunan_citation, baris=self.targets(fact.baris)
+            )
+        if derived is not None and derived.jika is not None:
             lead = "Bila tidak dijawab" if fact.turunan is not None else "Disimpulkan"
             said.append(f"{lead}: ya, jika {self.teller.said(derived.jika)}.")
         key = (fact.judul, *said[:2], fact.wajib, derived and _code(derived.jika))
@@ -224,6 +230,19 @@ def _text(kind: str, title: str, words: str) -> Piece:
 def _code(tree: Condition | None) -> str:
     """What is tested, whatever its names are called in words."""
     return ast.dump(_WRITER.condition(tree)) if tree is not None else ""
+
+
+def _spell(tree: object) -> tuple[object, ...]:
+    """What is calculated, whatever its names are called in words."""
+    spelt: list[object] = []
+    for node in list_nodes(tree):
+        words = [value for value in asdict(node, recurse=False).values() if not _is_tree(value)]
+        spelt.append(node.name if isinstance(node, Symbol) else (type(node).__name__, *words))
+    return tuple(spelt)
+
+
+def _is_tree(value: object) -> bool:
+    return has(type(value)) or (isinstance(value, tuple) and any(map(_is_tree, value)))
 
 
 def _ground(of: Citation | None) -> tuple[Any, ...]:

@@ -8,8 +8,11 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.engine.explanation.facts import describe_calculation
 from pbj_rules.engine.explanation.paragraphs import Look, Paragraph, Span, Style, anchor_of, join_spans, plain
+from pbj_rules.engine.language.check_saying import say_calculation
 from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.language.statements import Expression, Statement
 from pbj_rules.engine.language.tree import Condition, Source, Symbol, Term
 from pbj_rules.engine.regulation.citations import Article, Basis, Citation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
@@ -88,12 +91,15 @@ class RuleTeller:
         """What is asked for these names, and what is inferred from that."""
         asked, known = self.regulation.list_asked(symbols), self.regulation.fakta
         for fact in (known[one.name] for one in self.regulation.with_inputs(symbols) if one.name in known):
-            if fact.symbol in asked and fact.asal is not Source.APPLICANT:
+            if fact.symbol in asked and fact.asal is not Source.APPLICANT and fact.calculation is None:
                 yield plain(f"Ditanyakan: {fact.pertanyaan}")
             if fact.turunan is not None:
                 yield plain(f"Bila tidak dijawab, jawabannya ya jika {self.said(fact.turunan)}.", Style.NOTE)
-            elif fact.condition is not None and fact.turunan_citation is not None:
-                words = f"Disimpulkan: {fact.judul}, jika {self.said(fact.condition)}. "
+            elif fact.is_derived and fact.turunan_citation is not None:
+                if fact.condition is not None:
+                    words = f"Disimpulkan: {fact.judul}, jika {self.said(fact.condition)}. "
+                else:
+                    words = f"Dihitung: {fact.judul}, {describe_calculation(fact, self.settings)}. "
                 yield Paragraph((Span(words), *self.basis(fact.turunan_citation)))
                 yield from self.grounds(fact.turunan_citation)
 
@@ -105,7 +111,7 @@ class RuleTeller:
         """When a branch holds, and what follows then."""
         yield from (Span(f"Jika {self.said(branch.jika)}, maka "), Span(branch.nilai, Look.STRONG))
         for name, term in branch.hasil.items():
-            yield Span(f", dengan {name.replace('_', ' ')}: {self.said(term)}")
+            yield Span(f", dengan {name.replace('_', ' ')}: {self.say_result(term)}")
         if branch.status is not None:
             yield from (Span(", kasus berstatus "), Span(branch.status, Look.STRONG))
         onward = branch.lanjut != END
@@ -173,7 +179,15 @@ class RuleTeller:
 
     def said(self, tree: Condition | Term) -> str:
         """In words, every parameter with its value."""
-        return say(tree, {name: parameter.nilai for name, parameter in self.regulation.parameter.items()})
+        return say(tree, self.settings)
+
+    def say_result(self, tree: Expression | Statement) -> str:
+        """Return a `hasil` in words, likewise."""
+        return say_calculation(tree, self.settings)
+
+    @property
+    def settings(self) -> dict[str, int]:
+        return {name: parameter.nilai for name, parameter in self.regulation.parameter.items()}
 
 
 def article_link(article: Article) -> Span:

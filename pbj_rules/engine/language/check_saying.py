@@ -1,10 +1,10 @@
-"""Says what a check looks for in plain Indonesian; what it has in common with rules is said as theirs."""
+"""Says checks and calculations in plain Indonesian; what they have in common with branches is said as theirs."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
-from typing import Any, Final
+from typing import Any
 
 from attrs import evolve
 
@@ -13,25 +13,33 @@ from pbj_rules.engine.language.statements import (
     Count,
     DaysBetween,
     Difference,
+    Divisor,
     Elements,
     Expression,
+    Extreme,
     HasWords,
     Holiday,
     Product,
     Some,
     Statement,
+    Subtrahend,
     Sum,
     Total,
 )
-from pbj_rules.engine.language.tree import Kind, Literal, Not, Present, Source, Symbol
+from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Not, Present, Source, Symbol
 from pbj_rules.values.formatting import rangkai
 
-__all__ = ["say_elements", "say_statement"]
+__all__ = ["say_calculation", "say_elements", "say_statement"]
 
 
 def say_statement(tree: Statement | Expression) -> str:
     """A condition of a check, or a value, as a clause."""
-    return _SAYER.say(tree)
+    return _CheckSayer({}).say(tree)
+
+
+def say_calculation(tree: Statement | Expression, values: Mapping[str, Any] | None = None) -> str:
+    """Return what a rule calculates as a clause. A name in ``values`` is followed by its value."""
+    return _CalculationSayer(values or {}).say(tree)
 
 
 def say_elements(elements: Iterable[Elements]) -> str:
@@ -68,27 +76,54 @@ class _CheckSayer(Sayer):
     def value(self, tree: Any) -> str:
         """A value that is computed; what is left is said as in rules."""
         match tree:
-            case Literal(Decimal() as share):
+            case Literal(Decimal() as share, of) if of.kind is Kind.SHARE:
                 return f"{share * 100:f}".rstrip("0").rstrip(".").replace(".", ",") + "%"
             case Literal(str() as words, of) if of.kind is Kind.TEXT:
                 return f"“{words}”"
             case Sum(parts):
-                return " ditambah ".join(map(self.say, parts))
+                return self.join_parts(parts, "ditambah")
+            case Product((Literal() as share, whole)) if share.type.kind is Kind.SHARE and type(whole) is not Divisor:
+                return f"{self.say(share)} dari {self.operand(whole)}"
             case Product(parts):
-                joint = " dari " if isinstance(parts[0], Literal) else " kali "
-                return joint.join(map(self.say, parts))
+                return self.join_parts(parts, "kali")
+            case Extreme(word, one, other):
+                return f"yang {word} dari {self.operand(one)} dan {self.operand(other)}"
             case Difference(one, other):
-                return f"selisih {self.say(one)} dan {self.say(other)}"
+                return f"selisih {self.operand(one)} dan {self.operand(other)}"
+            case AddDays(day, days, working):
+                return f"{self.say(day)} ditambah {self.operand(days)} hari{' kerja' if working else ''}"
             case DaysBetween(first, last, working):
                 return f"hari{' kerja' if working else ''} dari {self.say(first)} sampai {self.say(last)}"
-            case Total(term, elements):
-                return f"jumlah {self.say(term)} untuk {say_elements(elements)}"
+            case Total(term, elements, _, condition, word):
+                which = "" if condition is None else f" dengan {self.say(condition)}"
+                lead = word if word == "jumlah" else f"yang {word} dari"
+                return f"{lead} {self.operand(term, (Sum,))} untuk {self.say_elements(elements)}{which}"
             case Count(elements, condition):
                 return f"banyaknya {self.among(elements, condition)}"
         return super().say(tree)
 
+    def join_parts(self, parts: Sequence[Expression], joint: str) -> str:
+        """Say the parts of a sum or a product, each after its word."""
+        looser = (Sum, Extreme, Total, Count) if joint == "kali" else (Extreme,)
+        said = [self.operand(parts[0], looser)]
+        for part in parts[1:]:
+            if isinstance(part, Subtrahend):
+                said += ["dikurangi", self.operand(part.part, (Sum, Extreme))]
+            elif isinstance(part, Divisor):
+                said += ["dibagi", self.operand(part.part)]
+            else:
+                said += [joint, self.operand(part, looser)]
+        return " ".join(said)
+
+    def operand(self, tree: Expression, looser: tuple[type, ...] = (Sum, Product, Extreme, Total, Count)) -> str:
+        """Say a part, in brackets if it has one of the forms that would seem to take in its neighbours."""
+        return f"({self.say(tree)})" if isinstance(tree, looser) else self.say(tree)
+
+    def say_elements(self, elements: Sequence[Elements]) -> str:
+        return say_elements(elements)
+
     def among(self, elements: tuple[Elements, ...], condition: Statement | None) -> str:
-        which = say_elements(elements).replace("setiap ", "")
+        which = self.say_elements(elements).replace("setiap ", "")
         return which if condition is None else f"{which} dengan {self.say(condition)}"
 
     def any_of(self, words: Sequence[Expression]) -> str:
@@ -99,4 +134,15 @@ class _CheckSayer(Sayer):
         return f"{title} {symbol.name.partition('.')[0]}" if symbol.source is Source.ELEMENT else title
 
 
-_SAYER: Final = _CheckSayer({})
+class _CalculationSayer(_CheckSayer):
+    """Rules hold a percentage as its whole number, and a list as the number of its rows."""
+
+    def say_elements(self, elements: Sequence[Elements]) -> str:
+        sizes = [self.values[name] for element in elements for name in element.of if name in self.values]
+        counted = f" ({rangkai([f'{size} baris' for size in sizes])})" if sizes else ""
+        return say_elements(elements) + counted
+
+    def name(self, symbol: Symbol) -> str:
+        if symbol.type.kind is Kind.SHARE and symbol.name in self.values:
+            return f"{self.title(symbol)} ({self.values[symbol.name]}%)"
+        return super().name(symbol)

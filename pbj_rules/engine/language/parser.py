@@ -1,6 +1,6 @@
-"""Parses a condition or a term into its typed tree; the only parser of the language.
+"""Parses the condition of a branch into its typed tree. Such a condition only compares.
 
-What checks may say besides, `check_parser` adds to this grammar; a rule is refused for it.
+What checks and calculations may say besides, `check_parser` adds to this grammar.
 
 Grammar (Indonesian words, lower case)::
 
@@ -11,20 +11,23 @@ Grammar (Indonesian words, lower case)::
     perbandingan = suku ( "=" | "!=" | "<" | "<=" | ">" | ">=" ) suku
                  | NAMA "salah" "satu" "dari" daftar | suku "antara" suku "dan" suku
                  | NAMA "kosong" | NAMA "memuat" ( kata | "salah" "satu" "dari" daftar )
-    suku      = ( NAMA | bilangan | tanggal | "ya" | "tidak" | kata pilihan ) [ "+" suku "hari" ]
+    suku      = NAMA | bilangan | tanggal | "ya" | "tidak" | kata pilihan
     daftar    = "[" kata { "," kata } "]"
 """
 
 from __future__ import annotations
 
 import difflib
+import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
-from typing import Any, Final, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Final, Generic, TypeVar, cast
+
+from attrs import field
 
 from pbj_rules.engine.language.lexer import ConditionError, Token, tokens_of
+from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import (
-    AddDays,
     And,
     Compare,
     Condition,
@@ -44,9 +47,10 @@ from pbj_rules.engine.language.tree import (
     Type,
 )
 from pbj_rules.inputs.shapes import LAST_DAY
+from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.runtime.records import frozen
 
-__all__ = ["LAST_DAY", "OPERATORS", "RESERVED", "Parser", "Vocabulary", "parse_condition", "parse_term"]
+__all__ = ["LAST_DAY", "OPERATORS", "RESERVED", "Parser", "Vocabulary", "parse_condition"]
 
 Tree = TypeVar("Tree")
 Part = TypeVar("Part")
@@ -58,29 +62,47 @@ RESERVED: Final = frozenset(
 OPERATORS: Final = {operator.value: operator for operator in Operator}
 _ORDERED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY})
 _NUMBERS: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS})
-_DEEPEST: Final = 30
+DEEPEST: Final = 30
 MAX_NUMBER: Final = 10**15  # the largest amount of any case; far within what every evaluator computes exactly
 MAX_DAYS: Final = 10**6  # added to the last day of any case, this is still a day of the calendar
+_CALCULATING: Final = re.compile(
+    r"""[%+*/"]|\s-\s|\b(kali|dibagi|dikurangi|terkecil|terbesar|selisih|banyaknya|setiap|hari (kerja|dari|libur))\s"""
+)
 
 
 @frozen
 class Vocabulary:
-    """The names that conditions may use: symbols by name, and collections with their columns."""
+    """The names that rules may use.
+
+    ``collections``: those in which a condition looks a firm up, with their columns. ``lists``: those that only a
+    calculation reads. ``working_days``: the parameters that are a number of working days.
+    """
 
     symbols: Mapping[str, Symbol]
     collections: Mapping[str, Mapping[str, Type]]
+    lists: Mapping[str, Subject] = field(factory=dict)
+    working_days: frozenset[str] = frozenset()
 
 
 def parse_condition(text: str, vocabulary: Vocabulary) -> Condition:
     """The typed tree of a condition. Raises ConditionError with the column of the first fault."""
-    parser = _RuleParser(tokens_of(text), vocabulary)
-    return parser.end(parser.condition())
+    try:
+        parser = _RuleParser(tokens_of(text), vocabulary)
+        return parser.end(parser.condition())
+    except ConditionError as error:
+        reads_list = any(name in vocabulary.lists for name in re.findall(r"\bdalam\s+([\w.]+)", text))
+        if reads_list or _CALCULATING.search(f"{text} "):
+            raise _refuse_calculation(text, error.column) from None
+        raise
 
 
-def parse_term(text: str, vocabulary: Vocabulary) -> Term:
-    """The typed tree of a term (``tanggal + masa_audit_hari hari``)."""
-    parser = _RuleParser(tokens_of(text), vocabulary)
-    return parser.end(parser.term(None))
+def _refuse_calculation(text: str, column: int) -> ConditionError:
+    """Proofs need conditions that only compare, so what is calculated gets a name."""
+    fact = f"{{id: NAMA, judul: …, tipe: ya-tidak, turunan: {{nilai: '{' '.join(text.split()):.300}'}}}}"
+    remedy = f"nyatakan di bawah `fakta:` fakta `{fact}`, lalu tulis `jika: NAMA = ya`"
+    return ConditionError(
+        "`jika` hanya membandingkan: ia tidak menghitung, membaca daftar, atau membaca teks", column, "", remedy
+    )
 
 
 class Parser(Generic[Tree]):
@@ -129,8 +151,8 @@ class Parser(Generic[Tree]):
 
     def unit(self) -> Tree:
         self.depth += 1
-        if self.depth > _DEEPEST:
-            raise self.error("kondisi bersarang terlalu dalam", expected=f"paling banyak {_DEEPEST} tingkat")
+        if self.depth > DEEPEST:
+            raise self.error("kondisi bersarang terlalu dalam", expected=f"paling banyak {DEEPEST} tingkat")
         if self.accept("tidak"):
             tree = cast(Tree, Not(self.unit()))
         elif self.accept("("):
@@ -264,8 +286,6 @@ class _RuleParser(Parser[Condition]):
                 start,
                 remedy="tulis kondisi lain di luar kurung dengan `dan`",
             )
-        if isinstance(left, AddDays) or isinstance(right, AddDays):
-            raise self.error("penjumlahan hanya dipakai dalam `hasil`", start)
         for side in (left, right):
             if isinstance(side, Symbol) and not side.wajib and side.type.kind is not Kind.CHOICE:
                 raise self.error(
@@ -289,17 +309,6 @@ class _RuleParser(Parser[Condition]):
         return Compare(left, operator, right)
 
     def term(self, hint: Type | None) -> Term:
-        term = self.atom(hint)
-        if not self.accept("+"):
-            return term
-        start = self.token
-        days = self.atom(Type(Kind.DAYS))
-        self.expect("hari")
-        if term.type.kind is not Kind.DAY or days.type.kind not in (Kind.DAYS, Kind.COUNT):
-            raise self.error("hanya tanggal yang dapat ditambah hari", start)
-        return AddDays(term, days)
-
-    def atom(self, hint: Type | None) -> Term:
         token = self.advance()
         if token.kind == "number":
             most = MAX_DAYS if hint is not None and hint.kind is Kind.DAYS else MAX_NUMBER
@@ -346,3 +355,7 @@ class _RuleParser(Parser[Condition]):
             message = f"`{symbol.name}` berjenis `{symbol.type.kind.value}`"
             raise self.error(message, token, expected=f"jenis `{kind.value}`")
         return symbol
+
+
+if not TYPE_CHECKING:  # type checkers would accept any name
+    __getattr__ = forward_old_names(__name__)

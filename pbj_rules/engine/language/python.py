@@ -1,4 +1,4 @@
-"""Compiles conditions and terms to plain Python functions, by way of Python's own syntax tree.
+"""Compiles conditions to plain Python functions, by way of Python's own syntax tree.
 
 A compiled function takes two mappings: ``values`` (scalars and tuples of words by name, dates as
 ``datetime.date``; an optional fact that was not given is absent) and ``collections`` (tuples of
@@ -9,11 +9,10 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Callable, Mapping, Sequence
-from datetime import date, timedelta
-from typing import Any, Final, TypeAlias
+from datetime import date
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 from pbj_rules.engine.language.tree import (
-    AddDays,
     And,
     Compare,
     Condition,
@@ -31,6 +30,7 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
+from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = [
@@ -42,7 +42,6 @@ __all__ = [
     "all_of",
     "any_of",
     "compile_condition",
-    "compile_term",
     "item_of",
     "name_of",
 ]
@@ -71,19 +70,13 @@ def compile_condition(tree: Condition) -> Predicate:
     return _function(_WRITER.condition(tree))
 
 
-@cache_with_rules(_KEPT)
-def compile_term(term: Term) -> TermFunction:
-    """The function that computes the term."""
-    return _function(_WRITER.term(term))
-
-
 def _function(body: ast.expr) -> Callable[[Values, Collections], Any]:
     arguments = ast.arguments(
         posonlyargs=[], args=[ast.arg("values"), ast.arg("collections")], kwonlyargs=[], kw_defaults=[], defaults=[]
     )
     tree = ast.fix_missing_locations(ast.Expression(ast.Lambda(arguments, body)))
     function: Callable[[Values, Collections], Any] = eval(  # the tree is ours: no text of anyone's is run
-        compile(tree, "<kondisi>", "eval"), {"__builtins__": {}, "any": any, "date": date, "timedelta": timedelta}
+        compile(tree, "<kondisi>", "eval"), {"__builtins__": {}, "any": any, "date": date}
     )
     return function
 
@@ -131,9 +124,6 @@ class Writer:
             case Literal(value):
                 constant: Any = value  # a day was taken above
                 return ast.Constant(constant)
-            case AddDays(day_term, days):
-                added = ast.Call(name_of("timedelta"), [], [ast.keyword("days", self.term(days))])
-                return ast.BinOp(self.term(day_term), ast.Add(), added)
 
 
 def all_of(parts: list[ast.expr]) -> ast.expr:
@@ -153,3 +143,7 @@ def item_of(of: ast.expr, key: str) -> ast.expr:
 
 
 _WRITER: Final = Writer()
+
+
+if not TYPE_CHECKING:  # type checkers would accept any name
+    __getattr__ = forward_old_names(__name__)

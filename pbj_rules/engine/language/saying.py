@@ -9,7 +9,6 @@ from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.engine.language.tree import (
-    AddDays,
     And,
     Compare,
     Condition,
@@ -105,8 +104,6 @@ class Sayer:
                 return self.name(tree)
             case Literal(value, of):
                 return say_value(value, of.kind)
-            case AddDays(day, days):
-                return f"{self.say(day)} ditambah {self.say(days)} hari"
             case Compare(left, operator, right):
                 return self.compare(left, operator, right)
             case OneOf(name, values):

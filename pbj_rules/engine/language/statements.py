@@ -1,30 +1,50 @@
-"""What checks may say beside conditions of rules: sums, days between two days, every element of lists, words in a text.
+"""What checks and calculations may say beyond the conditions of branches: arithmetic, days, lists, words in a text.
 
-The forms stand beside `Condition`, so that no reader of rules meets them.
+The forms stand beside `Condition`, so that no reader of branches meets them.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Final, TypeAlias
 
 from attrs import field
 
-from pbj_rules.engine.language.tree import And, Compare, Kind, Literal, Not, OneOf, Or, Present, Symbol, Type
-from pbj_rules.runtime.records import frozen
+from pbj_rules.engine.language.tree import (
+    AddDays,
+    And,
+    Compare,
+    Kind,
+    Literal,
+    Not,
+    OneOf,
+    Or,
+    Present,
+    Source,
+    Symbol,
+    Type,
+    list_nodes,
+    symbols_of,
+)
+from pbj_rules.runtime.records import cached_property, frozen
 
 __all__ = [
+    "Calculation",
     "Count",
     "DaysBetween",
     "Difference",
+    "Divisor",
     "Elements",
     "Expression",
+    "Extreme",
     "HasWords",
     "Holiday",
     "Product",
     "Some",
     "Statement",
     "Subject",
+    "Subtrahend",
     "Sum",
     "Total",
 ]
@@ -38,7 +58,7 @@ class Subject:
     """What a name stands for: a value, a record with ``parts``, or with ``many`` a list of such records.
 
     A list of papers of one kind is also the latest of them, where a part of it is named. ``element``: whether it is one
-    of several that are looked at.
+    of several that are looked at. ``working``: whether it is a number of working days.
     """
 
     title: str
@@ -46,6 +66,7 @@ class Subject:
     parts: Mapping[str, Subject] = field(factory=dict)
     many: bool = False
     element: bool = False
+    working: bool = False
 
 
 @frozen
@@ -68,10 +89,36 @@ class Sum:
 
 
 @frozen
+class Subtrahend:
+    """The part of a `Sum` that follows ``dikurangi``."""
+
+    part: Expression
+    type: Type
+
+
+@frozen
 class Product:
     """``5% dari hps`` and ``volume kali harga``."""
 
     parts: tuple[Expression, ...]
+    type: Type
+
+
+@frozen
+class Divisor:
+    """The part of a `Product` that follows ``dibagi``."""
+
+    part: Expression
+    type: Type
+
+
+@frozen
+class Extreme:
+    """The smaller or the larger of two values. ``word``: ``terkecil`` or ``terbesar``."""
+
+    word: str
+    one: Expression
+    other: Expression
     type: Type
 
 
@@ -96,11 +143,13 @@ class DaysBetween:
 
 @frozen
 class Total:
-    """The sum of a term over all elements."""
+    """The sum of a term over the elements that make a condition true; by ``word``, its least or greatest value."""
 
     term: Expression
     elements: tuple[Elements, ...]
     type: Type
+    condition: Statement | None = None
+    word: str = "jumlah"
 
 
 @frozen
@@ -135,6 +184,39 @@ class Holiday:
     day: Expression
 
 
-Expression: TypeAlias = "Symbol | Literal | Sum | Product | Difference | DaysBetween | Total | Count"
+@frozen
+class Calculation:
+    """A value that a rule computes.
+
+    ``rounding``: how it becomes whole; without one an amount is rounded to the sen. ``most``: the largest number or
+    the last day that it may be; it is then no less than zero either.
+    """
+
+    tree: Expression | Statement
+    kind: Kind
+    rounding: str = ""
+    most: int | date | None = None
+
+    @cached_property
+    def inputs(self) -> tuple[Symbol, ...]:
+        """The single values that it reads."""
+        return tuple(symbol for symbol in symbols_of(self.tree) if symbol.source is not Source.ELEMENT)
+
+    @cached_property
+    def lists(self) -> tuple[str, ...]:
+        """The lists that it reads."""
+        elements = (part for part in list_nodes(self.tree) if isinstance(part, Elements))
+        return tuple(dict.fromkeys(name for element in elements for name in element.of))
+
+    @property
+    def is_certain(self) -> bool:
+        """Whether it has a value whenever its inputs have: a name, a constant, or such a day plus calendar days."""
+        tree = self.tree
+        parts = (tree.day, tree.days) if isinstance(tree, AddDays) and not tree.working else (tree,)
+        return all(isinstance(part, Symbol | Literal) for part in parts)
+
+
+Arithmetic: TypeAlias = "Sum | Subtrahend | Product | Divisor | Difference | Extreme"
+Expression: TypeAlias = "Symbol | Literal | Arithmetic | AddDays | DaysBetween | Total | Count"
 Joined: TypeAlias = "Not[Statement] | And[Statement] | Or[Statement]"
 Statement: TypeAlias = "Compare[Expression] | OneOf | Present | Some | HasWords | Holiday | Joined"

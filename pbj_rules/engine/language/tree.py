@@ -7,11 +7,14 @@ meets a name that it does not know or two values that cannot be compared.
 from __future__ import annotations
 
 import enum
+from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
-from typing import TYPE_CHECKING, Final, Generic, TypeAlias
+from typing import TYPE_CHECKING, Any, Final, Generic, TypeAlias
 
-from pbj_rules.runtime.records import frozen
+import attrs
+
+from pbj_rules.runtime.records import accept_old_pickles, frozen
 
 __all__ = [
     "FACT_KINDS",
@@ -35,6 +38,9 @@ __all__ = [
     "Symbol",
     "Term",
     "Type",
+    "get_kind",
+    "list_nodes",
+    "list_operands",
     "symbols_of",
 ]
 
@@ -103,24 +109,26 @@ class Literal:
     type: Type
 
 
+@accept_old_pickles
 @frozen
 class AddDays:
-    """A day plus a number of calendar days."""
+    """A day plus a number of days; with ``working``, of those on which offices work."""
 
-    day: Term
-    days: Term
+    day: Any
+    days: Any
+    working: bool = False
 
     @property
     def type(self) -> Type:
         return Type(Kind.DAY)
 
 
-Term: TypeAlias = "Symbol | Literal | AddDays"
+Term: TypeAlias = "Symbol | Literal"
 # What is compared, and what is joined: conditions of rules, unless checks, which know more forms, say otherwise.
 if TYPE_CHECKING:
     from typing_extensions import TypeVar
 
-    Side = TypeVar("Side", default="Symbol | Literal | AddDays", covariant=True)
+    Side = TypeVar("Side", default="Symbol | Literal", covariant=True)
     Part = TypeVar("Part", default="Condition", covariant=True)
 else:  # a start need not wait for variables with defaults, which the standard library has from Python 3.13 on
     from typing import TypeVar
@@ -225,7 +233,7 @@ class Or(Generic[Part]):
 Condition: TypeAlias = "Compare | OneOf | IsEmpty | Contains | Present | Exists | Not | And | Or"
 
 
-def symbols_of(tree: Condition | Term) -> tuple[Symbol, ...]:
+def symbols_of(tree: Any) -> tuple[Symbol, ...]:
     """Every name that the tree uses, once each, in the order of first use."""
     if isinstance(tree, str | Literal):  # text: a condition that loading has not parsed yet
         return ()
@@ -238,4 +246,26 @@ def symbols_of(tree: Condition | Term) -> tuple[Symbol, ...]:
             return symbols_of(part)
         case And(parts) | Or(parts):
             return tuple(dict.fromkeys(name for part in parts for name in symbols_of(part)))
-    return ()  # a condition that could not be parsed
+    return tuple(dict.fromkeys(name for part in list_operands(tree) for name in symbols_of(part)))
+
+
+def list_operands(tree: Any) -> Iterator[Any]:
+    """Yield the parts right beneath a tree of any form; none for a condition that could not be parsed."""
+    for field in attrs.fields(type(tree)) if attrs.has(type(tree)) else ():
+        value = getattr(tree, field.name)
+        for part in value if isinstance(value, tuple) else (value,):
+            if attrs.has(type(part)) and not isinstance(part, Type):
+                yield part
+
+
+def list_nodes(tree: Any) -> Iterator[Any]:
+    """Yield a tree and every part of it."""
+    yield tree
+    for part in list_operands(tree):
+        yield from list_nodes(part)
+
+
+def get_kind(tree: Any) -> Kind:
+    """Return the kind of a tree's value. That of a condition is a truth."""
+    kind: Kind = tree.type.kind if hasattr(tree, "type") else Kind.FLAG
+    return kind

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pbj_rules.engine.language.tree import (
     NEGATED,
-    AddDays,
     And,
     Compare,
     Condition,
@@ -62,8 +61,6 @@ def write_condition(tree: Condition | Term) -> str:
             return name
         case Literal(value):
             return ("ya" if value else "tidak") if isinstance(value, bool) else str(value)
-        case AddDays(day, days):
-            return f"{write_condition(day)} + {write_condition(days)} hari"
         case Compare(left, operator, right):
             return f"{write_condition(left)} {operator.value} {write_condition(right)}"
         case OneOf(symbol, values) | Contains(symbol, values):

@@ -11,7 +11,7 @@ from attrs import evolve, field
 from pbj_rules.engine.regulation.known import ID, NAME, Named
 from pbj_rules.inputs.declarations import Made, Position, beside, key, locate
 from pbj_rules.inputs.shapes import Choice, Day, Place, Text, TupleOf
-from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.records import accept_old_pickles, frozen
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.number_words import find_numbers
 
@@ -120,6 +120,7 @@ class Ended:
     isi: str = key(WORDS, "mengapa pokok itu berakhir, dengan kata-kata sendiri")
 
 
+@accept_old_pickles
 @frozen(kw_only=True)
 class AmendingAct:
     """The heading of an amendment's file.
@@ -129,14 +130,20 @@ class AmendingAct:
     """
 
     sejak: date = key(Day(), "hari pertama; kasus yang lebih awal tetap mengikuti aturan lama")
+    sampai: date | None = key(Day(), "hari terakhir; kasus sesudahnya mengikuti aturan tanpa perubahan ini", None)
     dasar_hukum: str = key(Text(longest=1000), "pasal dan peraturan yang mengubah")
     kutipan: str = key(WORDS, "kata-katanya, untuk butir yang tidak mengutip sendiri", "")
     file: str | None = beside(lambda _, place: place.file)
     texts: tuple[str, ...] = field(default=())
+    written_at: Position = locate("sampai")
     baris: tuple[str, ...] = field(default=())
     is_enacted: bool = field(default=False)
 
+    def is_in_force(self, day: date) -> bool:
+        return self.sejak <= day <= (self.sampai or date.max)
 
+
+@accept_old_pickles
 @frozen
 class Setting:
     """A change to a ``parameter``, a ``tenggat``, a ``pemeriksaan`` or a branch (``aturan``).
@@ -150,6 +157,7 @@ class Setting:
     dasar_hukum: str = ""
     is_quoted: bool = False
     hanya_daerah: bool = field(default=False, kw_only=True)  # not applied under a national layer
+    sampai: date | None = field(default=None, kw_only=True)
     sop: str = ""
     file: str | None = field(default=None, eq=False)
     line: int | None = field(default=None, eq=False)
@@ -158,8 +166,11 @@ class Setting:
 
     @property
     def is_formal(self) -> bool:
-        """Whether it states a start date or a legal basis."""
-        return bool(self.sejak or self.dasar_hukum)
+        """Whether it states a date or a legal basis."""
+        return bool(self.sejak or self.sampai or self.dasar_hukum)
+
+    def is_in_force(self, day: date) -> bool:
+        return (self.sejak or date.min) <= day <= (self.sampai or date.max)
 
     @property
     def sumber(self) -> str:
@@ -170,6 +181,7 @@ class Setting:
     def signature(self) -> str:
         """Its basis and date, as the digests of stored packages have them."""
         since = f" sejak {tanggal_panjang(self.sejak)}" if self.sejak else ""
+        since += f" sampai {tanggal_panjang(self.sampai)}" if self.sampai else ""
         return f"{self.dasar_hukum} (setelan kantor{since})" if self.dasar_hukum else f"setelan kantor{since}"
 
     def cite(self, before: Citation | None = None, content: str = "") -> Citation:

@@ -8,10 +8,12 @@ from typing import Final
 
 from attrs import evolve, field
 
+from pbj_rules.engine.case.parts import limit_value
 from pbj_rules.engine.language.normal import requires
-from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Term, symbols_of
+from pbj_rules.engine.language.statements import Calculation, Expression, Statement
+from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Type, get_kind, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
-from pbj_rules.engine.regulation.known import CONDITION, ID, NAME, TARGET, TERM, Named, Single
+from pbj_rules.engine.regulation.known import CALCULATION, CONDITION, ID, NAME, TARGET, Named, Single
 from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
 from pbj_rules.runtime.records import frozen
@@ -34,7 +36,9 @@ class Branch:
     lanjut: str = key(TARGET, "label baris tujuan, atau `selesai`; tanpa ini seperti tanpa keputusan ini", "")
     citation: Citation = inline(Citation)
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
-    hasil: Mapping[str, Term] = key(MapOf(TERM, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir", {})
+    hasil: Mapping[str, Expression | Statement] = key(
+        MapOf(CALCULATION, NAME.pattern), "nilai yang dihitung, mis. tanggal akhir atau tagihan", {}
+    )
     dicatat: bool = key(Flag(), "tidak, bila cabang ini berarti tidak ada yang diputuskan", True)
     meniadakan: tuple[str, ...] = key(
         TupleOf(Named("fakta", NAME)), "fakta ya-tidak yang sesudahnya bernilai tidak, kecuali dijawab", ()
@@ -69,10 +73,29 @@ class Branch:
         """Return the citation for a case in which the condition held through these parameters."""
         return next((self.citations[name] for name in (*parameters, "") if name in self.citations), self.citation)
 
-    def check_computed(self, term: Term, at: Place) -> None:
-        """What a branch computes is a day, from names that have a value whenever the branch holds."""
-        if term.type.kind is not Kind.DAY:
-            at.note(f"`hasil` berjenis `{term.type.kind.value}`", "jenis `tanggal`")
+    def list_results(self) -> Iterator[tuple[str, Calculation, Symbol | None]]:
+        """Yield each of ``hasil``, with the fact that is asked in its place if it can be without a value."""
+        for name, tree in self.hasil.items():
+            if tree is None:  # loading has refused it
+                continue
+            kind = get_kind(tree)
+            kind = Kind.COUNT if kind is Kind.AMOUNT else kind
+            calculation = Calculation(tree, kind)
+            if calculation.is_certain:
+                yield name, calculation, None
+            else:
+                title = name.replace("_", " ").capitalize()
+                asked = Symbol(f"hasil-{self.aturan}-{name.replace('.', '-')}", Source.ANSWER, Type(kind), title)
+                yield name, Calculation(tree, kind, most=limit_value(kind)), asked
+
+    def check_computed(self, term: Expression | Statement, at: Place) -> None:
+        """What a branch computes needs no rounding but to the sen, and its names have a value when the branch holds."""
+        from pbj_rules.engine.language.calculation_parser import describe_misfit
+
+        kind = get_kind(term)
+        if kind is not Kind.RUPIAH and describe_misfit(term, kind, is_rounded=False):
+            remedy = "hitung dalam fakta dengan `turunan: {nilai: …, pembulatan: …}`, dan sebut fakta itu di sini"
+            at.note("`hasil` ini dapat berupa pecahan", "", remedy, kode="kondisi-salah")
         for symbol in symbols_of(term):
             if not symbol.wajib and not requires(self.jika, Present(symbol)):
                 remedy = f"tambahkan `ada {symbol.name}` pada setiap kemungkinan dalam `jika`"

@@ -29,11 +29,14 @@ def with_inputs(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> tuple[S
 def list_derived(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> list[Fact]:
     """Return the derived facts among the names and their inputs, each after those that it reads."""
     named = (facts.get(symbol.name) for symbol in with_inputs(symbols, facts))
-    return [fact for fact in named if fact is not None and fact.condition is not None]
+    return [fact for fact in named if fact is not None and fact.is_derived]
 
 
 def list_definitions(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> tuple[Condition, ...]:
-    """Return "it is true exactly when its condition holds" for each such fact. One that reads a list may be either."""
+    """Return "it is true exactly when its condition holds" for each such fact.
+
+    One that reads a list or is calculated may have any value.
+    """
     definitions: list[Condition] = []
     for fact in list_derived(symbols, facts):
         if fact.condition is not None and not fact.lookups:

@@ -144,7 +144,7 @@ def _loops_without_question(regulation: Regulation, sop: Sop) -> Iterator[Proble
 def _asks(regulation: Regulation, row: Row) -> bool:
     """Whether the branch that the row takes rests on an answer of the visit."""
     return any(
-        symbol.source is Source.ANSWER and symbol.wajib and regulation.fakta[symbol.name].condition is None
+        symbol.source is Source.ANSWER and symbol.wajib and not regulation.fakta[symbol.name].is_derived
         for decision in row.keputusan
         for symbol in regulation.with_inputs(decision.fakta)
     )

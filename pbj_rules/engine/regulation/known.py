@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from pbj_rules.engine.language.parser import Vocabulary
 
 __all__ = [
+    "CALCULATION",
     "CONDITION",
     "END",
     "ID",
@@ -27,7 +28,6 @@ __all__ = [
     "NAME",
     "ROW",
     "SHORT",
-    "TERM",
     "Known",
     "Named",
     "Single",
@@ -131,7 +131,7 @@ class Target:
 
 @frozen
 class Expression(Text):
-    """A condition or a term in words, read to its tree; None where it cannot be read."""
+    """A condition or a calculation in words, read to its tree; None where it cannot be read."""
 
     longest: int = 20_000
     meaning: str = "kondisi, mis. `jumlah_peserta >= kuorum_peserta`"
@@ -143,10 +143,12 @@ class Expression(Text):
         if words is INVALID or place.known is None:
             return words
         from pbj_rules.engine.language.lexer import ConditionError  # rules that were read before need no parser
-        from pbj_rules.engine.language.parser import parse_condition, parse_term
+        from pbj_rules.engine.language.parser import parse_condition
 
         try:
             if self.is_term:
+                from pbj_rules.engine.language.calculation_parser import parse_term
+
                 return parse_term(words, place.known.vocabulary)
             return self.validate(parse_condition(words, place.known.vocabulary), place)
         except ConditionError as error:
@@ -163,7 +165,7 @@ class Expression(Text):
 
 CONDITION: Final = Expression()
 JOIN: Final = Expression(joins=True)
-TERM: Final = Expression(is_term=True)
+CALCULATION: Final = Expression(longest=2_000, meaning="hitungan, mis. `lembar kali tarif`", is_term=True)
 TARGET: Final = Target()
 
 

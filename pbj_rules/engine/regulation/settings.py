@@ -1,6 +1,6 @@
 """Applies an office's rule files as they stand on one day.
 
-Amendments, and single entries with ``sejak`` or ``dasar_hukum``, are overlaid in date order. Each period
+Amendments, and single entries with a date or ``dasar_hukum``, are overlaid in date order while they last. Each period
 thus becomes an ordinary regulation, and nothing that reads one needs to know about dates.
 """
 
@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections import ChainMap, UserDict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from typing import Any, Final
 
 from attrs import evolve, frozen
@@ -27,7 +27,12 @@ from pbj_rules.runtime.records import cached_property
 
 __all__ = ["Settings"]
 
-_TERMS: Final[Mapping[str, Shape]] = {"sejak": Day(), "dasar_hukum": Text(longest=1000), "hanya_daerah": Flag()}
+_TERMS: Final[Mapping[str, Shape]] = {
+    "sejak": Day(),
+    "sampai": Day(),
+    "dasar_hukum": Text(longest=1000),
+    "hanya_daerah": Flag(),
+}
 _SETTABLE: Final = ("parameter", "pemeriksaan", "cabang")
 _DATE_THE_FILE: Final = "tulis `sejak:` dan `dasar_hukum:` sekali, di awal berkas perubahan tersendiri"
 
@@ -147,10 +152,19 @@ class Settings:
             overlay.lay_files(names.parts, names.tables)
             known = ChainMap(*known.maps, dict(list_entries(files.merge())))
             self.acts.append(evolve(act, baris=entries.list_rows()))
-            self.starts.add(act.sejak)
-            if act.sejak <= self._day:
+            self._add_period(act.sejak, act.sampai, Place(act.file, self._problems, line=act.written_at[1]))
+            if act.is_in_force(self._day):
                 due.append(entries)
         return due
+
+    def _add_period(self, first: date | None, last: date | None, at: Place) -> None:
+        """Note the days on which the rules become others."""
+        if first is not None:
+            self.starts.add(first)
+        if last is not None:
+            self.starts.add(last + timedelta(days=1))
+        if first is not None and last is not None and last < first:
+            self._problems.append(at.problem("`sampai` mendahului `sejak`", "hari terakhir perubahan ini berlaku"))
 
     def _amend(self, overlay: Overlay, entries: AmendedEntries) -> None:
         changes = entries.build_files(declaring=False)
@@ -159,7 +173,7 @@ class Settings:
 
     def apply(self, overlay: Overlay, *, is_national: bool = False) -> None:
         """Overlay the amendments, and the entries with a date or basis, that are in force on the day."""
-        due = [one for one in self._found if one.setting.is_formal and one.start <= self._day]
+        due = [one for one in self._found if one.setting.is_formal and one.setting.is_in_force(self._day)]
         due = [one for one in due if not (is_national and one.setting.hanya_daerah)]
         present = _index_overlay(overlay) if due else {}
         for change in sorted(due, key=lambda one: one.start):
@@ -243,8 +257,7 @@ class Settings:
             self._problems.append(at.problem("butir ini tidak mengubah apa pun", "`nilai`, `tingkat`, atau `jika`"))
         terms |= {"is_quoted": "kutipan" in given, "sop": trail[0][2] if holders else ""}
         setting = Setting(sort, trail[-1][2], **terms, file=at.file, line=at.line)
-        if setting.sejak is not None:
-            self.starts.add(setting.sejak)
+        self._add_period(setting.sejak, setting.sampai, at)
         self._found.append(_Change(setting, trail, (*holders, evolve(at.written, value=rest))))
         return self._found[-1]
 
@@ -256,7 +269,7 @@ class Settings:
                 remedy = f'tulis `dasar_hukum: "{text:.80}"`'
                 self._problems.append(at.at(key).problem("`dasar` bukan tempat dasar hukum", remedy=remedy))
             elif key not in fields and key not in _TERMS:
-                dated = "tulis hari pertamanya sebagai `sejak:`; perubahan berakhir dengan butir baru sesudahnya"
+                dated = "tulis hari pertamanya sebagai `sejak:`, dan hari terakhirnya sebagai `sampai:`"
                 comma = "di dalam { } koma memisahkan isian; tulis teks yang memuat koma dalam tanda kutip"
                 if remedy := dated if _is_date(child) else comma if child.value is None else nearest(key, _TERMS):
                     message = f"kunci `{key}` tidak dikenal"

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from attrs import Factory, evolve, field
 
-from pbj_rules.engine.language.tree import Condition, Symbol, Term, symbols_of
+from pbj_rules.engine.language.tree import Condition, Symbol, symbols_of
 from pbj_rules.engine.regulation.citations import WORDS, Basis, Citation
 from pbj_rules.engine.regulation.decisions import STATUSES, Decision, direct_branches
 from pbj_rules.engine.regulation.known import CONDITION, END, LABEL, ROW, SHORT, TARGET, Named, Single, note_rows
@@ -223,7 +223,7 @@ class Row:
     @property
     def names(self) -> tuple[Symbol, ...]:
         """Every name that the rules of the row read."""
-        trees: list[Condition | Term | None] = [call.jika for call in self.panggil]
+        trees: list[object] = [call.jika for call in self.panggil]
         trees += [paper.jika for paper in self.dokumen]
         for branch in (branch for decision in self.keputusan for branch in decision.cabang):
             trees += (branch.jika, *branch.hasil.values())

@@ -21,7 +21,7 @@ from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import FALSE_PREMISE, UNCERTAIN_TEMPLATE, Bunyi, Pemeriksaan
 from pbj_rules.errors import InputError, reraise_outage
-from pbj_rules.office.checking.template_values import list_printed_steps, list_unstated_values
+from pbj_rules.office.checking.template_values import list_dotted_literals, list_printed_steps, list_unstated_values
 
 
 def list_unread_decisions(profile: Profile, paper: str) -> list[str]:
@@ -90,6 +90,10 @@ def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterato
     """Yield a finding for each paper whose own template is not known to be true for its case."""
     templates = graph.profile.templates
     for paper in graph.papers:
+        for message in list_dotted_literals(templates, paper.id):
+            yield Pemeriksaan(
+                UNCERTAIN_TEMPLATE, "periksa", message, (graph.typed.locate(paper.id, paper.number),), (), None
+            )
         if templates.files[paper.id] == SHIPPED.files.get(paper.id):
             continue
         declared, place = templates.fields.papers[paper.id], graph.typed.locate(paper.id, paper.number)

@@ -11,12 +11,13 @@ from typing import Any, Final
 
 from pbj_rules.documents.fields.meanings import value_at
 from pbj_rules.documents.fields.names import CASE
-from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder, name_of
 from pbj_rules.documents.ooxml.markup import STRAIGHT_QUOTES
 from pbj_rules.documents.ooxml.packing import unpack
 from pbj_rules.documents.ooxml.text import strip_tags
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.templates.literals import describe_dotted_number, list_dotted_numbers
 from pbj_rules.runtime.open_files import read_whole
 
 _NAME: Final = r"(?<![\w.'\"])[a-z_]\w*(?:\.[a-z_]\w*)*"
@@ -44,6 +45,20 @@ def list_printed_steps(templates: TemplateFolder, paper: str) -> list[str]:
         for name in printed
         if not re.search(rf"\b{name}\b", usual)
     ]
+
+
+def list_dotted_literals(templates: TemplateFolder, paper: str) -> Iterator[str]:
+    """Yield a sentence for each number with a thousands dot in a paper's own template or own blocks."""
+    if templates.own is None:
+        return
+    template = templates.files[paper]
+    files = [template] if template.is_relative_to(templates.own) else []
+    files += [file for file in templates.find_blocks(template).values() if file.is_relative_to(templates.own)]
+    for file in files:
+        numbers = list_dotted_numbers(_read_text(file))
+        if numbers and (file == template or re.search(rf"\b{re.escape(name_of(file)[0])}\b", _read_text(template))):
+            for fault, remedy in map(describe_dotted_number, numbers):
+                yield f"Dalam {file.name}, {fault}, jadi periksa angka naskah ini. Administrator: {remedy}."
 
 
 def list_unstated_values(graph: ValueGraph, paper: Production) -> Iterator[str]:

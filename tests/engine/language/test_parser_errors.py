@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from pbj_rules.engine.language.calculation_parser import parse_term
 from pbj_rules.engine.language.lexer import ConditionError
-from pbj_rules.engine.language.parser import parse_condition, parse_term
+from pbj_rules.engine.language.parser import parse_condition
 from tests.engine.language.vocabulary import VOCABULARY
 
 
@@ -41,7 +42,7 @@ def refusal(text: str) -> ConditionError:
         ("ada jumlah", 5, "wajib, jadi selalu ada"),
         ("akhir = 2020-01-01", 1, "boleh tidak ada"),
         ("tanggal = 2020-02-30", 11, "tidak ada dalam kalender"),
-        ("tanggal + 3 hari = tanggal", 1, "hanya dipakai dalam"),
+        ("tanggal + 3 hari = tanggal", 9, "hanya membandingkan"),
         ("tanggal = 3000-01-01", 11, "di luar batas"),
         ("jumlah = 1000000000000001", 10, "terlalu besar"),
         (f"jumlah = {'9' * 1900}", 10, "terlalu besar"),
@@ -54,7 +55,7 @@ def refusal(text: str) -> ConditionError:
         ("ada x dalam daftar dengan x.nomor = 1 dan x.nomor = 2", 43, "tidak dikenal"),
         ("(" * 200 + "jumlah = 1" + ")" * 200, 31, "bersarang terlalu dalam"),
         ("tidak " * 200 + "jumlah = 1", 181, "bersarang terlalu dalam"),
-        ('jumlah = "3"', 10, 'tanda `"`'),
+        ('jumlah = "3"', 10, "hanya membandingkan"),
         ("__import__ = 1", 1, "tidak dikenal"),
         ("Jumlah = 1", 1, "tanda `J`"),
     ],

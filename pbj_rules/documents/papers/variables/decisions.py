@@ -8,7 +8,7 @@ from typing import Any
 
 from pbj_rules.documents.fields.blanks import Blank, Blanks, Undecided
 from pbj_rules.documents.fields.declared import Fields, key_of
-from pbj_rules.documents.fields.names import list_rule_names
+from pbj_rules.documents.fields.names import list_own_parameters, list_rule_names
 from pbj_rules.documents.fields.records import Concluded
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.production import Production
@@ -17,9 +17,12 @@ from pbj_rules.engine.result import Keputusan
 
 
 def build_conclusions(
-    production: Production, fields: Fields, templates: TemplateFolder, blanks: Blanks
+    production: Production, fields: Fields, templates: TemplateFolder, blanks: Blanks, limits: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """Return what the rules had concluded when a paper is made. An optional decision that was not taken is None."""
+    """Return what the rules had concluded when a paper is made. An optional decision that was not taken is None.
+
+    ``limits``: every parameter of the case.
+    """
     concluded = production.conclusions
     declared = fields.get_paper(production.id)
     declared_decisions = (*declared.decisions, *declared.possible)
@@ -27,19 +30,23 @@ def build_conclusions(
     answered = [name for name in concluded.facts if "." not in name]
     facts = _read_values("fakta", (*declared.facts, *answered), concluded.facts, fields, blanks)
     articles = {key_of(name): _cite_article(concluded.standing.get(name), templates) for name in declared_decisions}
+    settings = {name: limits[name] for name in list_own_parameters(fields) if name in limits}
+    parameters = {**settings, **concluded.parameters}
+    calculated = concluded.outcomes if fields.rules is not None else ()
+    results = _read_values("hasil", (*declared.outcomes, *calculated), concluded.outcomes, fields, blanks)
     return {
         "keputusan": Concluded(decisions, partial(_make_undecided, fields, blanks, "keputusan")),
         "pasal": articles,
         "fakta": Concluded(facts, partial(_make_undecided, fields, blanks, "fakta")),
-        "parameter": _read_values("parameter", declared.parameters, concluded.parameters, fields, blanks),
+        "parameter": _read_values("parameter", (*declared.parameters, *settings), parameters, fields, blanks),
         "dasar_setelan": {name: concluded.cite_setting(name) for name in declared.parameters},
         "dasar_syarat": {key_of(name): concluded.cite_condition(name) for name in declared_decisions},
-        "hasil": _read_values("hasil", declared.outcomes, concluded.outcomes, fields, blanks),
+        "hasil": Concluded(results, partial(_make_undecided, fields, blanks, "hasil")),
     }
 
 
 def _make_undecided(fields: Fields, blanks: Blanks, group: str, name: str) -> Blank:
-    """Return the blank of a decision or fact that the case has not come to. Raises KeyError for no such name."""
+    """Return the blank of a decision, fact or result that the case lacks. Raises KeyError for no such name."""
     return Undecided(blanks, f"{group}.{name}", list_rule_names(fields, group)[name].title)
 
 

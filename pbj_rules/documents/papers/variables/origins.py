@@ -22,6 +22,7 @@ from pbj_rules.documents.papers.variables.headings import name_approver
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.case.timeline import Closing
+from pbj_rules.engine.evaluation.calculated import list_calculation_places
 from pbj_rules.inputs.places import value_at
 
 _OF_BIDDERS: Final = frozenset(
@@ -63,9 +64,21 @@ class VariableOrigins:
             return [ValueSource(f"pejabat.{role}", case.pejabat.get(role), official)]
         if name in DEADLINES:
             return self._trace_deadline(self.common.closings[name])
+        if name in ("fakta", "hasil") and production is not None and fields.rules is not None:
+            return self._trace_calculations(production)
         if name == "hari_akun":
             return [ValueSource("tanggal", case.tanggal, case.tanggal)]
         return own_part
+
+    def _trace_calculations(self, production: Production) -> list[ValueSource]:
+        """Return the values from which rules had calculated anything when a paper is made."""
+        case = self.common.case
+        parts = {**case.bagian, "tanggal": case.tanggal, "paket": case.paket, "penyedia": case.penyedia}
+        places: dict[str, None] = {}
+        for rules in self.common.typed.fields.list_own_rules():
+            for decision in production.conclusions.standing.values():
+                places |= dict.fromkeys(list_calculation_places(decision, rules))
+        return [ValueSource(place, value_at(parts, place), value_at(parts, place)) for place in places]
 
     @cached_property
     def _package_entries(self) -> dict[str, Entry]:

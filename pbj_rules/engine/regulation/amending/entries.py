@@ -114,6 +114,7 @@ class AmendedEntries:
             trail[-1][2],
             amendment.sejak,
             str(given.get("dasar_hukum") or amendment.dasar_hukum),
+            sampai=amendment.sampai,
             sop=trail[0][2] if trail[1:] else "",
             file=amendment.file,
             line=entry.line,

@@ -43,7 +43,7 @@ def read_folder(directory: Path, problems: list[Problem]) -> Files:
         node = None if path.name == HEAD_NAME else read_rule_file(path, problems)
         if node is None:
             continue
-        if isinstance(node.value, dict) and node.value.keys() & {"sejak", "dasar_hukum"}:
+        if isinstance(node.value, dict) and node.value.keys() & {"sejak", "sampai", "dasar_hukum"}:
             amendments.extend(_read_amendment(node, problems))
         elif path.stem in FILES:
             parts[path.stem] = node

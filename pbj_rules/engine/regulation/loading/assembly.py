@@ -111,7 +111,7 @@ def _list_dated_changes(rules: RuleFiles) -> list[tuple[object, ...]]:
         if setting.is_formal:
             changes.append((kind, name, setting.signature))
     for act in rules.settings.acts:
-        if act.sejak <= rules.sources.day:
+        if act.is_in_force(rules.sources.day):
             changes.append((act.sejak, act.texts))
     return changes
 

@@ -48,6 +48,7 @@ def read_contents(parts: Files, rules: RuleFiles, known: Known, problems: list[P
 
     readers = _find_reading_rows(sops, entries["fakta"], entries["rujukan"].values())
     entries["fakta"] = _add_reading_rows(entries["fakta"], readers)
+    entries["fakta"] |= _declare_stand_ins(sops)
     entries["parameter"] = _add_reading_rows(entries["parameter"], readers)
     entries["parameter"] = _tighten_parameters(entries["parameter"], entries["tenggat"].values())
 
@@ -102,7 +103,7 @@ def _check_cycle(facts: Mapping[str, Fact], parts: Files) -> Iterator[Problem]:
         line=derivation.line,
         path=f"fakta {cycle[0]}",
         expected="fakta yang tidak bergantung pada dirinya sendiri",
-        remedy="ubah `jika` salah satunya agar tidak membaca yang berikutnya",
+        remedy="ubah `turunan` salah satunya agar tidak membaca yang berikutnya",
         kode="kondisi-salah",
     )
 
@@ -148,6 +149,19 @@ def _add_reading_rows(entries: Mapping[str, Any], readers: Mapping[str, list[str
         rows = dict.fromkeys(readers.get(name, ()))
         completed[name] = evolve(entry, baris=tuple(rows))
     return completed
+
+
+def _declare_stand_ins(sops: Mapping[str, Sop]) -> dict[str, Fact]:
+    """Return, by id, the facts that a case waits for where a `hasil` cannot be calculated."""
+    facts = {}
+    for row in (row for sop in sops.values() for row in sop.baris.values()):
+        branches = [branch for decision in row.keputusan for branch in decision.cabang]
+        for asked in filter(None, (stand_in for branch in branches for _, _, stand_in in branch.list_results())):
+            title, kind = asked.title, asked.type.kind
+            facts[asked.name] = Fact(
+                id=asked.name, judul=title, tipe=kind, pertanyaan=f"{title}?", baris=(row.id,), stands_in=True
+            )
+    return facts
 
 
 def _tighten_parameters(parameters: Mapping[str, Parameter], deadlines: Iterable[Deadline]) -> dict[str, Parameter]:

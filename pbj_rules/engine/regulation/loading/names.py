@@ -9,6 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from attrs import evolve, frozen
 
+from pbj_rules.engine.case.columns import BIDS, declare_bidders
 from pbj_rules.engine.language.parser import Vocabulary
 from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type
 from pbj_rules.engine.regulation.amending.case_fields import declare_case_fields
@@ -82,10 +83,13 @@ def collect_names(declarations: Declarations, rules: RuleFiles) -> Known:
     labels = _list_row_labels(declarations.tables)
     foreign = _list_foreign_outcomes(rules)
     symbols = _list_value_symbols(entries) | _list_decision_symbols(declarations.tables, foreign)
-    columns = {collection.id: collection.kolom for collection in entries["koleksi"].values()}
+    collections = entries["koleksi"].values()
+    columns = {collection.id: collection.kolom for collection in collections if not collection.is_own}
+    lists = {collection.id: collection.subject for collection in collections if collection.is_own}
+    working_days = frozenset(name for name, parameter in entries["parameter"].items() if parameter.is_working_days)
     known = Known(
         {**entries, "SOP": labels, "pengecualian": rules.sources.overrides},
-        Vocabulary(symbols, columns),
+        Vocabulary(symbols, columns, {BIDS: declare_bidders(), **lists}, working_days),
         labels,
         _list_anomalies_by_row(entries),
         rules.gone,

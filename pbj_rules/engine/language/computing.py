@@ -1,4 +1,4 @@
-"""Makes functions of what checks say. Where a value is missing, nobody knows whether a thing is so.
+"""Makes functions of what checks and calculations say. Where a value is missing, nobody knows what follows.
 
 A function takes the names of a case's file with their values, and gives None for what is not known.
 """
@@ -8,10 +8,11 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
+from fractions import Fraction
 from functools import lru_cache
 from math import prod
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import Any, ClassVar, Final, Protocol, TypeAlias
 
 from attrs import field
 
@@ -19,44 +20,73 @@ from pbj_rules.engine.language.statements import (
     Count,
     DaysBetween,
     Difference,
+    Divisor,
     Elements,
     Expression,
+    Extreme,
     HasWords,
     Holiday,
     Product,
     Some,
     Statement,
+    Subtrahend,
     Sum,
     Total,
 )
-from pbj_rules.engine.language.tree import And, Compare, Kind, Literal, Not, OneOf, Operator, Or, Present, Symbol
+from pbj_rules.engine.language.tree import (
+    AddDays,
+    And,
+    Compare,
+    Kind,
+    Literal,
+    Not,
+    OneOf,
+    Operator,
+    Or,
+    Present,
+    Symbol,
+    list_operands,
+)
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.dates import find_date
 from pbj_rules.values.npwp import canonical_npwp
 from pbj_rules.values.quantities import quantity_amount
 
-if TYPE_CHECKING:
-    from pbj_rules.engine.regulation.calendar import Calendar
-
 __all__ = [
+    "MAX_WORKING_DAYS",
     "Alike",
     "Compiler",
     "Known",
     "Row",
     "Told",
+    "WorkingDays",
     "alike_in",
     "each_of",
     "elements_of",
     "found_at",
 ]
 
+MAX_WORKING_DAYS: Final = 1000  # that are added to a day, one by one
 _TEXTS: Final = frozenset({Kind.TEXT, Kind.PERSON, Kind.IDENTITY, Kind.CHOICE})
 _TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
 _STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
+_EXTREMES: Final[Mapping[str, Callable[..., Any]]] = {"terkecil": min, "terbesar": max}
 _LISTS: Final = (tuple, list)
 _ABSENT: Final[tuple[object, ...]] = (None, "", (), [], {})
 _KEPT: Final = 1024
 _WRITTEN_NOWHERE: Final = dict.fromkeys(("id", "judul", "jawaban", "ke", "peran", "dihitung"), "")
+
+
+class WorkingDays(Protocol):
+    """What is asked of an office's calendar."""
+
+    def knows(self, day: date) -> bool: ...
+
+    def closed(self, day: date) -> str: ...
+
+    def after(self, day: date, number: int, *, working: bool = False) -> date: ...
+
+    def between(self, first: date, last: date, *, working: bool = False) -> int: ...
 
 
 class Row(dict[str, Any]):
@@ -76,7 +106,7 @@ class Row(dict[str, Any]):
         """Where a value stands, if it does."""
         return self.places.get(key, f"{self.path}.{key}")
 
-    def __missing__(self, key: str) -> None:
+    def __missing__(self, key: str) -> Any:
         return None
 
 
@@ -86,7 +116,7 @@ Told: TypeAlias = "Callable[[Known], Any]"
 
 def found_at(names: Known, path: str) -> Any:
     """The value of a path; of papers of one kind that of the latest."""
-    if "." not in path:
+    if "." not in path or path in names:  # rules know a dotted name as a whole
         return names[path]
     first, *rest = path.split(".")
     found = names[first]
@@ -126,7 +156,8 @@ def _place(names: Known, path: str) -> str:
 class Compiler:
     """``calendar``: gives the days on which offices work, which few checks need."""
 
-    calendar: Callable[[], Calendar]
+    calendar: Callable[[], WorkingDays]
+    trusts_empty_lists: ClassVar[bool] = False  # to a check, an empty list is one that nobody has filled in
     # By id, as hashing a tree costs as much as compiling it. Holding the tree keeps its id from being reused.
     _compiled: dict[int, tuple[object, Told]] = field(factory=dict, init=False, eq=False)
 
@@ -155,12 +186,12 @@ class Compiler:
             case HasWords(text, words):
                 return _known([self.expression(part) for part in (text, *words)], contains)
             case Holiday(day):
-                return _known([self.expression(day)], lambda one: bool(self.calendar().closed(one)))
+                return _known([self.expression(day)], self.is_holiday)
             case Some(elements, condition):
                 if condition is None:
                     return lambda names: any(True for _ in each_of(names, elements))
                 holds = self.statement(condition)
-                return lambda names: _any([holds(names) for _ in each_of(names, elements)])
+                return lambda names: self.find_any([holds(names) for _ in each_of(names, elements)])
 
     def compared(self, left: Expression, sign: Operator, right: Expression) -> Told:
         one, other, test = self.expression(left), self.expression(right), getattr(operator, sign.name.lower())
@@ -182,23 +213,101 @@ class Compiler:
         match tree:
             case Literal(value):
                 return lambda _: value
-            case Symbol(name, _, of):
-                return _amount_at(name) if of.kind is Kind.AMOUNT else _value_at(name)
+            case Symbol():
+                return self.symbol(tree)
             case Sum(parts):
-                return _known([self.expression(part) for part in parts], lambda *numbers: sum(numbers))
+                return _known([self.expression(part) for part in parts], _add)
+            case Subtrahend(part):
+                return _known([self.expression(part)], operator.neg)
             case Product(parts):
-                return _known([self.expression(part) for part in parts], lambda *numbers: prod(numbers))
+                return _known([self.expression(part) for part in parts], _multiply)
+            case Divisor(part):
+                return _known([self.expression(part)], lambda number: 1 / Fraction(number) if number else None)
+            case Extreme(word, one, other):
+                return _known([self.expression(one), self.expression(other)], _EXTREMES[word])
             case Difference(one, other):
-                return _known([self.expression(one), self.expression(other)], lambda a, b: abs(a - b))
+                return _known([self.expression(one), self.expression(other)], lambda a, b: abs(_add(a, -b)))
+            case AddDays(day, days, working):
+                add = self.add_working_days if working else _add_calendar_days
+                return _known([self.expression(day), self.expression(days)], add)
             case DaysBetween(first, last, working):
                 count = self.days if working else lambda a, b: max((b - a).days, 0)
                 return _known([self.day(first), self.day(last)], count)
-            case Total(term, elements):
-                each = self.expression(term)
-                return lambda names: _sum([each(names) for _ in each_of(names, elements)])
+            case Total(term, elements, _, condition, word):
+                return self.gather(word, self.expression(term), elements, condition)
             case Count(elements, condition):
-                holds = self.statement(condition) if condition is not None else lambda _: True
-                return lambda names: _sum([holds(names) for _ in each_of(names, elements)])
+                return self.gather("jumlah", lambda _: 1, elements, condition)
+
+    def symbol(self, symbol: Symbol) -> Told:
+        return _amount_at(symbol.name) if symbol.type.kind is Kind.AMOUNT else _value_at(symbol.name)
+
+    def gather(self, word: str, term: Told, elements: Sequence[Elements], condition: Statement | None) -> Told:
+        """Return the function that sums a term over the elements that count, or finds its least or greatest value."""
+        holds = self.statement(condition) if condition is not None else lambda _: True
+
+        def compute(names: Known) -> Any:
+            values = []
+            is_empty = True
+            for _ in each_of(names, elements):
+                is_empty = False
+                counts = holds(names)
+                if counts is False:
+                    continue
+                value = None if counts is None else term(names)
+                if value is None:
+                    return None
+                values.append(value)
+            if is_empty and not self.trusts_empty_lists:
+                return None
+            return _add(*values) if word == "jumlah" else _EXTREMES[word](values, default=None)
+
+        return compute
+
+    def find_any(self, truths: list[bool | None]) -> bool | None:
+        """Whether one of the elements is so."""
+        if True in truths:
+            return True
+        return None if None in truths or not (truths or self.trusts_empty_lists) else False
+
+    def is_holiday(self, day: date) -> bool | None:
+        return bool(self.calendar().closed(day))
+
+    def add_working_days(self, day: date, number: Any) -> date | None:
+        """None for part of a day, for too many, and where the holidays of a year are not known."""
+        calendar = self.calendar()
+        if number % 1 or not 0 <= number <= MAX_WORKING_DAYS or not calendar.knows(day):
+            return None
+        last = calendar.after(day, int(number), working=True)
+        return last if self.knows_years(day, last) else None
+
+    def knows_years(self, first: date, last: date) -> bool:
+        """Return whether the holidays are known in the years of two days, and in those between."""
+        years = range(min(first, last).year, max(first, last).year + 1)
+        return all(self.calendar().knows(date(year, 1, 1)) for year in years)
+
+    def list_unknown(self, tree: Any, names: Known) -> Iterator[Any]:
+        """Yield the innermost parts that leave a tree without a value. Meanwhile their elements are in ``names``."""
+        if self.compile_once(tree)(names) is not None:
+            return
+        is_innermost = True
+        for part in self._list_needed(tree, names):
+            for unknown in self.list_unknown(part, names):
+                is_innermost = False
+                yield unknown
+        if is_innermost:
+            yield tree
+
+    def _list_needed(self, tree: Any, names: Known) -> Iterator[Any]:
+        """Yield the parts that a tree's value follows from; those about elements once for each."""
+        if not isinstance(tree, Some | Count | Total):
+            yield from list_operands(tree)
+            return
+        for _ in each_of(names, tree.elements):
+            if tree.condition is not None:
+                yield tree.condition
+            counts = tree.condition is None or self.compile_once(tree.condition)(names) is not False
+            if isinstance(tree, Total) and counts:
+                yield tree.term
 
     def day(self, tree: Expression) -> Told:
         value = self.expression(tree)
@@ -210,9 +319,29 @@ class Compiler:
 
     def days(self, first: date, last: date) -> int | None:
         """The working days after ``first`` until ``last``; None where the holidays of these years are not known."""
-        calendar = self.calendar()
-        known = calendar.knows(first) and calendar.knows(last)
-        return max(calendar.between(first, last, working=True), 0) if known else None
+        if not self.knows_years(first, last):
+            return None
+        return max(self.calendar().between(first, last, working=True), 0)
+
+
+def _add(*numbers: Any) -> Any:
+    return sum(_align(numbers))
+
+
+def _multiply(*numbers: Any) -> Any:
+    return prod(_align(numbers))
+
+
+def _align(numbers: Sequence[Any]) -> Sequence[Any]:
+    """A quotient is kept as an exact fraction, with which a Decimal does not compute."""
+    return [*map(Fraction, numbers)] if Fraction in map(type, numbers) else numbers
+
+
+def _add_calendar_days(day: date, number: Any) -> date | None:
+    """None for part of a day, and beyond the calendar."""
+    if number % 1 or not 0 <= number <= (date.max - day).days:
+        return None
+    return day + timedelta(int(number))
 
 
 @lru_cache(_KEPT)
@@ -303,15 +432,6 @@ def _join(parts: list[Told], *, decisive: bool) -> Told:
         return known
 
     return holds
-
-
-def _any(truths: list[bool | None]) -> bool | None:
-    """Whether one of the elements is so; of a list that nobody has filled in nothing is known."""
-    return True if True in truths else None if None in truths or not truths else False
-
-
-def _sum(numbers: list[Any]) -> Any:
-    return sum(numbers) if numbers and None not in numbers else None
 
 
 def each_of(names: Known, elements: Sequence[Elements], alike: Sequence[Alike | None] = ()) -> Iterator[None]:

@@ -1,0 +1,26 @@
+"""Finds the numbers in a template's tags that an Indonesian reads as thousands, and Jinja as a fraction."""
+
+from __future__ import annotations
+
+import re
+from typing import Final
+
+__all__ = ["describe_dotted_number", "list_dotted_numbers"]
+
+_TAG: Final = re.compile(r"\{\{.*?\}\}|\{%.*?%\}", re.DOTALL)
+_QUOTED: Final = re.compile(r"""["“”][^"“”]*["“”]|['\u2018\u2019][^'\u2018\u2019]*['\u2018\u2019]""")
+_DOTTED: Final = re.compile(r"(?<![\w.])[1-9][0-9]{0,2}(?:\.[0-9]{3})+(?![\w.])")
+
+
+def list_dotted_numbers(text: str) -> list[str]:
+    """Return each number such as ``150.000`` that stands in a tag, outside quotes."""
+    tags = (_QUOTED.sub("", tag) for tag in _TAG.findall(text))
+    return list(dict.fromkeys(number for tag in tags for number in _DOTTED.findall(tag)))
+
+
+def describe_dotted_number(number: str) -> tuple[str, str]:
+    """Return what is wrong with such a number, and what to write in its place."""
+    remedy = f"tulis `{number.replace('.', '')}`"
+    if number.count(".") == 1 and not number.endswith("00"):
+        remedy += f"; bila memang pecahan, tulis `{number}0`"
+    return f"titik dalam `{number}` dibaca sebagai tanda desimal, bukan pemisah ribuan", remedy

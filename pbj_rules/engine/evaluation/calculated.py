@@ -1,0 +1,42 @@
+"""Where in a case the values stand that a decision was calculated from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from pbj_rules.engine.case.columns import BIDS
+from pbj_rules.engine.language.statements import Calculation
+from pbj_rules.engine.language.tree import Kind, Source
+from pbj_rules.engine.regulation.derivations import list_derived
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import Keputusan
+
+__all__ = ["list_calculation_places"]
+
+
+def list_calculation_places(decision: Keputusan, regulation: Regulation) -> Iterator[str]:
+    """Yield the day, the fields of the package, and the other parts of a case that a decision's calculations read."""
+    calculations = _list_calculations(decision, regulation)
+    names = [name for calculation in calculations for name in calculation.lists]
+    for symbol in regulation.with_inputs(symbol for calculation in calculations for symbol in calculation.inputs):
+        if symbol.source in (Source.PACKAGE, Source.APPLICANT, Source.CASE):
+            names += regulation.fakta[symbol.name].dari or (symbol.name,)
+    for name in names:
+        part = name.partition(".")[0]
+        if part in (BIDS, "pemohon", "pemenang"):
+            yield "penyedia"
+        elif part != "isian":  # a paper binds its own entries
+            yield name if part == "paket" else part
+
+
+def _list_calculations(decision: Keputusan, regulation: Regulation) -> list[Calculation]:
+    """Return none for a decision that other rules took, and leave out a day that is only handed on."""
+    row = regulation.find_row(decision.baris)
+    calculations = []
+    for declared in (declared for declared in (row.keputusan if row else ()) if declared.id == decision.id):
+        facts = list_derived(declared.fakta, regulation.fakta)
+        calculations += [fact.calculation for fact in facts if fact.calculation is not None]
+        for branch in (branch for branch in declared.cabang if branch.aturan == decision.aturan):
+            results = (calculation for _, calculation, _ in branch.list_results())
+            calculations += [result for result in results if result.kind is not Kind.DAY or not result.is_certain]
+    return calculations
