@@ -93,7 +93,8 @@ def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> E
     jinja = _LetterSandbox(autoescape=True, undefined=unknown, finalize=_print_as_papers_do)
     jinja.zone = zone
     jinja.tests |= {IS_BLANK: _is_missing, "string": _is_stated_text, "none": _is_none, "float": _is_float}
-    jinja.tests |= {name: _note_operands(jinja.tests[name]) for name in _COMPARING_TESTS}
+    tests: dict[str, Any] = jinja.tests
+    tests |= {name: _note_operands(tests[name]) for name in _COMPARING_TESTS}
     filters = jinja.filters | FILTERS | {"d": _default_of_known, "default": _default_of_known}
     jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
     jinja.filters |= {_DECIMAL: normalize, _READ: read_value, _RESTORE: restore_value, _COMPARED: note_compared}
