@@ -1,0 +1,83 @@
+"""Every way in which a program can ask an office about a case."""
+
+import json
+from contextlib import redirect_stdout
+from io import StringIO
+from itertools import count
+
+from pbj_rules import Desk, InputError
+from pbj_rules.cli.main import main
+from tests.app.web.admin.settings_forms import connect
+from tests.office.one_answer.cases import WHO
+
+_NUMBERS = count(1)
+
+
+class Routes:
+    """Each route gives a result or a decision as JSON values, or the code of its refusal."""
+
+    def __init__(self, office):
+        self.office = office
+        self.desk = Desk(lambda: office, office.now)
+        self.client = connect(self.desk)
+
+    def write(self, case):
+        file = self.office.folder.with_name(f"{self.office.folder.name}.json")
+        file.write_text(json.dumps(case), "utf-8")
+        return file
+
+    def run(self, command, *arguments):
+        """Return a command's status and what it prints."""
+        with redirect_stdout(StringIO()) as printed:
+            status = main([command, *map(str, arguments), "--kantor", str(self.office.folder)])
+        return status, printed.getvalue()
+
+    def run_json(self, case):
+        status, printed = self.run("run", self.write(case), "--json")
+        answer = json.loads(printed)
+        return answer["kesalahan"][0]["kode"] if status else answer
+
+    def run_batch(self, case):
+        source = self.write(case).rename(self.office.folder.with_name("kasus.jsonl"))
+        target = source.with_name("hasil.jsonl")
+        assert self.run("batch", source, "--out", target, "--proses", "1")[0] == 0
+        return json.loads(target.read_text("utf-8"))
+
+    def post(self, path, case, part=None):
+        response = self.client.post(f"/api{path}", json=case)
+        answer = response.json()
+        if response.is_error:
+            assert response.status_code == 422, answer
+            return answer["kesalahan"][0]["kode"]
+        return answer[part] if part else answer
+
+    def evaluate(self, case):
+        return {
+            "prepare": attempt(lambda: self.office.prepare(case).result),
+            "Desk": attempt(lambda: self.desk.begin(rename(case), WHO).result),
+            "pbj run": self.run_json(case),
+            "HTTP": self.post("/evaluasi", case, "hasil"),
+        }
+
+    def decide(self, name, case):
+        return {
+            "Office.decide": attempt(lambda: self.office.decide(name, case)),
+            "Engine.decide": attempt(lambda: self.office.engine.decide(name, case)),
+            "HTTP decide": self.post(f"/evaluasi/keputusan/{name}", case),
+        }
+
+
+def rename(case):
+    return case | {"kasus": f"paket-{next(_NUMBERS)}"}
+
+
+def attempt(call):
+    try:
+        return call().to_dict()
+    except InputError as error:
+        return error.problems[0].kode
+
+
+def find_decision(result, name):
+    """Return the last visit of a decision in a result's JSON; None if it has none."""
+    return next((one for one in reversed(result["keputusan"]) if one["id"] == name), None)

@@ -1,0 +1,132 @@
+"""A paper whose case was not edited never says that it was, and one whose case was edited still does."""
+
+import docx
+import pytest
+
+from pbj_rules import Office, with_values
+from pbj_rules.runtime.resources import templates_directory
+from tests.office.decision_papers.cases import (
+    ACCOUNT,
+    APPLICANT,
+    AUDIT,
+    AWARD,
+    CLEARANCE,
+    EXAMPLE,
+    FAILED,
+    FAILURE,
+    SANCTION,
+    TENDER,
+    Numbers,
+    create_office,
+    list_codes,
+)
+from tests.office.one_answer.cases import AUDITOR, LISTED_APPLICANT
+from tests.office.one_answer.older_records import LACKED_KEYS, list_records
+from tests.releases.fixtures import unpack
+from tests.releases.full_office import LATER, open_desk
+from tests.trials import subset
+
+CHANGED = "kasus-berubah"
+DATED_AUDIT = with_values(AUDIT, {"fakta.masa_audit_selesai": "2026-05-01"})
+MEETING = {"tempat": "Ruang Pokja", "tindak_lanjut": [{"uraian": "tender ulang"}]}
+CASES = {
+    "audit": (AUDIT, [ACCOUNT]),
+    "dated audit": (DATED_AUDIT, [ACCOUNT]),
+    "guide's audit": (with_values(AUDITOR, {f"isian.{ACCOUNT}.tanggal": "2026-11-16"}), [ACCOUNT]),
+    "cleared": (APPLICANT, [CLEARANCE]),
+    "listed": (LISTED_APPLICANT, [CLEARANCE]),
+    "failed": (with_values(FAILED, {f"isian.{FAILURE}": MEETING}), ["pengumuman-tender", "bapp", FAILURE]),
+    "awarded": (TENDER, ["pengumuman-tender", "bapp", "ba-evaluasi", "ba-klarifikasi-negosiasi", "bahp", AWARD]),
+}
+EDITS = [
+    ("audit", {"fakta.masa_audit_selesai": "2026-05-01"}),
+    ("audit", {"fakta.sudah_pelatihan": False}),
+    ("audit", {"parameter.masa_audit_hari": 60}),
+    ("audit", {"pejabat.auditor.nama": "Auditor Lain"}),
+    ("dated audit", {"fakta.masa_audit_selesai": "2026-05-11"}),
+    ("dated audit", {"fakta.masa_audit_selesai": None}),
+    ("cleared", {"daftar_hitam": [SANCTION]}),
+    ("listed", {"daftar_hitam": []}),
+    ("failed", {"parameter.kuorum_penawaran": 4}),
+    ("failed", {"fakta.jumlah_penawaran": 1}),
+    ("awarded", {"penyedia[1].penawaran.harga": 700_000_000}),
+]
+RELEASES = ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
+FIRST_PACKAGE = (RELEASES[-1], 1)
+
+
+@pytest.fixture(scope="module")
+def office(tmp_path_factory):
+    return create_office(tmp_path_factory.mktemp("kantor"))
+
+
+@pytest.fixture(scope="module")
+def reworded(tmp_path_factory):
+    """The same office, after every template got another sentence."""
+    folder = create_office(tmp_path_factory.mktemp("diubah")).folder
+    (folder / "naskah").mkdir()
+    for name in {name for _, names in CASES.values() for name in names}:
+        template = docx.Document(templates_directory() / f"{name}.docx")
+        template.add_paragraph("Kalimat ini baru.")
+        template.save(folder / "naskah" / f"{name}.docx")
+    return Office.open(folder)
+
+
+@pytest.fixture(scope="module")
+def issued(office):
+    return {
+        name: office.prepare(case, issued=(), numbers=Numbers()).render(papers, final=True)
+        for name, (case, papers) in CASES.items()
+    }
+
+
+def list_changed(office, case, papers, release):
+    """Return the ids of the issued papers that say, when fetched again, that their case has changed."""
+    prepared = office.prepare(case, issued=list_records(papers, release), numbers=Numbers())
+    again = prepared.render([paper.id for paper in papers], final=True)
+    assert [paper.content for paper in again] == [paper.content for paper in papers]
+    return [paper.id for paper in again if CHANGED in list_codes(paper)]
+
+
+@pytest.mark.parametrize("release", LACKED_KEYS)
+def test_new_words_in_a_template_are_no_change_of_the_case(reworded, issued, release):
+    changed = {name: list_changed(reworded, case, issued[name], release) for name, (case, _) in CASES.items()}
+    assert changed == {name: [] for name in CASES}
+
+
+@pytest.mark.parametrize("release", LACKED_KEYS)
+def test_an_edited_answer_setting_or_sanction_is_a_change(office, issued, release):
+    unnoticed = []
+    for name, edit in EDITS:
+        papers = issued[name]
+        if papers[-1].id not in list_changed(office, with_values(CASES[name][0], edit), papers, release):
+            unnoticed.append((name, edit))
+    assert unnoticed == []
+
+
+@pytest.mark.parametrize("release", LACKED_KEYS)
+def test_a_firm_that_is_now_listed_is_noticed_under_new_words_too(reworded, issued, release):
+    assert list_changed(reworded, APPLICANT | {"daftar_hitam": [SANCTION]}, issued["cleared"], release) == [CLEARANCE]
+
+
+def test_another_end_of_a_printed_sanction_is_a_change(office, issued):
+    extended = with_values(LISTED_APPLICANT, {"daftar_hitam[1].selesai": "2028-05-03"})
+    assert list_changed(office, extended, issued["listed"], "today") == [CLEARANCE]
+
+
+def test_a_case_that_was_saved_and_read_again_is_unedited(reworded, issued):
+    for name, (case, _) in CASES.items():
+        assert list_changed(reworded, EXAMPLE.engine.read(case).to_dict(), issued[name], "today") == [], name
+
+
+@pytest.mark.parametrize(("release", "only"), subset([FIRST_PACKAGE, *((one, None) for one in RELEASES)], slice(1)))
+def test_the_papers_of_a_release_come_back_without_the_warning(release, only, tmp_path):
+    desk = open_desk(unpack(f"{release}/office.tar.xz", tmp_path) / "kantor", LATER)
+    changed, fetched = [], 0
+    for package in [desk.package(only)] if only else desk.packages():
+        names = [paper["id"] for paper in package.to_dict()["naskah"] if paper["keadaan"] == "terbit"]
+        if names:
+            papers = desk.office().render(package.stored.file, only=names)
+            changed += [(package.id, paper.id) for paper in papers if CHANGED in list_codes(paper)]
+            fetched += sum("sudah-terbit" in list_codes(paper) for paper in papers)
+    assert (changed, fetched > 0) == ([], True)
