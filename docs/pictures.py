@@ -209,6 +209,13 @@ def take_own_paper(folder: Path) -> bytes:
     return capture_paper(folder, case, "ba-tkdn.2", "--kantor", office)
 
 
+def take_low_bid_letter(folder: Path) -> bytes:
+    """Show a letter whose threshold and count were calculated by the office's rules."""
+    office = shutil.copytree(EXAMPLE_OFFICE.with_name("kota-umpama"), folder / "kantor")
+    case = office / "kasus" / "dua-rendah.yaml"
+    return capture_paper(folder, case, "surat-harga-rendah", "--kantor", office, "--final")
+
+
 def take_annex(folder: Path) -> bytes:
     """Show a page of the regulation's annex with rows that national law has struck out."""
     run_program(*PBJ, "rulebook", "--tanggal", NOW.date().isoformat(), "--out", folder)
@@ -236,6 +243,7 @@ PICTURES: Final[dict[str, Callable[[Path], bytes]]] = {
     "galeri": take_gallery,
     "halaman": take_editor,
     "kabupaten-andai": take_own_paper,
+    "kota-umpama": take_low_bid_letter,
     "lampiran": take_annex,
     "laporan-prakualifikasi-gagal": take_failure_report,
     "panduan-jawab": take_package,

@@ -1,0 +1,52 @@
+"""The example office that opens own-rules.md goes from bids to a finished letter."""
+
+import shutil
+
+import pytest
+
+from pbj_rules import Office, with_values
+from pbj_rules.cli.main import main
+from tests.docs.harness import ROOT, find_blocks
+from tests.documents.reading_word import every_text
+
+EXAMPLE = ROOT / "docs/contoh/kota-umpama"
+CASE = EXAMPLE / "kasus/dua-rendah.yaml"
+LETTER = "surat-harga-rendah"
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    return shutil.copytree(EXAMPLE, tmp_path_factory.mktemp("low-bid") / "umpama")
+
+
+def test_the_page_shows_the_whole_rule_file():
+    shown = find_blocks("docs/integration/own-rules.md")[0].code
+    (file,) = (EXAMPLE / "aturan").iterdir()
+    assert shown == f"# umpama/aturan/{file.name}\n" + file.read_text(encoding="utf-8")
+
+
+def test_check_has_no_warning(folder, capsys):
+    assert main(["check", "--kantor", str(folder)]) == 0
+    assert "Peringatan" not in "".join(capsys.readouterr())
+
+
+def test_the_final_letter_names_the_low_bidders(folder, tmp_path):
+    assert Office.open(folder).evaluate(CASE).pemeriksaan == ()
+    assert main(["run", str(CASE), "--kantor", str(folder), "--only", LETTER, "--final", "--out", str(tmp_path)]) == 0
+    (file,) = tmp_path.rglob("*.docx")
+    text = every_text(file.read_bytes())
+    for words in ("027/1/POKJA-I/2026", "Rp704.000.000,00 (80% dari HPS)", "2 (dua)", "Jati", "Rotan", "Nama Ketua"):
+        assert words in text
+    assert "Ulin" not in text
+
+
+def test_the_letter_lists_the_bids_that_the_rule_counted(folder):
+    office = Office.open(folder)
+    prices = {
+        "penyedia[1].penawaran.harga_terkoreksi": 704_000_000,
+        "penyedia[2].penawaran.harga_negosiasi": 600_000_000,
+    }
+    (letter,) = office.prepare(with_values(office.prepare(CASE).typed, prices)).render([LETTER])
+    text = every_text(letter.content)
+    assert "1 (satu) penawaran" in text
+    assert [name for name in ("Jati", "Ulin", "Rotan") if name in text] == ["Rotan"]
