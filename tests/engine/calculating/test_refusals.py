@@ -138,14 +138,14 @@ def test_a_result_that_may_be_a_fraction_is_refused(tmp_path):
 
 
 def test_a_circle_is_refused_with_its_facts(tmp_path):
-    condition = declare("dua", "ya-tidak") | {"turunan": {"jika": "satu > 1"}}
+    condition = declare("dua", "ya-tidak") | {"turunan": {"jika": "awal > 1"}}
     for facts in [
-        [declare("satu", "jumlah", "satu + 1")],
-        [declare("satu", "jumlah", "dua + 1"), declare("dua", "jumlah", "satu kali 2")],
-        [declare("satu", "jumlah", f"banyaknya {ROWS} dengan dua = ya"), condition],
+        [declare("awal", "jumlah", "awal + 1")],
+        [declare("awal", "jumlah", "dua + 1"), declare("dua", "jumlah", "awal kali 2")],
+        [declare("awal", "jumlah", f"banyaknya {ROWS} dengan dua = ya"), condition],
     ]:
-        problem, line = refuse(tmp_path, fakta=facts, sop=[build_sop("hitung", {"x": "satu"})])
-        assert line in ("- id: satu", "- id: dua")
+        problem, line = refuse(tmp_path, fakta=facts, sop=[build_sop("hitung", {"x": "awal"})])
+        assert line in ("- id: awal", "- id: dua")
         for fact in facts:
             assert fact["id"] in problem.message
 
