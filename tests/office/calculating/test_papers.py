@@ -1,0 +1,149 @@
+"""A calculated value reaches its paper, and an issued paper binds it."""
+
+import pytest
+
+from pbj_rules import InputError, Office
+from pbj_rules.documents import check_templates
+from tests.documents.reading_word import whole_text
+from tests.office.calculating.offices import (
+    BILL,
+    FEE_RULES,
+    ITEMS,
+    LETTER,
+    PAGES,
+    RECEIPT,
+    WHO,
+    load_case,
+    open_desk,
+    read_paper,
+    replace_text,
+    write_fee_office,
+)
+from tests.office.one_view.hosts import Host, ask_correction, catch_code, list_codes
+
+OWN_NAMES = """
+sejak: 2020-01-01
+dasar_hukum: Keputusan 1/2020
+parameter: [{id: ongkos, judul: Ongkos kirim, tipe: rupiah, nilai: 7000}]
+isian_kasus: [{id: peminta.tarif, judul: tarif, tipe: rupiah}]
+"""
+PRINTED = {
+    "fakta.biaya": "60000",
+    "hasil.tagihan": "60000",
+    "hasil.paling_lambat | tanggal": "7 Januari 2027",
+    "parameter.ongkos": "7000",
+    "menurut_aturan.tarif": "500",
+    "peminta.tarif": "300",
+    "permintaan.butir[1].uraian": "Rencana kerja",
+}
+FORMULAS = {
+    "kali: [fakta.lembar, menurut_aturan.tarif]": "Rp60.000,00",
+    "kali: [fakta.lembar, parameter.tarif]": "Rp60.000,00",
+    "kali: [fakta.lembar, peminta.tarif]": "Rp36.000,00",
+    "tambah: [hasil.tagihan, parameter.ongkos]": "Rp67.000,00",
+}
+
+
+def test_templates_and_formulas_read_the_names_of_own_rules(tmp_path):
+    tags = list(PRINTED)
+    fields = ["turunan:", "  semua: {hitung: {tambah: [permintaan.butir.lembar]}}"]
+    for number, formula in enumerate(FORMULAS):
+        tags.append(f"rumus{number} | rupiah")
+        fields.append(f"  rumus{number}: {{hitung: {{{formula}}}}}")
+    text = "".join(f"{{{{ {tag} }}}}#" for tag in [*tags, "semua"])
+    files = {"aturan/lain.yaml": OWN_NAMES, "naskah/tagihan.docx": text, "isian/tagihan.yaml": "\n".join(fields)}
+    office = Office.open(write_fee_office(tmp_path / "kantor", files))
+    printed = read_paper(office, load_case("fee", {"peminta.tarif": 300}), BILL)
+    assert printed.split("#")[:-1] == [*PRINTED.values(), *FORMULAS.values(), "128"]
+    assert not check_templates(office.templates)
+
+
+def test_a_decision_over_a_list_names_its_paper_and_renders_it(fee, low_bid):
+    for office, name, decided, result, paper, words in (
+        (fee, "fee", "pungutan", {"tagihan": 60_000, "paling_lambat": "2027-01-07"}, BILL, "120 lembar, Rp60.000,00"),
+        (low_bid, "low-bid", "harga-rendah", {"ambang": 704_000_000}, LETTER, "1 penawaran di bawah Rp704.000.000,00"),
+    ):
+        case = load_case(name, {"fakta.lunas": None} if office is fee else {})
+        decision = office.decide(decided, case)
+        assert (decision.hasil, decision.naskah) == (result, (paper,))
+        (made,) = office.prepare(case).render(decision)
+        assert words in whole_text(made.content)
+
+
+def test_a_decision_names_the_list_or_cell_that_it_lacks(fee):
+    for place in (ITEMS, PAGES):
+        with pytest.raises(InputError) as raised:
+            fee.decide("pungutan", load_case("fee", {place: None}))
+        assert f"`{place}`" in str(raised.value)
+
+
+@pytest.mark.parametrize(
+    ("edit", "amount"),
+    [
+        ({PAGES: 200}, "Rp110.000,00"),
+        ({f"{ITEMS}[3].dikecualikan": False}, "Rp64.000,00"),
+        ({f"{ITEMS}[4]": {"uraian": "Notulen", "lembar": 10, "dikecualikan": False}}, "Rp65.000,00"),
+        ({ITEMS: [{"uraian": "Laporan keuangan", "lembar": 100, "dikecualikan": False}]}, "Rp50.000,00"),
+    ],
+)
+def test_a_later_paper_keeps_the_issued_amount_until_the_correction(fee, edit, amount):
+    host, edited = Host(fee), load_case("fee", edit)
+    (bill,) = host.issue(load_case("fee"), [BILL])
+    (again,) = host.issue(edited, [BILL])
+    assert (again.content, list_codes(again)) == (bill.content, ["kasus-berubah"])
+    (draft,) = host.prepare(edited).render([RECEIPT])
+    assert "Diterima Rp60.000,00, 120 lembar" in whole_text(draft.content)
+    assert catch_code(host.issue, edited, [RECEIPT]) == "koreksi-tertunda"
+    for paper in (BILL, RECEIPT):
+        (made,) = host.issue(ask_correction(edited, bill), [paper])
+        assert amount in whole_text(made.content)
+
+
+@pytest.mark.parametrize(
+    ("edit", "words"),
+    [
+        ({"paket.hps": 890_000_000}, "2 penawaran di bawah Rp712.000.000,00"),
+        ({"penyedia[2].penawaran.harga": 600_000_000}, "2 penawaran di bawah Rp704.000.000,00"),
+    ],
+)
+def test_an_issued_letter_stands_when_a_price_or_the_estimate_changes(low_bid, edit, words):
+    host, edited = Host(low_bid), load_case("low-bid", edit)
+    (letter,) = host.issue(load_case("low-bid"), [LETTER])
+    (again,) = host.issue(edited, [LETTER])
+    assert (again.content, list_codes(again)) == (letter.content, ["kasus-berubah"])
+    (corrected,) = host.issue(ask_correction(edited, letter), [LETTER])
+    assert words in whole_text(corrected.content)
+
+
+def test_the_desk_asks_to_correct_a_paper_that_prints_only_the_amount(tmp_path):
+    files = {"naskah/tagihan.docx": "Nomor {{ nomor }}. {{ hasil.tagihan | rupiah }}."}
+    desk = open_desk(write_fee_office(tmp_path / "kantor", files))
+    desk.begin(load_case("fee"), WHO)
+    desk.issue(1, WHO, BILL)
+    issued = desk.download(1, BILL)
+    (correction,) = desk.fill(1, WHO, {PAGES: 200}).corrections
+    assert correction.value.tempat == PAGES
+    assert desk.download(1, BILL) == issued
+    assert "Rp60.000,00" in whole_text(desk.download(1, RECEIPT, draft=True))
+    assert catch_code(desk.issue, 1, WHO, RECEIPT) == "koreksi-tertunda"
+    desk.corrections.begin(1, WHO, BILL, "Salah hitung lembar")
+    for paper in (BILL, RECEIPT):
+        desk.issue(1, WHO, paper)
+        assert "Rp110.000,00" in whole_text(desk.download(1, paper))
+
+
+def test_a_stored_package_keeps_its_calculation_until_it_is_moved(tmp_path):
+    folder = write_fee_office(tmp_path / "kantor")
+    open_desk(folder).begin(load_case("fee"), WHO)
+    replace_text(folder / FEE_RULES, "lembar kali tarif", "lembar kali tarif kali 2")
+    replace_text(folder / FEE_RULES, "b.lembar", "b.halaman")
+    replace_text(folder / FEE_RULES, "{id: lembar, tipe: jumlah}]", "{id: halaman, tipe: jumlah}]")
+    added = "koleksi:\n  - {id: permintaan.lampiran, judul: Lampiran, kolom: [{id: berat, tipe: jumlah}]}"
+    replace_text(folder / FEE_RULES, "koleksi:", added)
+    desk = open_desk(folder)
+    desk.fill(1, WHO, {PAGES: 200})
+    assert "220 lembar, Rp110.000,00" in whole_text(desk.download(1, BILL, draft=True))
+    assert desk.preview_rules(1).dropped[PAGES] == 200
+    assert desk.move_rules(1, WHO, "Tarif baru berlaku").result.status == "menunggu"
+    desk.fill(1, WHO, {f"{ITEMS}[1].halaman": 30, f"{ITEMS}[2].halaman": 10})
+    assert "40 lembar, Rp40.000,00" in whole_text(desk.download(1, BILL, draft=True))
