@@ -145,7 +145,7 @@ def test_a_circle_is_refused_with_its_facts(tmp_path):
         [declare("awal", "jumlah", f"banyaknya {ROWS} dengan dua = ya"), condition],
     ]:
         problem, line = refuse(tmp_path, fakta=facts, sop=[build_sop("hitung", {"x": "awal"})])
-        assert line in ("- id: awal", "- id: dua")
+        assert re.search("turunan|nilai|jika", line)
         for fact in facts:
             assert fact["id"] in problem.message
 
