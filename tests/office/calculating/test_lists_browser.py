@@ -30,9 +30,11 @@ def test_a_clerk_goes_from_an_empty_list_to_the_reasons(chromium, tmp_path):
         assert page.get_by_label("Uraian").input_value() == "Laporan"
         page.locator(f'[name="{PAGES}"]').fill("120")
         page.get_by_role("button", name="Simpan").click()
-        page.get_by_text("Mengapa?").last.wait_for()
-        for question in page.get_by_text("Mengapa?").all():
-            question.click()
+        page.wait_for_url("**/paket/1*")
+        folded = page.locator("details:not([open]):has(ol.hitungan) > summary")
+        folded.first.wait_for()
+        while folded.count():
+            folded.first.click()
         take_picture(page, tmp_path / "mengapa.png")
         assert "lembar yang disalin (120) kali tarif per lembar (Rp500)" in page.inner_text("main")
 

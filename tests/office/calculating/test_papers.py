@@ -46,7 +46,7 @@ FORMULAS = {
 
 def test_templates_and_formulas_read_the_names_of_own_rules(tmp_path):
     tags = list(PRINTED)
-    fields = ["turunan:", "  semua: {hitung: {tambah: [permintaan.butir.lembar]}}"]
+    fields = ["turunan:", "  semua: {jumlah: {dari: permintaan.butir, kolom: lembar}}"]
     for number, formula in enumerate(FORMULAS):
         tags.append(f"rumus{number} | rupiah")
         fields.append(f"  rumus{number}: {{hitung: {{{formula}}}}}")
