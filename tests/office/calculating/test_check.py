@@ -33,7 +33,8 @@ turunan:
   akhir: {tanggal: {sesudah: tanggal, hari: 10, tanpa_akhir_pekan: true}}
 """,
     "naskah/tagihan.docx": (
-        '{{ ganda * 150.000 }} {{ ganda * 0.125 }} {{ "175.000" }} 185.000 {{ akhir | tanggal }} {{ ongkos or "" }}'
+        '{{ fakta.lembar * 150.000 }} {{ fakta.lembar * 0.125 }} {{ "175.000" }} 185.000 '
+        "{{ ganda }} {{ akhir | tanggal }} {% if ongkos %}{{ ongkos | rupiah }}{% endif %}"
     ),
     "naskah/tanda-lunas.docx": "{{p materai }}",
     "blok/materai.docx": "{{ 2 * 10.000 }}",
@@ -62,7 +63,7 @@ def test_the_check_names_each_fault_and_nothing_that_is_right(faulty, capsys):
         "fakta `rim` dicetak naskah, tetapi tidak dibaca aturan",
     ):
         assert words in printed
-    for words in ("0.125", "175.000", "185.000", "paket.tiga"):
+    for words in ("`0.125`", "`175.000`", "`185.000`", "paket.tiga"):
         assert words not in printed
 
 
