@@ -41,7 +41,7 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
     office.profile.require_set_up()
     rules = office.pins.validate_current()
     # A file or a `Case` is read as a program reads it.
-    case = office.engine.read_package(file) if isinstance(file, Mapping) else office.engine.read(file).as_typed()
+    case = office.engine.read_package(file) if isinstance(file, Mapping) else office.read(file).as_typed()
     if office.engine.applies_office_law and case.regulasi == office.engine.office_law:
         case = evolve(case, regulasi_bawaan=False)
     with session.open_access(who, "mengisi", write=True, packages=()) as access:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.tree import symbols_of
@@ -23,7 +24,7 @@ def list_called_papers(
 ) -> Mapping[str, str]:
     """Return the papers that a decision triggers, then those that state it, each with its row, if it has one.
 
-    A paper that a later decision can still avert is left out.
+    A paper under a condition on a later decision is left out. One that such a decision only may skip is named.
     """
     if regulation.decision_rows.get(decision.id) != decision.baris:  # other rules took it
         return {}
@@ -101,6 +102,9 @@ def _list_certain_rows(own_row: Row, branch: Branch, regulation: Regulation) -> 
 def _is_made(paper: RowDocument, known: Mapping[str, object], fields: Fields, templates: frozenset[str]) -> bool:
     """Return whether a row certainly makes a paper, by what one decision knows."""
     if paper.id not in templates or paper.id not in fields.papers or fields.papers[paper.id].is_on_request:
+        return False
+    decided = {name.removeprefix("keputusan."): str(value) for name, value in known.items()}
+    if has_outcome(decided, fields.papers[paper.id].skipped_after):
         return False
     if paper.jika is None:
         return True

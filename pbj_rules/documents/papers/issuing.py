@@ -156,7 +156,7 @@ def list_reversals(issued: IssuedPaper, decisions: Mapping[str, str]) -> list[Pe
             message = (
                 f"Keputusan `{decision}` kini `{current}`, sedangkan `{issued.letter.paper}` yang sudah terbit "
                 f"menyatakan `{stated}`. Jangan pakai berkas ini untuk keputusan yang sekarang: koreksi naskahnya, "
-                "atau beri nama `kasus` lain bila ini perkara baru"
+                "cabut dengan surat tersendiri, atau beri nama `kasus` lain bila ini perkara baru"
             )
             warnings.append(Peringatan(REVERSED, message, "salah"))
     return warnings

@@ -213,6 +213,7 @@ def _refuse_bypass(firing: Firing, effect: str, regulation: Regulation) -> Input
     for earlier in read:
         facts += list_read_facts(earlier, regulation)
     places = list(dict.fromkeys(regulation.get_asked(name).place for name in facts))
+    places.sort(key=lambda place: not place.startswith("fakta."))  # an answer is the likelier cause
     cause = f"baris {rule.row.id} mengambil jalan lain"
     if rule.decision is not None and rule.branch is not None:
         cause = f"`{rule.decision.id}` diputus `{rule.branch.nilai}` di baris {rule.row.id}"

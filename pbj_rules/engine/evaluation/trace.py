@@ -53,6 +53,14 @@ class Firing:
     matches: tuple[int, ...] = ()
 
     @cached_property
+    def inferred(self) -> Mapping[Symbol, Any]:
+        """What it concludes that a case could also answer: a derived fact, or a `hasil` that may lack a value."""
+        if self.rule.fact is not None:
+            return {self.rule.fact.symbol: self.results[self.rule.fact.id]}
+        results = self.rule.branch.list_results() if self.rule.branch is not None else ()
+        return {stand_in: self.results[name] for name, _, stand_in in results if stand_in is not None}
+
+    @cached_property
     def said(self) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
         """What it rests on and what it concludes, as the result has them; made once where cases share a firing."""
         premises = dict(self.premises)

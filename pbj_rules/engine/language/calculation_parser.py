@@ -85,6 +85,11 @@ class _CalculationParser(CheckParser):
             raise self.error(f"`{token.text}` bukan satu nilai", token, remedy=remedy)
         return super().field(token)
 
+    def predicate(self, left: Expression, start: Token) -> Statement:
+        if self.token.text == "memuat" and left.type.kind in (*NUMBERS, Kind.DAY, Kind.FLAG):
+            raise self.error(f"jenis `{left.type.kind.value}` tidak memuat kata", start, "teks, atau daftar pilihan")
+        return super().predicate(left, start)
+
     def item_of(self, of: list[Token]) -> Subject:
         for token in of:
             if token.text not in self.vocabulary.lists:

@@ -75,7 +75,7 @@ class Vocabulary:
     """The names that rules may use.
 
     ``collections``: those in which a condition looks a firm up, with their columns. ``lists``: those that only a
-    calculation reads. ``working_days``: the parameters that are a number of working days.
+    calculation reads. ``working_days``: the names that are a number of working days.
     """
 
     symbols: Mapping[str, Symbol]
@@ -98,7 +98,8 @@ def parse_condition(text: str, vocabulary: Vocabulary) -> Condition:
 
 def _refuse_calculation(text: str, column: int) -> ConditionError:
     """Proofs need conditions that only compare, so what is calculated gets a name."""
-    fact = f"{{id: NAMA, judul: …, tipe: ya-tidak, turunan: {{nilai: '{' '.join(text.split()):.300}'}}}}"
+    quoted = " ".join(text.split()).replace("'", "''")
+    fact = f"{{id: NAMA, judul: …, tipe: ya-tidak, turunan: {{nilai: '{quoted:.300}'}}}}"
     remedy = f"nyatakan di bawah `fakta:` fakta `{fact}`, lalu tulis `jika: NAMA = ya`"
     return ConditionError(
         "`jika` hanya membandingkan: ia tidak menghitung, membaca daftar, atau membaca teks", column, "", remedy

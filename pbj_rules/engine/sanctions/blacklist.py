@@ -49,6 +49,14 @@ class Blacklist:
         return Index(self.entries)
 
 
+class _NobodyListed(Blacklist):
+    """A host's empty list clears a firm, as a case's does. An empty import may be a failed one, and clears none."""
+
+    @property
+    def source(self) -> Mapping[str, Any]:
+        return {}
+
+
 def read_blacklist(entries: Iterable[Mapping[str, Any]], zone: str | None) -> Blacklist:
     """Validate a host's entries as those of a case are. Raises InputError."""
     if isinstance(entries, str | bytes | Mapping) or not isinstance(entries, Iterable):
@@ -56,8 +64,10 @@ def read_blacklist(entries: Iterable[Mapping[str, Any]], zone: str | None) -> Bl
     problems: list[Problem] = []
     read = []
     for number, entry in enumerate(entries, 1):  # one by one, because a whole list may exceed the limits of a case
+        place = f"blacklist[{number}]"
         with collect_problems(problems):
-            read.append(parse_shape(ENTRY, node_from_python(entry), None, path=f"blacklist[{number}]", host=Host(zone)))
+            node = node_from_python({place: entry}).value[place]  # so that a refused value has its whole path
+            read.append(parse_shape(ENTRY, node, None, path=place, host=Host(zone)))
     if problems:
         raise InputError(problems[:MAX_PROBLEMS])
-    return Blacklist.of(read)
+    return Blacklist.of(read) if read else _NobodyListed(())

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import Any
@@ -31,9 +32,17 @@ def shows_other_grounds(view: CaseView, paper: Production, issued: IssuedPaper, 
         return False
     for other in _list_other_outcomes(view, paper):
         alternative = _list_paragraphs(view, other)
-        if len((alternative - current) & written) > len((current - alternative) & written):
+        has_its_sentences = len((alternative - current) & written) > len((current - alternative) & written)
+        # A reworded template may share a stray sentence with the other outcome.
+        if has_its_sentences and _count_other_words(alternative, written) < _count_other_words(current, written):
             return True
     return False
+
+
+def _count_other_words(paragraphs: set[str], others: set[str]) -> int:
+    """Return how many words only one of two texts has."""
+    words, other_words = (Counter(" ".join(text).split()) for text in (paragraphs, others))
+    return (words - other_words).total() + (other_words - words).total()
 
 
 def _spell(value: Any) -> str:

@@ -147,10 +147,11 @@ def test_a_case_with_papers_in_the_store_keeps_its_law_when_the_key_is_added(tmp
         "decide": office.decide(QUORUM, SHORT_TENDER).nilai,
         "pbj run": find_decision(routes.run_json(SHORT_TENDER), QUORUM)["nilai"],
         "pbj explain": "kurang" if EXTENDED in routes.run("explain", routes.write(SHORT_TENDER))[1] else "terpenuhi",
-        "pbj batch": find_decision(routes.run_batch(SHORT_TENDER), QUORUM)["nilai"],
         "Desk with a file": routes.desk.begin(routes.write(SHORT_TENDER), WHO).result.get_decision(QUORUM).nilai,
     }
     assert outcomes == dict.fromkeys(outcomes, "kurang")
+    # A batch never opens the register, so there the name of a case stands for no issued paper.
+    assert find_decision(routes.run_batch(SHORT_TENDER), QUORUM)["nilai"] == "terpenuhi"
 
 
 @pytest.mark.parametrize("release", ["today", "0.9.0", "0.8.0"])

@@ -6,6 +6,7 @@ from zipfile import ZipFile
 import pytest
 
 from pbj_rules import with_values
+from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.papers.called_papers import list_called_papers
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.office.decision_papers.cases import (
@@ -77,7 +78,7 @@ def test_a_decision_without_papers_renders_none():
     assert prepare_hosted(case).render(decision.naskah) == prepare_hosted(case).render(decision) == ()
 
 
-@sizes("step", 4, 1)
+@sizes("step", 3, 1)
 def test_the_called_papers_are_those_that_finished_samples_link(step):
     """A later decision may add papers that state an outcome. What is called for must be made, and triggers called."""
     files = [file for folder in FOLDERS for file in cases_in(samples_directory() / folder)]
@@ -91,7 +92,9 @@ def test_the_called_papers_are_those_that_finished_samples_link(step):
             called = set(list_called_papers(decision, prepared.regulation, fields, templates))
             linked = {paper.partition(".")[0] for paper in decision.naskah}
             triggered = {paper.id for paper in prepared.productions if name in paper.causes} & linked
-            if not triggered <= called <= linked:
+            later = {taken.id: taken.nilai for taken in result.keputusan if taken.id != name}
+            skipped = {paper for paper in called if has_outcome(later, fields.papers[paper].skipped_after)}
+            if not triggered <= called <= linked | skipped:
                 wrong.append((file.stem, name, decision.nilai, sorted(called), sorted(linked)))
             seen.add(name)
     assert wrong == []

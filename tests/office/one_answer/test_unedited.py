@@ -109,11 +109,6 @@ def test_a_firm_that_is_now_listed_is_noticed_under_new_words_too(reworded, issu
     assert list_changed(reworded, APPLICANT | {"daftar_hitam": [SANCTION]}, issued["cleared"], release) == [CLEARANCE]
 
 
-def test_another_end_of_a_printed_sanction_is_a_change(office, issued):
-    extended = with_values(LISTED_APPLICANT, {"daftar_hitam[1].selesai": "2028-05-03"})
-    assert list_changed(office, extended, issued["listed"], "today") == [CLEARANCE]
-
-
 def test_a_case_that_was_saved_and_read_again_is_unedited(reworded, issued):
     for name, (case, _) in CASES.items():
         assert list_changed(reworded, EXAMPLE.engine.read(case).to_dict(), issued[name], "today") == [], name
@@ -127,6 +122,18 @@ def test_the_papers_of_a_release_come_back_without_the_warning(release, only, tm
         names = [paper["id"] for paper in package.to_dict()["naskah"] if paper["keadaan"] == "terbit"]
         if names:
             papers = desk.office().render(package.stored.file, only=names)
-            changed += [(package.id, paper.id) for paper in papers if CHANGED in list_codes(paper)]
+            # The first release recorded no values, so its papers can only say that the words differ.
+            changed += [(package.id, paper.id) for paper in papers if "kasusnya berubah" in paper.catatan]
             fetched += sum("sudah-terbit" in list_codes(paper) for paper in papers)
     assert (changed, fetched > 0) == ([], True)
+
+
+def test_an_award_warns_of_the_failure_minutes_that_still_stand(office):
+    numbers = Numbers()
+    failed = CASES["failed"][0]
+    (minutes,) = office.prepare(failed, issued=(), numbers=numbers).render([FAILURE], final=True)
+    awarded = with_values(TENDER, {"kasus": failed["kasus"]})
+    prepared = office.prepare(awarded, issued=list_records([minutes], "today"), numbers=numbers)
+    award = prepared.render(CASES["awarded"][1], final=True)[-1]
+    (warning,) = [warning for warning in award.peringatan if warning.kode == "keputusan-berbalik"]
+    assert minutes.nomor in warning.pesan

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Iterator, MappingView
+from collections.abc import Callable, Iterable, Iterator, Mapping, MappingView
 from contextlib import contextmanager
 from contextvars import ContextVar
 from decimal import Decimal
@@ -15,11 +15,12 @@ from typing import Any, Final
 from pbj_rules.documents.fields.blanks import ABSENT, Missing
 from pbj_rules.inputs.python_values import unwrap_value
 
-__all__ = ["AbsentValue", "read_once", "read_value", "restore_value"]
+__all__ = ["AbsentValue", "read_members", "read_once", "read_value", "restore_value"]
 
 _COLLECTIONS: Final = (list, tuple, set, frozenset, deque)
-# What each collection was read as, by its identity. The original is kept, so that no other gets that identity.
-_READ: Final[ContextVar[dict[int, tuple[Any, Any]] | None]] = ContextVar("read", default=None)
+# What each collection was read as, by its identity. The original is kept, so that no other gets that identity, and
+# its length, because a function of the host may add to it.
+_READ: Final[ContextVar[dict[int, tuple[Any, int, Any]] | None]] = ContextVar("read", default=None)
 
 
 class _StandIn:
@@ -44,10 +45,6 @@ class _Fraction(_StandIn, Decimal):
 
 class _Text(_StandIn, str):
     __slots__ = ()
-
-
-class _Array(_StandIn, list[Any]):
-    pass
 
 
 class AbsentValue(_StandIn, Missing):
@@ -82,11 +79,18 @@ def read_value(value: Any) -> Any:
     known = _READ.get()
     if known is None or not isinstance(value, (*_COLLECTIONS, dict)):
         return _convert(value, read_value, _read_scalar)
-    if id(value) not in known:
+    _, length, read = known.get(id(value), (None, None, None))
+    if read is not value and length != len(value):
         read = _convert(value, read_value, _read_scalar)
-        known[id(value)] = value, read
-        known[id(read)] = read, read
-    return known[id(value)][1]
+        known[id(value)] = value, len(value), read
+        known[id(read)] = read, len(read), read
+    return read
+
+
+def read_members(value: Any) -> Any:
+    """Return the members of any other iterable, such as a column of a data frame, as a list of read values."""
+    is_other = isinstance(value, Iterable) and not isinstance(value, (*_COLLECTIONS, str, Mapping))
+    return [read_value(member) for member in value] if is_other else value
 
 
 def restore_value(value: Any) -> Any:
@@ -113,9 +117,7 @@ def _read_scalar(original: Any) -> Any:
         stand_in = _Whole(plain)
     elif isinstance(plain, str):
         stand_in = _Text(plain)
-    elif isinstance(plain, list):
-        stand_in = _Array(map(read_value, plain))
-    else:
+    else:  # also an array, which keeps its own arithmetic
         return original
     stand_in._original = original
     return stand_in

@@ -19,7 +19,13 @@ from jinja2.visitor import NodeTransformer
 from markupsafe import Markup, escape
 
 from pbj_rules.documents.fields.blanks import ABSENT, Missing, NotReached, PlacedBlank, Withheld
-from pbj_rules.documents.templates.jinja.host_values import AbsentValue, read_once, read_value, restore_value
+from pbj_rules.documents.templates.jinja.host_values import (
+    AbsentValue,
+    read_members,
+    read_once,
+    read_value,
+    restore_value,
+)
 from pbj_rules.documents.templates.jinja.met_blanks import collect_blanks, note_compared, note_printed
 from pbj_rules.documents.templates.jinja.operations import (
     FILTERS,
@@ -33,6 +39,7 @@ from pbj_rules.documents.templates.jinja.operations import (
 from pbj_rules.documents.templates.jinja.printing import printable
 from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING, template_filters
 from pbj_rules.engine.case.parts import MAX_AMOUNT, NIP, NPWP
+from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Day, Host, Integer, Number, Shape, nearest, parse_shape
 from pbj_rules.values.convention import FILE
@@ -47,6 +54,7 @@ _DECIMAL: Final = "_desimal"
 _READ: Final = "_baca"
 _RESTORE: Final = "_pulihkan"
 _COMPARED: Final = "_dibandingkan"
+_JOINED: Final = "_disambung"
 # A case file's key under which a letter has no list.
 _OTHER_NAMES: Final = {
     "penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"
@@ -64,6 +72,8 @@ _COMPARING_TESTS: Final = (
     "==", "!=", "<", "<=", ">", ">=", "eq", "equalto", "ne", "lt", "lessthan", "le", "gt", "greaterthan", "ge", "in",
 )  # fmt: skip
 _AGGREGATES: Final = ("max", "min", "sum")
+_SELECTING: Final = ("select", "reject", "selectattr", "rejectattr")
+_READING_MEMBERS: Final = (*_AGGREGATES, "join", "sort", "rangkai")
 _Filter = Callable[..., Any]
 
 
@@ -96,8 +106,10 @@ def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> E
     tests: dict[str, Any] = jinja.tests
     tests |= {name: _note_operands(tests[name]) for name in _COMPARING_TESTS}
     filters = jinja.filters | FILTERS | {"d": _default_of_known, "default": _default_of_known}
+    filters["sort"] = _refuse_unsortable(filters["sort"])
     jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
     jinja.filters |= {_DECIMAL: normalize, _READ: read_value, _RESTORE: restore_value, _COMPARED: note_compared}
+    jinja.filters[_JOINED] = note_printed
     jinja.own_filters = dict(jinja.filters)
     jinja.policies["json.dumps_kwargs"] = {"sort_keys": True, "default": float}
     return jinja
@@ -203,6 +215,10 @@ class _DecimalWriter(NodeTransformer):
             operand.expr = self._note(operand.expr)
         return node
 
+    def visit_Concat(self, node: nodes.Concat) -> nodes.Node:  # noqa: N802
+        node.nodes = [_apply(_JOINED, self.visit(part)) for part in node.nodes]
+        return node
+
     def _note(self, operand: nodes.Expr) -> nodes.Filter:
         written = nodes.Const(_write_name(operand))
         return nodes.Filter(self.visit(operand), _COMPARED, [written], [], None, None, lineno=operand.lineno)
@@ -271,7 +287,11 @@ def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
     def adapted(*arguments: Any, **named: Any) -> Any:
         passed, (value, *others) = arguments[:position], arguments[position:]
         if name not in TAKE_BLANKS and (unknown := find_unknown([value, *others, *named.values()])) is not None:
-            return unknown
+            return note_compared(unknown) if name in _SELECTING else unknown
+        if name in _READING_MEMBERS:
+            value = read_members(value)
+        if name == "join" and isinstance(value, list | tuple):
+            value = [note_printed(member) for member in value]
         if isinstance(value, Markup):
             text = read_captured(str(value))
             result = function(*passed, text, *others, **named)
@@ -286,6 +306,18 @@ def _adapt_filter(name: str, function: _Filter, zone: str | None) -> _Filter:
         return _respell(value, result) if _is_missing(value) and name in RESPELLING else result
 
     return adapted
+
+
+def _refuse_unsortable(sort: _Filter) -> _Filter:
+    @wraps(sort)
+    def checked(*arguments: Any, **named: Any) -> Any:
+        try:
+            return sort(*arguments, **named)
+        except TypeError as error:
+            remedy = "isi sel yang kosong, atau saring dahulu, mis. `| selectattr('harga', 'number')`"
+            raise InputError.of("daftar ini tidak dapat diurutkan", path="| sort", remedy=remedy) from error
+
+    return checked
 
 
 def _respell(blank: Missing, text: str) -> Missing:

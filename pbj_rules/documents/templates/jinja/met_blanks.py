@@ -43,16 +43,19 @@ def collect_blanks() -> Iterator[MetBlanks]:
         logging.getLogger("pbj_rules").warning(text, ", ".join(f"`{path}`" for path in met.compared))
 
 
-def note_printed(value: Any) -> None:
-    """Note a value that is printed, if it is a blank of the case."""
+def note_printed(value: Any) -> Any:
+    """Return a value that is printed or joined to a text, and note it if it is a blank of the case."""
     met = _MET.get()
     if met is not None and isinstance(value, PlacedBlank) and value.place not in met.paths:
         met.paths.append(value.place)
+    return value
 
 
 def note_compared(value: Any, written: str = "") -> Any:
     """Return a value that is compared, and note it if it is a blank. ``written``: how the template names it."""
     met = _MET.get()
+    for member in value if isinstance(value, list | tuple) else ():
+        note_compared(member, written)
     if met is not None and isinstance(value, Missing):
         path = value.place if isinstance(value, PlacedBlank) else written or str(value)
         for paths in (met.paths, met.compared):

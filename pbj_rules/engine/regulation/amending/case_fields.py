@@ -28,7 +28,7 @@ _DATE: Final = {
 def declare_case_fields(files: Files, base: Path) -> Files:
     """Return the files with a fact for the case's date, and for each undeclared field in a condition."""
     part = files.parts.get("fakta") or Node({"fakta": Node([])}, file=str(base / "fakta.yaml"))
-    listed = part.value.get("fakta") if isinstance(part.value, dict) else None
+    listed = part.value.get("fakta", Node([])) if isinstance(part.value, dict) else None
     if listed is None or not isinstance(listed.value, list):
         return files  # its shape reports that
     if not all(isinstance(fact.value, dict) for fact in listed.value):

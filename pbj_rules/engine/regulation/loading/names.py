@@ -19,6 +19,7 @@ from pbj_rules.engine.regulation.known import Known
 from pbj_rules.engine.regulation.loading.overlays import RuleFiles
 from pbj_rules.engine.regulation.loading.sources import read_value
 from pbj_rules.engine.regulation.tables import Sop
+from pbj_rules.engine.regulation.vocabulary import is_working_days
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.places import value_at, values_at_places
@@ -86,15 +87,28 @@ def collect_names(declarations: Declarations, rules: RuleFiles) -> Known:
     collections = entries["koleksi"].values()
     columns = {collection.id: collection.kolom for collection in collections if not collection.is_own}
     lists = {collection.id: collection.subject for collection in collections if collection.is_own}
-    working_days = frozenset(name for name, parameter in entries["parameter"].items() if parameter.is_working_days)
     known = Known(
         {**entries, "SOP": labels, "pengecualian": rules.sources.overrides},
-        Vocabulary(symbols, columns, {BIDS: declare_bidders(), **lists}, working_days),
+        Vocabulary(symbols, columns, {BIDS: declare_bidders(), **lists}, _list_working_days(entries)),
         labels,
         _list_anomalies_by_row(entries),
         rules.gone,
     )
     return evolve(known, settings=rules.settings.in_force)
+
+
+def _list_working_days(entries: Mapping[str, Any]) -> frozenset[str]:
+    """Return the names in working days: by their unit, or as numbers that are calculated from one and state none."""
+    named = {**entries["parameter"], **entries["fakta"]}
+    working = {name for name, entry in named.items() if is_working_days(entry.satuan)}
+    inputs = {
+        fact.id: set(re.findall(r"[\w.]+", str(fact.derivation.nilai or "")))  # not parsed yet
+        for fact in entries["fakta"].values()
+        if fact.derivation is not None and fact.tipe in (Kind.DAYS, Kind.COUNT) and fact.satuan in ("", "hari")
+    }
+    while more := {name for name, read in inputs.items() if name not in working and not read.isdisjoint(working)}:
+        working |= more
+    return frozenset(working)
 
 
 def _list_row_labels(tables: Iterable[Sop]) -> dict[str, set[str]]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
+from pbj_rules.documents.papers.issuing import REVERSED
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import collect_printed, index_place
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -115,6 +116,22 @@ def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
             "semuanya tidak ikut berganti"
         )
         yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
+
+
+def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each issued paper that states another outcome than the one which the new papers follow."""
+    in_force, decisions = subject.binding.in_force, subject.binding.bound.evaluated.keputusan
+    corrected = {paper.key for paper in subject.new}
+    names = tuple(paper.name for paper in subject.new if paper.key not in in_force)
+    for key, issued in in_force.items() if names else ():
+        for name, stated in issued.values.outcomes.items() if issued.values and key not in corrected else ():
+            outcomes = [decision.nilai for decision in decisions if decision.id == name]
+            if outcomes and stated not in outcomes:
+                text = (
+                    f"Naskah {describe_issued(issued)} masih berlaku dan menyatakan `{stated}`, sedangkan keputusan "
+                    f"`{name}` kini `{outcomes[-1]}`. Koreksi atau cabut naskah itu, atau kembalikan jawabannya"
+                )
+                yield Doubt(REVERSED, Level.CONFIRM, text, names, spares_programs=True)
 
 
 def find_inherited_details(subject: Subject) -> Iterator[Doubt]:

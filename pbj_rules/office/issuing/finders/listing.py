@@ -31,6 +31,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     findings.find_lifted_blocks,
     corrections.find_changed_values,
     corrections.find_replaced_winners,
+    corrections.find_reversed_papers,
     corrections.find_inherited_details,
     corrections.find_carried_failures,
     other_packages.find_overdraft,
