@@ -13,7 +13,9 @@ from functools import partial
 from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
 from benchmarks.calls import calls
+from benchmarks.decisions import decisions
 from benchmarks.evaluation import asking, evaluation, mapping
+from benchmarks.fee import fee
 from benchmarks.first_call import example, first_call
 from benchmarks.forms import forms
 from benchmarks.growth import growth
@@ -46,6 +48,8 @@ def main() -> None:
         evaluation,
         mapping,
         asking,
+        decisions,
+        fee,
         papers,
         start,
         page,

@@ -379,8 +379,7 @@ WAYS: Final[Mapping[str, Callable[[], Way]]] = {
 }
 
 
-def main(name: str) -> None:
-    way = WAYS[name]()
+def serve_cases(way: Way) -> None:
     for line in sys.stdin:
         way.begin()
         given = [way.given(case) for case in json.loads(line)]
@@ -391,4 +390,4 @@ def main(name: str) -> None:
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    serve_cases(WAYS[sys.argv[1]]())

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from benchmarks.measuring import ROOT, SCALES
 from benchmarks.readme import README
-from benchmarks.release import IN_RELEASE, RELEASE
+from benchmarks.release import BASELINE, IN_RELEASE, RELEASE
 from benchmarks.results import MET, Result, Results, Target, format_figure, load_results
 from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
 
@@ -30,6 +30,7 @@ METHOD: Final = f"""## Method
 Only results of the present version are shown; after a new version is set, each part must run again.
 
 pbj-rules is compared with release {RELEASE}, which runs beside it, and with peers, whose answers must equal ours.
+Parts `decisions` and `fee` measure the code that follows {BASELINE}, and `decisions` runs beside that release.
 CI runs one round with the peers, and checks only their answers.
 The candidates take turns in each round.
 A time is the median of the rounds. A target's ratio is the median of the ratios within each round,
@@ -117,7 +118,7 @@ def format_speed(results: Results) -> str:
 
 def format_summary(results: Results) -> str:
     measured = list_results(results)
-    blocks = ["# Benchmarks", describe_setting(measured), format_headlines(results)]
+    blocks = ["# Benchmarks", describe_setting(results), format_headlines(results)]
     blocks += ["## Missed targets and slowdowns", format_shortfalls(measured)]
     blocks += ["## Beside peers", "![Times of pbj-rules and its peers](../images/benchmarks.svg)"]
     for result in measured:
@@ -131,17 +132,24 @@ def format_summary(results: Results) -> str:
     return join_blocks(blocks)
 
 
-def describe_setting(measured: Sequence[Result]) -> str:
-    """Name the version, and each hardware once, with the Pythons that ran on it."""
+def describe_setting(results: Results) -> str:
+    """Name the version, and each hardware once, with the Pythons that ran on it. Further hardware names its parts."""
+    measured = list_results(results)
     if not measured:
         return "This version has not been measured yet."
     pythons: dict[str, set[str]] = {}
-    for result in measured:
-        hardware, _, python = result.machine.rpartition(", Python ")
-        pythons.setdefault(hardware, set()).add(python)
-    machines = []
+    parts: dict[str, set[str]] = {}
+    for part, part_results in results.items():
+        for result in part_results:
+            hardware, _, python = result.machine.rpartition(", Python ")
+            pythons.setdefault(hardware, set()).add(python)
+            parts.setdefault(hardware, set()).add(f"`{part}`")
+    machines: list[str] = []
     for hardware, versions in pythons.items():
-        machines.append(f"{hardware}, Python {' and '.join(sorted(versions))}")
+        machine = f"{hardware}, Python {' and '.join(sorted(versions))}"
+        if machines:
+            machine = f"for {' and '.join(sorted(parts[hardware]))}, on {machine}"
+        machines.append(machine)
     setting = f"What pbj-rules {measured[0].release} costs, on {'; '.join(machines)}."
     return f"{setting} Times are CPU times unless they say wall-clock."
 

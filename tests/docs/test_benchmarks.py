@@ -7,9 +7,10 @@ import pytest
 from attrs import evolve
 
 from benchmarks import report, results
+from benchmarks.decisions import list_targets
 from benchmarks.measuring import costs, faster, limit_figure
 from benchmarks.readme import read_example, read_expected_output
-from benchmarks.release import IN_RELEASE, compare_with_release
+from benchmarks.release import IN_BASELINE, IN_RELEASE, compare_with_release
 from benchmarks.results import Result, check_target, load_results
 
 PAGES = ("PAGE", "DETAILS", "README")
@@ -99,6 +100,21 @@ def test_hardware_is_named_once(write_pages):
     summary, details, _ = write_pages({"part": [make_result("A", {"a": 1}), other_python]})
     assert (summary + details).count("Some CPU") == 1
     assert "Some CPU, 2 cores, Python 3.11.2 and 3.11.7." in summary
+
+
+def test_further_hardware_names_its_parts(write_pages):
+    elsewhere = make_result("B", {"b": 1}, machine="Other CPU, 4 cores, Python 3.11.7")
+    summary, _, _ = write_pages({"calls": [make_result("A", {"a": 1})], "fee": [elsewhere]})
+    assert "Some CPU, 2 cores, Python 3.11.7; for `fee`, on Other CPU, 4 cores, Python 3.11.7." in summary
+
+
+def test_each_decision_has_its_own_verdict_beside_the_baseline():
+    medians = {"quorum": 1, "quorum" + IN_BASELINE: 10, "blacklist": 7, "blacklist" + IN_BASELINE: 10}
+    result = make_result("Decide", medians, list_targets(["quorum", "blacklist"], most=0.6))
+    assert [(target.figure, target.verdict) for target in result.targets] == [
+        (f"quorum: 0.1 times its time{IN_BASELINE}", "met"),
+        (f"blacklist: 0.7 times its time{IN_BASELINE}", "**missed**"),
+    ]
 
 
 def test_results_of_another_release_are_left_out(tmp_path, monkeypatch):
