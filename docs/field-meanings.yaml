@@ -13,8 +13,8 @@ declared.PaperFields:
     keputusan_setara: For a decision that it reads, the decision of another SOP that counts as that one. Both must use the same outcomes
     tanpa_keputusan_bila: If any of these decisions was taken, the paper is made even without its `keputusan`
     fakta: Facts that it reads as `fakta.<name>`
-    parameter: Parameters that it reads as `parameter.<name>`
-    hasil: Results computed by the rules that it reads as `hasil.<name>`
+    parameter: Parameters that it reads as `parameter.<name>`. Those that an office has added need not be listed
+    hasil: Results computed by the rules that it reads as `hasil.<name>`. Those of an office's own rules need not be listed
     premis: By decision, the outcomes under which the paper is [true](../reference/templates.md#premises)
     tahap: A stage of the [shared file](#shared-file). The paper gets its premises and those of all earlier stages; its own `premis` wins for the same decision
     melayani: By decision, the outcomes for which an [office's own template](../reference/templates.md#when-an-own-template-is-true) is true
@@ -211,7 +211,7 @@ arithmetic.Later:
   keys:
     sesudah: The date to count from
     hari: The number of days
-    tanpa_akhir_pekan: Counts only Monday to Friday. Holidays still count
+    tanpa_akhir_pekan: Counts only Monday to Friday. Holidays still count, so `pbj check` warns of it in an office's file. Count [working days](../reference/rule-language.md#working-days) in a rule instead
 
 arithmetic.Year:
   title: tahun

@@ -42,11 +42,12 @@ def test_the_final_letter_names_the_low_bidders(folder, tmp_path):
 
 def test_the_letter_lists_the_bids_that_the_rule_counted(folder):
     office = Office.open(folder)
-    prices = {
+    changes = {
+        "kasus": "dikoreksi",  # the letter of `dua-rendah` may have been issued, and then keeps its prices
         "penyedia[1].penawaran.harga_terkoreksi": 704_000_000,
         "penyedia[2].penawaran.harga_negosiasi": 600_000_000,
     }
-    (letter,) = office.prepare(with_values(office.prepare(CASE).typed, prices)).render([LETTER])
+    (letter,) = office.prepare(with_values(office.prepare(CASE).typed, changes)).render([LETTER])
     text = every_text(letter.content)
     assert "1 (satu) penawaran" in text
     assert [name for name in ("Jati", "Ulin", "Rotan") if name in text] == ["Rotan"]

@@ -14,7 +14,7 @@ NEVER_RETURNED = {"catatan"}  # `Paper.add_notes` is private
 
 def test_the_manual_lists_every_code():
     shared = dict(CONSTANT.findall((ROOT / "pbj_rules/engine/case/notices.py").read_text("utf-8")))
-    for file in (ROOT / "pbj_rules/office/issuing").rglob("*.py"):
+    for file in (ROOT / "pbj_rules/documents/papers/issuing.py", *(ROOT / "pbj_rules/office/issuing").rglob("*.py")):
         shared.update(CONSTANT.findall(file.read_text("utf-8")))
     codes = set(FROM_REFUSALS)
     for file in (ROOT / "pbj_rules").rglob("*.py"):
