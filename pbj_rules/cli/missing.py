@@ -68,6 +68,7 @@ def _needed_json(needed: Needed) -> dict[str, Any]:
         "berulang": needed.berulang,
         "atau": list(needed.atau),
         "menyimpulkan": list(needed.menyimpulkan),
+        **({"sebab": needed.sebab} if needed.sebab else {}),
     }
 
 
@@ -104,9 +105,11 @@ def _show_part(console: Console, title: str, needed: list[Needed]) -> None:
 def _notes(needed: Needed) -> list[str]:
     visit = f"; jawaban ke-{needed.kunjungan}" if needed.kunjungan > 1 else ""
     notes = [f"isi `{needed.fakta.place}`: {possible_answers(needed.fakta)}{visit}"]
+    if needed.sebab:
+        notes = [needed.sebab, f"atau {notes[0]}"]
     if needed.berulang:
         notes.append("satu jawaban setiap kunjungan: dapat ditanyakan lagi bila alurnya kembali ke baris ini")
-    if needed.atau:
+    if needed.atau and not needed.sebab:
         keys = (name.replace("pemohon.", "penyedia[1].") for name in needed.atau)
         notes.append(f"atau isi {' dan '.join(f'`{key}`' for key in keys)}: jawabannya lalu disimpulkan")
     if needed.menyimpulkan:

@@ -45,14 +45,14 @@ def arguments(command: Parser) -> None:
 
 def run(options: argparse.Namespace, office: Office) -> int:
     """Test the samples with mutants, or with ``--rules`` test a folder by the samples. Return 1 for a finding."""
-    other = None if options.rules is None else Engine.from_directory(rules_of(options.rules)).regulation
+    other = None if options.rules is None else Engine.from_directory(rules_of(options.rules))
     engine = Engine.default(evaluator="plain")
     regulation = engine.regulation
     cases = {f"{path.parent.name}/{path.stem}": engine.read(path) for path in cases_in(samples_directory())}
     own = {name: case for name, case in cases.items() if case.regulasi == regulation.id}
     scenarios = Scenarios.from_cases(own, regulation)
     if other is not None:
-        report, show = _compare_rules(other, scenarios), _show_comparison
+        report, show = _compare_rules(other.regulation, scenarios), _show_comparison
         passed = not report["berbeda"]
     else:
         report, show = _mutate_rules(regulation, scenarios), _show_mutation
@@ -60,7 +60,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
         passed = report["persen"] >= _ENOUGH and all(one["alasan"] for one in report["selamat"]) and not lacking
         if options.out is not None:
             write_cases((("", one["contoh"]) for one in lacking), Path(options.out))
-    calculated = (other or office.engine.on(date.max).regulation).list_calculated()
+    calculated = (other or office.engine).on(date.max).regulation.list_calculated()
     if options.json:
         print_json(report | ({"hitungan_tidak_diubah": calculated} if calculated else {}))
     else:

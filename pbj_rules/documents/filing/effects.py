@@ -192,7 +192,10 @@ def _list_reworded(
     new = {paper.key: paper for paper in new_case.productions}
     suspects = old.keys() & new.keys()
     if not has_entries:  # with entries, periods and limits also reach its dates and sentences
-        suspects = {key for key in suspects if _stated(old[key], profile) != _stated(new[key], profile)}
+        own = profile.templates.own_files  # these print calculated values without declaring them
+        suspects = {
+            key for key in suspects if key.id in own or _stated(old[key], profile) != _stated(new[key], profile)
+        }
     if not suspects:
         return ()
     only = {key.id for key in suspects}

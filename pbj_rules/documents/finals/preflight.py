@@ -10,6 +10,7 @@ from attrs import evolve
 
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.templates.compiled import CompiledTemplate, Stamp, stamps_of
+from pbj_rules.documents.templates.literals import list_stopping
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import Problem
 from pbj_rules.runtime import cache
@@ -63,7 +64,7 @@ def _lint(paper: str, templates: TemplateFolder, _key: str, _stamps: tuple[Stamp
     from pbj_rules.documents.lint.linting import read_template
 
     with cache.pin(key):
-        problems = read_template(paper, templates).problems
+        problems = list_stopping(read_template(paper, templates).problems)
         if not problems:
             cache.put(key, True)
     return tuple(_refuse(paper, problem) for problem in problems)

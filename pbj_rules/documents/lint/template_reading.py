@@ -21,6 +21,7 @@ from pbj_rules.documents.templates.blocks import BlockError, Call, Room
 from pbj_rules.documents.templates.compiled import make_file_key
 from pbj_rules.documents.templates.dressing import PAGES
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
+from pbj_rules.documents.templates.literals import list_stopping
 from pbj_rules.documents.templates.mending import list_tagged_notes
 from pbj_rules.documents.templates.opening import open_template
 from pbj_rules.documents.templates.signposts import Place, Signs, own_text, part_words
@@ -125,7 +126,7 @@ class _Reader:
             page = read_page(self.parts[name], self.path, part, name, self.signs, shelf.parameters)
             self.made.problems += page.problems
             self.made.blocks |= {call.name for call in page.calls.values()}
-            if page.problems or any(call.name in shelf.broken for call in page.calls.values()):
+            if list_stopping(page.problems) or any(call.name in shelf.broken for call in page.calls.values()):
                 self.made.whole = False
             if page.ready and self._can_follow(source := read_source(page, self.signs, self.path, part)):
                 self._follow(source, part)

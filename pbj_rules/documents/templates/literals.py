@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from typing import Final
 
-__all__ = ["describe_dotted_number", "list_dotted_numbers"]
+from pbj_rules.errors import Problem
 
+__all__ = ["DOTTED_NUMBER", "describe_dotted_number", "list_dotted_numbers", "list_stopping"]
+
+DOTTED_NUMBER: Final = "angka-bertitik"
 _TAG: Final = re.compile(r"\{\{.*?\}\}|\{%.*?%\}", re.DOTALL)
 _QUOTED: Final = re.compile(r"""["“”][^"“”]*["“”]|['\u2018\u2019][^'\u2018\u2019]*['\u2018\u2019]""")
 _DOTTED: Final = re.compile(r"(?<![\w.])[1-9][0-9]{0,2}(?:\.[0-9]{3})+(?![\w.])")
@@ -24,3 +28,8 @@ def describe_dotted_number(number: str) -> tuple[str, str]:
     if number.count(".") == 1 and not number.endswith("00"):
         remedy += f"; bila memang pecahan, tulis `{number}0`"
     return f"titik dalam `{number}` dibaca sebagai tanda desimal, bukan pemisah ribuan", remedy
+
+
+def list_stopping(problems: Iterable[Problem]) -> list[Problem]:
+    """Return the faults of a template that stop its paper. A dotted number may be meant as a fraction, so it warns."""
+    return [problem for problem in problems if problem.kode != DOTTED_NUMBER]

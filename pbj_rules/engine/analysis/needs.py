@@ -41,6 +41,7 @@ class Needed:
     ``wajib``: the case waits for it; else it may be left out. ``sekarang``: the case waits for it now. ``pasti``: no
     way on avoids it. ``menentukan``: it can change what is decided. ``berulang``: it may be asked again, at a further
     visit. ``atau``: what of the case, given instead, derives it. ``menyimpulkan``: the derived facts that rest on it.
+    ``sebab``: why the rules cannot calculate it.
     """
 
     fakta: Fact
@@ -53,6 +54,7 @@ class Needed:
     berulang: bool
     atau: tuple[str, ...]
     menyimpulkan: tuple[str, ...] = ()
+    sebab: str = ""
 
     @classmethod
     def alone(cls, fact: Fact, row: str, visit: int, *, now: bool) -> Needed:
@@ -88,6 +90,9 @@ def missing(engine: Engine | HasEngine, case: Case | Mapping[str, Any] | str | P
     needed = sorted((found.needed(result, symbol) for symbol in found.askers), key=found.turn(result))
     if (fact := engine.ruling(case).menunggu) is not None:  # which law it is that asks for the others
         needed.insert(0, Needed.alone(fact, result.jalur[0], 1, now=True))
+    if found.walks.regulation.calculates or found.lacking:
+        reasons = engine.explain_waiting(case)
+        needed = [evolve(entry, sebab=reasons.get(entry.fakta.id, "")) for entry in needed]
     needed += _asked_by_law(engine, case)
     return Missing(result, tuple(one for one in needed if one.wajib), tuple(one for one in needed if not one.wajib))
 

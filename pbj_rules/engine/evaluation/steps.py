@@ -297,7 +297,7 @@ def _explain_unknown(title: str, name: str, calculator: Calculator, values: Valu
     from pbj_rules.engine.evaluation.lists import describe_absent_list
 
     absent = [describe_absent_list(listed) for listed in calculator.calculation.lists if listed not in lists]
-    return f"{title} (`{name}`) belum dapat dihitung: {'; '.join(absent) or calculator.explain(values, lists)}"
+    return f"“{title}” (`{name}`) belum dapat dihitung: {'; '.join(absent) or calculator.explain(values, lists)}"
 
 
 def _is_answer(symbol: Symbol, value: Any) -> bool:

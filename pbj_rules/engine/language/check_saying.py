@@ -26,7 +26,7 @@ from pbj_rules.engine.language.statements import (
     Sum,
     Total,
 )
-from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Not, Present, Source, Symbol
+from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Not, Present, Source, Symbol, list_nodes
 from pbj_rules.values.formatting import rangkai
 
 __all__ = ["say_calculation", "say_elements", "say_statement"]
@@ -39,7 +39,8 @@ def say_statement(tree: Statement | Expression) -> str:
 
 def say_calculation(tree: Statement | Expression, values: Mapping[str, Any] | None = None) -> str:
     """Return what a rule calculates as a clause. A name in ``values`` is followed by its value."""
-    return _CalculationSayer(values or {}).say(tree)
+    rows = [part for part in list_nodes(tree) if isinstance(part, Elements)]
+    return (_OneRowSayer if len(rows) == 1 else _CalculationSayer)(values or {}).say(tree)
 
 
 def say_elements(elements: Iterable[Elements]) -> str:
@@ -146,3 +147,13 @@ class _CalculationSayer(_CheckSayer):
         if symbol.type.kind is Kind.SHARE and symbol.name in self.values:
             return f"{self.title(symbol)} ({self.values[symbol.name]}%)"
         return super().name(symbol)
+
+
+class _OneRowSayer(_CalculationSayer):
+    """Where only one row is looked at, its letter tells the reader nothing."""
+
+    def say_elements(self, elements: Sequence[Elements]) -> str:
+        return super().say_elements([evolve(element, name="") for element in elements]).replace("  ", " ").rstrip()
+
+    def name(self, symbol: Symbol) -> str:
+        return self.title(symbol) if symbol.source is Source.ELEMENT else super().name(symbol)

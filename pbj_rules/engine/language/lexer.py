@@ -11,15 +11,15 @@ from pbj_rules.runtime.records import frozen
 __all__ = ["ConditionError", "Token", "tokens_of"]
 
 _TOKEN: Final = r"""(?P<day>[0-9]{4}-[0-9]{2}-[0-9]{2}(?![0-9]))
+      | (?P<amount>Rp(?:[0-9]{1,3}(?:\.[0-9]{3})+|[0-9]+)(?:,[0-9]{2}(?![0-9]))?)
       | (?P<number>[0-9]+)
       | (?P<word>[a-z_][a-z0-9_]*(?:[.-][a-z0-9_]+)*)
       | (?P<sign><=|>=|!=|[=<>()\[\],+])
       | (?P<space>\s+)"""
 _RULES: Final = re.compile(_TOKEN, re.VERBOSE)
-# What only checks and calculations write: words of a text, amounts and shares as people write them.
+# What only checks and calculations write: words of a text, and shares as people write them.
 _CHECKS: Final = re.compile(
     rf"""(?P<text>"[^"]+")
-      | (?P<amount>Rp(?:[0-9]{{1,3}}(?:\.[0-9]{{3}})+|[0-9]+)(?:,[0-9]{{2}}(?![0-9]))?)
       | (?P<share>[0-9]+(?:,[0-9]+)?%)
       | {_TOKEN}""",
     re.VERBOSE,
@@ -43,7 +43,7 @@ class ConditionError(Exception):
 
 @frozen
 class Token:
-    """``kind`` is day, number, word, sign or end, in checks also text, amount or share; ``column`` counts from 1."""
+    """``kind`` is day, number, amount, word, sign or end, in checks also text or share; ``column`` counts from 1."""
 
     kind: str
     text: str
@@ -59,19 +59,17 @@ def tokens_of(text: str, *, of_check: bool = False) -> tuple[Token, ...]:
     while position < len(text):
         found = pattern.match(text, position)
         if found is None and text[position] == "." and text[position - 1 : position].isdigit():
-            remedy = "tulis bilangan tanpa titik dan tanpa Rp, mis. 2500000000"
+            remedy = "tulis bilangan tanpa titik, mis. 2500000000, atau uang sebagai Rp2.500.000.000"
             if of_check:
                 remedy = (
                     "tulis uang sebagai Rp150.000, bilangan lain tanpa titik, dan pecahan sebagai persen, mis. 0,5%"
                 )
             raise ConditionError("bilangan ini memuat titik", position + 1, remedy=remedy)
-        if found is None and of_check and text.startswith("Rp", position):
+        if found is None and text.startswith("Rp", position):
             raise ConditionError("jumlah uang ini tidak dapat dibaca", position + 1, expected="mis. Rp150.000")
         if found is None and of_check and text[position] in _WORDS_FOR_SIGNS:
             remedy = f"tulis `{_WORDS_FOR_SIGNS[text[position]]}`"
             raise ConditionError(f"tanda `{text[position]}` tidak dikenal", position + 1, remedy=remedy)
-        if found is None and text.startswith("Rp", position):
-            raise ConditionError("syarat ini memuat Rp", position + 1, remedy="tulis angkanya saja, mis. 2500000000")
         if found is None:
             raise ConditionError(
                 f"tanda `{text[position]}` tidak dikenal",

@@ -26,7 +26,6 @@ from typing import TYPE_CHECKING, Any, Final, Generic, TypeVar, cast
 from attrs import field
 
 from pbj_rules.engine.language.lexer import ConditionError, Token, tokens_of
-from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import (
     And,
     Compare,
@@ -49,6 +48,9 @@ from pbj_rules.engine.language.tree import (
 from pbj_rules.inputs.shapes import LAST_DAY
 from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.runtime.records import frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.language.statements import Subject
 
 __all__ = ["LAST_DAY", "OPERATORS", "RESERVED", "Parser", "Vocabulary", "parse_condition"]
 
@@ -317,6 +319,11 @@ class _RuleParser(Parser[Condition]):
                 raise self.error("bilangan terlalu besar", token, expected=f"paling banyak {most}")
             kind = hint.kind if hint is not None and hint.kind in _NUMBERS else Kind.COUNT
             return Literal(int(token.text), Type(kind))
+        if token.kind == "amount":
+            if hint is not None and hint.kind is not Kind.RUPIAH:
+                message = f"jenis `{hint.kind.value}` tidak dapat dibandingkan dengan `rupiah`"
+                raise self.error(message, token, remedy="tulis yang bukan uang tanpa Rp")
+            return self.parse_rupiah(token)
         if token.kind == "day":
             day = self.parse_day(token)
             if day > LAST_DAY:
@@ -330,6 +337,14 @@ class _RuleParser(Parser[Condition]):
         if hint is not None and hint.kind is Kind.CHOICE and (token.text in hint.values or not is_name):
             return self.choice(hint, token)
         return self.resolve(token)
+
+    def parse_rupiah(self, token: Token) -> Literal:
+        digits, _, sen = token.text.removeprefix("Rp").replace(".", "").partition(",")
+        if sen.strip("0"):
+            raise self.error("syarat hanya menyebut rupiah bulat", token, remedy="tulis jumlahnya tanpa sen")
+        if len(digits) > len(str(MAX_NUMBER)) or int(digits) > MAX_NUMBER:
+            raise self.error("bilangan terlalu besar", token, expected=f"paling banyak {MAX_NUMBER}")
+        return Literal(int(digits), Type(Kind.RUPIAH))
 
     def resolve(self, token: Token) -> Symbol:
         element, _, column = token.text.partition(".")

@@ -4,19 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from operator import attrgetter
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from attrs import evolve, field
 
 from pbj_rules.engine.case.parts import limit_value
 from pbj_rules.engine.language.normal import requires
-from pbj_rules.engine.language.statements import Calculation, Expression, Statement
 from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Type, get_kind, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
 from pbj_rules.engine.regulation.known import CALCULATION, CONDITION, ID, NAME, TARGET, Named, Single
 from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
 from pbj_rules.runtime.records import frozen
+
+if TYPE_CHECKING:
+    from pbj_rules.engine.language.statements import Calculation, Expression, Statement
 
 STATUSES: Final = ("gagal", "dibatalkan", "kembali", "ditolak")
 CASE_FACTS: Final = (Source.ANSWER, Source.PACKAGE, Source.APPLICANT)
@@ -78,6 +80,8 @@ class Branch:
         for name, tree in self.hasil.items():
             if tree is None:  # loading has refused it
                 continue
+            from pbj_rules.engine.language.statements import Calculation  # most branches have no results
+
             kind = get_kind(tree)
             kind = Kind.COUNT if kind is Kind.AMOUNT else kind
             calculation = Calculation(tree, kind)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from itertools import takewhile
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from pbj_rules.engine.language.tree import Condition, Source, symbols_of
 from pbj_rules.engine.regulation.known import END
@@ -174,7 +174,7 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
     """`keputusan.x` means the latest value of x, so x must have been made before on every path, or just now."""
     decided_in = {f"keputusan.{decision.id}": row for row in regulation.rows() for decision in row.keputusan}
     for row in regulation.rows():
-        for position, tree in _conditions(row):
+        for position, tree in (*_conditions(row), *(_list_results(row) if regulation.calculates else ())):
             for symbol in regulation.with_inputs(symbols_of(tree)):
                 decided = decided_in.get(symbol.name)
                 if decided is None:
@@ -189,6 +189,13 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
                 else:
                     continue
                 yield _problem(row, f"`{symbol.name}` {fault}", f"rujuk keputusan {remedy}")
+
+
+def _list_results(row: Row) -> Iterator[tuple[int, Any]]:
+    """Yield each tree under `hasil`, as `_conditions` does."""
+    for position, decision in enumerate(row.keputusan):
+        for branch in decision.cabang:
+            yield from ((position, calculation.tree) for _, calculation, _ in branch.list_results())
 
 
 def _conditions(row: Row) -> Iterator[tuple[int, Condition]]:

@@ -146,6 +146,8 @@ def test_a_reader_from_whom_prices_are_secret_learns_nothing_counted_from_them(t
     tender_desk.begin(load_case("low-bid", package), WHO)
     tender_desk.begin(load_case("low-bid", package | {"kasus": "dua", "penyedia[2].penawaran.harga": 600_000_000}), WHO)
     reader = connect_role(tender_desk, "staf", monkeypatch, [UNIT])
+    connect_role(tender_desk, "administrator", monkeypatch)
+    tender_desk.accounts.separate_duties("administrator")
     leaks = []
     for number, count in ((1, 1), (2, 2)):
         for path in (f"/paket/{number}", f"/api/kasus/{number}", f"/paket/{number}/riwayat"):
