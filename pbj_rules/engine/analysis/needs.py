@@ -15,6 +15,7 @@ from attrs import evolve, field, frozen
 
 from pbj_rules.engine.analysis.guesses import Guesses
 from pbj_rules.engine.analysis.walks import Asked, HasEngine, Walk, Walks, get_engine
+from pbj_rules.engine.case.columns import BIDS
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.program import program_for
@@ -244,7 +245,8 @@ class _Search:
         inputs = _list_inputs(fact, self.walks.regulation)
         names = [one.name for one in inputs if one.source is not Source.ANSWER and one.name not in memory.constants]
         lists = [one.collection for one in fact.lookups if self.walks.base.daftar_hitam is None]
-        lists += fact.calculation.lists if fact.calculation is not None else ()
+        if fact.calculation is not None:
+            lists += ["penyedia" if name == BIDS else name for name in fact.calculation.lists]
         return tuple(dict.fromkeys((*names, *lists)))
 
 

@@ -5,18 +5,21 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from pbj_rules.engine.case.columns import BIDS
+from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.statements import Calculation
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Keputusan
+from pbj_rules.engine.result import Keputusan, restore_day
 
 __all__ = ["list_calculation_places"]
 
 
-def list_calculation_places(decision: Keputusan, regulation: Regulation) -> Iterator[str]:
-    """Yield the day, the fields of the package, and the other parts of a case that a decision's calculations read."""
+def list_calculation_places(decision: Keputusan, regulation: Regulation, case: Case) -> Iterator[str]:
+    """Yield the answers, the day, the fields and the lists of a case that a decision's calculations rest on."""
     calculations = _list_calculations(decision, regulation)
+    if calculations:
+        yield from _list_answers(decision, case)
     names = [name for calculation in calculations for name in calculation.lists]
     for symbol in regulation.with_inputs(symbol for calculation in calculations for symbol in calculation.inputs):
         if symbol.source in (Source.PACKAGE, Source.APPLICANT, Source.CASE):
@@ -27,6 +30,15 @@ def list_calculation_places(decision: Keputusan, regulation: Regulation) -> Iter
             yield "penyedia"
         elif part != "isian":  # a paper binds its own entries
             yield name if part == "paket" else part
+
+
+def _list_answers(decision: Keputusan, case: Case) -> Iterator[str]:
+    """Yield the place of each answer that a decision read. Those of other visits are not its own."""
+    for name, value in decision.fakta.items():
+        answers = case.fakta.get(name, ())
+        for visit, answer in enumerate(answers, 1):
+            if answer == restore_day(value) and not isinstance(answer, tuple):
+                yield f"fakta.{name}" if len(answers) == 1 else f"fakta.{name}[{visit}]"
 
 
 def _list_calculations(decision: Keputusan, regulation: Regulation) -> list[Calculation]:

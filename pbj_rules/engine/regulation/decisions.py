@@ -12,7 +12,9 @@ from pbj_rules.engine.case.parts import limit_value
 from pbj_rules.engine.language.normal import requires
 from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Type, get_kind, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
+from pbj_rules.engine.regulation.derivations import list_derived, with_inputs
 from pbj_rules.engine.regulation.known import CALCULATION, CONDITION, ID, NAME, TARGET, Named, Single
+from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
 from pbj_rules.runtime.records import frozen
@@ -55,7 +57,9 @@ class Branch:
             if term is not None and self.jika is not None:
                 self.check_computed(term, at.at("hasil", name))
         trees = [tree for tree in (self.jika, *self.hasil.values()) if tree is not None]
-        read = [symbol.name for tree in trees for symbol in symbols_of(tree) if symbol.source is Source.PARAMETER]
+        symbols = [symbol for tree in trees for symbol in symbols_of(tree)]
+        symbols += _list_calculation_inputs(symbols, at.known.names["fakta"])
+        read = [symbol.name for symbol in symbols if symbol.source is Source.PARAMETER]
         if setting := at.known.settings.get(("aturan", self.aturan)):
             return evolve(self, citation=setting.replace(self.citation))
         numbers = [at.known.names["parameter"][name] for name in read]
@@ -210,3 +214,12 @@ def _direct_branch(branch: Branch, ways: Mapping[str, list[Condition]]) -> Itera
     for target, conditions in ways.items():
         name = f"{branch.aturan}-ke-{target.rpartition('/')[2]}"
         yield evolve(branch, aturan=name, lanjut=target, jika=And((branch.jika, Or(tuple(conditions)))))
+
+
+def _list_calculation_inputs(symbols: list[Symbol], declared: Mapping[str, object]) -> tuple[Symbol, ...]:
+    """Return all that the calculated facts behind some names rest on. A faulty file has no whole facts."""
+    if not any(isinstance(fact := declared.get(symbol.name), Fact) and fact.is_derived for symbol in symbols):
+        return ()
+    facts = {name: fact for name, fact in declared.items() if isinstance(fact, Fact)}
+    calculated = [fact.symbol for fact in list_derived(symbols, facts) if fact.calculation is not None]
+    return with_inputs(calculated, facts)

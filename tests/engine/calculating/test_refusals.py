@@ -150,6 +150,22 @@ def test_a_circle_is_refused_with_its_facts(tmp_path):
             assert fact["id"] in problem.message
 
 
+def test_a_result_that_reads_its_own_decision_is_refused(tmp_path):
+    facts = [declare("awal", "ya-tidak", "keputusan.hitung = benar")]
+    problem, _ = refuse(tmp_path, fakta=facts, sop=[build_sop("hitung", {"x": "awal"})])
+    assert "`keputusan.hitung` belum diputus" in problem.message
+
+
+def test_a_condition_takes_rupiah_as_a_calculation_writes_them(tmp_path):
+    for number, amount in enumerate(["Rp10.000", "Rp10000", "Rp10.000,00", "10000"]):
+        engine = load_procedure(tmp_path / str(number), fakta=INPUTS, sop=[build_sop("hitung", {}, f"uang > {amount}")])
+        results = [engine.evaluate(build_case(fakta={"uang": money})) for money in (10_000, 10_001)]
+        assert [result.keputusan[0].nilai for result in results] == ["keliru", "benar"]
+    for condition, advice in [("uang > Rp10.000,50", "tanpa sen"), ("orang > Rp5", "tanpa Rp")]:
+        problem, _ = refuse(tmp_path, fakta=INPUTS, sop=[build_sop("hitung", {}, condition)])
+        assert advice in problem.remedy
+
+
 def test_a_faulty_list_is_refused_at_its_line(tmp_path):
     pages = {"id": "lembar", "tipe": "jumlah"}
     for change, written, advice in [

@@ -28,12 +28,12 @@ parameter: [{id: ongkos, judul: Ongkos kirim, tipe: rupiah, nilai: 7000}]
 isian_kasus: [{id: peminta.tarif, judul: tarif, tipe: rupiah}]
 """
 PRINTED = {
-    "fakta.biaya": "60000",
-    "hasil.tagihan": "60000",
+    "fakta.biaya | rupiah": "Rp60.000,00",
+    "hasil.tagihan | rupiah": "Rp60.000,00",
     "hasil.paling_lambat | tanggal": "7 Januari 2027",
-    "parameter.ongkos": "7000",
-    "menurut_aturan.tarif": "500",
-    "peminta.tarif": "300",
+    "parameter.ongkos | rupiah": "Rp7.000,00",
+    "menurut_aturan.tarif | rupiah": "Rp500,00",
+    "peminta.tarif | rupiah": "Rp300,00",
     "permintaan.butir[1].uraian": "Rencana kerja",
 }
 FORMULAS = {
@@ -147,3 +147,53 @@ def test_a_stored_package_keeps_its_calculation_until_it_is_moved(tmp_path):
     assert desk.move_rules(1, WHO, "Tarif baru berlaku").result.status == "menunggu"
     desk.fill(1, WHO, {f"{ITEMS}[1].halaman": 30, f"{ITEMS}[2].halaman": 10})
     assert "40 lembar, Rp40.000,00" in whole_text(desk.download(1, BILL, draft=True))
+
+
+def write_answered_office(folder):
+    """Return the fee office with a surcharge that rests on answers alone."""
+    write_fee_office(folder)
+    answers = """fakta:
+  - {id: ongkos, judul: Ongkos sehari, tipe: rupiah}
+  - {id: diambil, judul: Tanggal diambil, tipe: tanggal}
+  - {id: titipan, judul: Titipan, tipe: rupiah, turunan: {nilai: ongkos kali (hari dari tanggal sampai diambil)}}
+"""
+    replace_text(folder / FEE_RULES, "fakta:\n", answers)
+    replace_text(folder / FEE_RULES, "{tagihan: biaya,", "{tagihan: biaya + titipan,")
+    return folder
+
+
+@pytest.mark.parametrize(
+    ("edit", "words", "amount"),
+    [
+        ({"fakta.ongkos": 0}, "kini “0”", "Rp60.000,00"),
+        ({"fakta.diambil": "2026-12-21"}, "“20 Desember 2026”, kini “21 Desember 2026”", "Rp63.000,00"),
+    ],
+)
+def test_an_issued_paper_binds_the_answers_of_its_calculation(tmp_path, edit, words, amount):
+    desk = open_desk(write_answered_office(tmp_path / "kantor"))
+    answers = {"fakta.ongkos": 1000, "fakta.diambil": "2026-12-20"}
+    desk.begin(load_case("fee", answers), WHO)
+    desk.issue(1, WHO, BILL)
+    (warning,) = desk.fill(1, WHO, edit).warnings
+    assert words in warning
+    assert "Rp62.000,00" in whole_text(desk.download(1, RECEIPT, draft=True))
+    assert catch_code(desk.issue, 1, WHO, RECEIPT) == "koreksi-tertunda"
+    assert not desk.fill(1, WHO, answers).corrections
+    desk.fill(1, WHO, edit)
+    desk.corrections.begin(1, WHO, BILL, "Salah hitung titipan")
+    for paper in (BILL, RECEIPT):
+        desk.issue(1, WHO, paper)
+        assert amount in whole_text(desk.download(1, paper))
+
+
+def test_a_dated_tariff_is_cited_through_the_fact_that_reads_it(tmp_path):
+    change = "sejak: 2026-12-01\nsampai: 2026-12-31\ndasar_hukum: Perwali 5/2026\nparameter: [{id: tarif, nilai: 900}]"
+    office = Office.open(write_fee_office(tmp_path / "kantor", {"aturan/perwali.yaml": change}))
+    assert office.evaluate(load_case("fee")).keputusan[0].sumber.pasal == "Perwali 5/2026"
+
+
+def test_an_answer_in_place_of_a_begun_list_is_reported(fee):
+    case = load_case("fee", {PAGES: None, "fakta.lembar": 5})
+    for answer in (fee.evaluate(case), fee.decide("pungutan", case)):
+        assert f"jawaban `lembar` dipakai, bukan daftar `{ITEMS}`" in " ".join(answer.peringatan)
+    assert not fee.evaluate(load_case("fee", {ITEMS: None, "fakta.lembar": 50})).peringatan

@@ -105,7 +105,7 @@ def test_mutate_says_what_it_left_out(pbj, tmp_path):
     rules = shutil.copytree(rules_directory() / "perbup-balangan-21-2020", tmp_path / "aturan")
     dated = "sejak: 2020-04-01\ndasar_hukum: Edaran 1/2020\n"
     write_files(rules, {"harga-rendah.yaml": dated + (INPUTS / "low-bid" / LOW_BID_RULES).read_text("utf-8")})
-    assert "Hitungan tidak ikut diubah: harga_wajar, jumlah_rendah" in pbj("mutate", "--rules", rules, status=1)
+    assert "Hitungan tidak ikut diubah: harga_wajar, jumlah_rendah" in pbj("mutate", "--rules", rules)
 
 
 def test_a_process_says_which_values_it_must_be_given(pbj, fee, low_bid, tmp_path):

@@ -19,6 +19,7 @@ from pbj_rules.documents.papers.sources import ValueSource, find_assumptions
 from pbj_rules.documents.papers.variables.common import CommonVariables
 from pbj_rules.documents.papers.variables.firms import list_supplier_changes
 from pbj_rules.documents.papers.variables.headings import name_approver
+from pbj_rules.engine.case.answer_places import read_answer
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.case.timeline import Closing
@@ -77,8 +78,9 @@ class VariableOrigins:
         places: dict[str, None] = {}
         for rules in self.common.typed.fields.list_own_rules():
             for decision in production.conclusions.standing.values():
-                places |= dict.fromkeys(list_calculation_places(decision, rules))
-        return [ValueSource(place, value_at(parts, place), value_at(parts, place)) for place in places]
+                places |= dict.fromkeys(list_calculation_places(decision, rules, case))
+        values = {at: read_answer(case, at) if at.startswith("fakta.") else value_at(parts, at) for at in places}
+        return [ValueSource(place, value, value) for place, value in values.items()]
 
     @cached_property
     def _package_entries(self) -> dict[str, Entry]:
