@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from functools import lru_cache
 from typing import Final
 from unicodedata import normalize
 
@@ -62,6 +63,7 @@ def canonical_npwp(written: str) -> str:
     return parse_npwp(written) or "".join(filter(str.isalnum, written))
 
 
+@lru_cache(maxsize=256)  # one blacklist decision reads its firm's number twice, which took 3% of it
 def _positions(written: str) -> str:
     """The digits and masks of a text, with what a spreadsheet did to the number undone."""
     text = _LABEL.sub("", normalize("NFKC", written).lower().strip().strip("='\"`\u2018\u2019 "))

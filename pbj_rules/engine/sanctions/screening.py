@@ -187,7 +187,7 @@ def _list_matches(
     match = _match(case, bidder, number, identity_doubt)
     if match is None:
         return []
-    if asks_conflicts and not match.doubt:
+    if lifting and not match.doubt:
         match = evolve(match, doubt=_describe_revocation(match.entry, lifting))
     first, last = match.first, match.last
     if match.entry.get("tanggal_campur"):
@@ -224,8 +224,6 @@ def _describe_revocation(entry: Entry, lifting: Sequence[Entry]) -> str:
 
     ``lifting``: the firm's entries that state a revocation.
     """
-    if not lifting:
-        return ""
     if states_revocation(entry):
         return "barisnya menyebut pencabutan atau penundaan"
     if any(is_same_sanction(entry, other) for other in lifting):
