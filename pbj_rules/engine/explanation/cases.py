@@ -161,6 +161,8 @@ class CaseTeller:
 def _list_results(decision: Keputusan, branch: Branch) -> Iterator[str]:
     """Yield each `hasil` with its value, and with the figures that it was calculated from."""
     for name, calculation, stand_in in branch.list_results():
+        if name not in decision.hasil:  # a decision that was kept from other rules
+            continue
         said = f"{name.replace('_', ' ')} = {say_value(decision.hasil[name], calculation.kind)}"
         if stand_in is None:
             yield said

@@ -145,7 +145,7 @@ def test_the_copy_that_the_tests_spoil_is_good(rules: Path) -> None:
             "jika: ada masa_audit_selesai atau masa_audit_hari > 3",
             "`masa_audit_selesai` boleh tidak ada",
         ),
-        (AUDIT, DEFAULT_DAYS, "masa_audit_selesai: masa_audit_hari", "`hasil` berjenis `hari`"),
+        (AUDIT, DEFAULT_DAYS, "masa_audit_selesai: masa_audit_hari dibagi 2", "pembulatan"),
         (AUDIT, DEFAULT_DAYS, "masa_audit_selesai: tanggal + 9999999 hari", "bilangan terlalu besar"),
         (AUDIT, DEFAULT_DAYS, "Masa Akhir: tanggal", "kunci `Masa Akhir` tidak sesuai bentuknya"),
         # The vocabulary.

@@ -17,7 +17,7 @@ from pbj_rules.runtime.resources import default_profile
 CALENDAR = national_calendar()
 YEARS = range(min(CALENDAR.years), max(CALENDAR.years) + 1)
 KEPT = holidays.country_holidays("ID", years=YEARS, categories=("public", "government"))
-DAYS = st.dates(date(2020, 2, 1), date(2027, 10, 31))
+DAYS = st.dates(date(2020, 2, 15), date(2027, 10, 31))  # thirty working days from these stay in the known years
 
 
 def test_the_holidays_are_those_that_were_decided() -> None:

@@ -13,9 +13,9 @@ ENDED = (INPUTS / "hitam-berakhir.csv").read_text("utf-8")
 APPLICANT = {"nama": "CV Contoh Dua", "npwp": "00.222.333.4-735.000"}
 
 
-def screen(folder, status, day="2026-12-21"):
+def screen(folder, status, day="2025-01-20"):
     (folder / "hitam.csv").write_text(ENDED.replace("EXPIRED", status), "utf-8")
-    blacklist, _ = read_blacklist(folder / "hitam.csv", date(2026, 12, 20), folder)
+    blacklist, _ = read_blacklist(folder / "hitam.csv", date(2025, 1, 19), folder)
     case = registration(APPLICANT, tanggal=day, daftar_hitam=[dict(one) for one in blacklist.entries])
     return verdict(OFFICE.evaluate(case).to_dict())
 
