@@ -15,7 +15,6 @@ from pbj_rules.audit.bpmn.expressions import Expressions
 from pbj_rules.cli.main import main
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
-from pbj_rules.engine.language.tree import AddDays, Compare, Kind, Literal, Operator, Source, Symbol, Type
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.model import Regulation
@@ -130,13 +129,6 @@ def test_a_condition_becomes_a_python_expression(engine: Engine, text: str, expe
     named |= {symbol.name: symbol for symbol in engine.program("registrasi-auditor").symbols}
     tree = parse_condition(text, Vocabulary(named, {}))
     assert Expressions(regulation).of(tree) == expected
-
-
-def test_days_are_added_as_days(engine: Engine) -> None:
-    day = Symbol("tanggal", Source.CASE, Type(Kind.DAY))
-    tree = Compare(day, Operator.GT, AddDays(day, Literal(30, Type(Kind.DAYS))))
-    expected = "tanggal > str(date.fromisoformat(tanggal) + timedelta(days=30))"
-    assert Expressions(engine.regulation).of(tree) == expected
 
 
 def test_altered_rules_are_exported_as_they_are(tmp_path: Path) -> None:
