@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from attrs import define, evolve, field
+from attrs import define, field
 from jinja2 import TemplateSyntaxError, nodes
 
 from pbj_rules.documents.lint.page_checks import ADVICE, page_faults
@@ -17,7 +17,7 @@ from pbj_rules.documents.templates.blocks import MAX_CALLS, BlockError, Call, ca
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.documents.templates.jinja.sayings import said
 from pbj_rules.documents.templates.jinja.templating import Cut, cuts_of, parsed, patched
-from pbj_rules.documents.templates.literals import DOTTED_NUMBER, describe_dotted_number, list_dotted_numbers
+from pbj_rules.documents.templates.literals import describe_dotted_number, list_dotted_numbers, mark_dotted
 from pbj_rules.documents.templates.mending import mend_tags
 from pbj_rules.documents.templates.signposts import SIGN, Place, Signs, one_sign_a_line, own_text, signs_on
 from pbj_rules.errors import Problem
@@ -80,7 +80,7 @@ def read_page(
     for paragraph in root.iter(w("p")):
         for number in list_dotted_numbers(own_text(paragraph)):
             problem = problem_at(signs.places[_sign_of(paragraph)], *describe_dotted_number(number))
-            page.problems.append(evolve(problem, kode=DOTTED_NUMBER))
+            page.problems.append(mark_dotted(problem))
         try:
             call = call_of(paragraph)
         except BlockError:  # noted above

@@ -6,11 +6,13 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
+from attrs import evolve
+
 from pbj_rules.errors import Problem
 
-__all__ = ["DOTTED_NUMBER", "describe_dotted_number", "list_dotted_numbers", "list_stopping"]
+__all__ = ["describe_dotted_number", "list_dotted_numbers", "list_stopping", "mark_dotted"]
 
-DOTTED_NUMBER: Final = "angka-bertitik"
+_CODE: Final = "angka-bertitik"
 _TAG: Final = re.compile(r"\{\{.*?\}\}|\{%.*?%\}", re.DOTALL)
 _QUOTED: Final = re.compile(r"""["“”][^"“”]*["“”]|['\u2018\u2019][^'\u2018\u2019]*['\u2018\u2019]""")
 _DOTTED: Final = re.compile(r"(?<![\w.])[1-9][0-9]{0,2}(?:\.[0-9]{3})+(?![\w.])")
@@ -30,6 +32,11 @@ def describe_dotted_number(number: str) -> tuple[str, str]:
     return f"titik dalam `{number}` dibaca sebagai tanda desimal, bukan pemisah ribuan", remedy
 
 
+def mark_dotted(problem: Problem) -> Problem:
+    """Return the problem of such a number with its own code."""
+    return evolve(problem, kode=_CODE)
+
+
 def list_stopping(problems: Iterable[Problem]) -> list[Problem]:
     """Return the faults of a template that stop its paper. A dotted number may be meant as a fraction, so it warns."""
-    return [problem for problem in problems if problem.kode != DOTTED_NUMBER]
+    return [problem for problem in problems if problem.kode != _CODE]

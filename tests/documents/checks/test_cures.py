@@ -12,9 +12,9 @@ from pbj_rules import Case, InputError, with_values
 from pbj_rules.documents.checks.checking import _Finder
 from pbj_rules.engine.regulation.checks import Source
 from pbj_rules.inputs.places import strip_indexes
+from tests.documents.checks.examples import EXAMPLES, case_of
 from tests.documents.checks.law_cases import FOLDER, load_case
 from tests.documents.checks.packages import OFFICE
-from tests.documents.checks.test_examples import EXAMPLES, case_of
 from tests.office.decision_papers.cases import AWARD, BIDS, SANCTION, TENDER, prepare_hosted, read_text, render_by_id
 from tests.yaml_files import load_yaml
 
