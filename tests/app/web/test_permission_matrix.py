@@ -271,6 +271,8 @@ MATRIX = [
     ("GET /paket/{number}/naskah/{paper}/tinjau", SECRET_READERS),
     ("GET /paket/{number}/naskah/{paper}/konsep.docx", SECRET_READERS),
     ("GET /paket/{number}/naskah/{paper}/cetakan.pdf", SECRET_READERS),
+    ("GET /paket/{number}/daftar", READERS),
+    ("POST /paket/{number}/daftar", EDITORS),
     ("GET /paket/{number}/tahap", READERS),
     ("POST /paket/{number}/tahap", EDITORS, {"revisi": 1}),
     ("GET /paket/{kasus}/naskah.zip", SECRET_READERS, {"hanya": "hps"}),
