@@ -28,7 +28,8 @@ CHECKS = {
 
 
 def count_reads(source):
-    return len(RAW_LIST.findall(re.sub(r"(?m)(^|\s)# .*", "", source)))
+    """A cure names the list as the place to type in, and reads nothing."""
+    return len(RAW_LIST.findall(re.sub(r"(?m)(^|\s)(# |perbaiki: ).*", "", source)))
 
 
 def test_no_further_formula_reads_the_typed_list():
