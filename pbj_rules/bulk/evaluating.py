@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -13,9 +13,13 @@ from pbj_rules.engine.result import Result
 from pbj_rules.office.model import Office
 
 
-def evaluate_case(
-    office: Office, case: Case | Mapping[str, Any] | Path, perbedaan: bool, pemeriksaan: bool, notes: Sequence[str] = ()
-) -> Result:
+def read_case(office: Office, file: Mapping[str, Any] | Path, issued_cases: Collection[str]) -> Case:
+    """Do `Office.read`, but ask the store only about ``issued_cases``."""
+    case = office.engine.read(file)
+    return office.read(case) if case.kasus in issued_cases else case
+
+
+def evaluate_case(office: Office, case: Case, perbedaan: bool, pemeriksaan: bool, notes: Sequence[str] = ()) -> Result:
     """Return a case's result, with ``notes`` on its row, without reading issued papers. Raises as `Office.evaluate`.
 
     Without checks the engine decides alone, as finding each decision's papers would take most of a batch's time.

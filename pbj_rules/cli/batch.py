@@ -37,6 +37,7 @@ from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
+from pbj_rules.office.registers import list_issued_cases
 from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import target_of, write_files
 from pbj_rules.runtime.open_files import require_closed
@@ -211,7 +212,7 @@ def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str])
     source = open_cases(Path(options.input), office, defaults, choice, stated)
     if isinstance(source, Folder) and source.unread:
         print(f"Catatan: {angka(source.unread)} berkas Parquet di antara berkas kasus tidak dibaca.", file=sys.stderr)
-    return Task(office, source, options.perbedaan, options.pemeriksaan, defaults)
+    return Task(office, source, options.perbedaan, options.pemeriksaan, defaults, list_issued_cases(office))
 
 
 def _parse_defaults(options: argparse.Namespace, office: Office) -> dict[str, str]:

@@ -1,5 +1,7 @@
 """With `regulasi_untuk_program` an office has one law on every route. Where nobody chose a law, it says so."""
 
+import json
+
 import pytest
 
 from pbj_rules import Desk, Office, with_values
@@ -146,12 +148,22 @@ def test_a_case_with_papers_in_the_store_keeps_its_law_when_the_key_is_added(tmp
         "evaluate": office.evaluate(SHORT_TENDER).get_decision(QUORUM).nilai,
         "decide": office.decide(QUORUM, SHORT_TENDER).nilai,
         "pbj run": find_decision(routes.run_json(SHORT_TENDER), QUORUM)["nilai"],
+        "pbj batch": find_decision(routes.run_batch(SHORT_TENDER), QUORUM)["nilai"],
         "pbj explain": "kurang" if EXTENDED in routes.run("explain", routes.write(SHORT_TENDER))[1] else "terpenuhi",
         "Desk with a file": routes.desk.begin(routes.write(SHORT_TENDER), WHO).result.get_decision(QUORUM).nilai,
     }
     assert outcomes == dict.fromkeys(outcomes, "kurang")
-    # A batch never opens the register, so there the name of a case stands for no issued paper.
-    assert find_decision(routes.run_batch(SHORT_TENDER), QUORUM)["nilai"] == "terpenuhi"
+    assert find_decision(routes.run_batch(rename(SHORT_TENDER)), QUORUM)["nilai"] == "terpenuhi"
+
+
+def test_arrow_rows_keep_the_law_of_their_issued_papers(tmp_path):
+    pyarrow = pytest.importorskip("pyarrow")
+    from pbj_rules.bulk import evaluate_batches
+
+    create_office(tmp_path, "regulasi: berlaku\n").render(SHORT_TENDER, only=[FAILURE], final=True)
+    rows = [{"isi": json.dumps(case, default=str)} for case in (SHORT_TENDER, rename(SHORT_TENDER))]
+    (batch,) = evaluate_batches([pyarrow.RecordBatch.from_pylist(rows)], create_office(tmp_path, ONE_LAW))
+    assert [dict(row["keputusan"])[QUORUM] for row in batch.to_pylist()] == ["kurang", "terpenuhi"]
 
 
 @pytest.mark.parametrize("release", ["today", "0.9.0", "0.8.0"])
