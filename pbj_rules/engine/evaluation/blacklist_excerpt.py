@@ -21,6 +21,7 @@ from pbj_rules.engine.evaluation.decision_days import asks_conflicts, collect_da
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.program import program_for
+from pbj_rules.engine.sanctions.notices import has_excerpt
 from pbj_rules.engine.sanctions.screening import entries_for_rules, screen_applicant, screen_bidders
 from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.values.npwp import canonical_npwp
@@ -43,7 +44,7 @@ def derived_facts(regulation: Regulation, sop: str) -> list[str]:
 def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulation) -> Case:
     """The case with its excerpt of the shared list. One that brings its own list keeps it."""
     source = case.sumber_daftar_hitam
-    if "sidik_penyedia" not in source:
+    if not has_excerpt(case):
         if blacklist is None or case.daftar_hitam is not None:
             return case
     elif case.daftar_hitam and source.get("sidik_entri") != _digest(case.daftar_hitam):

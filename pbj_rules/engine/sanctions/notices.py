@@ -15,11 +15,16 @@ from pbj_rules.errors import Problem
 from pbj_rules.values.formatting import angka, tanggal_panjang
 
 __all__ = [
-    "applicant_warnings", "describe_sanctions", "describe_source", "list_applicant_notices", "list_further_matches",
-    "list_gaps", "list_mismatch_notices", "list_unscreened", "list_warnings",
+    "applicant_warnings", "describe_sanctions", "describe_source", "has_excerpt", "list_applicant_notices",
+    "list_further_matches", "list_gaps", "list_mismatch_notices", "list_unscreened", "list_warnings",
 ]  # fmt: skip
 
 _ASK_EACH: Final = "tanyakan setiap pelaku usaha lain dengan panggilannya sendiri"
+
+
+def has_excerpt(case: Case) -> bool:
+    """Return whether a case's blacklist was taken from a shared one, and is not its own."""
+    return "sidik_penyedia" in case.sumber_daftar_hitam
 
 
 def describe_source(source: Mapping[str, Any], day: date) -> str | None:
@@ -130,8 +135,9 @@ def _describe_matches(case: Case, answers: tuple[bool, ...], is_asked: bool) -> 
         if answers:
             step = f"Petugas menjawab {'ya' if answers[-1] else 'tidak'}"
         for match in matches:
-            entry = f"Entri `daftar_hitam[{match.number}]`: {match.description}"
-            yield f"{name} mungkin masuk daftar hitam ({match.doubt}). {entry}. {step}"
+            # Its number within an excerpt would point to another entry of the whole list.
+            entry = "Entrinya" if has_excerpt(case) else f"Entri `daftar_hitam[{match.number}]`"
+            yield f"{name} mungkin masuk daftar hitam ({match.doubt}). {entry}: {match.description}. {step}"
 
 
 def _stale_days(source: Mapping[str, Any], day: date) -> int:

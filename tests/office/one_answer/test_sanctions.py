@@ -94,3 +94,11 @@ def test_arguments_of_a_wrong_type_are_refused():
         assert catch_problem(Office.open, profile=profile).kode == "argumen-salah"
     for profile in ({"kantor": {"nama": "Uji"}}, "profil.yaml"):
         assert catch_problem(EXAMPLE.using, profile=profile).kode == "argumen-salah"
+
+
+def test_a_doubtful_entry_is_numbered_only_in_the_list_that_the_caller_gave():
+    entries = [RUNNING | OTHER_FIRM, RUNNING | {"npwp": "02.468.***.*-***.000"}]
+    own = catch_problem(EXAMPLE.decide, SCREENING, DAY | {"penyedia": [FIRM], "daftar_hitam": entries})
+    shared = catch_problem(Office.open(blacklist=entries).decide, SCREENING, DAY | {"penyedia": [FIRM]})
+    assert "`daftar_hitam[2]`" in own.remedy
+    assert shared.remedy == own.remedy.replace("Entri `daftar_hitam[2]`", "Entrinya")

@@ -5,6 +5,7 @@ import pytest
 
 from pbj_rules import Office, with_values
 from pbj_rules.runtime.resources import templates_directory
+from tests.documents.reading_word import whole_text
 from tests.office.decision_papers.cases import (
     ACCOUNT,
     APPLICANT,
@@ -47,6 +48,7 @@ EDITS = [
     ("dated audit", {"fakta.masa_audit_selesai": None}),
     ("cleared", {"daftar_hitam": [SANCTION]}),
     ("listed", {"daftar_hitam": []}),
+    ("listed", {"daftar_hitam[1].selesai": "2027-12-31"}),
     ("failed", {"parameter.kuorum_penawaran": 4}),
     ("failed", {"fakta.jumlah_penawaran": 1}),
     ("awarded", {"penyedia[1].penawaran.harga": 700_000_000}),
@@ -137,3 +139,20 @@ def test_an_award_warns_of_the_failure_minutes_that_still_stand(office):
     award = prepared.render(CASES["awarded"][1], final=True)[-1]
     (warning,) = [warning for warning in award.peringatan if warning.kode == "keputusan-berbalik"]
     assert minutes.nomor in warning.pesan
+
+
+def test_a_correction_takes_the_edited_end_of_a_sanction(office, issued):
+    (paper,) = issued["listed"]
+    correction = {"nomor": paper.nomor, "sebab": "Salah ketik"}
+    edit = {"daftar_hitam[1].selesai": "2027-12-31", f"isian.{CLEARANCE}.koreksi": correction}
+    edit[f"isian.{CLEARANCE}.nomor"] = "2/KOREKSI/2026"
+    prepared = office.prepare(with_values(LISTED_APPLICANT, edit), issued=[paper.record], numbers=Numbers())
+    (corrected,) = prepared.render([CLEARANCE], final=True)
+    assert "31 Desember 2027" in whole_text(corrected.content)
+
+
+def test_a_newer_shared_list_is_no_edit_of_the_case(office):
+    case, (entry,) = with_values(LISTED_APPLICANT, {"daftar_hitam": None}), LISTED_APPLICANT["daftar_hitam"]
+    before, after = (Office.open(office.folder, blacklist=[entry | end]) for end in ({}, {"selesai": "2027-12-31"}))
+    papers = before.prepare(case, issued=(), numbers=Numbers()).render([CLEARANCE], final=True)
+    assert list_changed(after, case, papers, "today") == []
