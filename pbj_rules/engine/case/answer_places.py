@@ -22,6 +22,8 @@ def write_answer(case: Case, place: str, value: Any) -> Case:
     """Return a case with one answer set. None removes it, and those of the later visits."""
     name, index = _parse_place(place)
     answers = case.fakta.get(name, ())
+    if isinstance(value, list):  # several choices, as a record stores them
+        value = tuple(value)
     answers = answers[:index] if value is None else (*answers[:index], value, *answers[index + 1 :])
     facts = {**case.fakta, name: answers}
     if not answers:

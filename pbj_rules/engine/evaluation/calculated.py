@@ -28,8 +28,8 @@ def list_calculation_places(decision: Keputusan, regulation: Regulation, case: C
         part = name.partition(".")[0]
         if part in (BIDS, "pemohon", "pemenang"):
             yield "penyedia"
-        elif part != "isian":  # a paper binds its own entries
-            yield name if part == "paket" else part
+        else:
+            yield name if part in ("paket", "isian") else part
 
 
 def _list_answers(decision: Keputusan, case: Case) -> Iterator[str]:
@@ -37,7 +37,7 @@ def _list_answers(decision: Keputusan, case: Case) -> Iterator[str]:
     for name, value in decision.fakta.items():
         answers = case.fakta.get(name, ())
         for visit, answer in enumerate(answers, 1):
-            if answer == restore_day(value) and not isinstance(answer, tuple):
+            if answer == (tuple(value) if isinstance(value, list) else restore_day(value)):
                 yield f"fakta.{name}" if len(answers) == 1 else f"fakta.{name}[{visit}]"
 
 

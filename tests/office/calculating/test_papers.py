@@ -197,3 +197,53 @@ def test_an_answer_in_place_of_a_begun_list_is_reported(fee):
     for answer in (fee.evaluate(case), fee.decide("pungutan", case)):
         assert f"jawaban `lembar` dipakai, bukan daftar `{ITEMS}`" in " ".join(answer.peringatan)
     assert not fee.evaluate(load_case("fee", {ITEMS: None, "fakta.lembar": 50})).peringatan
+
+
+SURCHARGES = {
+    "an entry of another paper": (
+        "{id: paket.titipan, judul: Titipan, tipe: rupiah, dari: [isian.tanda-lunas.titipan], bawaan: 0}",
+        "paket.titipan",
+        {"isian.tanda-lunas.titipan": 2000},
+        {"isian.tanda-lunas.titipan": 3000},
+    ),
+    "several choices": (
+        "{id: cara, judul: Cara, tipe: daftar-pilihan, nilai: [pos, kurir]}",
+        "(jumlah Rp1.000 untuk setiap b dalam permintaan.butir dengan (cara memuat pos atau b.lembar > 10))",
+        {"fakta.cara": ["kurir"]},
+        {"fakta.cara": ["kurir", "pos"]},
+    ),
+}
+
+
+@pytest.mark.parametrize("source", SURCHARGES)
+def test_an_issued_amount_binds_every_kind_of_input(tmp_path, source):
+    fact, surcharge, values, edit = SURCHARGES[source]
+    fields = {"isian/tanda-lunas.yaml": "isian: {titipan: {judul: titipan, tipe: rupiah, wajib: false}}"}
+    folder = write_fee_office(tmp_path / "kantor", fields)
+    replace_text(folder / FEE_RULES, "fakta:\n", f"fakta:\n  - {fact}\n")
+    replace_text(folder / FEE_RULES, "{tagihan: biaya,", f"{{tagihan: biaya + {surcharge},")
+    host, edited = Host(Office.open(folder)), load_case("fee", edit)
+    (bill,) = host.issue(load_case("fee", values), [BILL])
+    assert list_codes(host.issue(load_case("fee", values), [BILL])[0]) == []
+    assert list_codes(host.issue(edited, [BILL])[0]) == ["kasus-berubah"]
+    (draft,) = host.prepare(edited).render([RECEIPT])
+    assert "Diterima Rp62.000,00" in whole_text(draft.content)
+    assert catch_code(host.issue, edited, [RECEIPT]) == "koreksi-tertunda"
+    for paper in (BILL, RECEIPT):
+        (made,) = host.issue(ask_correction(edited, bill), [paper])
+        assert "Rp63.000,00" in whole_text(made.content)
+
+
+def test_in_a_loop_each_issued_amount_binds_the_answer_of_its_own_visit(tmp_path):
+    folder = write_answered_office(tmp_path / "kantor")
+    replace_text(folder / FEE_RULES, "lanjut: selesai, status: ditolak", 'lanjut: "1"')
+    host = Host(Office.open(folder))
+    answers = {"fakta.lunas": [False, True], "fakta.diambil": ["2026-12-20"] * 2, "fakta.ongkos": [1000, 2000]}
+    answers[f"isian.{BILL}"] = [{"tanggal": "2026-12-18"}, {"tanggal": "2026-12-21"}]
+    bills = host.issue(load_case("fee", answers), [BILL])
+    assert ["Rp62.000,00" in whole_text(bill.content) for bill in bills] == [True, False]
+    for rates, codes in (([1000, 3000], [[], ["kasus-berubah"]]), ([3000, 2000], [["kasus-berubah"], []])):
+        edited = load_case("fee", answers | {"fakta.ongkos": rates})
+        assert [list_codes(bill) for bill in host.issue(edited, [BILL])] == codes
+        (draft,) = host.prepare(edited).render([RECEIPT])
+        assert "Diterima Rp64.000,00" in whole_text(draft.content)

@@ -14,12 +14,12 @@ from pbj_rules.documents.fields.twins import read_typed
 from pbj_rules.documents.papers.parties import (
     holder_of,
 )
+from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.sources import ValueSource, find_assumptions
 from pbj_rules.documents.papers.variables.common import CommonVariables
 from pbj_rules.documents.papers.variables.firms import list_supplier_changes
 from pbj_rules.documents.papers.variables.headings import name_approver
-from pbj_rules.engine.case.answer_places import read_answer
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.case.timeline import Closing
@@ -73,14 +73,20 @@ class VariableOrigins:
 
     def _trace_calculations(self, production: Production) -> list[ValueSource]:
         """Return the values from which rules had calculated anything when a paper is made."""
-        case = self.common.case
-        parts = {**case.bagian, "tanggal": case.tanggal, "paket": case.paket, "penyedia": case.penyedia}
         places: dict[str, None] = {}
         for rules in self.common.typed.fields.list_own_rules():
             for decision in production.conclusions.standing.values():
-                places |= dict.fromkeys(list_calculation_places(decision, rules, case))
-        values = {at: read_answer(case, at) if at.startswith("fakta.") else value_at(parts, at) for at in places}
-        return [ValueSource(place, value, value) for place, value in values.items()]
+                places |= dict.fromkeys(list_calculation_places(decision, rules, self.common.case))
+        return [self._trace_input(place) for place in places]
+
+    def _trace_input(self, place: str) -> ValueSource:
+        """Return a value that rules read. Of several papers of one kind, they read the latest."""
+        case, typed = self.common.case, self.common.typed
+        if place.startswith("isian."):
+            _, paper, entry = place.split(".")
+            place = f"{typed.locate(paper, typed.count(paper) or 1)}.{entry}"
+        value = read_place(case, place)
+        return ValueSource(place, value, value)
 
     @cached_property
     def _package_entries(self) -> dict[str, Entry]:
