@@ -25,6 +25,7 @@ from pbj_rules.engine.regulation.in_force import out_of_force
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import cases_in, rules_directory, samples_directory
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]
 
@@ -52,7 +53,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     own = {name: case for name, case in cases.items() if case.regulasi == regulation.id}
     scenarios = Scenarios.from_cases(own, regulation)
     if other is not None:
-        report, show = _compare_rules(other.regulation, scenarios), _show_comparison
+        report, show = _compare_rules(other, scenarios), _show_comparison
         passed = not report["berbeda"]
     else:
         report, show = _mutate_rules(regulation, scenarios), _show_mutation
@@ -70,8 +71,15 @@ def run(options: argparse.Namespace, office: Office) -> int:
     return 0 if passed else 1
 
 
-def _compare_rules(regulation: Regulation, scenarios: Scenarios) -> dict[str, Any]:
-    found = {name: describe_difference(scenarios.accepted[name], new) for name, new in scenarios.compare(regulation)}
+def _compare_rules(engine: Engine, scenarios: Scenarios) -> dict[str, Any]:
+    """Try the rules of every period, whatever the samples' dates are. A sample is told once, with its first change."""
+    regulation = engine.regulation
+    found: dict[str, tuple[str, str]] = {}
+    for day in (date.min, *regulation.periode):
+        since = "" if day == date.min else f", sejak {tanggal_panjang(day)}"
+        for name, result in scenarios.compare(engine.on(day).regulation):
+            row, words = describe_difference(scenarios.accepted[name], result)
+            found.setdefault(name, (row, words + since))
     return {
         "skenario": len(scenarios.cases),
         "berbeda": [{"skenario": name, "baris": row, "beda": words} for name, (row, words) in found.items()],

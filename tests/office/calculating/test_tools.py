@@ -105,7 +105,15 @@ def test_mutate_says_what_it_left_out(pbj, tmp_path):
     rules = shutil.copytree(rules_directory() / "perbup-balangan-21-2020", tmp_path / "aturan")
     dated = "sejak: 2020-04-01\ndasar_hukum: Edaran 1/2020\n"
     write_files(rules, {"harga-rendah.yaml": dated + (INPUTS / "low-bid" / LOW_BID_RULES).read_text("utf-8")})
-    assert "Hitungan tidak ikut diubah: harga_wajar, jumlah_rendah" in pbj("mutate", "--rules", rules)
+    printed = pbj("mutate", "--rules", rules, status=1)
+    assert "Hitungan tidak ikut diubah: harga_wajar, jumlah_rendah" in printed
+
+
+def test_mutate_compares_an_amendment_that_begins_after_the_samples_and_ends(pbj, tmp_path):
+    rules = shutil.copytree(rules_directory() / "perbup-balangan-21-2020", tmp_path / "aturan")
+    dated = "sejak: 2031-01-01\nsampai: 2031-06-30\ndasar_hukum: Edaran 1/2031\n"
+    write_files(rules, {"kuorum.yaml": dated + "parameter: [{id: kuorum_penawaran, nilai: 2}]"})
+    assert "nilai terpenuhi, seharusnya kurang, sejak 1 Januari 2031" in pbj("mutate", "--rules", rules, status=1)
 
 
 def test_a_process_says_which_values_it_must_be_given(pbj, fee, low_bid, tmp_path):
