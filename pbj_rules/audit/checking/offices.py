@@ -48,8 +48,7 @@ def check_office(office: Office) -> Report:
     try:
         _check_papers(office, report, has_all_laws=len(report.regulations) == len(folders))
     except RuleError:  # reported with the rules; without them, only the form of the field files can be checked
-        with collect_problems(report.problems):
-            _ = TemplateFolder(templates_directory(), office.folder).fields
+        report.problems += _check_bare_fields(office)
     except InputError as error:
         report.problems += error.problems
     _excuse_replaced_papers(office, report)
@@ -146,6 +145,14 @@ def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None
         _check_effects(office, report)
     if has_all_laws:
         _check_outcomes(office, report)
+
+
+def _check_bare_fields(office: Office) -> list[Problem]:
+    """Return the faults of the field files but for their formulas, which may read names that only the rules know."""
+    problems: list[Problem] = []
+    with collect_problems(problems):
+        _ = TemplateFolder(templates_directory(), office.folder).fields
+    return [problem for problem in problems if not problem.path.startswith("turunan.")]
 
 
 def _check_calculations(office: Office, report: Report) -> None:

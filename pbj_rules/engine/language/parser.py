@@ -300,11 +300,13 @@ class _RuleParser(Parser[Condition]):
             raise self.error("suatu nama dibandingkan dengan dirinya sendiri", start)
         kinds = {left.type.kind, right.type.kind}
         has_literal = isinstance(left, Literal) or isinstance(right, Literal)
-        both_numbers = kinds <= _NUMBERS and (len(kinds) == 1 or has_literal)
+        has_amount = any(isinstance(side, Literal) and side.type.kind is Kind.RUPIAH for side in (left, right))
+        both_numbers = kinds <= _NUMBERS and (len(kinds) == 1 or (has_literal and not has_amount))
         if not both_numbers and left.type.kind is not right.type.kind:
             one, other = left.type.kind.value, right.type.kind.value
             message = f"jenis `{one}` tidak dapat dibandingkan dengan `{other}`"
-            raise self.error(message, start, remedy="bandingkan dua hal yang sejenis")
+            remedy = "tulis yang bukan uang tanpa Rp" if has_amount else "bandingkan dua hal yang sejenis"
+            raise self.error(message, start, remedy=remedy)
         if left.type.kind is Kind.CHOICES:
             raise self.error("daftar tidak dibandingkan", start, expected="kosong atau memuat")
         if operator not in (Operator.EQ, Operator.NE) and left.type.kind not in _ORDERED:
@@ -320,9 +322,6 @@ class _RuleParser(Parser[Condition]):
             kind = hint.kind if hint is not None and hint.kind in _NUMBERS else Kind.COUNT
             return Literal(int(token.text), Type(kind))
         if token.kind == "amount":
-            if hint is not None and hint.kind is not Kind.RUPIAH:
-                message = f"jenis `{hint.kind.value}` tidak dapat dibandingkan dengan `rupiah`"
-                raise self.error(message, token, remedy="tulis yang bukan uang tanpa Rp")
             return self.parse_rupiah(token)
         if token.kind == "day":
             day = self.parse_day(token)

@@ -113,7 +113,15 @@ def test_a_faulty_calculation_is_refused_at_its_line(kind, text, advice, tmp_pat
     facts = [*INPUTS, declare("salah_hitung", kind, text)]
     problem, line = refuse(tmp_path, fakta=facts, sop=[build_sop("hitung", {"x": "salah_hitung"})])
     assert text in line
+    assert problem.path.startswith(f"fakta[{len(facts)}]")
     assert advice in f"{problem.message} {problem.expected} {problem.remedy}"
+
+
+@pytest.mark.parametrize("condition", ["orang > Rp5", "Rp5 < orang", "orang antara Rp5 dan Rp7", "Rp5 < tanggal"])
+def test_a_condition_compares_an_amount_only_with_an_amount(condition, tmp_path):
+    problem, line = refuse(tmp_path, fakta=INPUTS, sop=[build_sop("hitung", {}, condition)])
+    assert condition in line
+    assert "tanpa Rp" in problem.remedy
 
 
 def test_a_calculation_within_the_stated_depth_loads(tmp_path):

@@ -96,3 +96,13 @@ def test_the_paper_of_an_ended_amendment_passes_and_serves_its_time(tmp_path, ca
     later = office.evaluate(load_case("low-bid", {"tanggal": "2026-12-01", "isian": None}))
     assert "harga-rendah" not in [decision.id for decision in later.keputusan]
     assert main(["check", "--kantor", str(folder)]) == 0, capsys.readouterr()
+
+
+def test_a_fault_in_the_rules_is_not_blamed_on_the_formulas_that_read_them(tmp_path, capsys):
+    formula = {"isian/tagihan.yaml": "turunan: {ganda: {hitung: {kali: [fakta.lembar, parameter.tarif]}}}"}
+    folder = write_fee_office(tmp_path / "kantor", formula)
+    replace_text(folder / FEE_RULES, "lembar kali tarif", "lembar kali tarip")
+    assert main(["check", "--kantor", str(folder)]) != 0
+    printed = " ".join("".join(capsys.readouterr()).split())
+    assert "`tarip` tidak dikenal" in printed
+    assert "1 kesalahan" in printed

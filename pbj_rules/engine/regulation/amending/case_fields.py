@@ -44,13 +44,14 @@ def declare_case_fields(files: Files, base: Path) -> Files:
 
 
 def _declare_date(facts: list[Node]) -> list[Node]:
+    """Every written fact keeps its position, which errors name."""
     own = next((fact for fact in facts if fact.value.get("id", Node(None)).value == _DATE["id"]), None)
     usual = {key: Node(value) for key, value in _DATE.items()}
     if own is None:
-        return [Node(usual), *facts]
+        return [*facts, Node(usual)]
     if own.value.keys() & {"asal", "turunan", "dari"} or own.value.get("tipe", own).value != "tanggal":
         return list(facts)
-    return [evolve(own, value=usual | own.value), *(fact for fact in facts if fact is not own)]
+    return [evolve(own, value=usual | own.value) if fact is own else fact for fact in facts]
 
 
 def _list_read_fields(node: Node) -> Iterator[str]:
