@@ -237,15 +237,16 @@ def described(result: Result) -> dict[str, Any]:
     values: dict[str, tuple[str, ...]] = {}
     for one in result.keputusan:
         values[one.id] = (*values.get(one.id, ()), one.nilai)
+    # In this order, an error wins over a doubt of the same check.
+    findings = sorted(result.pemeriksaan or (), key=lambda finding: finding.tingkat)
     return {
         "status": result.status,
         "menunggu": tuple(item.fakta for item in result.menunggu),
         "jalur": result.jalur,
         "keputusan": values,
         "dasar": {one.id: _basis(one.dasar, one.anomali) for one in result.keputusan},
-        "hasil": {name: restore_day(value) for one in result.keputusan for name, value in one.hasil.items()},
-        # In this order, an error wins over a doubt of the same check.
-        "pemeriksaan": {one.id: one.tingkat for one in sorted(result.pemeriksaan or (), key=lambda one: one.tingkat)},
+        "hasil": {name: restore_day(value) for taken in result.keputusan for name, value in taken.hasil.items()},
+        "pemeriksaan": {finding.id: finding.tingkat for finding in findings},
         "dokumen": dict(Counter(paper.id for paper in result.dokumen)),
         "peringatan": tuple(subject for warning in result.peringatan for subject in _list_subjects(warning)),
     }

@@ -112,8 +112,9 @@ def _open_calculations(walks: Walks, sop: str) -> tuple[Walks, dict[Symbol, list
     lacking: dict[Symbol, list[Symbol]] = {}
     for fact in (fact for fact in regulation.fakta.values() if fact.calculation is not None):
         read = (regulation.fakta[symbol.name] for symbol in _list_inputs(fact, regulation))
-        stated = [one.symbol for one in read if one.wajib and one.asal in CASE_FACTS and not one.is_derived]
-        if absent := [regulation.get_asked(one.name).symbol for one in stated if memory.value(one, 1) is None]:
+        stated = [given.symbol for given in read if given.wajib and given.asal in CASE_FACTS and not given.is_derived]
+        absent = [regulation.get_asked(symbol.name).symbol for symbol in stated if memory.value(symbol, 1) is None]
+        if absent:
             lacking[fact.symbol] = absent
     answers = {symbol.name: evolve(regulation.fakta[symbol.name], derivation=None) for symbol in lacking}
     opened = evolve(regulation, fakta={**regulation.fakta, **answers})

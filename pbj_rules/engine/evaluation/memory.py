@@ -77,7 +77,7 @@ class Memory:
         """Return a derived fact by the latest answers, outside any walk. It may rest on no decision or look-up."""
         values = {**self.constants, **{fact: answers[-1] for fact, answers in self.answers.items() if answers}}
         for fact in list_derived((regulation.fakta[name].symbol,), regulation.fakta):
-            if not all(one.name in values or not one.wajib for one in fact.needed_to_derive):
+            if not all(symbol.name in values or not symbol.wajib for symbol in fact.needed_to_derive):
                 continue
             if fact.calculation is not None:
                 calculate = compile_calculation(fact.calculation, conventions)

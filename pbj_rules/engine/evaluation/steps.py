@@ -149,39 +149,32 @@ class Step:
         known = (*values, *collections) if collections or len(values) < len(given) else None
         plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
         derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
-        unknown: tuple[str, ...] = ()
-        while self._calculates and None in derived.values():
-            # Match again without those. An answer may stand in for one; else nothing that reads it fires.
-            unknown += tuple(name for name, value in derived.items() if value is None)
-            known = (*values, *collections, "", *unknown)
-            plan = self._plans.get(known) or self._plans.setdefault(
-                known, self._plan(set(values), collections, unknown)
-            )
-            derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
+        if self._calculates and None in derived.values():
+            plan, derived, holding = self._match_without_unknown(derived, values, collections)
         leg: Leg = ()
         if derived:
             values.update(derived)
             leg = tuple([_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived])
         moving: _Candidate | None = None
-        for one in plan.candidates:
-            if one.position is not None and one.position not in holding:
+        for candidate in plan.candidates:
+            if candidate.position is not None and candidate.position not in holding:
                 continue
-            rule = one.rule
-            if one.returns and (caller[0] != rule.caller or (status == FINISHED) is (rule.kind is RuleKind.ABORT)):
+            rule = candidate.rule
+            if candidate.returns and not _ends_call(rule, caller[0], status):
                 continue
-            if one.moves:
+            if candidate.moves:
                 if moving is not None:
                     raise overlap(moving.rule, rule)
-                moving = one
-            results = arrival(following) if one.arrives else _NOTHING
+                moving = candidate
+            results = arrival(following) if candidate.arrives else _NOTHING
             premises: dict[str, Any] = {}
-            for name in one.premises if one.list_premises is None else one.list_premises(values):
+            for name in candidate.premises if candidate.list_premises is None else candidate.list_premises(values):
                 if name in values:
                     premises[name] = values[name]
-            if one.results:
-                results, stand_ins = _compute_results(one, values, collections)
+            if candidate.results:
+                results, stand_ins = _compute_results(candidate, values, collections)
                 if None in results.values():
-                    return self._wait_for_results(leg, one, results, values, collections)
+                    return self._wait_for_results(leg, candidate, results, values, collections)
                 premises |= stand_ins
             leg += (Firing(rule, visit, premises, results),)
         if moving is None:
@@ -194,6 +187,21 @@ class Step:
             caller = (rule.caller, visit)
         stretch, status = self._stretches.get((target, moving.following)), rule.status or status
         return Outcome(leg, (), target, visit, status, caller, moving.following, stretch, rule.branch, moving.decided)
+
+    def _match_without_unknown(
+        self, derived: Values, values: Values, collections: Collections
+    ) -> tuple[_Plan, Values, Collection[int]]:
+        """Match again without the facts that have no value. An answer may stand in; else their readers wait."""
+        unknown: list[str] = []
+        while True:
+            unknown += [name for name, value in derived.items() if value is None]
+            known = (*values, *collections, "", *unknown)
+            if known not in self._plans:
+                self._plans.setdefault(known, self._plan(set(values), collections, unknown))
+            plan = self._plans[known]
+            derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
+            if None not in derived.values():
+                return plan, derived, holding
 
     def prepare(self) -> None:
         """Compile the stage for a case that lacks nothing."""
@@ -208,7 +216,7 @@ class Step:
         inputs: dict[str, set[str]] = {}
         for fact in self._derived:
             has_lists = all(name in collections for name in fact.lists)
-            has_inputs = all(one.name in known or not one.wajib for one in fact.needed_to_derive)
+            has_inputs = all(symbol.name in known or not symbol.wajib for symbol in fact.needed_to_derive)
             if has_lists and has_inputs and fact.id not in unknown:
                 known.add(fact.id)
                 rules = {rule.condition is fact.condition: rule for rule in self._rules if rule.fact is fact}
@@ -263,11 +271,16 @@ class Step:
         for fact in self._derived:
             if fact.calculation is not None:
                 instead[fact.id] = list_unknown(fact.needed_to_derive) or [fact.symbol]
-            elif fact.turunan is None and all(one.collection in collections for one in fact.lookups):
+            elif fact.turunan is None and all(lookup.collection in collections for lookup in fact.lookups):
                 instead[fact.id] = list_unknown(fact.needed_to_derive)
         lazy, get_asked = self.decision.tanya_bila_perlu, self._program.regulation.get_asked
         missing = list_unknown(one for one in self.decision.fakta if get_asked(one.name).id not in lazy)
         return tuple(dict.fromkeys(get_asked(one.name).symbol for one in missing or list_unknown(self.decision.fakta)))
+
+
+def _ends_call(rule: Rule, caller: str, status: str) -> bool:
+    """Return whether a rule leads out of this call: one returns from a finished SOP, another aborts."""
+    return caller == rule.caller and (status == FINISHED) is not (rule.kind is RuleKind.ABORT)
 
 
 def _list_never_stated(derived: Sequence[Fact]) -> set[str]:

@@ -26,16 +26,16 @@ def list_amendments(old: Library, new: Library) -> tuple[Amendment, ...]:
     for day in days:
         current = list(_compare(old.on(day), new.on(day), day))
         since = f", sejak {tanggal_panjang(day)}" if day > date.min else ""
-        changed = {(one.jenis, one.id, one.baris) for one in current}
+        changed = {(change.jenis, change.id, change.baris) for change in current}
         for position in standing.values():
             if (found[position].jenis, found[position].id, found[position].baris) not in changed and _ends(new, day):
                 last_day = tanggal_panjang(day - timedelta(days=1))
                 found[position] = evolve(found[position], hal=f"{found[position].hal}, sampai {last_day}")
         kept = {}
-        for one in current:
-            if _identify(one) not in standing:
-                found.append(evolve(one, hal=one.hal + since))
-            kept[_identify(one)] = standing.get(_identify(one), len(found) - 1)
+        for change in current:
+            if _identify(change) not in standing:
+                found.append(evolve(change, hal=change.hal + since))
+            kept[_identify(change)] = standing.get(_identify(change), len(found) - 1)
         standing = kept
     if len(days) > 1:  # readers group by SOP and row
         sops, rows = [one.sop for one in found], [one.baris for one in found]

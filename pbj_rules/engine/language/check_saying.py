@@ -87,8 +87,8 @@ class _CheckSayer(Sayer):
                 return f"{self.say(share)} dari {self.operand(whole)}"
             case Product(parts):
                 return self.join_parts(parts, "kali")
-            case Extreme(word, one, other):
-                return f"yang {word} dari {self.operand(one)} dan {self.operand(other)}"
+            case Extreme(word, first, second):
+                return f"yang {word} dari {self.operand(first)} dan {self.operand(second)}"
             case Difference(one, other):
                 return f"selisih {self.operand(one)} dan {self.operand(other)}"
             case AddDays(day, days, working):

@@ -223,8 +223,8 @@ class Compiler:
                 return _known([self.expression(part) for part in parts], _multiply)
             case Divisor(part):
                 return _known([self.expression(part)], lambda number: 1 / Fraction(number) if number else None)
-            case Extreme(word, one, other):
-                return _known([self.expression(one), self.expression(other)], _EXTREMES[word])
+            case Extreme(word, first, second):
+                return _known([self.expression(first), self.expression(second)], _EXTREMES[word])
             case Difference(one, other):
                 return _known([self.expression(one), self.expression(other)], lambda a, b: abs(_add(a, -b)))
             case AddDays(day, days, working):

@@ -117,8 +117,8 @@ class Extreme:
     """The smaller or the larger of two values. ``word``: ``terkecil`` or ``terbesar``."""
 
     word: str
-    one: Expression
-    other: Expression
+    first: Expression
+    second: Expression
     type: Type
 
 
