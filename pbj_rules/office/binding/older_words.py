@@ -57,15 +57,13 @@ def _contains(paragraphs: set[str], words: str) -> bool:
 
 
 def _list_other_outcomes(view: CaseView, paper: Production) -> Iterator[Production]:
-    """Yield the paper as it would be after each other outcome of the decisions that it states."""
-    for name, outcome in collect_outcomes(paper, view.office.templates.fields).items():
-        row = view.regulation.find_row(view.regulation.decision_rows.get(name, ""))
-        branches = [
-            branch for decision in (row.keputusan if row else ()) if decision.id == name for branch in decision.cabang
-        ]
-        for other in dict.fromkeys(branch.nilai for branch in branches if branch.nilai != outcome):
-            conclusions = evolve(paper.conclusions, decisions={**paper.conclusions.decisions, name: other})
-            yield evolve(paper, conclusions=conclusions)
+    """Yield the paper as it would be after each other outcome that it can state in place of one of its own."""
+    fields = view.office.templates.fields
+    for name, outcome in collect_outcomes(paper, fields).items():
+        for (decision, other), papers in fields.stated_by.items():
+            if decision == name and other != outcome and paper.id in papers:
+                conclusions = evolve(paper.conclusions, decisions={**paper.conclusions.decisions, name: other})
+                yield evolve(paper, conclusions=conclusions)
 
 
 def _list_paragraphs(view: CaseView, paper: Production) -> set[str]:

@@ -54,7 +54,7 @@ EDITS = [
     ("awarded", {"penyedia[1].penawaran.harga": 700_000_000}),
 ]
 RELEASES = ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
-FIRST_PACKAGE = (RELEASES[-1], 1)
+PACKAGES = [(RELEASES[-1], 1), ("194497f", 5)]  # a whole tender, and minutes of failure that were reworded since
 
 
 @pytest.fixture(scope="module")
@@ -116,7 +116,7 @@ def test_a_case_that_was_saved_and_read_again_is_unedited(reworded, issued):
         assert list_changed(reworded, EXAMPLE.engine.read(case).to_dict(), issued[name], "today") == [], name
 
 
-@pytest.mark.parametrize(("release", "only"), subset([FIRST_PACKAGE, *((one, None) for one in RELEASES)], slice(1)))
+@pytest.mark.parametrize(("release", "only"), subset([*PACKAGES, *((release, None) for release in RELEASES)], PACKAGES))
 def test_the_papers_of_a_release_come_back_without_the_warning(release, only, tmp_path):
     desk = open_desk(unpack(f"{release}/office.tar.xz", tmp_path) / "kantor", LATER)
     changed, fetched = [], 0
