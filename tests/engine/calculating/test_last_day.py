@@ -14,6 +14,15 @@ parameter: [{id: kuorum_penawaran, nilai: 2}]
 ENTRY = """parameter:
   - {id: kuorum_penawaran, nilai: 2, sejak: 2026-10-01, sampai: 2026-12-31, dasar_hukum: Perbup 4/2026}
 """
+BRANCHES = """sop: tender-seleksi
+baris:
+  - label: "8"
+    keputusan:
+      - id: kuorum-penawaran
+        cabang:
+          - {aturan: kuorum-penawaran-terpenuhi, jika: jumlah_penawaran >= 2, DATED}
+          - {aturan: kuorum-penawaran-kurang, jika: jumlah_penawaran < 2, DATED}
+""".replace("DATED", "sejak: 2026-10-01, sampai: 2026-12-31, hanya_daerah: true")
 DAYS = ["2026-09-30", "2026-10-01", "2026-12-31", "2027-01-01"]
 BOTH = pytest.mark.parametrize("rules", [AMENDMENT, ENTRY], ids=["amendment", "entry"])
 
@@ -42,9 +51,8 @@ def test_a_change_holds_from_its_first_day_to_its_last(rules, tmp_path):
     assert list_quorums(engine, "berlaku") == [1, 2, 2, 1]
 
 
-@pytest.mark.lama
 def test_a_change_for_the_district_alone_leaves_national_law(tmp_path):
-    engine = Engine.default(write_change(tmp_path, ENTRY.replace("nilai: 2", "nilai: 2, hanya_daerah: true")))
+    engine = Engine.default(write_change(tmp_path, BRANCHES))
     assert list_quorums(engine, PERBUP) == [3, 2, 2, 3]
     assert list_quorums(engine, "berlaku") == [1, 1, 1, 1]
 
