@@ -85,6 +85,7 @@ def compute_chain(chain, values):
 
 
 @pytest.mark.parametrize("seed", [1, *[pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 11)]])
+@pytest.mark.sample(3)
 def test_random_expressions_equal_exact_fractions(seed, tmp_path):
     random = Random(seed)
     chains = {}

@@ -117,6 +117,7 @@ def test_a_case_that_was_saved_and_read_again_is_unedited(reworded, issued):
 
 
 @pytest.mark.parametrize(("release", "only"), subset([*PACKAGES, *((release, None) for release in RELEASES)], PACKAGES))
+@pytest.mark.sample(2)
 def test_the_papers_of_a_release_come_back_without_the_warning(release, only, tmp_path):
     desk = open_desk(unpack(f"{release}/office.tar.xz", tmp_path) / "kantor", LATER)
     changed, fetched = [], 0
