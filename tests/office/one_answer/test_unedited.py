@@ -3,7 +3,7 @@
 import docx
 import pytest
 
-from pbj_rules import Office, with_values
+from pbj_rules import Desk, Office, with_values
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import whole_text
 from tests.office.decision_papers.cases import (
@@ -157,3 +157,14 @@ def test_a_newer_shared_list_is_no_edit_of_the_case(office):
     before, after = (Office.open(office.folder, blacklist=[entry | end]) for end in ({}, {"selesai": "2027-12-31"}))
     papers = before.prepare(case, issued=(), numbers=Numbers()).render([CLEARANCE], final=True)
     assert list_changed(after, case, papers, "today") == []
+
+
+def test_a_warm_desk_notices_an_edited_sanction_as_an_empty_one_does(tmp_path):
+    desk = Desk.open(create_office(tmp_path).folder)
+    desk.begin(LISTED_APPLICANT, "Staf")
+    desk.issue(1, "Staf", CLEARANCE)
+    assert not desk.package(1).corrections
+    for start, count in (("2026-05-10", 1), ("2026-05-04", 0)):
+        warm = desk.fill(1, "Staf", {"daftar_hitam[1].mulai": start})
+        assert len(warm.corrections) == count
+        assert warm.warnings == Desk.open(tmp_path).package(1).warnings
