@@ -2,7 +2,7 @@
 
 import pytest
 
-from pbj_rules import InputError, Office
+from pbj_rules import Desk, InputError, Office
 from pbj_rules.documents import check_templates
 from tests.documents.reading_word import whole_text
 from tests.office.calculating.offices import (
@@ -215,13 +215,28 @@ SURCHARGES = {
 }
 
 
-@pytest.mark.parametrize("source", SURCHARGES)
-def test_an_issued_amount_binds_every_kind_of_input(tmp_path, source):
-    fact, surcharge, values, edit = SURCHARGES[source]
+def write_surcharge_office(folder, source):
+    fact, surcharge, _, _ = SURCHARGES[source]
     fields = {"isian/tanda-lunas.yaml": "isian: {titipan: {judul: titipan, tipe: rupiah, wajib: false}}"}
-    folder = write_fee_office(tmp_path / "kantor", fields)
+    write_fee_office(folder, fields)
     replace_text(folder / FEE_RULES, "fakta:\n", f"fakta:\n  - {fact}\n")
     replace_text(folder / FEE_RULES, "{tagihan: biaya,", f"{{tagihan: biaya + {surcharge},")
+    return folder
+
+
+def test_a_changed_multiple_choice_is_quoted_by_its_choices(tmp_path):
+    _, _, values, edit = SURCHARGES["several choices"]
+    desk = Desk.open(write_surcharge_office(tmp_path / "kantor", "several choices"))
+    desk.begin(load_case("fee", values), "Staf")
+    desk.issue(1, "Staf", BILL)
+    (pending,) = desk.fill(1, "Staf", edit).pending
+    assert "“kurir”, kini “kurir, pos”" in pending.pesan.lower()
+
+
+@pytest.mark.parametrize("source", SURCHARGES)
+def test_an_issued_amount_binds_every_kind_of_input(tmp_path, source):
+    _, _, values, edit = SURCHARGES[source]
+    folder = write_surcharge_office(tmp_path / "kantor", source)
     host, edited = Host(Office.open(folder)), load_case("fee", edit)
     (bill,) = host.issue(load_case("fee", values), [BILL])
     assert list_codes(host.issue(load_case("fee", values), [BILL])[0]) == []

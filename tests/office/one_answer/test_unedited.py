@@ -168,3 +168,21 @@ def test_a_warm_desk_notices_an_edited_sanction_as_an_empty_one_does(tmp_path):
         warm = desk.fill(1, "Staf", {"daftar_hitam[1].mulai": start})
         assert len(warm.corrections) == count
         assert warm.warnings == Desk.open(tmp_path).package(1).warnings
+
+
+@pytest.mark.parametrize(
+    ("edit", "words"),
+    [
+        ({"daftar_hitam[1].mulai": "2026-05-10"}, "awal masa sanksi (baris 1): “4 Mei 2026”, kini “10 Mei 2026”"),
+        ({"daftar_hitam[1].selesai": "2027-12-31"}, "kini “31 Desember 2027”"),
+        ({"daftar_hitam[1].nomor_sk": "9/SK/2026"}, "“4 Mei 2026”, kini “kosong”"),  # the typed number finds no entry
+        ({"daftar_hitam[1].penetap": "PA Dinas Lain"}, "kini “PA Dinas Lain”"),
+        ({"daftar_hitam[1].penetap": None}, "pejabat yang menetapkan sanksi (baris 1): “PA Dinas Contoh”"),
+    ],
+)
+def test_the_warning_quotes_the_edited_part_of_a_sanction(tmp_path, edit, words):
+    desk = Desk.open(create_office(tmp_path).folder)
+    desk.begin(with_values(LISTED_APPLICANT, {"daftar_hitam[1].penetap": "PA Dinas Contoh"}), "Staf")
+    desk.issue(1, "Staf", CLEARANCE)
+    (pending,) = desk.fill(1, "Staf", edit).pending
+    assert words in pending.pesan
