@@ -211,7 +211,8 @@ arithmetic.Later:
   keys:
     sesudah: The date to count from
     hari: The number of days
-    tanpa_akhir_pekan: Counts only Monday to Friday. Holidays still count, so `pbj check` warns of it in an office's file. Count [working days](../reference/rule-language.md#working-days) in a rule instead
+    tanpa_akhir_pekan: Counts only Monday to Friday. Holidays still count, so `pbj check` warns of it in an office's file
+    hari_kerja: Counts only the office's [working days](../reference/rule-language.md#working-days)
 
 arithmetic.Year:
   title: tahun

@@ -17,9 +17,10 @@ turunan:
   banyak_keluar: {judul: banyaknya pemenang yang keluar sebelum surat ini, banyak: {dari: pemenang_keluar}}
   ditunjuk: {judul: penyedia yang ditunjuk, pakai: {yang_ada: [pemenang.nama]}}
   jaminan_hari: {hitung: {tambah: [kontrak.masa_hari, 14]}} # sampai 14 hari sesudah pekerjaan selesai
-  # Hari libur hanya diperhitungkan jadwal, jadi usulan ini tidak mengikat;
-  # usulan jadwal mengikat begitu SPPBJ terbit.
-  batas_tanda_tangan: {tanggal: {sesudah: tanggal, hari: menurut_aturan.tanda_tangan_kontrak_hari, tanpa_akhir_pekan: true}}
+  # Tender dini menunggu DPA, jadi waktunya baru berjalan pada awal tahun anggaran.
+  hari_menunggu_anggaran: {hari: {dari: tanggal, sampai: awal_tahun_anggaran}}
+  awal_masa_tanda_tangan: {tanggal: {sesudah: tanggal, hari: hari_menunggu_anggaran}}
+  batas_tanda_tangan: {tanggal: {sesudah: awal_masa_tanda_tangan, hari: menurut_aturan.tanda_tangan_kontrak_hari, hari_kerja: true}}
   aturan: {sertakan: jaminan}
   harga_ditawarkan: {pakai: {yang_ada: [pemenang.penawaran.harga_terkoreksi, pemenang.penawaran.harga]}}
   persen_hps: {hitung: {tambah: [harga_ditawarkan], kali: [100], bagi: [hps], desimal: 12}}

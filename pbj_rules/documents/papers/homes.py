@@ -9,6 +9,7 @@ from attrs import evolve
 
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import Weigh, is_touched
+from pbj_rules.documents.papers.lateness import find_late_paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
@@ -29,8 +30,8 @@ def select_findings(
 ) -> tuple[Pemeriksaan, ...]:
     """Return the findings that a paper's signer can act on, each with its level for that paper.
 
-    An error holds back every paper that prints one of its values. A warning stays at home. An error about the
-    bidders also warns whoever chooses among them.
+    An error holds back every paper that prints one of its values. A warning stays at home, and a missed deadline
+    with the late paper. An error about the bidders also warns whoever chooses among them.
 
     Args:
         findings: Those of the case.
@@ -42,7 +43,10 @@ def select_findings(
     selected = []
     for finding in findings:
         is_first_owner = paper.key in map(find_paper, finding.conflicting[:1])
-        if is_first_owner or is_touched(finding, paper, prints):
+        if late_paper := find_late_paper(finding, papers.profile.templates, papers.case):
+            if late_paper == paper.key:
+                selected.append(finding)
+        elif is_first_owner or is_touched(finding, paper, prints):
             weighed = weigh(finding, paper, prints) if weigh else finding
             is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
             if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers):

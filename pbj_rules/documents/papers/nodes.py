@@ -12,7 +12,7 @@ from attrs import Factory, define
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.filling import Filler
-from pbj_rules.documents.fields.formulas.operands import is_known
+from pbj_rules.documents.fields.formulas.operands import CALENDAR, is_known
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.papers.case_variables import CaseVariables
 from pbj_rules.documents.papers.sources import (
@@ -124,7 +124,13 @@ class Node(ABC):
 
     def _get_scope(self, at: int) -> Mapping[str, Any]:
         """A formula sees the results of those before it, and the others' entries as they were given."""
-        return _Operands((), lambda name: self.read(name) if self._order.get(name, -1) < at else self.read_given(name))
+
+        def read_operand(name: str) -> Any:
+            if name == CALENDAR:
+                return self.variables.common.profile.calendar
+            return self.read(name) if self._order.get(name, -1) < at else self.read_given(name)
+
+        return _Operands((), read_operand)
 
     def _compute(self, name: str) -> Any:
         if not self._has_origins:

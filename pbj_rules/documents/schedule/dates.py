@@ -8,6 +8,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.declared import is_requested
+from pbj_rules.documents.fields.formulas.arithmetic import Later
 from pbj_rules.documents.fields.typed_papers import is_single_sheet
 from pbj_rules.documents.schedule.execution import list_interim_payments, read_execution
 from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing, select_moments
@@ -86,6 +87,7 @@ class Dates:
         made: The position of each paper that a row makes, by id and number.
         reached: Those of them that the case has come to.
         recorded: The positions of the rows whose days follow a stated date.
+        edges: The dates that give a legal period's first or last day, by the position of its row and its id.
     """
 
     def __init__(
@@ -107,6 +109,7 @@ class Dates:
         self.made: dict[tuple[str, int], int] = {}
         self.reached = {(paper.id, number) for paper, number in papers_of(result)}
         self.recorded = {position for position, stage in enumerate(planned.preferred) if stage.tercatat}
+        self.edges: dict[tuple[int, str], dict[Key, Edge]] = {}
         self._rows: dict[Key, Mapping[str, Any]] = {}
         self._keys: dict[str, dict[Key, None]] = {}
         self._interim: set[Key] = set()
@@ -235,6 +238,12 @@ class Dates:
             for round_, (position, period) in enumerate(periods, 1):
                 self._wish(name_edge(stage, round_, START), Wish(period.mulai, position, False, False))
                 self._wish(name_edge(stage, round_, END), Wish(period.selesai, position, True, False))
+                self._note_edge(name_edge(stage, round_, START), Edge.FIRST, position, period)
+                self._note_edge(name_edge(stage, round_, END), Edge.LAST, position, period)
+
+    def _note_edge(self, key: Key, edge: Edge, position: int, period: Tahap | Tenggat) -> None:
+        if isinstance(period, Tenggat) and key.entry != DATE:
+            self.edges.setdefault((position, period.id), {})[key] = edge
 
     def _forget_leftovers(self) -> None:
         """A paper that is not reached, and whose date events have overtaken, must not pull proposals back."""
@@ -320,6 +329,7 @@ class Dates:
             typed = copies[number - 1] if number <= len(copies) else {}
             for key in self._list_cells(Key(paper, number, entry), typed):
                 self._wish(key, wish, entry)
+                self._note_edge(key, moment.edge, position, period)
 
     def _list_cells(self, key: Key, typed: Mapping[str, Any]) -> Iterator[Key]:
         """Yield a key itself; for a table's column, its key in each typed row."""
@@ -353,8 +363,11 @@ class Dates:
         if paper in self.fields.shared:
             return entry != DATE
         declared = self.fields.papers.get(paper)
-        if declared is None or all(one.name != entry for one in declared.derived):
+        formulas = [formula.how for formula in declared.derived if formula.name == entry] if declared else []
+        if not formulas:
             return True
+        if any(isinstance(formula, Later) and formula.working for formula in formulas):
+            return False  # it counts its own days, also where older rules tie it to the row that it is a deadline for
         # A period that is copied from an earlier paper must not follow the reports on the work.
         rows = (name for name in moment.names if name in self.periods and name not in self.regulation.tenggat)
         return not any(lasts_a_contract(self.regulation, row) for row in rows)

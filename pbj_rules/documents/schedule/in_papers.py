@@ -12,6 +12,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE, Dates, list_decision_days
+from pbj_rules.documents.schedule.legal_periods import LegalPeriod, list_firm_dates, list_last_days, list_legal_periods
 from pbj_rules.documents.schedule.proposals import Proposals
 from pbj_rules.documents.schedule.scheduling import Scheduling
 from pbj_rules.documents.schedule.stage_tables import StageTables, propose_day
@@ -22,6 +23,7 @@ from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.case.timeline import Closing, Conflict, Timeline
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
+from pbj_rules.engine.regulation.deadlines import Edge, Limit
 from pbj_rules.engine.result import Result
 from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.inputs.places import copy_values, strip_indexes, value_at
@@ -32,7 +34,7 @@ from pbj_rules.values.periods import normalize_hour
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.template_folder import TemplateFolder
 
-__all__ = ["with_planned_days", "with_stated_days"]
+__all__ = ["with_last_days", "with_planned_days", "with_stated_days"]
 
 
 def with_stated_days(engine: Engine, case: Case, templates: TemplateFolder, result: Result) -> Case:
@@ -47,6 +49,27 @@ def with_stated_days(engine: Engine, case: Case, templates: TemplateFolder, resu
     timeline = read_timeline(statements, result.jalur)
     is_stated = any(one.place for one in timeline.closings.values()) or timeline.revised
     return evolve(case, timeline=timeline) if is_stated or case.timeline else case
+
+
+def with_last_days(engine: Engine, calendar: Calendar, case: Case, templates: TemplateFolder, result: Result) -> Case:
+    """Return a case that asks for no proposals, with the deadlines that run from a firm day. They are no plan."""
+    dates = Scheduling(engine, calendar, templates, case, result).dates
+    periods = list_legal_periods(dates)
+    isian = copy_values(case.isian)
+    for period in periods:
+        if period.tenggat.batas != Limit.MOST or not period.start.is_firm:
+            continue
+        for key in (*period.select(Edge.LAST), *period.select(Edge.BY)):
+            wish = dates.wishes[key]
+            if wish.is_printed and wish.day is not None:
+                _write_day(isian, key, wish.day)
+    timeline = case.timeline or read_timeline(dates.statements, result.jalur)
+    last_days = list_last_days(dates, periods, dates.stated)
+    return evolve(case, isian=isian, timeline=timeline._replace(last_days=last_days, counted=_locate_firm(periods)))
+
+
+def _locate_firm(periods: list[LegalPeriod]) -> tuple[str, ...]:
+    return tuple(sorted({f"isian.{key.owner}[{key.number}].{key.entry}" for key in list_firm_dates(periods)}))
 
 
 def with_planned_days(
@@ -171,7 +194,9 @@ def _build_timeline(proposals: Proposals, result: Result) -> Timeline:
     for key, wish in dates.wishes.items():
         if wish.turn and not wish.is_printed:
             unasked[key.owner, key.number] = propose_day(proposals.days[key])
-    return Timeline(closings, stated.revised, tuple(_list_conflicts(proposals)), unasked)
+    conflicts = tuple(_list_conflicts(proposals))
+    last_days = list_last_days(dates, proposals.periods, proposals.days)
+    return Timeline(closings, stated.revised, conflicts, unasked, last_days, _locate_firm(proposals.periods))
 
 
 def _list_conflicts(proposals: Proposals) -> Iterator[Conflict]:

@@ -3,16 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 from typing import Final
 
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule import links
 from pbj_rules.documents.schedule.dates import DATE, STAGE, Dates, Wish, name_edge
+from pbj_rules.documents.schedule.legal_periods import (
+    LegalPeriod,
+    count_end,
+    ends_on_working_day,
+    link_length,
+    list_legal_periods,
+)
 from pbj_rules.documents.timeline.fitting import Fitting, Key, Link
 from pbj_rules.documents.timeline.statements import END, START, Origin
 from pbj_rules.engine.case.timeline import Timeline
 from pbj_rules.engine.regulation.checks import Severity
+from pbj_rules.engine.regulation.deadlines import Edge
 
 _FIRST_DAY: Final = Key("kasus", 1, START)
 
@@ -25,6 +33,7 @@ class Proposals:
         broken: The links of checks that could not hold, each with the stated dates that are the cause.
         stretched: The proposals that had to be later than usual.
         lapsed: The stated edges of stages that a late announcement has moved.
+        periods: The legal periods.
     """
 
     def __init__(self, dates: Dates, timeline: Timeline, spacings: Sequence[tuple[str, Spacing]]) -> None:
@@ -32,12 +41,17 @@ class Proposals:
         self.broken: list[tuple[Link, tuple[Key, ...]]] = []
         self.stretched: set[Key] = set()
         blocking = list(links.link_checks(dates, timeline, spacings, Severity.WRONG))
-        self.lapsed = set(_find_lapsed(dates, blocking))
+        self.lapsed = frozenset(_find_lapsed(dates, blocking))
+        self.periods = list_legal_periods(dates, self.lapsed)
         self.days = {key: day for key, day in dates.stated.items() if key not in self.lapsed}
         self._fitting = Fitting(dates.calendar, {**self.days, _FIRST_DAY: dates.planned.start})
         self._add_statements()
-        self._add(blocking)
+        stretching = [link for link in blocking if self._would_stretch(link)]
+        self._add(link for link in blocking if link not in stretching)
         self._require_working_days(key for name in dates.statements.terms.working for key in dates.select(name))
+        for period in self.periods:
+            self._fix_period(period)
+        self._add(stretching)
         self._add_windows()
         self._add(links.link_checks(dates, timeline, spacings, Severity.ASKED))
         self._add_preferences(timeline, [spacing for check, spacing in spacings if not check])
@@ -64,6 +78,36 @@ class Proposals:
             self._add([Link(start, key)])
         self._add(links.link_milestones(dates))
 
+    def _would_stretch(self, link: Link) -> bool:
+        """Return whether a link keeps an act within a legal period, rather than giving the period its least length."""
+        for period in self.periods:
+            if link.later in period.select(Edge.LAST) and link.earlier not in period.edges:
+                opening = self.dates.wishes.get(link.earlier)
+                return opening is None or opening.position >= period.position
+        return False
+
+    def _fix_period(self, period: LegalPeriod) -> None:
+        """Give a period the length that the law sets, unless somebody has stated its days."""
+        dates, opener = self.dates, period.opener
+        if opener is not None and period.start.is_first_day and (first_day := dates.wishes[opener].day):
+            self._add([Link(opener, _FIRST_DAY, (dates.planned.start - first_day).days)])
+        if opener is None or not self.days.keys().isdisjoint(period.edges):
+            self._pin(period, {Edge.LAST: period.tenggat.selesai})
+        elif opener in self.days:
+            opened = self.days[opener]
+            self._pin(period, {Edge.FIRST: opened + timedelta(days=1), Edge.LAST: count_end(dates, period, opened)})
+        else:
+            if ends_on_working_day(dates, period):
+                self._require_working_days(period.select(Edge.LAST))
+            self._add(link_length(dates, period, opener))
+
+    def _pin(self, period: LegalPeriod, days: dict[Edge, date]) -> None:
+        """Fix a period's open edges on these days, or as near to them as its least length allows."""
+        days[Edge.BY] = self.dates.calendar.open_until(days[Edge.LAST])
+        for key, edge in period.edges.items():
+            if edge in days and key not in self.days:
+                self._fitting.settle(key, days[edge])
+
     def _add_windows(self) -> None:
         dates, terms = self.dates, self.dates.statements.terms
         first_days = list(links.list_windows(dates, {**terms.announcements, **terms.openings}))
@@ -77,9 +121,11 @@ class Proposals:
         papers = [key for key in dates.wishes if key.entry == DATE]
         self._add(links.link_order(dates))
         self._add(Link(_FIRST_DAY, key) for key in papers)
-        # Work may end on any day; the other dates stay on working days if the plan had them there.
+        # Work and legal periods may end on any day; the other dates stay on working days if the plan had them there.
         usual = [key for key, wish in dates.wishes.items() if wish.day and not dates.calendar.closed(wish.day)]
         ends = dates.select(terms.term.end)
+        for period in self.periods:
+            ends += (*period.select(Edge.FIRST), *period.select(Edge.LAST))
         self._require_working_days(key for key in (*papers, *usual) if key not in ends)
         for key, start, end in links.list_windows(dates, terms.forecasts):
             self._add([Link(start, key), Link(key, end)])

@@ -58,7 +58,7 @@ def schedule_of(
 
 @frozen
 class Scheduling:
-    """The dating of one case that has ``isian.jadwal``. Each step runs on first use."""
+    """The dating of one case; only one that has ``isian.jadwal`` gets `proposals`. Each step runs on first use."""
 
     engine: Engine
     calendar: Calendar
@@ -82,14 +82,19 @@ class Scheduling:
         return Statements(self.case, self.regulation, self.templates.definitions)
 
     @cached_property
-    def proposals(self) -> Proposals:
-        """The days of all papers and stages."""
+    def dates(self) -> Dates:
+        """The stated dates, and the plan's wish for each of the others."""
         statements, case = self.statements, self.case
         planned = self._plan(case, _collect_givens(case, statements))
         if any(one.origin is Origin.EDIT for one in statements.days):
             statements.drop_tables(planned.overtaken)
-        dates = Dates(case, self.result, planned, statements, self.regulation, self.calendar, self.templates)
-        return Proposals(dates, read_timeline(statements, self.result.jalur), self.spacings)
+        return Dates(case, self.result, planned, statements, self.regulation, self.calendar, self.templates)
+
+    @cached_property
+    def proposals(self) -> Proposals:
+        """The days of all papers and stages."""
+        dates = self.dates  # first, as it drops the tables that have lapsed
+        return Proposals(dates, read_timeline(self.statements, self.result.jalur), self.spacings)
 
     def build_schedule(self) -> Schedule:
         """Return the rows, laid out again around the proposals that had to move."""

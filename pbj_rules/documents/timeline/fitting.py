@@ -28,7 +28,9 @@ class Key(NamedTuple):
 class Link(NamedTuple):
     """``later`` lies at least ``days`` after ``earlier``; with a negative number, at most that many before it.
 
-    ``check``: the id of the check that demands it, if any.
+    Attributes:
+        check: The id of the check that demands it, if any.
+        rolls: With a negative number: a deadline that falls on a day off lasts until the next working day.
     """
 
     earlier: Key
@@ -36,6 +38,7 @@ class Link(NamedTuple):
     days: int = 0
     working: bool = False
     check: str = ""
+    rolls: bool = False
 
 
 class Bound(NamedTuple):
@@ -99,7 +102,12 @@ class Fitting:
     def _push_later(self, link: Link) -> None:
         if (bound := self.earliest.get(link.earlier)) is None:
             return
-        day = self._count(bound.day, link.days, link.working)
+        day = bound.day
+        if link.rolls:  # a deadline on any of the days off before it would do
+            day = self._calendar.open_until(day - _DAY) + _DAY
+        elif link.working and link.days < 0:  # an act on a day off misses a deadline on the working day before it
+            day = self._calendar.open_from(day)
+        day = self._count(day, link.days, link.working)
         known = self.earliest.get(link.later)
         if known is None or day > known.day:  # most links hold already
             self._raise_earliest(link.later, day, bound.cause)
@@ -108,7 +116,9 @@ class Fitting:
         if (bound := self.latest.get(link.later)) is None:
             return
         day = self._count(bound.day, -link.days, link.working)
-        if link.working:  # the days off after it add no working day
+        if link.rolls:
+            day = self._calendar.open_from(day)
+        elif link.working and link.days >= 0:  # the days off after it add no working day
             day = self._calendar.open_from(day + _DAY) - _DAY
         known = self.latest.get(link.earlier)
         if known is None or day < known.day:

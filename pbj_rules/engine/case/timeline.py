@@ -37,13 +37,30 @@ class Conflict(NamedTuple):
     statements: Mapping[str, str]
 
 
+class LastDay(NamedTuple):
+    """A deadline that runs from a typed or issued day, or from the case's first.
+
+    Attributes:
+        position: Of the row that it limits, on the case's path.
+        since: The place of the day that it runs from; empty if that is itself counted.
+    """
+
+    tenggat: str
+    position: int
+    day: date
+    since: str
+
+
 class Timeline(NamedTuple):
     """``closings``: by stage. ``revised``: the stages for which the master schedule no longer holds.
 
     ``unasked``: the proposed dates of triggered papers, by id and number. Writing them in would ask for those papers.
+    ``counted``: the places, with their papers' positions, of the dates that are counted from a firm day.
     """
 
     closings: Mapping[str, Closing]
     revised: tuple[str, ...] = ()
     conflicts: tuple[Conflict, ...] = ()
     unasked: Mapping[tuple[str, int], date] = {}
+    last_days: tuple[LastDay, ...] = ()
+    counted: tuple[str, ...] = ()

@@ -18,7 +18,15 @@ from pbj_rules.runtime.records import cached_property
 from pbj_rules.runtime.resources import rules_directory
 from pbj_rules.values.formatting import hari
 
-__all__ = ["HOLIDAYS", "HOLIDAY_FILE", "Calendar", "OwnDays", "describe_unknown_years", "national_calendar"]
+__all__ = [
+    "HOLIDAYS",
+    "HOLIDAY_FILE",
+    "Calendar",
+    "OwnDays",
+    "build_calendar",
+    "describe_unknown_years",
+    "national_calendar",
+]
 
 _SATURDAY: Final = 5
 _ONE_DAY: Final = timedelta(days=1)
@@ -156,3 +164,9 @@ def _read_holidays() -> Calendar:
     if problems:
         raise RuleError(problems)
     return Calendar(read.tahun)
+
+
+def build_calendar(own: OwnDays | None) -> Calendar:
+    """Return the national calendar with an office's own days."""
+    national = national_calendar()
+    return national if own is None else Calendar(national.years, own)

@@ -70,5 +70,5 @@ def list_weekday_formulas(templates: TemplateFolder) -> Iterator[str]:
             if key == "tanpa_akhir_pekan" and Flag.meant(value):
                 yield (
                     f"{file.name}: rumus `{formula}` melewati Sabtu dan Minggu, tetapi tidak hari libur. Untuk hari "
-                    "kerja menurut kalender kantor, hitung dalam aturan: `hasil: {batas: tanggal + 10 hari kerja}`."
+                    "kerja menurut kalender kantor, ganti `tanpa_akhir_pekan` dengan `hari_kerja`."
                 )

@@ -22,7 +22,7 @@ from pbj_rules.office.binding.model import Binding
 if TYPE_CHECKING:
     from pbj_rules.office.store import Change, Kept
 
-FORM_DAY: Final = "hari_terbit"  # in the history: the change stores the day on which a form issued its papers
+FORM_DAY: Final = "hari_terbit"  # in the history: the change stores the day that a form gave its papers
 _NUMBER: Final = re.compile(r"\[nomor[^\[\]]*\]")
 
 

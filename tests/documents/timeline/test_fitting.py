@@ -62,17 +62,29 @@ def test_a_link_holds_exactly_where_the_calendar_says(days, working):
         stated = {A: august(start), B: august(start) + timedelta(gap)}
         counted = OFFICE.calendar.between(stated[A], stated[B], working=working)
         assert fit(stated).add_link(Link(A, B, days, working)) is (counted >= days), stated
-        assert fit(stated).add_link(Link(B, A, -days, working)) is (counted <= days), stated
+        last_day = OFFICE.calendar.after(stated[A], days, working=working)
+        assert fit(stated).add_link(Link(B, A, -days, working)) is (stated[B] <= last_day), stated
+
+
+@pytest.mark.parametrize("days", [1, 3, 5, 14])
+def test_a_deadline_on_a_day_off_lasts_until_the_next_working_day(days):
+    for start, gap in product(range(10, 27), range(28)):
+        stated = {A: august(start), B: august(start) + timedelta(gap)}
+        last_day = OFFICE.calendar.open_from(stated[A] + timedelta(days))
+        assert fit(stated).add_link(Link(B, A, -days, rolls=True)) is (stated[B] <= last_day), stated
 
 
 @pytest.mark.parametrize("days", [1, 3, 14])
 def test_the_bounds_of_a_working_day_link_are_its_limits(days):
     links = Link(A, B, days, True), Link(B, A, -days, True)
-    between = OFFICE.calendar.between
+    after = OFFICE.calendar.after
     for stated in map(august, range(10, 27)):
         near = [stated + timedelta(gap) for gap in range(-30, 30)]
-        after = [day for day in near if between(stated, day, working=True) == days]
-        before = [day for day in near if between(day, stated, working=True) == days]
-        forward, backward = fit({A: stated}, *links), fit({B: stated}, *links)
-        assert (forward.earliest[B].day, forward.latest[B].day) == (after[0], after[-1])
-        assert (backward.earliest[A].day, backward.latest[A].day) == (before[0], before[-1])
+        last_day = after(stated, days, working=True)
+        forward = fit({A: stated}, *links)
+        assert (forward.earliest[B].day, forward.latest[B].day) == (last_day, last_day)
+        if before := [day for day in near if after(day, days, working=True) == stated]:
+            backward = fit({B: stated}, *links)
+            assert (backward.earliest[A].day, backward.latest[A].day) == (before[0], before[-1])
+        else:  # no count of working days ends on a day off
+            assert not fit({B: stated}, links[0]).add_link(links[1])

@@ -177,13 +177,17 @@ def test_an_early_tender_signs_and_works_in_its_budget_year(run):
     assert re.search(r"paling lambat tanggal \d+ Januari 2027", outcome.read("sppbj"))
 
 
-def test_an_issued_signing_deadline_binds_and_leaves_room_for_the_budget(desk, begin):
+def test_an_issued_signing_deadline_stays_and_leaves_room_for_the_budget(desk, begin):
     number = begin(load("early-tender"))
     desk.paper_sets.issue(number, WHO, [paper.id for paper in desk.package(number).papers][:-2])
     desk.fill(number, WHO, {"isian.kontrak.tanggal": "2027-01-11"})
-    assert not view_package(desk, number).blocking
+    assert not view_package(desk, number).result.pemeriksaan
     desk.fill(number, WHO, {"isian.kontrak.tanggal": "2027-02-15"})
-    assert "kontrak-lewat-batas-tanda-tangan" in view_package(desk, number).blocking
+    outcome = view_package(desk, number)
+    (late,) = outcome.result.pemeriksaan
+    assert (late.id, late.tingkat) == ("kontrak-lebih-dari-empat-belas-hari-kerja", "periksa")
+    assert "paling lambat 22 Januari 2027" in late.pesan
+    assert "paling lambat tanggal 22 Januari 2027" in outcome.read("sppbj")
 
 
 @pytest.mark.parametrize(
@@ -206,8 +210,8 @@ def test_an_spse_schedule_comes_out_clean(run, name, bids, objections, appointme
 
 
 def test_the_proposed_signing_deadline_allows_the_whole_typed_stage():
-    deadline = OFFICE.prepare(load(SPSE_TENDER)).case.isian["sppbj"]["batas_tanda_tangan"]
-    assert deadline >= date(2026, 10, 9)  # it binds once the SPPBJ is issued
+    deadline = OFFICE.prepare(load(SPSE_TENDER)).context("sppbj")["batas_tanda_tangan"]
+    assert deadline >= date(2026, 10, 9)
 
 
 def test_a_direct_procurement_with_several_steps_on_one_day(run):

@@ -11,6 +11,7 @@ from typing import Any, Final
 from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.formulas.base import COUNT, NAME, TERM, TERMS, Formula
 from pbj_rules.documents.fields.formulas.operands import (
+    CALENDAR,
     Term,
     Values,
     add_up,
@@ -121,17 +122,20 @@ class Year(Formula):
 
 @frozen(kw_only=True)
 class Later(Formula):
-    """The day so many days after another; with ``weekdays``, Saturdays and Sundays do not count."""
+    """The day so many days after another. ``working``: by the office's calendar. ``weekdays``: Monday to Friday."""
 
     first: str = key(NAME, name="sesudah", looks_at="tanggal")
     days: Term = key(TERM, name="hari", looks_at="bilangan")
     weekdays: bool = key(Flag(), default=False, name="tanpa_akhir_pekan")
+    working: bool = key(Flag(), default=False, name="hari_kerja")
     gives = Value("tanggal")
 
     def value(self, known: Values) -> Any:
         day, days = look_up(known, self.first), look_up(known, self.days)
         if not isinstance(day, date) or isinstance(days, Blank):
             return days if isinstance(day, date) else day
+        if self.working:
+            return known[CALENDAR].after(day, int(days or 0), working=True)
         if not self.weekdays or not days:
             return day + timedelta(int(days or 0))
         weeks, weekday = divmod(min(day.weekday(), 4) + int(days), 5)

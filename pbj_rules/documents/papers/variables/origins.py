@@ -40,7 +40,12 @@ _OF_BIDDERS: Final = frozenset(
     }
 )
 _SIGNERS: Final = ("penetap", "pengesah", "ketua_pokja")
-_ALIASES: Final = {"jenis_pengadaan": "jenis_paket", "kop": "perangkat_daerah", "tahun_sumber_dana": "sumber_dana"}
+_ALIASES: Final = {
+    "jenis_pengadaan": "jenis_paket",
+    "kop": "perangkat_daerah",
+    "tahun_sumber_dana": "sumber_dana",
+    "awal_tahun_anggaran": "tahun_anggaran",
+}
 
 
 @define(eq=False)

@@ -12,9 +12,10 @@ from pbj_rules.engine.case.model import Case, PlannedValue
 from pbj_rules.engine.regulation.deadlines import Edge, Moment
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Result
+from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.inputs.places import value_at
 
-__all__ = ["collect_paper_days", "find_dating_row", "papers_of", "read_day", "select_moments"]
+__all__ = ["collect_paper_days", "collect_passed_on", "find_dating_row", "papers_of", "read_day", "select_moments"]
 
 
 def papers_of(result: Result) -> Iterator[tuple[Dokumen, int]]:
@@ -87,6 +88,19 @@ def collect_paper_days(
     stated = _list_stated_edges(case, result, regulation)
     for visit, day in (*dated, *stated):
         days.setdefault(visit, []).append(day)
+    return days
+
+
+def collect_passed_on(case: Case, result: Result) -> dict[Visit, date | None]:
+    """Return the visits whose only document is a copy, each with the typed date of the original."""
+    documents: dict[Visit, list[Dokumen]] = {}
+    for paper in result.dokumen:
+        documents.setdefault((paper.baris, paper.kunjungan), []).append(paper)
+    days = {}
+    for visit, (paper, *others) in documents.items():
+        if paper.salinan_dari is not None and not others:
+            copies = list(list_copies(case.isian, paper.id))
+            days[visit] = read_day(case, f"{paper.id}.tanggal", max(len(copies), 1))
     return days
 
 

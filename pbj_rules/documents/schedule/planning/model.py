@@ -19,7 +19,19 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Result
 
-__all__ = ["ONE_DAY", "UNSTATED", "Days", "Givens", "Planned", "Progress", "RowVisit", "Span", "Terms", "Visit"]
+__all__ = [
+    "ONE_DAY",
+    "UNSTATED",
+    "Days",
+    "Givens",
+    "PeriodStart",
+    "Planned",
+    "Progress",
+    "RowVisit",
+    "Span",
+    "Terms",
+    "Visit",
+]
 
 ONE_DAY: Final = timedelta(days=1)
 
@@ -42,6 +54,27 @@ class Days(NamedTuple):
 
     first: date | None = None
     last: date | None = None
+
+
+class PeriodStart(NamedTuple):
+    """What a legal period is counted from.
+
+    Attributes:
+        position: Of the row after which it runs; None if the case states the period's own days.
+        period: The id of that row's period, if it runs from the end of that instead.
+        is_stated: Somebody typed or issued the day.
+        is_first_day: It is the day on which the case starts.
+    """
+
+    position: int | None = None
+    period: str = ""
+    is_stated: bool = False
+    is_first_day: bool = False
+
+    @property
+    def is_firm(self) -> bool:
+        """Whether the day is more than a plan."""
+        return self.is_stated or self.is_first_day
 
 
 class Givens(NamedTuple):
@@ -70,6 +103,7 @@ class Planned(NamedTuple):
         preferred: Its rows. Those after the work keep their usual times, whatever date is stated later.
         result: The case, carried on to its end.
         overtaken: Where a delay made a table lapse.
+        starts: What each legal period is counted from, by the position of its row and its id.
     """
 
     schedule: Schedule
@@ -77,6 +111,7 @@ class Planned(NamedTuple):
     result: Result
     start: date
     overtaken: frozenset[Visit]
+    starts: Mapping[tuple[int, str], PeriodStart]
 
 
 @frozen(kw_only=True)
@@ -90,6 +125,8 @@ class Terms:
         reached: How many rows the case itself has come to.
         is_waiting: Whether it waits at the last of those.
         paper_days: The days that papers give each visit.
+        passed_on: The visits that only pass on a paper from another SOP, each with its stated date or None.
+        first_day: The case's own date; None if one of its papers is older, so that the case began before it.
     """
 
     regulation: Regulation
@@ -100,6 +137,8 @@ class Terms:
     reached: int
     is_waiting: bool
     paper_days: Mapping[Visit, list[date]]
+    passed_on: Mapping[Visit, date | None]
+    first_day: date | None
     tables: Mapping[Visit, Span]
     changes: Mapping[Visit, Span]
     held: Mapping[Visit, Span]
@@ -131,6 +170,7 @@ class Progress:
     Attributes:
         start: Its first day.
         before: The day on which the rows so far ended; None once that is unknown.
+        after_rows: ``before``, as the start of a period.
         floor: The start, or the earliest first day of a row, if one was stated to be earlier.
         contract_end: The last day of the contract.
         has_slipped: Whether a stage ended later than its table says.
@@ -138,11 +178,14 @@ class Progress:
         anchor: The first stated date, once met.
         begins: The first day of each row and legal period.
         ends: The last day of each.
+        after_ends: Each of those, as the start of a period.
+        starts: As in `Planned`.
         overtaken: Where a delay made a table lapse.
     """
 
     start: date
     before: date | None
+    after_rows: PeriodStart
     floor: date
     contract_end: date | None = None
     has_slipped: bool = False
@@ -152,5 +195,7 @@ class Progress:
     visits: Counter[str] = Factory(Counter)
     begins: dict[str, date | None] = Factory(dict)
     ends: dict[str, date | None] = Factory(dict)
+    after_ends: dict[str, PeriodStart] = Factory(dict)
+    starts: dict[tuple[int, str], PeriodStart] = Factory(dict)
     overtaken: set[Visit] = Factory(set)
     warnings: list[str] = Factory(list)

@@ -6,12 +6,23 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.schedule.planning.model import ONE_DAY, Progress, RowVisit, Terms
+from pbj_rules.documents.schedule.planning.model import ONE_DAY, UNSTATED, PeriodStart, Progress, RowVisit, Terms
 from pbj_rules.documents.schedule.planning.statements import StatedSpan, find_span
 from pbj_rules.documents.schedule.stages import Tenggat
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.regulation.calendar import Calendar
 from pbj_rules.engine.regulation.deadlines import Count, Deadline, Limit
 
-__all__ = ["Bounds", "Period", "count_periods", "find_bounds", "find_since"]
+__all__ = [
+    "Bounds",
+    "Period",
+    "count_last_day",
+    "count_periods",
+    "find_bounds",
+    "find_since",
+    "follow_period",
+    "get_length",
+]
 
 
 class Period(NamedTuple):
@@ -20,6 +31,7 @@ class Period(NamedTuple):
     tenggat: Tenggat
     warning: str
     is_overtaken: bool
+    start: PeriodStart
 
 
 class Bounds(NamedTuple):
@@ -51,16 +63,46 @@ def count_periods(
     """
     periods = []
     ends = dict(progress.ends)
+    after_ends = dict(progress.after_ends)
     for limit in limits:
         has_own_days = limit.batas is not Limit.BESIDE and limit.id not in terms.waived
         since = _find_latest(ends, limit.sejak) if limit.sejak else progress.before
-        if has_own_days and since is not None:
-            stated = _find_stated_days(terms, progress, limit, since)
-            since = _move_start(limit, since, stated, row_start)
-            period = _count_period(terms, limit, since, stated)
-            ends[limit.id] = period.tenggat.selesai
-            periods.append(period)
+        if not has_own_days or since is None:
+            continue
+        stated = _find_stated_days(terms, progress, limit, since)
+        if stated.span != UNSTATED:
+            start = PeriodStart(is_stated=True)
+        elif limit.sejak:
+            starts = [after_ends[name] for name in limit.sejak if ends.get(name) == since]
+            start = max(starts, key=lambda start: start.position or 0)
+        else:
+            start = PeriodStart() if _is_length_of_row(limit) else progress.after_rows
+        period = _count_period(terms, limit, _move_start(limit, since, stated, row_start), stated, start)
+        ends[limit.id] = period.tenggat.selesai
+        after_ends[limit.id] = follow_period(period, len(progress.stages))
+        periods.append(period)
     return periods
+
+
+def follow_period(period: Period, position: int) -> PeriodStart:
+    """Return the start of what runs from a period's end. ``position``: of the period's row."""
+    return period.start._replace(position=position, period=period.tenggat.id)
+
+
+def get_length(case: Case, limit: Deadline) -> int:
+    """Return the days of a period, which a case may set by its parameter."""
+    return int(case.parameter.get(limit.parameter, limit.lama))
+
+
+def count_last_day(calendar: Calendar, limit: Deadline, length: int, since: date) -> date:
+    """Return the last day of a period of so many days after another day."""
+    last = calendar.after(since, length, working=limit.hitungan is Count.WORKING)
+    return calendar.open_from(last) if limit.hari_kerja else last
+
+
+def _is_length_of_row(limit: Deadline) -> bool:
+    """A minimum that counts from no other row is the length of its own row."""
+    return limit.batas is Limit.LEAST and not limit.sejak
 
 
 def _find_latest(days: Mapping[str, date | None], names: Iterable[str]) -> date | None:
@@ -80,30 +122,27 @@ def _find_stated_days(terms: Terms, progress: Progress, limit: Deadline, since: 
 def _move_start(limit: Deadline, since: date, stated: StatedSpan, row_start: date | None) -> date:
     """Return the day after which a period counts: the eve of its stated start, else ``since``.
 
-    A minimum that counts from no other row is the length of its own row, so it follows that row's stated start.
+    The length of a row follows that row's stated start.
     """
     if stated.span.first is not None:
         return stated.span.first - ONE_DAY
-    is_length_of_row = limit.batas is Limit.LEAST and not limit.sejak
-    if is_length_of_row and row_start is not None:
+    if _is_length_of_row(limit) and row_start is not None:
         return row_start - ONE_DAY
     return since
 
 
-def _count_period(terms: Terms, limit: Deadline, since: date, stated: StatedSpan) -> Period:
+def _count_period(terms: Terms, limit: Deadline, since: date, stated: StatedSpan, start: PeriodStart) -> Period:
     """Count a period's days after ``since``. A stated end stands, with a warning if it is too early."""
-    length = int(terms.case.parameter.get(limit.parameter, limit.lama))
-    lawful_end = terms.calendar.after(since, length, working=limit.hitungan is Count.WORKING)
-    if limit.hari_kerja:
-        lawful_end = terms.calendar.open_from(lawful_end)
+    length = get_length(terms.case, limit)
+    lawful_end = count_last_day(terms.calendar, limit, length, since)
     first = since + ONE_DAY
     stated_end = stated.span.last
     if stated_end is None:
-        return Period(_describe_period(limit, first, lawful_end), "", stated.is_overtaken)
+        return Period(_describe_period(limit, first, lawful_end), "", stated.is_overtaken, start)
     warning = ""
     if stated_end < lawful_end:
         warning = f"{limit.judul} lebih singkat daripada {length} hari, atau berakhir pada hari libur"
-    return Period(_describe_period(limit, min(first, stated_end), stated_end), warning, stated.is_overtaken)
+    return Period(_describe_period(limit, min(first, stated_end), stated_end), warning, stated.is_overtaken, start)
 
 
 def _describe_period(limit: Deadline, first: date, last: date) -> Tenggat:

@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple
 from attrs import evolve
 
 from pbj_rules.documents.schedule.anchors import find_start
-from pbj_rules.documents.schedule.planning.known_days import collect_paper_days
+from pbj_rules.documents.schedule.planning.known_days import collect_paper_days, collect_passed_on
 from pbj_rules.documents.schedule.planning.model import Givens, Planned, Progress, Terms
 from pbj_rules.documents.schedule.planning.settling import list_after_work, list_stage_warnings, settle_stages
 from pbj_rules.documents.schedule.planning.walk import lay_rows
@@ -127,6 +127,7 @@ def _collect_terms(course: _Course, calendar: Calendar, givens: Givens) -> Terms
         paper_days = collect_paper_days(course.case, course.whole, course.regulation, course.whole.jalur)
     else:
         paper_days = collect_paper_days(course.case, course.so_far, course.regulation, ())
+    is_begun_earlier = any(min(days) < course.case.tanggal for days in paper_days.values())
     return Terms(
         regulation=course.regulation,
         calendar=calendar,
@@ -136,6 +137,8 @@ def _collect_terms(course: _Course, calendar: Calendar, givens: Givens) -> Terms
         reached=len(course.so_far.jalur),
         is_waiting=bool(course.so_far.menunggu),
         paper_days=paper_days,
+        passed_on=collect_passed_on(course.case, course.whole),
+        first_day=None if is_begun_earlier else course.case.tanggal,
         tables=dict(givens.tables),
         changes=dict(givens.changes),
         held=dict(givens.held),
@@ -148,17 +151,36 @@ def _lay_from_best_start(terms: Terms) -> _Layout:
     """Lay out the rows from a start that suits the first date the case states (its anchor).
 
     Without such a date, start no earlier than the budget year. Warn if the start is moved to that year or is after it.
+    A start from which a legal period is counted stays where it is.
     """
     year = terms.case.paket.get("tahun_anggaran")
-    progress = lay_rows(terms, until_anchor=True)  # all rows, if there is no anchor
-    if progress.anchor is not None:
-        start = progress.start if progress.anchor.fits else _find_timely_start(terms, progress.anchor.late)
-        progress = lay_rows(terms.start_on(start))
-    elif year and progress.start.year < year:
+    progress = lay_rows(terms)
+    anchor = progress.anchor
+    if anchor is not None and not anchor.fits and not _counts_from_start(terms, progress):
+        progress = lay_rows(terms.start_on(_find_timely_start(terms, anchor.late)))
+    elif anchor is None and year and progress.start.year < year and not _counts_from_start(terms, progress):
         return _lay_from_new_year(terms, year)
     if year and progress.start.year > year:
         return _Layout(progress, (f"jadwal dimulai sesudah Tahun Anggaran {year}; ketik tanggal naskah pertamanya",))
     return _Layout(progress)
+
+
+def _counts_from_start(terms: Terms, progress: Progress) -> bool:
+    """Return whether another start would move a legal period that no paper's date could hold in place.
+
+    Such a period runs from the case's first day, or from a row without papers that precedes every stated date.
+    """
+    if terms.first_day is None:
+        return False
+    first_stated = next((position for position, stage in enumerate(progress.stages) if stage.tercatat), 0)
+    for start in progress.starts.values():
+        if start.is_first_day:
+            return True
+        if start.position is None or start.period or start.position >= first_stated:
+            continue
+        if not terms.regulation.row(progress.stages[start.position].baris).dokumen:
+            return True
+    return False
 
 
 def _find_timely_start(terms: Terms, lateness: int) -> date:
@@ -203,6 +225,7 @@ def _build_plan(terms: Terms, layout: _Layout, assumed: tuple[Dianggap, ...]) ->
         result=terms.result,
         start=progress.start,
         overtaken=frozenset(progress.overtaken),
+        starts=progress.starts,
     )
 
 

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from pbj_rules.documents.schedule.planning.anchoring import complete_proposal, may_anchor, measure_anchor
 from pbj_rules.documents.schedule.planning.counting import DayCounter
-from pbj_rules.documents.schedule.planning.model import ONE_DAY, UNSTATED, Progress, RowVisit, Terms
-from pbj_rules.documents.schedule.planning.periods import Period, count_periods, find_bounds, find_since
+from pbj_rules.documents.schedule.planning.model import ONE_DAY, UNSTATED, PeriodStart, Progress, RowVisit, Terms
+from pbj_rules.documents.schedule.planning.periods import Period, count_periods, find_bounds, find_since, follow_period
 from pbj_rules.documents.schedule.planning.placing import Placement, Slot, place_row, propose_days
 from pbj_rules.documents.schedule.planning.statements import Statement, find_edge, read_statement
 from pbj_rules.documents.schedule.planning.timing import read_timing
@@ -34,7 +34,8 @@ def lay_rows(terms: Terms, *, until_anchor: bool = False) -> Progress:
     The trace (``jejak``) is read beside the path, because it tells where a called SOP begins and ends.
     """
     start = terms.case.tanggal
-    progress = Progress(start, before=start - ONE_DAY, floor=start)
+    after_rows = PeriodStart(is_first_day=start == terms.first_day)
+    progress = Progress(start, before=start - ONE_DAY, after_rows=after_rows, floor=start)
     path = iter(terms.result.jalur)
     _lay_row(terms, progress, next(path))
     for step in terms.result.jejak:
@@ -45,6 +46,7 @@ def lay_rows(terms: Terms, *, until_anchor: bool = False) -> Progress:
         elif step.jenis in ("kembali", "putus"):  # that SOP is over, and with it the calling row
             progress.is_in_sop = False
             progress.ends[step.baris] = progress.before
+            progress.after_ends[step.baris] = progress.after_rows
         enters_row = step.jenis == "panggil" or "baris" in step.kesimpulan
         if enters_row:
             _lay_row(terms, progress, next(path))
@@ -73,6 +75,7 @@ def _lay_row(terms: Terms, progress: Progress, row_id: str) -> None:
     laid = _LaidRow(visit, statement, periods, place_row(slot, statement))
     _record_departures(terms, progress, laid)
     _record_days(terms, progress, laid)
+    _record_start(terms, progress, laid)
     progress.stages.append(_build_stage(terms, progress, laid))
 
 
@@ -88,8 +91,11 @@ def _begin_visit(terms: Terms, progress: Progress, row_id: str) -> RowVisit:
 
 def _record_periods(progress: Progress, visit: RowVisit, periods: Sequence[Period]) -> None:
     """Keep the days of legal periods for what counts from them, and their warnings."""
+    position = len(progress.stages)
     for period in periods:
         name = period.tenggat.id
+        progress.starts[position, name] = period.start
+        progress.after_ends[name] = follow_period(period, position)
         progress.begins[name] = period.tenggat.mulai
         progress.ends[name] = period.tenggat.selesai
         if period.is_overtaken:
@@ -128,6 +134,32 @@ def _record_days(terms: Terms, progress: Progress, laid: _LaidRow) -> None:
     progress.floor = min(progress.floor, first or progress.floor)
     progress.begins[visit.row.id] = first
     progress.ends[visit.row.id] = progress.before if is_start_row else last
+
+
+def _record_start(terms: Terms, progress: Progress, laid: _LaidRow) -> None:
+    """Note how firm a row's end is, for the periods that run from it.
+
+    A row that only passes a paper on within a day, as with the report of a selection, counts from that paper's date.
+    """
+    visit, position = laid.visit, len(progress.stages)
+    first, last = laid.placement.days
+    if laid.statement.is_recorded:
+        start = PeriodStart(position, is_stated=True)
+        if laid.statement.papers and not (visit.timing.time.opens or visit.timing.is_contract):
+            progress.ends[visit.row.id] = max(laid.statement.papers)  # also if its stage was widened for a later act
+    elif first == last and visit.key in terms.passed_on:
+        passed = terms.passed_on[visit.key]
+        progress.ends[visit.row.id] = passed or last
+        start = PeriodStart(position, is_stated=passed is not None)
+    elif visit.timing.time.word is None and not visit.row.dokumen and progress.after_rows.position is not None:
+        progress.after_ends[visit.row.id] = PeriodStart(position)
+        return  # it only decides, so the next row still follows the one before it
+    else:
+        is_first_row = progress.after_rows.position is None
+        start = PeriodStart(position, is_first_day=is_first_row and first == last and progress.after_rows.is_first_day)
+    progress.after_ends[visit.row.id] = start
+    if visit.row.jenis != "mulai" and not visit.runs_sop:
+        progress.after_rows = start
 
 
 def _find_later(before: date | None, last: date | None) -> date | None:
