@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from attrs import evolve
+
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.form_day import FormDay, SentDay, propose_day
+from pbj_rules.app.issuing.form_day import FormDay, list_old_work
 from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.issuing.sent_day import SentDay
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
@@ -12,16 +15,15 @@ from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 def preview_paper(session: Session, sheet: Sheet, sent: SentDay | None = None) -> SetPreview:
     """Return the preview of one paper with the day that was sent, else the proposed one. Raises InputError.
 
-    A paper that cannot be issued yet keeps the day of its schedule, as today's would pull the earlier papers back.
+    A paper that still has blanks keeps the day of its schedule, as today's would pull the earlier papers back.
     """
     undated = SetPreview.of_sheet(session, sheet)
     if sheet.issued is not None or sheet.package.stored.closed or not _lacks_only_day(sheet):
         return undated
-    today, papers = session.now().date(), [PaperKey.from_name(sheet.name)]
-    day = sent.read(today) if sent else propose_day(session, sheet.package)
-    form_day = FormDay(sheet.package, papers, day, today)
-    if sent is None and papers[0] in form_day.waits:
-        form_day = FormDay(sheet.package, papers, None, today)
+    papers = [PaperKey.from_name(sheet.name)]
+    form_day = FormDay.open(session, sheet.package, papers, sent)
+    if sent is None and form_day.saved is None and list_old_work(session, sheet.package, papers):
+        form_day = evolve(form_day, day=None)
     return SetPreview.on_day(session, form_day, (sheet.name,), sheet)
 
 

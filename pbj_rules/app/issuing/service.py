@@ -9,9 +9,10 @@ from attrs import evolve
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.form_day import SentDay
+from pbj_rules.app.issuing.form_day import save_day
 from pbj_rules.app.issuing.paper_day import preview_paper
 from pbj_rules.app.issuing.preview import SetPreview, join_marks, require_shown
+from pbj_rules.app.issuing.sent_day import SentDay
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
@@ -106,15 +107,16 @@ def issue_preview(preview: SetPreview, who: str, seen: int | None, confirmed: Co
     """Issue what a person has checked on a page, and store the day of its form. Raises as `issue_papers` does."""
     session, number, consent = preview.session, preview.package.id, Consent(Caller.PERSON, confirmed)
     days = preview.package.given_days
-    if not days:
+    if not days and not preview.day_doubts:
         issue_papers(session, number, who, preview.papers, seen, consent)
         return
     with session.edit(number, who, preview.package.revision) as (access, package):
         requests = plan_requests(package.typed.isian, package.office.templates.fields, preview.papers)
-        values = requests | {place: day.isoformat() for place, day in days.items()}
-        dated = save_values(access, package, session.now(), values, {FORM_DAY: True})  # a refusal takes it back
+        values = requests | {place: day and day.isoformat() for place, day in days.items()}
+        if values:  # a refusal takes it back
+            package = save_values(access, package, session.now(), values, {FORM_DAY: True})
         consent.require(preview.day_doubts)
-        issue_opened(session, access, dated, preview.papers, consent)
+        issue_opened(session, access, package, preview.papers, consent)
 
 
 def issue_sheet(
@@ -132,9 +134,13 @@ def issue_sheet(
     if sheet.issued is not None or (shown is None and day is None):
         issue_papers(session, by.package, by.who, [by.paper], None, Consent(Caller.PERSON, confirmed))
         return
-    if day is not None and day.is_outdated(today):
-        raise InputError.of(day.describe_change(today), kode="sudah-berubah")
+    if day is not None and day.is_changed(today):  # it stays, also if the paper must be read again or is refused
+        with session.edit(by.package, by.who, sheet.package.revision) as (access, package):
+            save_day(session, access, package, [PaperKey.from_name(sheet.name)], day.read(today))
+        sheet = Sheet(session.package(by.package), by.paper)
     preview = preview_paper(session, sheet, day) if day else SetPreview.of_sheet(session, sheet)
+    if day is not None and day.is_outdated(today) and (preview.form_day is None or preview.form_day.day == today):
+        raise InputError.of(day.describe_change(today), kode="sudah-berubah")
     read = preview
     if day is None and join_marks((page := preview_paper(session, sheet)).marks) == shown:
         read = page  # its program has read the page, which shows today

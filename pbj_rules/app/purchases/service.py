@@ -10,8 +10,8 @@ from typing import Any, Final, Literal
 
 from attrs import frozen
 
-from pbj_rules.app.issuing.form_day import SHOWN_ON
 from pbj_rules.app.issuing.preview import require_shown
+from pbj_rules.app.issuing.sent_day import SHOWN_ON
 from pbj_rules.app.issuing.service import issue_opened
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import refresh_summaries

@@ -14,9 +14,9 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.editor.filling import Filling, OvertakenError
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.form_day import DAY, SentDay
 from pbj_rules.app.issuing.paper_day import preview_paper
 from pbj_rules.app.issuing.preview import join_marks
+from pbj_rules.app.issuing.sent_day import DAY, SentDay
 from pbj_rules.app.issuing.service import issue_sheet
 from pbj_rules.app.packages.places import called, remedy
 from pbj_rules.app.permissions.access import LONGEST_REASON
@@ -89,16 +89,16 @@ def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
 
 
 @ROUTES.get("/konsep.docx")
-def word(request: Request, sheet: Shown, hari: str = "") -> Response:
-    """The Word file: the draft, or what left. ``hari``: the day that its page showed."""
-    paper = _date_paper(request, sheet, hari)
+def word(request: Request, sheet: Shown, hari: str = "", bertanggal: str = "") -> Response:
+    """The Word file: the draft, or what left. ``bertanggal``: with its page's day, which 0.9.0 sent as ``hari``."""
+    paper = _date_paper(request, sheet, hari, bertanggal)
     return _file(paper.content, paper.name, WORD)
 
 
 @ROUTES.get("/cetakan.pdf")
-def print_view(request: Request, sheet: Shown, hari: str = "") -> Response:
+def print_view(request: Request, sheet: Shown, hari: str = "", bertanggal: str = "") -> Response:
     """The same as it will be printed."""
-    paper = _date_paper(request, sheet, hari)
+    paper = _date_paper(request, sheet, hari, bertanggal)
     try:
         (printed,) = to_pdf([paper], limit=_PATIENCE)
     except InputError as error:  # what helps whoever runs the program does not help whoever looks at a page
@@ -163,12 +163,13 @@ def issue(
     pasti: SomeTexts = (),
     tanggal_naskah: Text = "",
     hari_dibuka: Text = "",
+    hari_semula: Text = "",
 ) -> Response:
     """Issue the paper, with the reasons for what a check calls wrong.
 
     ``usulan``: the digest of what was shown. ``tanggal``, ``pasti``: the keys of the ticked doubts.
     """
-    day = SentDay(tanggal_naskah, hari_dibuka) if tanggal_naskah or hari_dibuka else None
+    day = SentDay(tanggal_naskah, hari_dibuka, hari_semula) if tanggal_naskah or hari_dibuka else None
     with Refusal() as refusal:
         issue_sheet(by, _paired(pemeriksaan, alasan), usulan, (*tanggal, *pasti), day)
         return _back(request)
@@ -177,10 +178,10 @@ def issue(
     return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems), day)
 
 
-def _date_paper(request: Request, sheet: Sheet, day: str) -> Paper:
-    if not day or sheet.issued is not None:
+def _date_paper(request: Request, sheet: Sheet, day: str, is_dated: str) -> Paper:
+    if not (day or is_dated) or sheet.issued is not None:
         return sheet.paper
-    return preview_paper(desk_of(request), sheet, SentDay(day)).sheets[0].paper
+    return preview_paper(desk_of(request), sheet, SentDay(day) if day else None).sheets[0].paper
 
 
 def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:

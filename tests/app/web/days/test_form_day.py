@@ -2,17 +2,21 @@
 
 from datetime import date
 
+import lxml.html
 import pytest
 
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
+from pbj_rules.documents.fields.typed_papers import TypedPapers
 from tests.app.web.days.clerks import PunctualClerk
 from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import _copy_store, _restore_store, set_up_office
-from tests.app.web.outcomes.tab import ALERT
+from tests.app.web.outcomes.plans import spell
+from tests.app.web.outcomes.tab import ALERT, find_dates
+from tests.documents.reading_word import whole_text
 
 DAY = "tanggal_naskah"
 HOME = f"/paket/{PACKAGE}"
@@ -87,7 +91,7 @@ def read_form(tab):
     return sent
 
 
-def test_the_day_is_stored_only_on_issue(tab, desk, diary):
+def test_an_untouched_box_is_stored_only_on_issue(tab, desk, diary):
     tab.open(FORM).press("Simpan")
     assert TUESDAY.isoformat() not in str(desk.package(PACKAGE).stored.file)
     diary.day = FRIDAY
@@ -102,6 +106,131 @@ def test_a_changed_box_dates_all_papers_and_survives_the_way_back(tab, desk, dia
     tab.open(tab.page.xpath("//a[@class='kembali']/@href")[0])
     tab.press("Periksa").press("Terbitkan")
     assert set(read_days(desk).values()) == {date(2027, 4, 7)}
+
+
+def list_saved_days(desk):
+    """Return the typed date of each unissued paper that has one."""
+    package = desk.package(PACKAGE)
+    typed = TypedPapers(package.typed, package.office.templates.fields)
+    days = {name: typed.get_date(*paper.key) for name, paper in package.produced.items()}
+    return {name: day for name, day in days.items() if day and name not in read_days(desk)}
+
+
+def list_ticked(tab):
+    return tab.page.xpath("//input[@name='naskah'][@checked]/@value")
+
+
+@pytest.mark.parametrize("button", ["Simpan", "Periksa"])
+@pytest.mark.parametrize("typed", [date(2027, 4, 7), FRIDAY, date(2027, 4, 13)])
+def test_a_changed_box_is_saved_and_shown_again_on_another_day(tab, desk, diary, button, typed):
+    diary.day = date(2027, 4, 8)
+    ticked = list_ticked(tab.open(FORM))
+    tab.press(button, {DAY: spell(typed)})
+    assert "Tersimpan" in tab.text
+    assert "hari=" not in lxml.html.tostring(tab.page, encoding="unicode")
+    assert list_saved_days(desk) == dict.fromkeys(ticked, typed)
+    diary.day = date(2027, 4, 16)
+    tab.open(HOME).open(FORM)
+    assert (find_dates(tab.fields[DAY]), list_ticked(tab)) == ([typed], ticked)
+    tab.press("Periksa").press("Terbitkan")
+    assert read_days(desk) == dict.fromkeys(ticked, typed)
+
+
+def test_a_saved_day_can_be_changed_again_also_to_today_and_a_papers_own_date_stays(tab, desk, diary):
+    diary.day = FRIDAY
+    tab.open(FORM).press("Simpan", {DAY: "7/4/2027"})
+    tab.press("Simpan", {"isian.hps.tanggal": "6/4/2027"})
+    assert tab.fields[DAY] == "7 April 2027"
+    tab.press("Simpan", {DAY: "9/4/2027"})
+    assert "Tanggal naskah tidak berlaku bagi" in tab.text
+    diary.day = date(2027, 4, 12)
+    tab.open(FORM).press("Periksa").press("Terbitkan")
+    days = read_days(desk)
+    assert (days["hps"], days[INVITATION]) == (TUESDAY, FRIDAY)
+
+
+def test_a_page_with_a_saved_day_does_not_grow_old(tab, desk, diary):
+    diary.day = date(2027, 4, 7)
+    tab.open(FORM).press("Simpan", {DAY: "6/4/2027"}).press("Periksa", {DAY: "7/4/2027"})
+    diary.day = FRIDAY
+    tab.press("Terbitkan")
+    assert set(read_days(desk).values()) == {date(2027, 4, 7)}
+
+
+@pytest.mark.parametrize("first", [{}, {DAY: "7/4/2027"}])
+def test_an_emptied_box_stays_empty(tab, desk, diary, first):
+    diary.day, planned = date(2027, 5, 3), read_planned(desk)
+    tab.open(FORM).press("Simpan", first).press("Simpan", {DAY: ""})
+    assert list_saved_days(desk) == {}
+    assert tab.open(HOME).open(FORM).fields[DAY] == ""
+    tab.press("Periksa").press("Terbitkan")
+    assert INVITATION in read_days(desk)
+    assert read_days(desk).items() <= planned.items()
+    assert "Tanggal naskah: menurut jadwal" in tab.open(f"{HOME}/riwayat").text or first
+
+
+def test_undoing_takes_the_saved_day_back(tab, desk):
+    tab.open(FORM).press("Simpan", {DAY: "5/4/2027"})
+    desk.undo(PACKAGE, desk.history(PACKAGE)[0].who)
+    assert (list_saved_days(desk), tab.open(FORM).fields[DAY]) == ({}, "6 April 2027")
+
+
+def test_a_day_is_not_lost_with_a_refused_value(tab, desk):
+    tab.open(FORM).press("Simpan", {DAY: "5/4/2027", "isian.hps.tanggal": "kemarin dulu sekali"})
+    assert (tab.status, list_saved_days(desk)) == (422, {})
+    tab.press("Simpan", {"isian.hps.tanggal": ""})
+    assert set(list_saved_days(desk).values()) == {START}
+
+
+def test_an_old_link_still_gives_its_day_which_saving_keeps(tab, desk):
+    tab.open(f"{FORM}?hari=5+April+2027")
+    assert (tab.fields[DAY], list_saved_days(desk)) == ("5 April 2027", {})
+    tab.press("Simpan")
+    assert set(list_saved_days(desk).values()) == {START}
+    draft = tab.client.get(f"{HOME}/naskah/hps/konsep.docx?hari=1+April+2027")
+    assert "1 April 2027" in whole_text(draft.content)
+
+
+def test_a_post_of_an_older_page_saves_a_changed_day_and_no_other(tab, desk):
+    sent = {name: value for name, value in read_form(tab.open(FORM)).items() if name != "hari_semula"}
+    tab.client.post(FORM, data=sent | {"simpan": ""})
+    assert list_saved_days(desk) == {}
+    tab.client.post(FORM, data=sent | {"simpan": "", DAY: "5/4/2027"})
+    assert set(list_saved_days(desk).values()) == {START}
+
+
+def test_a_saved_day_off_still_asks(tab, desk, diary):
+    diary.day = date(2027, 4, 12)
+    tab.open(FORM).press("Simpan", {DAY: spell(SUNDAY)})
+    tab.open(FORM).press("Periksa").press("Terbitkan")
+    assert "bukan hari kerja" in tab.read("*[@id='ragu']")
+    assert read_days(desk) == {}
+
+
+def test_a_day_typed_on_a_papers_own_page_is_kept_too(tab, desk, diary):
+    diary.day = date(2027, 4, 12)
+    tab.open(f"{HOME}/naskah/hps").press("Terbitkan", {DAY: spell(SUNDAY)})
+    assert (read_days(desk), list_saved_days(desk)) == ({}, {"hps": SUNDAY})
+    assert tab.open(f"{HOME}/naskah/hps").fields[DAY] == "11 April 2027"
+    (link,) = tab.page.xpath("//a[contains(@href, 'konsep.docx')]/@href")
+    assert "11 April 2027" in whole_text(tab.client.get(link).content)
+
+
+@pytest.mark.parametrize(("began", "is_empty"), [(date(2027, 4, 2), False), (date(2027, 3, 1), True), (START, False)])
+def test_the_box_starts_empty_only_for_old_work(tab, desk, diary, began, is_empty):
+    desk.fill(PACKAGE, "Sari", {"tanggal": began.isoformat()})
+    diary.day = START if began != START else date(2027, 6, 2)
+    assert (tab.open(FORM).fields[DAY] == "") == is_empty
+    tab.press("Periksa").press("Terbitkan")
+    assert INVITATION in read_days(desk)
+    assert max(read_days(desk).values()) <= diary.day
+
+
+def test_today_is_saved_when_it_is_typed_into_an_empty_box(tab, desk, diary):
+    desk.fill(PACKAGE, "Sari", {"tanggal": "2027-03-01"})
+    tab.open(FORM).press("Simpan", {DAY: spell(TUESDAY)})
+    diary.day = FRIDAY
+    assert tab.open(FORM).fields[DAY] == "6 April 2027"
 
 
 def test_an_unreadable_day_is_reported_and_kept(tab):
