@@ -16,6 +16,7 @@ from typing import Any, Final
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.capitals import kapital_awal, title
 from pbj_rules.values.npwp import restore_npwp
+from pbj_rules.values.provisional import mark_provisional
 
 __all__ = [
     "DAYS",
@@ -160,6 +161,7 @@ def rupiah_huruf(amount: int | Decimal, satuan: str = "rupiah") -> str:
     return f"minus {words}" if amount < 0 else words
 
 
+@mark_provisional
 def bulan(day: date) -> str:
     """The month's name: ``Maret``."""
     return MONTHS[day.month - 1]
@@ -170,21 +172,25 @@ def bulan_romawi(day: date) -> str:
     return _ROMAN[day.month - 1]
 
 
+@mark_provisional
 def hari(day: date) -> str:
     """The weekday: ``Rabu``."""
     return DAYS[day.weekday()]
 
 
+@mark_provisional
 def tanggal_panjang(day: date) -> str:
     """``18 Maret 2020``."""
     return f"{day.day} {bulan(day)} {day.year}"
 
 
+@mark_provisional
 def tanggal_angka(day: date) -> str:
     """``18/03/2020``."""
     return f"{day.day:02}/{day.month:02}/{day.year:04}"
 
 
+@mark_provisional
 def tanggal_pola(day: date, pola: str) -> str:
     """A date in a picture of Word's fields: ``dd-MM-yy`` is ``18-03-20``. Text in single quotes is printed as it is."""
     if re.search("[Hh]+[:.][Mm]", re.sub("'[^']*'", "", pola)):  # its minutes would print the month
@@ -202,31 +208,37 @@ def tanggal_pola(day: date, pola: str) -> str:
     )
 
 
+@mark_provisional
 def tanggal_saja(day: date) -> str:
     """The day of the month: ``18``."""
     return str(day.day)
 
 
+@mark_provisional
 def tanggal_terbilang(day: date) -> str:
     """The day of the month in words: ``delapan belas``."""
     return terbilang(day.day)
 
 
+@mark_provisional
 def tahun(day: date) -> str:
     """``2020``."""
     return str(day.year)
 
 
+@mark_provisional
 def tahun_terbilang(day: date) -> str:
     """``dua ribu dua puluh``."""
     return terbilang(day.year)
 
 
+@mark_provisional
 def hari_tanggal(day: date) -> str:
     """``Rabu, 18 Maret 2020``."""
     return f"{hari(day)}, {tanggal_panjang(day)}"
 
 
+@mark_provisional
 def hari_tanggal_terbilang(day: date) -> str:
     """``Rabu tanggal delapan belas bulan Maret tahun dua ribu dua puluh``."""
     return f"{hari(day)} tanggal {terbilang(day.day)} bulan {bulan(day)} tahun {terbilang(day.year)}"

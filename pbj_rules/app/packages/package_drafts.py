@@ -13,11 +13,13 @@ from attrs import frozen
 from pbj_rules.app.packages.repeats import Repeat, predict_repeats
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.draft_states import DraftState
+from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.reading import Reading
 from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.issuing.drafts import list_draft_warnings
 
@@ -32,11 +34,13 @@ class PackageDrafts:
         binding: Says which issued papers wait for a correction.
         bound: The view that new papers read.
         load_corrected: Returns the view that corrections read, which most packages never need.
+        load_content: Returns the file of an issued paper.
     """
 
     binding: Binding
     bound: CaseView
     load_corrected: Callable[[], CaseView]
+    load_content: Callable[[IssuedPaper], bytes]
 
     def choose_view(self, paper: PaperKey) -> CaseView:
         """Return the view that a paper's draft is made from."""
@@ -78,9 +82,10 @@ class PackageDrafts:
         for view, own in self._group_by_view(names).items():
             by_key = {self.productions[name].key: name for name in own}
             for draft in view.list_outlines([key.name for key in by_key]):  # together, as they share most values
-                prepared, binding = (self.binding.prepared, self.binding) if follows_issued else (view, None)
+                prepared = self.binding.prepared if follows_issued else view
+                reading = Reading(self.binding, self.load_content) if follows_issued else Reading()
                 name = by_key[draft.production.key]
-                warnings[name] = list_draft_warnings(prepared, binding, draft, self.states[name].examples)
+                warnings[name] = list_draft_warnings(prepared, reading, draft, self.states[name].examples)
         return warnings
 
     def predict_repeats(self, names: Iterable[str]) -> dict[str, Repeat]:

@@ -9,9 +9,11 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.documents.review.current_text import CurrentText
 from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.documents.review.word_changes import Stretch, compare_words
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.texts import read_current
 from pbj_rules.office.store import SignOff
 
 
@@ -39,20 +41,26 @@ class PaperReview:
         return "disetujui" if self.signed[0].agreed else "dikembalikan"
 
     @cached_property
-    def text(self) -> ReviewedText:
+    def current(self) -> CurrentText:
         """The paper as it was issued, or as it would be issued now."""
-        package, paper = self.package, PaperKey.from_name(self.name)
-        (draft,) = package.get_prepared(paper).render_drafts([self.key])
-        text, issued = ReviewedText.of_draft(draft, package.evaluated), package.binding.in_force.get(paper)
-        if issued is None or package.binding.is_begun(paper):
-            return text
-        (content,) = package.home.store.contents([issued])
-        return text.as_issued(issued, content)
+        current = read_current(self.package.binding, self.package.load_content, PaperKey.from_name(self.name))
+        assert current is not None  # only the papers that it makes have a review
+        return current
+
+    @property
+    def text(self) -> ReviewedText:
+        """What a verdict on it would record now."""
+        return self.current.text
 
     @cached_property
+    def change(self) -> tuple[str, str] | None:
+        """Its text at the latest review and now, if they differ in more than the open numbers and days."""
+        return self.current.find_change(self.signed[0].papers[self.key]) if self.signed else None
+
+    @property
     def has_changed(self) -> bool:
-        """Whether its words or decisions have changed since the latest review. Filled-in numbers are no change."""
-        return bool(self.signed) and not self.signed[0].papers[self.key].holds(self.text, self.package.evaluated)
+        """Whether its words or decisions have changed since the latest review."""
+        return self.change is not None or bool(self.list_overturned())
 
     def as_seen_by(self, who: str) -> PaperReview:
         """Return it with only this reviewer's signatures, if they gave any."""
@@ -61,9 +69,7 @@ class PaperReview:
 
     def compare(self) -> list[list[Stretch]]:
         """Return the passages that differ from the latest review, marked word by word."""
-        if not self.has_changed:
-            return []
-        return compare_words(self.signed[0].papers[self.key].fill_numbers(self.text), self.text.kata)
+        return [] if self.change is None else compare_words(*self.change)
 
     def list_overturned(self) -> list[tuple[str, str, str | None]]:
         """Return the decisions beneath it that have changed since then, each with its old and new outcome."""

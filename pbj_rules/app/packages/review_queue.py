@@ -118,7 +118,7 @@ def _call_state(verdict: SignOff, *, has_changed: bool) -> str:
 
 def _has_package_changed(package: Package, verdict: SignOff) -> bool:
     with package.home.store.reading() as kept:
-        return bool(SignedPackage.load(package.binding, kept, package.id).compare(verdict.basis).changes)
+        return bool(SignedPackage.load(package.binding, kept, package.id).compare(verdict).changes)
 
 
 def _name_papers(package: Package, papers: Sequence[str]) -> str:

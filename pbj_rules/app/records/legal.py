@@ -31,6 +31,7 @@ from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.documents.papers.production import chosen
 from pbj_rules.documents.review.basis import Basis, Change, digest_of_data
+from pbj_rules.documents.review.current_text import CurrentText
 from pbj_rules.documents.review.lapses import Comparison, key_papers, quote_change
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.national import by_visit
@@ -186,12 +187,14 @@ class LegalReview:
 
     @cached_property
     def _now(self) -> SignedPackage:
-        package = self.package
-        return SignedPackage(package.binding, self.entered, self.confirmed, package.home.store.contents, self.form_days)
+        return SignedPackage(self.package.binding, self.entered, self.confirmed, self._read_current, self.form_days)
+
+    def _read_current(self, key: PaperKey) -> CurrentText | None:
+        return next((paper.current for paper in self.by_paper.values() if paper.key == key.name), None)
 
     @cached_property
     def _since(self) -> Comparison:
-        return self._now.compare(self.signed[0].basis) if self.signed else Comparison(())
+        return self._now.compare(self.signed[0]) if self.signed else Comparison(())
 
     @cached_property
     def _verdict(self) -> Verdict:
@@ -213,9 +216,8 @@ class LegalReview:
         for name, paper in self.by_paper.items():
             for visit, then, now in paper.list_overturned():
                 overturned.append(self._describe(Change("keputusan", visit, json.dumps(then), now and json.dumps(now))))
-            if paper.compare():
-                read = paper.signed[0].papers[paper.key].fill_numbers(paper.text)
-                reworded.append(Difference(self.package.called(name), *quote_change(read, paper.text.kata)))
+            if paper.change is not None:
+                reworded.append(Difference(self.package.called(name), *quote_change(*paper.change)))
         return Verdict(list(dict.fromkeys(overturned)), reworded)
 
     @property

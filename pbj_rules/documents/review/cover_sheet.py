@@ -112,8 +112,11 @@ def review_sheet(
         "sebutan": pages.group_names,
         "halaman": stated(words_of(changed[BODY]).words, CODE_MARK),
     }
+    texts = record_texts(reviews, result, regulation)
     if is_partial:
-        data["per_naskah"] = {name: attrs.asdict(text) for name, text in record_texts(reviews, result).items()}
+        data["per_naskah"] = {name: attrs.asdict(text) for name, text in texts.items()}
+    else:
+        data["nomor"] = {place: value for text in texts.values() for place, value in text.nomor.items()}
     if issued:
         data["terbit"] = issued
     data |= {"segel": seal_of(data), "berkas": Path(file).name, "profil": Path(profile_file).name}
@@ -123,7 +126,8 @@ def review_sheet(
 def _narrow(pages: SheetPages) -> SheetPages:
     """Return pages with only the readings, differences and findings that concern their papers."""
     result = pages.result
-    visits = {visit for text in record_texts(pages.reviews, result).values() for visit in text.keputusan}
+    texts = record_texts(pages.reviews, result, pages.regulation)
+    visits = {visit for text in texts.values() for visit in text.keputusan}
     rows = {decision.baris for visit, decision in number_decisions(result) if visit in visits}
     findings: list[Pemeriksaan] = []
     for review in pages.reviews:
@@ -137,10 +141,10 @@ def _narrow(pages: SheetPages) -> SheetPages:
     return attrs.evolve(pages, result=narrowed, rows=rows)
 
 
-def record_texts(reviews: Sequence[Review], result: Result) -> dict[str, ReviewedText]:
+def record_texts(reviews: Sequence[Review], result: Result, regulation: Regulation) -> dict[str, ReviewedText]:
     """Return what an approval of each paper rests on, by ``ID.N``."""
     drafts = (review.rendered for review in reviews)
-    return {made.production.key.name: ReviewedText.of_draft(made, result) for made in drafts}
+    return {made.production.key.name: ReviewedText.of_draft(made, result, regulation) for made in drafts}
 
 
 def stated(words: str, code: str) -> list[str]:

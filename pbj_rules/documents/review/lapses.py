@@ -5,22 +5,27 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import zip_longest
 from typing import Final
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.documents.ooxml.wording import quote_difference
+from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import match_printed
+from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.review.basis import Basis, Change, basis_of, changes, list_templates
-from pbj_rules.documents.review.reviewed_text import squeeze
+from pbj_rules.documents.review.current_text import CurrentText
+from pbj_rules.documents.review.open_text import squeeze
+from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
 
 __all__ = ["Comparison", "ReviewedCase", "key_papers"]
@@ -41,23 +46,39 @@ class Comparison:
 
 @frozen
 class ReviewedCase:
-    """A case as it stands now, with its drafts."""
+    """A case as it stands now, with its drafts.
+
+    ``read_current`` gives a paper as it was or would be issued; None if issued values leave no such paper.
+    ``edited``: the issued papers that the case contradicts.
+    """
 
     case: Case
     result: Result
     profile: Profile
     regulation: Regulation
     papers: Sequence[Rendered]
+    read_current: Callable[[PaperKey], CurrentText | None]
+    edited: Collection[PaperKey] = ()
 
     @cached_property
     def basis(self) -> Basis:
         """What a review signed now would record."""
         return basis_of(self.case, self.result, self.profile, self.regulation, self.papers)
 
-    def compare(self, signed: Basis, *, confirmed: Collection[str] = (), intact: Collection[str] = ()) -> Comparison:
+    def compare(
+        self,
+        signed: Basis,
+        texts: Mapping[str, ReviewedText],
+        days: Mapping[str, str],
+        *,
+        confirmed: Collection[str] = (),
+        intact: Collection[str] = (),
+    ) -> Comparison:
         """Compare with what a review recorded.
 
         Args:
+            texts: Each paper as it was read, by ``ID.N``, if the review has that.
+            days: What `ReviewedText.nomor` would be for its other papers.
             confirmed: The places where issuing wrote down a value that was already printed.
             intact: The file names of papers that are known to have the signed words.
         """
@@ -69,20 +90,33 @@ class ReviewedCase:
             if key not in before:
                 found.append(Change("naskah", name, None, self.basis["naskah"][name]))
                 continue
-            old, new = signed.get("kata", {}).get(before[key]), self.basis["kata"][name]
+            draft, words = papers[name], signed.get("kata", {}).get(before[key])
+            seen = texts.get(draft.production.key.name) or ReviewedText("", words or "", days, {})
             digests = signed["naskah"][before[key]], self.basis["naskah"][name]
-            if name in intact or digests[0] == digests[1] or (old is not None and squeeze(old) == squeeze(new)):
+            if words is None and (name in intact or digests[0] == digests[1]):
                 continue
-            causes = self._find_causes(papers[name], inputs, old, new)
-            if old is None and not causes:
-                unchecked.append(papers[name])
-            else:
-                found += [*causes, Change("naskah", name, *(digests if old is None else quote_change(old, new)))]
+            current = self.read_current(draft.production.key) or self._read_typed(draft)
+            if words is None:
+                causes = self._find_causes(draft, _drop_open(inputs, current, seen), None, self.basis["kata"][name])
+                found += [*causes, Change("naskah", name, *digests)] if causes else []
+                unchecked += [] if causes else [draft]
+            elif change := current.find_change(seen) or self._find_edit(draft, current, evolve(seen, kata=words)):
+                found += self._find_causes(draft, _drop_open(inputs, current, seen), *change)
+                found.append(Change("naskah", name, *quote_change(*change)))
         found += [
             Change("naskah", name, signed["naskah"][name], None) for key, name in before.items() if key not in now
         ]
         kinds = list(self.basis)
         return Comparison(tuple(sorted(dict.fromkeys(found), key=lambda one: kinds.index(one.jenis))), tuple(unchecked))
+
+    def _find_edit(self, draft: Rendered, current: CurrentText, seen: ReviewedText) -> tuple[str, str] | None:
+        """An issued paper keeps its words, but a case that now contradicts it is not the case that was signed."""
+        if draft.production.key not in self.edited:
+            return None
+        return evolve(self._read_typed(draft), settled=current.settled).find_change(seen)
+
+    def _read_typed(self, draft: Rendered) -> CurrentText:
+        return CurrentText(CasePapers.of(self.case, self.result, self.profile), self.regulation, draft)
 
     def _compare_decisions(self, signed: Basis, inputs: Sequence[Change]) -> list[Change]:
         """Return the changes in outcomes, in the path, and in the rules and facts that decisions rest on."""
@@ -150,6 +184,12 @@ def _is_real(change: Change, confirmed: Collection[str]) -> bool:
     if change.jenis == "fakta" and change.dahulu is None and change.nama in confirmed:
         return False
     return change.nama.startswith("fakta.") or change.dahulu not in _EMPTY or change.kini not in _EMPTY
+
+
+def _drop_open(inputs: Sequence[Change], current: CurrentText, seen: ReviewedText) -> list[Change]:
+    """A day that was free to move explains no change."""
+    days = current.list_open_days(seen)
+    return [change for change in inputs if index_place(change.nama) not in days]
 
 
 def _strip(place: str) -> str:

@@ -2,30 +2,32 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.blanks import DOTS, MARKED
+from pbj_rules.documents.checks.parameters import list_limits
+from pbj_rules.documents.fields.blanks import MARKED
+from pbj_rules.documents.fields.formulas.arithmetic import Later
 from pbj_rules.documents.ooxml.page_text import PageText, page_text
 from pbj_rules.documents.ooxml.seal import CODE_MARK
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.documents.papers.sources import ValueSource
+from pbj_rules.documents.schedule.planning import get_length
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
-from pbj_rules.engine.case.model import PlannedValue
+from pbj_rules.engine.case.model import Case, PlannedValue
+from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.inputs.paper_keys import find_paper
-from pbj_rules.values.formatting import hari, hari_tanggal, hari_tanggal_terbilang, tanggal_angka, tanggal_panjang
+from pbj_rules.inputs.places import strip_indexes, values_at_places
 
-_BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
-_DAY_BLANK: Final = rf"\[[^\[\]\n]*tanggal[^\[\]\n]* {re.escape(DOTS)}\]"
-_SPELLINGS: Final = (tanggal_panjang, tanggal_angka, hari_tanggal, hari_tanggal_terbilang, hari)
+_LIMITS: Final = "menurut_aturan."
 
 
 @frozen
@@ -34,7 +36,7 @@ class ReviewedText:
 
     Attributes:
         kata: Its paragraphs, one a line.
-        nomor: The letter numbers and papers' days that it prints, by place. What issuing will give is in brackets.
+        nomor: The letter numbers, days and lengths that it reads, by place. What was still open is in brackets.
         keputusan: The outcomes that it rests on, by decision and visit.
     """
 
@@ -44,12 +46,15 @@ class ReviewedText:
     keputusan: Mapping[str, str]
 
     @classmethod
-    def of_draft(cls, draft: Rendered, result: Result) -> ReviewedText:
+    def of_draft(cls, draft: Rendered, result: Result, regulation: Regulation) -> ReviewedText:
         """Return the record of a draft."""
-        paper, templates = draft.production, draft.context[VOCABULARY].graph.profile.templates
+        paper, graph = draft.production, draft.context[VOCABULARY].graph
+        templates = graph.profile.templates
         cited = (source for source in draft.sources if find_paper(source.place, "nomor") and source.value is not None)
         numbers = {index_place(source.place): MARKED.sub(r"\1", str(source.value)) for source in cited}
-        numbers |= _list_days(draft)
+        for source in draft.sources:
+            numbers |= _list_days(source)
+            numbers |= _list_lengths(source, graph.case, regulation)
         reads = match_printed(paper, draft.compiled, templates)
         declared = {*templates.fields.collect_premises(paper.id), *templates.fields.papers[paper.id].decisions}
         standing = paper.conclusions.standing
@@ -72,33 +77,10 @@ class ReviewedText:
         text = _join_pages(open_paper(content).pages, paper.code)
         return ReviewedText(self.judul, text, {**self.nomor, **numbers}, self.keputusan)
 
-    def holds(self, now: ReviewedText, result: Result) -> bool:
-        """Return whether the paper has the same words, and its decisions stand."""
-        return squeeze(self.fill_numbers(now)) == squeeze(now.kata) and not self.list_overturned(result)
-
     def list_overturned(self, result: Result) -> list[tuple[str, str, str | None]]:
         """Return its decisions that have another outcome now, or none, with both outcomes."""
         now = {visit: decision.nilai for visit, decision in number_decisions(result)}
         return [(visit, then, now.get(visit)) for visit, then in self.keputusan.items() if now.get(visit) != then]
-
-    def fill_numbers(self, now: ReviewedText) -> str:
-        """Return its text with the letter numbers that have been given since; and the days, if nothing else differs."""
-        text = self._fill_letter_numbers(now)
-        moves = _list_moves(self.nomor, now.nomor)
-        return now.kata if moves and _differs_by_moves(text, now.kata, moves) else text
-
-    def _fill_letter_numbers(self, now: ReviewedText) -> str:
-        given: dict[str, set[str]] = {}
-        for place, number in self.nomor.items():
-            if "[" in number and not find_paper(place, "tanggal"):
-                filled = " ".join(now.nomor.get(place, number).split())
-                given.setdefault(number, set()).add(filled)
-                given.setdefault(number.upper(), set()).add(filled.upper())  # a decree prints it in capitals
-        if not given:
-            return self.kata
-        # Several numbers may have had the same blank, so the new text tells which stands where.
-        printed = {blank: iter(re.findall(_match_any(numbers), now.kata)) for blank, numbers in given.items()}
-        return re.sub(_match_any(given), lambda found: next(printed[found[0]], min(given[found[0]])), self.kata)
 
 
 def number_decisions(result: Result) -> Iterator[tuple[str, Keputusan]]:
@@ -118,53 +100,36 @@ def read_text(paper: Rendered) -> str:
     return _join_pages(pages, CODE_MARK)
 
 
-def squeeze(text: str) -> str:
-    """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
-    return "".join(_BLANK.sub("[]", text).split())
-
-
-def _list_days(draft: Rendered) -> dict[str, str]:
-    """Return the days of the papers that a draft prints, in ISO form. One that nobody has stated is in brackets."""
+def _list_days(source: ValueSource) -> dict[str, str]:
+    """Return the days in a value, in ISO form. One that nobody has stated is in brackets."""
+    if not source.place.startswith("isian.") or source.entry is None:
+        return {}
+    root = index_place(source.place)
+    stated = dict(values_at_places(source.stated, root))
     days = {}
-    for source in draft.sources:
-        if find_paper(source.place, "tanggal"):
-            day = source.value.isoformat() if isinstance(source.value, date) else ""
-            is_stated = source.stated is not None and not isinstance(source.stated, PlannedValue)
-            days[index_place(source.place)] = day if is_stated else f"[{day}]"
+    for place, value in values_at_places(source.known, root):
+        if isinstance(value, date) or find_paper(place, "tanggal"):
+            is_stated = stated.get(place) is not None and not isinstance(stated[place], PlannedValue)
+            days[place] = str(value) if is_stated else f"[{value or ''}]"
     return days
 
 
-def _list_moves(then: Mapping[str, str], now: Mapping[str, str]) -> dict[str, set[str]]:
-    """Return how each day that was left open may read now, by how it read then. A blank reads as an empty text."""
-    moves: dict[str, set[str]] = {}
-    for place, recorded in then.items():
-        old, new = recorded.strip("[]"), now.get(place, "").strip("[]")
-        if not (find_paper(place, "tanggal") and recorded.startswith("[")) or new in ("", old):
-            continue
-        for spell in _SPELLINGS:
-            before = spell(date.fromisoformat(old)) if old else ""
-            moves.setdefault(before.casefold(), set()).add(squeeze(spell(date.fromisoformat(new))).casefold())
-    return moves
-
-
-def _differs_by_moves(old: str, new: str, moves: Mapping[str, Collection[str]]) -> bool:
-    """Return whether two texts differ in nothing but these spellings of days."""
-    spellings = sorted(filter(None, moves), key=len, reverse=True)
-    patterns = [r"(?<!\d)" + r"\s+".join(map(re.escape, spelling.split())) for spelling in spellings]
-    pieces = re.split(f"({'|'.join((*patterns, _DAY_BLANK))})", old, flags=re.IGNORECASE)
-    rest = squeeze(new)
-    for position, piece in enumerate(pieces):
-        readings = [squeeze(piece)]
-        if position % 2:
-            spelling = "" if piece.startswith("[") else " ".join(piece.split()).casefold()
-            for moved in moves.get(spelling, ()):
-                if rest[: len(moved)].casefold() == moved:  # a decree prints it in capitals
-                    readings.append(rest[: len(moved)])
-        read = max((reading for reading in readings if rest.startswith(reading)), key=len, default=None)
-        if read is None:
-            return False
-        rest = rest[len(read) :]
-    return not rest
+def _list_lengths(source: ValueSource, case: Case, regulation: Regulation) -> dict[str, str]:
+    """Return a count, or the length of the legal period that gives a date. A paper may print only where it ends."""
+    if source.entry is None:
+        return {}
+    place, lengths = index_place(source.place), {}
+    if type(source.value) is int and source.entry.kind == "jumlah":
+        lengths[place] = str(source.value)
+    moment = regulation.hari_naskah.get(strip_indexes(place).removeprefix("isian."))
+    for name in moment.names if moment else ():
+        if name in regulation.tenggat:
+            lengths[f"{place}.{name}"] = str(get_length(case, regulation.tenggat[name]))
+    for formula in source.formulas:
+        days = str(formula.how.days) if formula.name == source.entry.name and isinstance(formula.how, Later) else ""
+        if days.startswith(_LIMITS):
+            lengths[f"{place}.{days}"] = str(list_limits(case).get(days.removeprefix(_LIMITS)))
+    return lengths
 
 
 def _join_pages(pages: Iterable[PageText], code: str) -> str:
@@ -172,7 +137,3 @@ def _join_pages(pages: Iterable[PageText], code: str) -> str:
 
     texts = {(page.kind != "document", "\n".join(paragraphs_of(page.words.replace(code, "")))) for page in pages}
     return "\n".join(text for _, text in sorted(texts) if text)
-
-
-def _match_any(texts: Iterable[str]) -> str:
-    return "|".join(map(re.escape, sorted(texts, key=len, reverse=True)))

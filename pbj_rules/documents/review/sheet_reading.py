@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Mapping
 from itertools import zip_longest
 from os import PathLike, fspath
 from typing import Any, Final
@@ -15,7 +16,9 @@ from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.documents.ooxml.shown_words import paragraphs_of
 from pbj_rules.documents.ooxml.wording import quote_difference
+from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.review.cover_sheet import DATA_NAMESPACE, SCHEMA, SHEET, seal_of, stated
+from pbj_rules.documents.review.origins import SCHEDULE
 from pbj_rules.documents.review.sheet_rows import sheet_rows
 from pbj_rules.documents.review.statements import Statement
 from pbj_rules.errors import InputError, reason_of
@@ -75,6 +78,16 @@ def read_embedded(sheet: OpenedPaper) -> dict[str, Any] | None:
         return _checked(_text_of(sheet.parts))
     except ValueError:
         return None
+
+
+def read_open_days(data: Mapping[str, Any]) -> Mapping[str, str]:
+    """Return the `ReviewedText.nomor` of a whole case's sheet. Up to 0.9.0 only its statements tell what was open."""
+    if "nomor" in data:
+        days: Mapping[str, str] = data["nomor"]
+        return days
+    statements = (Statement(**statement) for paper in data["naskah"] for statement in paper["pernyataan"])
+    sources = (statement.sumber.split(", ") for statement in statements if SCHEDULE in statement.asal)
+    return {index_place(place): "[]" for places in sources for place in places}
 
 
 def _check_first_version(data: dict[str, Any], words: str) -> None:

@@ -7,9 +7,10 @@ from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from pbj_rules.documents.review.reviewed_text import squeeze
+from pbj_rules.documents.review.open_text import squeeze
 
 _MOST_WORDS = 3000  # in one passage; comparing them costs their square
+_CONTEXT = 6  # the unchanged words that a quotation keeps on each side of a change
 
 
 class Stretch(NamedTuple):
@@ -31,6 +32,22 @@ def compare_words(old: str, new: str) -> list[list[Stretch]]:
         lead = [Stretch("sama", f"{label}\n") for label in labels if min(len(removed), len(added)) < 80]
         passages.append([*lead, *_mark_words(_split(removed), _split(added))])
     return passages
+
+
+def quote_passage(passage: Sequence[Stretch]) -> tuple[str, str]:
+    """Return how a passage read and how it reads now, without the words that are far from a change."""
+    old, new = [], []
+    for position, stretch in enumerate(passage):
+        words = stretch.teks.split()
+        if stretch.jenis == "sama" and len(words) > 2 * _CONTEXT:
+            after_change = words[:_CONTEXT] if position > 0 else []
+            before_change = words[-_CONTEXT:] if position < len(passage) - 1 else []
+            words = [*after_change, "…", *before_change]
+        if stretch.jenis != "ditambah":
+            old += words
+        if stretch.jenis != "dihapus":
+            new += words
+    return " ".join(old), " ".join(new)
 
 
 def _split(text: str) -> list[str]:

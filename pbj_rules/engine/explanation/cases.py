@@ -29,6 +29,11 @@ _BASES: Final = {
     "tafsir": "tafsir {}, yaitu bacaan atas hal yang tidak diatur jelas",
     "setelan-lokal": "setelan-lokal, yaitu angka yang ditetapkan kasus ini dan bukan peraturan",
 }
+_WHOSE_NUMBER: Final = {
+    Basis.TEXT: "menurut peraturan",
+    Basis.INTERPRETATION: "menurut tafsir",
+    Basis.LOCAL_SETTING: "setelan kantor",
+}
 _BY_OFFICE: Final = "setelan-lokal, yaitu yang ditetapkan kantor dan bukan peraturan"
 
 
@@ -151,7 +156,7 @@ class CaseTeller:
     def _parameter(self, name: str, value: Money) -> str:
         parameter = self.regulation.parameter[name]
         said, own = self.value(name, value), self.value(name, parameter.nilai)
-        whose = "setelan kantor" if parameter.citation.dasar is Basis.LOCAL_SETTING else "menurut peraturan"
+        whose = _WHOSE_NUMBER[parameter.citation.dasar]
         if parameter.citation.setelan and parameter.citation.setelan.dasar_hukum:
             whose = f"menurut {parameter.citation.setelan.dasar_hukum}"
         source = whose if said == own else f"setelan lokal kasus ini; {whose} {own}"

@@ -1,4 +1,4 @@
-"""Compares a contract's terms with those of the issued draft, where that draft no longer binds them."""
+"""Compares a contract with the issued draft: its words, and the values that the draft no longer binds."""
 
 from __future__ import annotations
 
@@ -7,10 +7,18 @@ from typing import Any
 
 from pbj_rules.documents.fields.declared import REWORDINGS, Fields
 from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.ooxml.opened import open_paper
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.page_text import page_text
+from pbj_rules.documents.ooxml.shown_words import paragraphs_of
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues
+from pbj_rules.documents.review.word_changes import compare_words, quote_passage
+from pbj_rules.documents.templates.body_words import EMBEDDED
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.texts import read_draft
 from pbj_rules.office.issuing.corrected_values import say_value
 
 
@@ -43,6 +51,31 @@ def list_departures(fields: Fields, draft: IssuedPaper, now: PrintedValues, hide
             change = f" dari {_say(old.get(place))} menjadi {_say(new.get(place))}" if is_told else ""
             departures[title + change] = None
     return list(departures)
+
+
+def list_reworded(binding: Binding, draft: IssuedPaper, content: bytes) -> list[str]:
+    """Return, in words, each passage of an issued draft that today's templates print otherwise for the same values."""
+    if not content:
+        return []
+    earlier = Binding(binding.prepared, binding.issued[: binding.issued.index(draft) + 1])
+    current = read_draft(earlier, earlier.bound, draft.letter.key)
+    change = current.find_change(current.text.as_issued(draft, content))
+    if change is None:
+        return []
+    old = _select_terms(change[0], open_paper(content).parts[BODY])
+    new = _select_terms(change[1], current.draft.parts[BODY])
+    if not old:  # a draft of 0.8.0 only summed the terms up
+        return []
+    return [f"“{then}” menjadi “{now}”" for then, now in map(quote_passage, compare_words(old, new))]
+
+
+def _select_terms(text: str, body: bytes) -> str:
+    """Return the part of a draft's text that is the contract: without its cover, headers and footers."""
+    cover, bookmark, _ = body.decode().partition(EMBEDDED)
+    if not bookmark:
+        return ""
+    first, last = (len(list(paragraphs_of(page_text(xml).words))) for xml in (cover, body.decode()))
+    return "\n".join(text.split("\n")[first:last])
 
 
 def _say(value: Any) -> str:

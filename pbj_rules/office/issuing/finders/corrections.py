@@ -13,7 +13,7 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.binding.views import find_unnamed_contract
 from pbj_rules.office.issuing.corrected_values import list_changes
-from pbj_rules.office.issuing.departures import find_latest_draft, list_departures
+from pbj_rules.office.issuing.departures import find_latest_draft, list_departures, list_reworded
 from pbj_rules.office.issuing.doubts import (
     CHANGED,
     NEW_TERMS,
@@ -55,16 +55,21 @@ def _has_older_terms(subject: Subject, paper: Candidate, terms: ContractTerms) -
 
 
 def find_departures_from_draft(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for a contract that differs from its draft, as after an addendum, or a draft of 0.8.0."""
+    """Yield a doubt for a contract that differs from its draft, as after an addendum or an edit of its template."""
     fields = subject.templates.fields
+    advice = "Pastikan setiap perbedaan itu ada dalam adendum dokumen pemilihan; bila tidak, kembalikan"
     for paper in subject.new:
         draft = find_latest_draft(fields, paper.key, subject.binding.in_force.values())
         if draft is None or paper.key in subject.binding.in_force:
             continue
         if departures := _describe_departures(subject, paper, draft):
             text = f"Syarat ini berbeda dari {describe_issued(draft)} yang sudah terbit: {departures}"
-            advice = "Pastikan setiap perbedaan itu ada dalam adendum dokumen pemilihan; bila tidak, kembalikan"
             yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice}", (paper.name,), spares_programs=True)
+        if draft.letter.paper == paper.key.id:
+            continue
+        if passages := list_reworded(subject.binding, draft, subject.load_content(draft)):
+            text = f"Kata-katanya berbeda dari {describe_issued(draft)} yang sudah terbit: {'; '.join(passages)}"
+            yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice} templatnya", (paper.name,), spares_programs=True)
 
 
 def find_corrected_terms(subject: Subject) -> Iterator[Doubt]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from pbj_rules.documents.review.reviewed_text import ReviewedText
+from pbj_rules.office.binding.texts import read_draft
 from pbj_rules.office.issuing.doubts import (
     REVIEWED,
     Candidate,
@@ -37,7 +38,7 @@ def find_unapproved_texts(subject: Subject) -> Iterator[Doubt]:
         who = f"{latest.who} dalam tinjauan hukum tanggal {tanggal_panjang(latest.when.date())}"
         if latest.agreed and not latest.papers:
             if is_package_changed is None:
-                is_package_changed = bool(SignedPackage.load(subject.binding, kept, case).compare(latest.basis).changes)
+                is_package_changed = bool(SignedPackage.load(subject.binding, kept, case).compare(latest).changes)
             if is_package_changed:
                 yield Doubt(REVIEWED, Level.CONFIRM, f"Paket ini berubah sejak disetujui {who}", (paper.name,))
         elif latest.agreed:
@@ -52,5 +53,5 @@ def _reads_as(approved: ReviewedText, subject: Subject, paper: Candidate) -> boo
     # Corrections go first, so the new papers of their batch print the corrected values.
     has_corrections = any(subject.binding.is_begun(other.key) for other in subject.new)
     view = subject.binding.corrected if has_corrections else subject.get_view(paper)
-    (draft,) = view.render_drafts([paper.key.name])
-    return approved.holds(ReviewedText.of_draft(draft, view.evaluated), view.evaluated)
+    change = read_draft(subject.binding, view, paper.key).find_change(approved)
+    return change is None and not approved.list_overturned(view.evaluated)

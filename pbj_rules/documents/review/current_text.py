@@ -1,0 +1,103 @@
+"""A paper as it was issued, or as it would be issued now, beside the text that somebody saw."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from datetime import date
+from functools import cached_property
+from typing import Final
+
+from attrs import evolve, field, frozen
+
+from pbj_rules.documents.papers.case_papers import CasePapers
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.printed_values import index_place, write_places
+from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.documents.review.open_text import drop_marks, fill_open, squeeze
+from pbj_rules.documents.review.reviewed_text import ReviewedText, read_text
+from pbj_rules.engine.case.model import Case, PlannedValue
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.inputs.places import values_at_places
+from pbj_rules.values.provisional import ProvisionalDay
+
+_OPEN_NUMBER: Final = re.compile(r"[^\s(]*\[nomor[^\[\]]*\](?:\S*\w)?")  # where a review recorded only the text
+
+
+@frozen(eq=False)
+class CurrentText:
+    """``settled``: the days that nobody typed and that issued papers have fixed, by place.
+
+    ``issued``: the paper in force with its file, whose words then count in place of the ``draft``'s.
+    """
+
+    papers: CasePapers
+    regulation: Regulation
+    draft: Rendered
+    settled: Mapping[str, date] = field(factory=dict)
+    issued: tuple[IssuedPaper, bytes] | None = None
+
+    @cached_property
+    def text(self) -> ReviewedText:
+        """What a review would record now."""
+        text = ReviewedText.of_draft(self.draft, self.papers.result, self.regulation)
+        return text if self.issued is None else text.as_issued(*self.issued)
+
+    def find_change(self, seen: ReviewedText) -> tuple[str, str] | None:
+        """Return both texts, alike in their open numbers and days; None if nothing else differs."""
+        now = self.text
+        if squeeze(seen.kata) == squeeze(now.kata):
+            return None
+        numbers = [number for place, number in now.nomor.items() if find_paper(place, "nomor")]
+        blanks = [number for place, number in seen.nomor.items() if find_paper(place, "nomor") and "[" in number]
+        then = fill_open(seen.kata, now.kata, self._mark_days(seen), numbers, blanks or _OPEN_NUMBER.findall(seen.kata))
+        return None if squeeze(then) == squeeze(now.kata) else (then, now.kata)
+
+    def list_open_days(self, seen: ReviewedText) -> dict[str, date]:
+        """Return the case's days that may have moved since, by place.
+
+        They are those that nobody has typed, and a paper's own if it was open then: its form types that.
+        """
+        days = {}
+        for place, day in values_at_places(self.papers.case.isian, "isian"):
+            if not isinstance(day, date):
+                continue
+            indexed = index_place(place)
+            was_open = find_paper(place, "tanggal") is not None and seen.nomor.get(indexed, "").startswith("[")
+            if was_open or isinstance(day, PlannedValue) or self.settled.get(indexed) == day:
+                days[indexed] = day
+        return days
+
+    def _mark_days(self, seen: ReviewedText) -> dict[str, str]:
+        """Return the paragraphs with marks around the open days, and those that follow from them, by plain text."""
+        if self._has_other_terms(seen):
+            return {}
+        case = _make_provisional(self.papers.case, self.list_open_days(seen))
+        (draft,) = evolve(self.papers, case=case).draft([self.draft.production.key.name])
+        return {drop_marks(paragraph): paragraph for paragraph in read_text(draft).split("\n")}
+
+    def _has_other_terms(self, seen: ReviewedText) -> bool:
+        """Return whether a typed day or a length has changed. A day that moves with it is then a change too."""
+        for place, value in seen.nomor.items():
+            is_firm = "[" not in value and not find_paper(place, "nomor")
+            if is_firm and self.text.nomor.get(place, value).strip("[]") != value:
+                return True
+        return False
+
+
+def _make_provisional(case: Case, days: Mapping[str, date]) -> Case:
+    """Return a case in which some days are provisional, with those that only its timeline has."""
+    case = write_places(case, {place: _mark(day) for place, day in days.items()})
+    if case.timeline is None:
+        return case
+    closings = dict(case.timeline.closings)
+    for stage, closing in closings.items():
+        if closing.day is not None and (closing.is_proposed or index_place(closing.place) in days):
+            closings[stage] = closing._replace(day=_mark(closing.day))
+    unasked = {paper: _mark(day) for paper, day in case.timeline.unasked.items()}
+    return evolve(case, timeline=case.timeline._replace(closings=closings, unasked=unasked))
+
+
+def _mark(day: date) -> date:
+    return ProvisionalDay.fromordinal(day.toordinal())
