@@ -57,15 +57,23 @@ def with_last_days(engine: Engine, calendar: Calendar, case: Case, templates: Te
     periods = list_legal_periods(dates)
     isian = copy_values(case.isian)
     for period in periods:
-        if period.tenggat.batas != Limit.MOST or not period.start.is_firm:
-            continue
-        for key in (*period.select(Edge.LAST), *period.select(Edge.BY)):
+        for key in _select_counted(period, dates):
             wish = dates.wishes[key]
             if wish.is_printed and wish.day is not None:
                 _write_day(isian, key, wish.day)
     timeline = case.timeline or read_timeline(dates.statements, result.jalur)
     last_days = list_last_days(dates, periods, dates.stated)
     return evolve(case, isian=isian, timeline=timeline._replace(last_days=last_days, counted=_locate_firm(periods)))
+
+
+def _select_counted(period: LegalPeriod, dates: Dates) -> list[Key]:
+    """Return the dates that a period with a firm start gives by itself. A mere minimum leaves its end to a person."""
+    if not period.start.is_firm:
+        return []
+    if period.tenggat.batas == Limit.MOST:
+        return [*period.select(Edge.LAST), *period.select(Edge.BY)]
+    is_awaited = any(dates.statements.terms.ends_awaited_period(dates.locate(key)) for key in period.edges)
+    return [*period.select(Edge.FIRST), *period.select(Edge.LAST)] if is_awaited else []
 
 
 def _locate_firm(periods: list[LegalPeriod]) -> tuple[str, ...]:
@@ -207,7 +215,8 @@ def _list_conflicts(proposals: Proposals) -> Iterator[Conflict]:
         for key in causes:
             if key in dates.stated:
                 statements[dates.locate(key)] = f"{_name_date(dates, key)} ({tanggal_panjang(dates.stated[key])})"
-        if statements:
+        is_late_act = link.days < 0 and link.earlier in dates.stated  # its own finding says all
+        if statements and not is_late_act:
             yield Conflict(link.check, compared, statements)
 
 

@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from attrs import frozen
+from attrs import Factory, frozen
 
 from pbj_rules import Office, with_values
 from pbj_rules.cli.init import write_office
@@ -32,8 +32,8 @@ class Scene:
     start: str
     act: str
     finding: str
-    answers: dict = {}  # noqa: RUF012
-    package: dict = {}  # noqa: RUF012
+    answers: dict = Factory(dict)
+    package: dict = Factory(dict)
     printed: str = ""
     through: str = ""
 
@@ -160,7 +160,8 @@ sop:
       - {label: "2", kegiatan: Meneliti, waktu: 3 hari kerja}
       - {label: "3", kegiatan: Menjawab, waktu: 1 hari kerja, output: [{teks: Surat, dokumen: surat}]}
 tenggat:
-  - {id: batas-jawab, judul: Batas jawaban, baris: informasi/2, batas: paling-lambat, lama: 10, hitungan: hari-kerja, sejak: [informasi/1]}
+  - {id: batas-jawab, judul: Batas jawaban, baris: informasi/2, batas: paling-lambat, lama: 10,
+     hitungan: hari-kerja, sejak: [informasi/1]}
   - {id: batas-telaah, judul: Batas telaah, baris: telaah/3, batas: paling-lambat, lama: 6, hari_kerja: ya}
   - {id: batas-teliti, judul: Batas teliti, baris: teliti/3, batas: paling-lambat, lama: 9, sejak: [teliti/START]}
 hari_naskah: {surat.batas: "akhir batas-jawab, batas-telaah, batas-teliti"}

@@ -1,4 +1,4 @@
-"""With its start fixed, a deadline stays put however late the act is, and the finding appears just when it is missed."""
+"""With its start fixed, a deadline stays put however late the act is, and is a finding just when it is missed."""
 
 from datetime import date, timedelta
 from random import Random

@@ -146,3 +146,15 @@ def test_an_own_check_of_the_same_days_is_not_repeated(tmp_path):
     office = Office.open(write_own_office(tmp_path / "kantor", more_rules=OWN_CHECK))
     findings = office.check(date_case(REQUEST, {"surat.tanggal": "2027-02-15"}))
     assert [finding.id for finding in findings] == ["jawaban-terlambat"]
+
+
+def test_without_a_schedule_the_period_for_objections_is_counted_from_its_typed_announcement():
+    dates = {
+        ANNOUNCEMENT: {"tanggal": "2026-10-28"},
+        ANSWER: {"tanggal_sanggah": "2026-10-30", "tanggal": "2026-11-27"},
+    }
+    case = OBJECTED | {"isian": dates}
+    assert read_end(case) == date(2026, 11, 2)
+    (finding,) = EXAMPLE.check(case)
+    assert finding.id == LATE_ANSWER
+    assert finding.pesan == EXAMPLE.check(case | {"isian": dates | {"jadwal": {}}})[0].pesan

@@ -1,8 +1,14 @@
 """What reviewers and staff do with package 1."""
 
+from pathlib import Path
+
+from pbj_rules.cli.main import main
+from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft
+from tests.yaml_files import load_yaml
 
+GENSET = load_yaml((Path(__file__).parents[1] / "inputs/genset.yaml").read_bytes())
 COPIES = ("2 (dua) rangkap", "3 (tiga) rangkap")
 DAYS = ("selama <90 (sembilan puluh)>", "120 (seratus dua puluh)")
 HEADING = {"semula": "Sumber Data", "menjadi": "Sumber Harga"}  # of the HPS
@@ -39,3 +45,12 @@ def list_warnings(paper, code):
 def log_in(client, desk, login):
     account = next(account for account in desk.accounts.all() if account.login == login)
     client.headers["Authorization"] = f"Bearer {desk.accounts.create_key(account.id)}"
+
+
+def edit_template(folder, name, old, new):
+    """Give an office its own copy of a template or block, with other words."""
+    assert main(["template", name, "--kantor", str(folder)]) == 0
+    (file,) = folder.rglob(f"{name}*.docx")
+    parts = unpack(file.read_bytes())
+    assert old.encode() in parts[BODY]
+    file.write_bytes(pack(parts | {BODY: parts[BODY].replace(old.encode(), new.encode())}))

@@ -8,6 +8,8 @@ import pytest
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.documents.fields.typed_papers import TypedPapers
+from tests.app.packages_in_work import load_unnumbered
+from tests.app.records.paper_review.steps import GENSET, issue_until
 from tests.app.web.days.clerks import PunctualClerk
 from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
@@ -15,7 +17,7 @@ from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import _copy_store, _restore_store, set_up_office
 from tests.app.web.outcomes.plans import spell
-from tests.app.web.outcomes.tab import ALERT, find_dates
+from tests.app.web.outcomes.tab import ALERT, Tab, find_dates
 from tests.documents.reading_word import whole_text
 
 DAY = "tanggal_naskah"
@@ -357,3 +359,22 @@ def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat()}) == 1
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat(), "tanggal": "11/4/2027"}) == 0
     assert count_doubts(typed) == 0
+
+
+def test_old_work_with_a_typed_handover_keeps_its_schedule(tmp_path):
+    with Diary(date(2027, 4, 14)).run_clock():
+        office = set_up_office(tmp_path / "kantor", WALKS["direct-goods"].law)
+        office.desk.begin(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), "Sari")
+        tab = Tab(office.client).open(FORM)
+    assert tab.fields[DAY] == ""
+    assert {"hps", "spk", "bast"} <= set(tab.page.xpath("//input[@name='naskah'][@checked]/@value"))
+
+
+def test_no_task_is_overdue_by_a_day_that_is_only_planned(tmp_path):
+    with Diary(date(2027, 9, 1)).run_clock():
+        desk = set_up_office(tmp_path / "kantor", WALKS["goods-tender"].law).desk
+        desk.begin(GENSET, "Sari")
+        issue_until(desk, "sppbj")
+        deadlines = {task.naskah: task.batas for task in find_work(desk.package(PACKAGE)).tasks}
+    assert deadlines["kontrak"] is not None
+    assert deadlines["spp"] is None

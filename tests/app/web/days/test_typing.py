@@ -59,9 +59,12 @@ class Typist(PunctualClerk):
                 continue
             kind = getattr(entry_of(package, place), "kind", "")
             if is_chosen:
-                texts |= {place: option for option in options[:3] if option and option != control.value}
+                others = [option for option in options[:3] if option and option != control.value]
+                texts |= {place: others[-1]} if others else {}
             elif place in ("paket.pagu", "paket.hps"):  # a much smaller one would make it another procedure
                 texts[place] = format_value(kind, package.typed.paket["pagu"] - 1000)
+            elif place.startswith("isian.hps.") and kind in BY_KIND:  # as would a much larger estimate
+                texts[place] = "1.000.000" if kind == "rupiah" else BY_KIND[kind]
             elif place == DAY or kind == "tanggal":
                 texts[place] = yesterday
             else:

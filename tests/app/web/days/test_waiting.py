@@ -91,3 +91,13 @@ def test_an_objections_outcome_is_folded_away_while_its_answer_waits(tmp_path):
         tab = clerk.tab.open(FORM)
         assert "akhir masa sanggah" in tab.read(WAIT)
         assert tab.page.xpath(f"{LATER}//input[@name='fakta']/@value") == ["sanggah_diterima"]
+
+
+def test_a_wait_that_a_check_demands_a_reason_for_is_not_asked_again(tmp_path):
+    diary = Diary(START)
+    with diary.run_clock():
+        _, clerk = walk_until(tmp_path, "goods-tender", "pengumuman-pemenang", diary)
+        answer_until(clerk, "anggaran_tersedia")
+        tab = clerk.tab.open(f"{FORM}?hanya=laporan-hasil-pemilihan,tembusan-hasil")
+        assert "sebelum masa sanggah berakhir" in tab.text
+        assert "baru dapat terbit" not in tab.text
