@@ -10,6 +10,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.review.current_text import CurrentText
+from pbj_rules.documents.review.provisional_days import describe_provisional
 from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.documents.review.word_changes import Stretch, compare_words
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -51,6 +52,11 @@ class PaperReview:
     def text(self) -> ReviewedText:
         """What a verdict on it would record now."""
         return self.current.text
+
+    @property
+    def provisional(self) -> list[str]:
+        """The sentence that names its days which may still move, if it has any."""
+        return [] if self.current.issued else describe_provisional(self.current.draft)
 
     @cached_property
     def change(self) -> tuple[str, str] | None:

@@ -10,18 +10,22 @@ from typing import Final
 
 from attrs import evolve, field, frozen
 
+from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.ooxml.page_text import page_text
+from pbj_rules.documents.ooxml.shown_words import paragraphs_of
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place, write_places
 from pbj_rules.documents.papers.rendering import Rendered
-from pbj_rules.documents.review.open_text import drop_marks, fill_open, squeeze
+from pbj_rules.documents.review.open_text import OpenText, drop_marks, squeeze
 from pbj_rules.documents.review.reviewed_text import ReviewedText, read_text
 from pbj_rules.engine.case.model import Case, PlannedValue
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import values_at_places
-from pbj_rules.values.provisional import ProvisionalDay
+from pbj_rules.values.provisional import START, ProvisionalDay
 
+_ROW: Final = re.compile(r"<w:tr[ >].*?</w:tr>", re.DOTALL)
 _OPEN_NUMBER: Final = re.compile(r"[^\s(]*\[nomor[^\[\]]*\](?:\S*\w)?")  # where a review recorded only the text
 
 
@@ -49,9 +53,7 @@ class CurrentText:
         now = self.text
         if squeeze(seen.kata) == squeeze(now.kata):
             return None
-        numbers = [number for place, number in now.nomor.items() if find_paper(place, "nomor")]
-        blanks = [number for place, number in seen.nomor.items() if find_paper(place, "nomor") and "[" in number]
-        then = fill_open(seen.kata, now.kata, self._mark_days(seen), numbers, blanks or _OPEN_NUMBER.findall(seen.kata))
+        then = self._open_text(seen).fill(seen.kata)
         return None if squeeze(then) == squeeze(now.kata) else (then, now.kata)
 
     def list_open_days(self, seen: ReviewedText) -> dict[str, date]:
@@ -69,13 +71,17 @@ class CurrentText:
                 days[indexed] = day
         return days
 
-    def _mark_days(self, seen: ReviewedText) -> dict[str, str]:
-        """Return the paragraphs with marks around the open days, and those that follow from them, by plain text."""
+    def _open_text(self, seen: ReviewedText) -> OpenText:
+        """Print the draft once more with its open days marked, which marks those that follow from them too."""
+        numbers = [number for place, number in self.text.nomor.items() if find_paper(place, "nomor")]
+        blanks = [number for place, number in seen.nomor.items() if find_paper(place, "nomor") and "[" in number]
+        text = OpenText(self.text.kata, {}, numbers, blanks or _OPEN_NUMBER.findall(seen.kata))
         if self._has_other_terms(seen):
-            return {}
+            return text
         case = _make_provisional(self.papers.case, self.list_open_days(seen))
         (draft,) = evolve(self.papers, case=case).draft([self.draft.production.key.name])
-        return {drop_marks(paragraph): paragraph for paragraph in read_text(draft).split("\n")}
+        marked = {drop_marks(paragraph): paragraph for paragraph in read_text(draft).split("\n")}
+        return evolve(text, marked=marked, rows=_list_dated_rows(draft))
 
     def _has_other_terms(self, seen: ReviewedText) -> bool:
         """Return whether a typed day or a length has changed. A day that moves with it is then a change too."""
@@ -84,6 +90,16 @@ class CurrentText:
             if is_firm and self.text.nomor.get(place, value).strip("[]") != value:
                 return True
         return False
+
+
+def _list_dated_rows(draft: Rendered) -> list[list[str]]:
+    """Return the paragraphs of each table row that has a marked day, without the row's running number."""
+    rows = []
+    for xml in _ROW.findall(draft.parts[BODY].decode()):
+        if START in xml:
+            first, *others = paragraphs_of(page_text(xml).words)
+            rows.append(others if first.rstrip(".").isdigit() else [first, *others])
+    return rows
 
 
 def _make_provisional(case: Case, days: Mapping[str, date]) -> Case:

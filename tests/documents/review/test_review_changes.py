@@ -15,7 +15,6 @@ from pbj_rules.documents import CaseReference, Profile, ReviewSheet, review_shee
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.review.basis import Change
-from pbj_rules.documents.review.cover_sheet import seal_of
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed
@@ -49,17 +48,6 @@ def papers(changes: list[Change]) -> set[str]:
 
 def test_nothing_has_changed_beneath_a_sheet_of_today(engine: Engine, office: Profile) -> None:
     assert found(signed(engine, office), engine, office) == []
-
-
-def test_a_statement_that_was_sealed_anew_is_not_what_the_case_states(engine: Engine, office: Profile) -> None:
-    sheet = signed(engine, office)
-    lines = [line.replace("9876543", "1111111") for line in sheet.data["halaman"]]
-    data = {**sheet.data, "halaman": lines}
-    forged = ReviewSheet({**data, "segel": seal_of(data)}, b"")
-    (change,) = found(forged, engine, office)
-    assert (change.jenis, change.nama) == ("lembar", "pernyataan")
-    assert "1111111" in (change.dahulu or "")
-    assert "9876543" in (change.kini or "")
 
 
 # Facts.

@@ -15,6 +15,7 @@ from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.records.law_page import lead_to_review, list_chosen, render_law_page
 from pbj_rules.app.web.rendering import page
+from pbj_rules.documents.review.provisional_days import describe_provisional
 from pbj_rules.documents.review.reviewing import list_review_notes
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -69,5 +70,6 @@ def margin(request: Request, _: Asking, number: int, paper: str) -> Response:
     sheet = Sheet(desk_of(request).package(number), paper)
     if sheet.copy is not None and sheet.was_left_behind:  # today's notes would explain other words
         return show_copy(request, number, sheet.copy, outdated=True)
-    unprinted = list_review_notes(sheet.prepared.papers.bind(PaperKey.from_name(sheet.name).name))
-    return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet), tak_dicetak=unprinted)
+    (draft,) = sheet.prepared.render_drafts([PaperKey.from_name(sheet.name).name])
+    notes = {"tak_dicetak": list_review_notes(draft), "sementara": describe_provisional(draft)}
+    return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet), **notes)
