@@ -16,7 +16,7 @@ isian:
   undangan_tanggal: {judul: tanggal undangan pengadaan langsung, tipe: tanggal, wajib: false}
   bahpl: {judul: nomor dan tanggal berita acara hasil pengadaan langsung, tipe: teks}
   bahpl_tanggal: {judul: tanggal berita acara hasil pengadaan langsung, tipe: tanggal, wajib: false}
-  cacat_mutu_bulan: {judul: tanggung jawab cacat mutu dalam bulan, tipe: jumlah}
+  cacat_mutu_bulan: {judul: tanggung jawab cacat mutu dalam bulan, tipe: jumlah} # nama lama isian.kontrak.cacat_mutu_bulan
 turunan:
   cacat_mutu: {sertakan: cacat-mutu}
   undangan: {kalimat: {bunyi: "{sebelumnya.undangan_langsung.nomor} tanggal {sebelumnya.undangan_langsung.tanggal}"}}

@@ -27,6 +27,17 @@ beda_hukum: >-
   penawarannya kurang dari tiga dan masih meminta pemeriksaan PjPHP, sedangkan menurut hukum yang berlaku satu penawaran
   cukup dan PjPHP sudah ditiadakan.
 
+pedoman: # dasar hukum yang ditambahkan `pedoman: ya` di samping `bawaan`
+  - teks: >-
+      Peraturan Lembaga Kebijakan Pengadaan Barang/Jasa Pemerintah Nomor 3 Tahun 2026 tentang Pedoman Persiapan dan Pelaksanaan
+      Pengadaan Barang/Jasa Pemerintah Melalui Penyedia
+    berlaku_sejak: 2026-09-22
+    regulasi: peraturan-lkpp-3-2026
+    naskah: [sk-pokja, hps, dok-persiapan-pengadaan, ba-reviu-dpp, catatan-metode, penetapan-metode, justifikasi-penunjukan,
+             ba-penetapan-kualifikasi, laporan-prakualifikasi-gagal, jawaban-sanggah-kualifikasi, ba-evaluasi, ba-klarifikasi-negosiasi,
+             bahp, ba-hasil-langsung, ba-penetapan-pemenang, jawaban-sanggah, jawaban-sanggah-banding, ba-tender-gagal, ba-pembatalan,
+             ba-penyelesaian-penolakan, ba-pembahasan-perselisihan, keputusan-pa]
+
 jabatan_unit: # peran di perangkat daerah; yang lain di kantor
   pa: Pengguna Anggaran
   ppk: Pejabat Pembuat Komitmen

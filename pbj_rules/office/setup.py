@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from pbj_rules.documents.papers.examples import list_example_values, load_setup_data
-from pbj_rules.documents.papers.profile_lists import ALL_LAWS, NATIONAL_LAWS, SHIPPED_CODES, SHIPPED_LAWS
+from pbj_rules.documents.papers.profile_lists import ALL_LAWS, GUIDELINES, NATIONAL_LAWS, SHIPPED_CODES, SHIPPED_LAWS
 from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.engine.case.terms import TEAM, list_people
 from pbj_rules.errors import InputError
@@ -92,7 +92,7 @@ def build_first_profile() -> bytes:
     content = default_profile().read_bytes()
     profile = parse_profile(content)
     unify_numbers(profile)
-    _refer_to_shipped_laws(profile)
+    profile["dasar_hukum"] = [{SHIPPED_LAWS: ALL_LAWS, GUIDELINES: True}]
     return rewrite_profile(content, profile)
 
 
@@ -110,7 +110,7 @@ def remove_examples(profile: dict[str, Any], district: str = "") -> None:
     if fold_name(district) != fold_name(data["daerah"]):
         local = list_example_values("khas_daerah")
         laws = [law for law in profile.get("dasar_hukum") or () if law.get("teks") not in local]
-        profile["dasar_hukum"] = [{SHIPPED_LAWS: NATIONAL_LAWS} if SHIPPED_LAWS in law else law for law in laws]
+        profile["dasar_hukum"] = [law | {SHIPPED_LAWS: NATIONAL_LAWS} if SHIPPED_LAWS in law else law for law in laws]
         for text in local:
             new = text.replace(data["daerah"], district).replace(data["daerah"].upper(), district.upper())
             renamed[text] = new.replace(_name_head(data["daerah"]), _name_head(district))

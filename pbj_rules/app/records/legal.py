@@ -423,12 +423,26 @@ def sign(
         if agreed and (count := review.open_count):
             remedy = "selesaikan atau tolak dahulu setiap catatan yang masih terbuka"
             raise InputError.of(f"{count} catatan masih terbuka", remedy=remedy, kode="catatan-masih-terbuka")
-        if agreed:
-            note = " · ".join(filter(None, (note, describe_unapplied(review.unapplied))))
         basis = {} if review.only else review.basis
-        access.kept.signoffs.add(int(number), SignOff(access.who, session.now(), agreed, note, basis, texts))
+        for remark, papers in _group_by_unapplied(review, agreed=agreed).items():
+            full_note = " · ".join(filter(None, (note, remark)))
+            covered = {key: texts[key] for key in papers}
+            verdict = SignOff(access.who, session.now(), agreed, full_note, basis, covered)
+            access.kept.signoffs.add(int(number), verdict)
         access.kept.listing.mark_stale(now.id)
     refresh_summaries(session.office(), [now.id])
+
+
+def _group_by_unapplied(review: LegalReview, *, agreed: bool) -> dict[str, list[str]]:
+    """Return a verdict's papers by what it adds to its note. Of chosen papers, each hears only of its own points."""
+    points = review.unapplied if agreed else []
+    if not review.only:
+        return {describe_unapplied(points): [paper.key for paper in review.by_paper.values()]}
+    groups: dict[str, list[str]] = {}
+    for paper in review.by_paper.values():
+        own = [point for point in points if PaperKey.from_name(point.paper).name == paper.key]
+        groups.setdefault(describe_unapplied(own), []).append(paper.key)
+    return groups
 
 
 def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:

@@ -42,7 +42,9 @@ class EmbeddedVariables:
         self.borrowed: dict[str, Meaning] = {}
         for other, lineage in zip(self.papers, self._lineages, strict=True):
             roles = (_list_declared(fields, other) - cover) & fields.roles.keys()  # a role never hides a value
-            self.borrowed |= {name: lineage.names[name] for name in lineage.names if name not in own or name in roles}
+            for name in lineage.names:
+                if name not in own or name in roles:  # of a term that two forms declare, the first has its home
+                    self.borrowed.setdefault(name, lineage.names[name])
         self._open = set(RENAMED.values())
         self._tables: set[str] = set()
         self.meanings: dict[str, Meaning] = {**own, **self.borrowed}

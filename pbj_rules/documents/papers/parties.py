@@ -63,8 +63,23 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
         capacities = defined.list_capacity_names(source, roles.get(source, title))
         if role != TEAM and capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
             found[role]["selaku"] = capacities[0]
+    for role in defined.called_by_appointer:
+        _add_appointers_capacity(found[role], found, defined)
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found
+
+
+def _add_appointers_capacity(signer: dict[str, Any], people: Mapping[str, Any], defined: Roles) -> None:
+    """Let a signer who is the PA or KPA sign as such, unless the post's title says so."""
+    own_number = signer.get("nip")
+    if not signer.get("selaku") or not isinstance(own_number, str):
+        return
+    for role, capacity in defined.appointers.items():
+        number = people[role].get("nip")
+        if isinstance(number, str) and number == own_number:
+            if _lacks_capacity(signer.get("jabatan"), defined.list_capacity_names(role, capacity)):
+                signer["selaku"] = capacity
+            return
 
 
 def _fill_post(post: Post, written: date | Blank, start: date, filler: Filler, title: str) -> Any:

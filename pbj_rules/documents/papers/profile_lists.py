@@ -15,6 +15,7 @@ from pbj_rules.runtime.resources import default_profile
 # `nomor.kode_bawaan: ya` and `- bawaan: nasional` under `dasar_hukum` refer to the shipped lists.
 SHIPPED_CODES: Final = "kode_bawaan"
 SHIPPED_LAWS: Final = "bawaan"
+GUIDELINES: Final = "pedoman"
 ALL_LAWS: Final = "semua"
 NATIONAL_LAWS: Final = "nasional"
 _EARLIER: Final = "terdahulu.yaml"
@@ -26,11 +27,16 @@ def list_shipped_codes() -> dict[str, str]:
     return codes
 
 
-def list_shipped_laws(which: str, papers: Collection[str]) -> list[dict[str, Any]]:
-    """Return all legal bases of the example, or its national ones. ``papers``: those that the office has."""
+def list_shipped_laws(which: str, papers: Collection[str], *, has_guidelines: bool = False) -> list[dict[str, Any]]:
+    """Return all legal bases of the example, or its national ones. ``papers``: those that the office has.
+
+    An office asks for the guidelines itself, since a further citation ends the approvals of its drafts.
+    """
+    *higher, regents = _load_example()["dasar_hukum"]  # the regent's regulation ranks lowest
+    guidelines = load_setup_data()[GUIDELINES] if has_guidelines else ()
     local = list_example_values("khas_daerah")
     laws = []
-    for law in _load_example()["dasar_hukum"]:
+    for law in (*higher, *guidelines, regents):
         if which == NATIONAL_LAWS and law["teks"] in local:
             continue
         if "naskah" not in law:

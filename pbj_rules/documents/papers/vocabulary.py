@@ -43,8 +43,7 @@ class PaperVocabulary:
         """Return the body with those changes, and without its guards."""
         locked = LockedWords(self.graph.profile.templates.definitions.papers.fixed_sentences)
         wording = Wording(read_paragraphs(body), locked)
-        for change in _parse_rewordings(self.context.get(REWORDINGS)):
-            wording.apply(change)
+        wording.apply_all(_parse_rewordings(self.context.get(REWORDINGS)))
         if shared := list_shared_rewordings(self.graph, self.paper):
             wording.apply_shared(shared)
         self.wording = wording

@@ -23,10 +23,11 @@ from pbj_rules.documents.papers.rendering import BoundTemplate
 from pbj_rules.documents.remarks.model import ADDED, Source, shorten
 from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
-from pbj_rules.documents.review.explaining import Explainer
+from pbj_rules.documents.review.explaining import REQUESTED, Explainer
 from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.review.parts import COMMENTS
 from pbj_rules.documents.review.placing import TITLE, Anchor, placed
+from pbj_rules.documents.review.provisional_days import describe_provisional
 from pbj_rules.documents.review.reviewing import explainer_of, list_findings, write_comments
 from pbj_rules.documents.templates.blocks import used_blocks
 from pbj_rules.documents.templates.jinja.printout import Printout
@@ -126,7 +127,8 @@ def compute_code(made: BoundTemplate) -> str:
 def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     """Render a draft with its sources. Raises InputError."""
     origins = Origins(state.case, state.profile, made.production, made.context["tanggal"], made.context)
-    code = compute_code(made)
+    draft = made.finish(made.trace({}), ())
+    code = short_code(made.compiled.digest(draft.parts))
     pages, printout, printed = _render_marked(made, origins, code)
     body, anchors = placed(pages[BODY].decode(), printout)
     pages = {name: swapped(name, data, CODE_MARK, code) for name, data in {**pages, BODY: body.encode()}.items()}
@@ -149,12 +151,20 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     findings = list_findings(state.case, state.result, state.profile, made)  # those above: of earlier releases
     comments += write_comments(explainer, anchors, state.profile, findings)
     notes = [" ".join(" ".join(one).split()) for one in comments]
+    notes += [_word_as_released(note, explainer) for note in notes]
+    comments = write_comments(explainer, anchors, state.profile, [*findings, *describe_provisional(draft)])
+    notes += [" ".join(" ".join(comment).split()) for comment in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
     template = made.compiled.path
     files = (template, *used_blocks(template, state.profile.templates.blocks_of(template)))
     clauses = _find_clauses(state, made)
     openings = state.profile.templates.definitions.papers.clause_openings
     return Original(name, files[0].name, stories, values, rules, notes, clauses, files, made.read_wording(), openings)
+
+
+def _word_as_released(note: str, explainer: Explainer) -> str:
+    """Return a comment as drafts up to 0.9.0 have it, so that what a reviewer typed into it is still found."""
+    return note.replace("menurut tafsir", "menurut peraturan").replace(explainer.name_cause(), REQUESTED)
 
 
 def _find_clauses(state: CaseReference, made: BoundTemplate) -> Source | None:

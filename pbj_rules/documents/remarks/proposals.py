@@ -27,7 +27,7 @@ _SPOKEN: Final = re.compile(r"(?![IVX]+$)(?:[^AEIOU]?[LR]?|S[KPTWY]R?|N[GY]|KH)[
 _CONJUNCTIONS: Final = ("dan", "atau", "di", "ke", "dari", "pada", "untuk", "yang", "dengan", "serta")
 _ELSEWHERE: Final = {
     "hitungan": "Nilai ini dihitung program: ubah isian yang mendasarinya, atau parameternya di halaman Peraturan.",
-    "profil": "Nilai ini berasal dari profil kantor: ubah di sana. Dasar hukum ada di `dasar_hukum` dalam profil.yaml.",
+    "profil": "Nilai ini berasal dari profil kantor: ubah di sana.",
 }
 
 

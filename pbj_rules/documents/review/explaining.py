@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Final
 
 from attrs import frozen
 
@@ -15,8 +16,11 @@ from pbj_rules.engine.explanation.national import difference
 from pbj_rules.engine.explanation.quotations import find_source
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
+from pbj_rules.values.formatting import rangkai
 
 __all__ = ["Explainer", "find_foreign"]
+
+REQUESTED: Final = "isian kasus memintanya"
 
 
 @frozen
@@ -74,6 +78,13 @@ class Explainer:
         article = find_source(self.regulation, self.entry) if self.entry is not None else ""
         return [f"Bunyi itu dikutip dari {article}."] if article else []
 
+    def name_cause(self) -> str:
+        """Return why a paper that no row names is made: the decisions that call for it, else a request."""
+        standing = self.production.conclusions.standing
+        decisions = [standing[name] for name in standing if name in self.production.causes]
+        causes = [f"{decision.id} = {decision.nilai} (baris {decision.baris})" for decision in decisions]
+        return f"keputusan {rangkai(causes)}" if causes else REQUESTED
+
     def _undecided(self, names: tuple[str, ...]) -> Iterator[str]:
         """Drafts of earlier releases have this comment, which must be recognised when they come back."""
         yield f"{self.titles(names)}: tidak diputuskan dalam kasus ini"
@@ -97,7 +108,7 @@ class Explainer:
     def _paper(self) -> Iterator[str]:
         entry = self.entry
         if entry is None:
-            yield "Naskah pelengkap: tidak disebut dalam peraturan; dibuat karena isian kasus memintanya."
+            yield f"Naskah pelengkap: tidak disebut dalam peraturan; dibuat karena {self.name_cause()}."
         else:
             yield f"Naskah ini dihasilkan baris {self._row(entry.baris)}, kunjungan ke-{entry.kunjungan}."
             yield from self._lines(CaseTeller(self.regulation).grounds(entry), entry.anomali)

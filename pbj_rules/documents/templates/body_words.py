@@ -13,6 +13,7 @@ from pbj_rules.documents.templates.jinja.printout import GUARD
 
 VALUE_SIGN: Final = "…"
 EMBEDDED: Final = "_pbj_dimuat"  # the bookmark at which another paper's template begins
+_LEGAL_BASIS: Final = "dasar_hukum"
 WORD: Final = re.compile(r"\w+|\s+|.", re.DOTALL)
 _TOKEN: Final = re.compile(r"<[^<>]*>|[^<]+")
 _GUARD: Final = re.compile(re.escape(GUARD).replace(r"\{\}", r"(\w+)( diputuskan)?( berulang)?(?: =(.*))?"))
@@ -58,6 +59,20 @@ class Paragraph:
             if piece.text and not piece.is_deleted and not is_spare:
                 words.append(piece)
         self.versions.append(words)
+
+
+def open_legal_bases(paragraphs: Iterable[Paragraph]) -> bool:
+    """Turn each legal basis from one value into words, like the template's own. Return whether there was any."""
+    is_opened = False
+    for paragraph in paragraphs:
+        for basis in [piece for piece in paragraph.pieces if piece.is_value and piece.names == _LEGAL_BASIS]:
+            words = split_words(basis.text, is_decided=basis.is_decided)
+            for pieces in (paragraph.pieces, *paragraph.versions):
+                if basis in pieces:
+                    position = pieces.index(basis)
+                    pieces[position : position + 1] = words
+            is_opened = True
+    return is_opened
 
 
 def spell(words: Iterable[Piece]) -> str:

@@ -3,17 +3,25 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
-from functools import cached_property
 from itertools import accumulate
 from typing import Final, NamedTuple
 
 from attrs import Factory, define, evolve, field, frozen
 
 from pbj_rules.documents.templates.anchors import Landmarks, parse_anchor
-from pbj_rules.documents.templates.body_words import EMBEDDED, VALUE_SIGN, WORD, Paragraph, Piece, spell, split_words
+from pbj_rules.documents.templates.body_words import (
+    EMBEDDED,
+    VALUE_SIGN,
+    WORD,
+    Paragraph,
+    Piece,
+    open_legal_bases,
+    spell,
+    split_words,
+)
 from pbj_rules.documents.templates.jinja.printing import properties_at
 from pbj_rules.documents.templates.locked_words import LockedWords
 
@@ -92,10 +100,17 @@ class Wording:
     locked: LockedWords
     outcomes: list[tuple[Rewording, str]] = Factory(list)
     shared: list[tuple[Rewording, str]] = Factory(list)
+    _landmarks: Landmarks = field(init=False)
 
-    @cached_property
-    def _landmarks(self) -> Landmarks:
-        return Landmarks(self.paragraphs)
+    def __attrs_post_init__(self) -> None:
+        self._landmarks = Landmarks(self.paragraphs)  # now, so that opening the legal bases moves no anchor
+
+    def apply_all(self, changes: Iterable[Rewording]) -> None:
+        """Make a paper's own changes. A legal basis counts as one value, until a change quotes its words."""
+        for change in changes:
+            self.apply(change)
+        if any(fault for _, fault in self.outcomes) and open_legal_bases(self.paragraphs):
+            self._retry_failed()
 
     def apply(self, change: Rewording) -> None:
         """Make a change whole, or not at all."""
@@ -117,9 +132,12 @@ class Wording:
             if (change, "") not in self.outcomes and not terms.reads_as(change):
                 terms.apply(change)
         self.shared = terms.outcomes
+        self._retry_failed()  # they may quote words that the other paper brought
+
+    def _retry_failed(self) -> None:
         earlier, self.outcomes = self.outcomes, []
         for change, fault in earlier:
-            if fault:  # it may quote words that the other paper brought
+            if fault:
                 self.apply(change)
             else:
                 self.outcomes.append((change, fault))
@@ -141,6 +159,14 @@ class Wording:
 
         ``twins``: how many paragraphs above it read the same.
         """
+        try:
+            return self._describe_edit(before, old, after, new, twins)
+        except ValueEditError:
+            if not open_legal_bases(self.paragraphs):
+                raise
+        return self._describe_edit(before, old, after, new, twins)
+
+    def _describe_edit(self, before: str, old: str, after: str, new: str, twins: int) -> Rewording:
         printed = _squeeze(before + old + after)
         same = [paragraph for paragraph in self.paragraphs if _squeeze(_print(paragraph.versions[-1])) == printed]
         if not printed or twins >= len(same):

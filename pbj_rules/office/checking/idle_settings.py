@@ -38,7 +38,8 @@ def list_uncounted_patterns(profile: Profile) -> Iterator[str]:
 
 def _list_settings(profile: Profile) -> dict[str, list[str]]:
     """Return the papers that each setting names, by the variable under which templates read it."""
-    shipped = {law["teks"] for law in list_shipped_laws(ALL_LAWS, profile.templates.fields.papers)}  # nobody set those
+    laws = list_shipped_laws(ALL_LAWS, profile.templates.fields.papers, has_guidelines=True)
+    shipped = {law["teks"] for law in laws}  # nobody set those
     return {
         "dasar_hukum": [paper for basis in profile.dasar_hukum if basis.teks not in shipped for paper in basis.naskah],
         "tembusan": [paper for paper, recipients in profile.tembusan.items() if recipients],

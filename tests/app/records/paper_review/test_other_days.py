@@ -1,11 +1,10 @@
 """An approval holds on whichever day its paper is issued, and lapses for any other change. Every place says so."""
 
-from datetime import date, timedelta
-from pathlib import Path
+from datetime import date
 
 import pytest
 
-from pbj_rules import with_values
+from pbj_rules import Office, with_values
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.issuing.form_day import FormDay
 from pbj_rules.app.issuing.preview import SetPreview
@@ -13,19 +12,33 @@ from pbj_rules.app.issuing.service import issue_preview
 from pbj_rules.app.packages.review_queue import list_waiting
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.documents.ooxml.packing import unpack
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.doubts import REVIEWED
+from pbj_rules.values.formatting import tanggal_panjang
 from tests import trials
 from tests.app.packages_in_work import load_unnumbered
-from tests.app.records.paper_review.steps import sign
+from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, sign
 from tests.app.web.days.diary import Diary
-from tests.yaml_files import load_yaml
+from tests.app.web.pages import words_of
+from tests.documents.reading_word import whole_text
+from tests.yaml_files import dump_yaml
 
-GENSET = load_yaml((Path(__file__).parents[1] / "inputs/genset.yaml").read_bytes())
+PASSED = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 2, 3)}
 CASES = {
     "direct": lambda: load_unnumbered("pengadaan-langsung/spk-lengkap-barang"),
     "tender": lambda: GENSET,
-    "selection": lambda: load_unnumbered("proses-utama/seleksi-yang-diketik"),
+    "selection": lambda: with_values(load_unnumbered("proses-utama/seleksi-yang-diketik"), PASSED),
+}
+CONTRACTS = {"direct": "spk", "tender": "kontrak", "selection": "kontrak"}
+EVERYWHERE = {"review", "queue", "sheet", "package", "package's sheet"}
+CHANGES = {
+    "amount": {"isian.kontrak.nilai": 123_456_000},
+    "party": {"penyedia[1].wakil.nama": "Wakil Lain"},
+    "term": {"isian.kontrak.masa_hari": 45},
+    "typed date": {"isian.kontrak.tanggal": "2027-12-01"},
+    "sentence": {"isian.kontrak.ketentuan_tambahan": [{"bunyi": "Penyedia melatih dua operator."}]},
 }
 
 
@@ -39,7 +52,6 @@ class Approved:
         diary.day = date.fromisoformat(str(case["tanggal"]))
         desk.begin(case, "Staf")
         self.names = names or list(desk.package(1).produced)
-        self.seen = {name: paper.text.kata for name, paper in desk.review(1).by_paper.items()}
         desk.sign(1, "Sari", desk.review(1).seal, agreed=True)
         (folder / "paket.docx").write_bytes(desk.review(1).sheet().content)
         for name in self.names:
@@ -95,7 +107,78 @@ def test_no_approval_lapses_when_every_paper_is_issued_on_another_day(tmp_path, 
     assert {name: paper.compare() for name, paper in review.by_paper.items() if paper.has_changed} == {}
     assert [*review.differences(), *review.list_reworded()] == []
     assert [paper for paper in ("paket", *approved.names) if approved.is_sheet_void(paper)] == []
-    planned = {name: paper.signed[0].papers[paper.key].nomor for name, paper in review.by_paper.items()}
-    issued = {copy.name: copy.day for copy in approved.desk.list_issued(1)}
-    moved = [name for name, day in issued.items() if str(day) not in planned[name][f"{PaperKey.from_name(name).place}.tanggal"]]
-    assert len(moved) > len(issued) / 2
+    moved = []
+    for copy in approved.desk.list_issued(1):
+        paper = review.by_paper[copy.name]
+        seen = paper.signed[0].papers[paper.key].nomor[f"{PaperKey.from_name(copy.name).place}.tanggal"]
+        moved.append(str(copy.day) not in seen)
+    assert sum(moved) > len(moved) / 2
+
+
+@pytest.mark.parametrize("name", trials.subset(CASES, slice(1)))
+def test_any_other_change_lapses_everywhere_until_it_is_undone(tmp_path, diary, name):
+    contract, case = CONTRACTS[name], CASES[name]()
+    signing_day = Office.open().prepare(case).context(contract)["tanggal"]
+    for kind, values in CHANGES.items():
+        typed = {"isian.kontrak.tanggal": signing_day} if kind == "typed date" else {}
+        approved = Approved(tmp_path / kind, with_values(case, typed), diary, [contract])
+        before = approved.desk.package(1).stored.file
+        approved.desk.fill(1, "Staf", values)
+        assert approved.ask_everywhere(contract) == EVERYWHERE, kind
+        assert is_doubted(approved.open_form(contract)), kind
+        approved.desk.fill(1, "Staf", {place: value_at(before, place) for place in values})
+        assert approved.ask_everywhere(contract) == set(), kind
+        assert not is_doubted(approved.open_form(contract)), kind
+
+
+@pytest.mark.parametrize(
+    ("paper", "values"),
+    [
+        ("pengumuman-pemenang", {"parameter.masa_sanggah_hari": 9}),
+        ("pengumuman-pemenang", {"isian.pengumuman-pemenang.sanggah_akhir": "2027-05-31"}),
+        ("sppbj", {"isian.sppbj.batas_tanda_tangan": "2027-05-31"}),
+        ("kontrak", {"isian.kontrak.mulai": "2027-07-01"}),
+    ],
+)
+def test_a_period_that_somebody_lengthens_or_moves_is_a_change(tmp_path, diary, paper, values):
+    approved = Approved(tmp_path, GENSET, diary, [paper])
+    approved.desk.fill(1, "Staf", values)
+    assert approved.ask_everywhere(paper) == EVERYWHERE
+
+
+@pytest.mark.parametrize("paper", ["hps", "kontrak"])
+def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(tmp_path, diary, paper):
+    approved = Approved(tmp_path, GENSET, diary, [paper])
+    issue_until(approved.desk, paper)
+    data = tmp_path / "data.yaml"
+    data.write_text(dump_yaml(approved.desk.package(1).stored.file), encoding="utf-8")
+    for sheet in (tmp_path / f"{paper}.docx", tmp_path / "paket.docx"):
+        assert main(["review", str(data), "--verify", str(sheet), "--kantor", str(tmp_path / "kantor")]) == 0
+        assert main(["verify", str(sheet), str(data), "--kantor", str(tmp_path / "kantor")]) == 0
+    assert approved.ask_everywhere(paper) == set()
+
+
+def test_a_template_that_is_edited_after_issue_voids_nothing_of_that_paper(tmp_path, diary):
+    approved = Approved(tmp_path, GENSET, diary, ["hps"])
+    assert not any(map(approved.issue, ("laporan-reviu-spek-rab", "persetujuan-spek-rab", "hps")))
+    edit_template(tmp_path / "kantor", "hps", "Sumber Data", "Sumber Harga")
+    assert approved.ask_everywhere("hps") == set()
+
+
+def test_the_reviewer_is_told_which_days_are_provisional(desk, client):
+    desk.begin(GENSET, "Staf")
+    context = desk.package(1).prepared.context("kontrak")
+    signing, end = map(tanggal_panjang, (context["tanggal"], context["kontrak"]["selesai"]))
+    (review,) = desk.package(1).reference.select(["kontrak"]).reviews
+    places = (
+        words_of(client.get("/paket/1/naskah/kontrak/tinjau").text, "tanggal-sementara"),
+        words_of(client.get("/paket/1/tinjauan?hanya=kontrak").text, "naskah-kontrak"),
+        unpack(review.draft.content)["word/comments.xml"].decode(),
+        whole_text(desk.review(1, ["kontrak"]).sheet().content),
+    )
+    for text in places:
+        listed = text.partition("Tanggal sementara: ")[2].partition(".")[0]
+        assert signing in listed
+        assert end in listed
+    desk.fill(1, "Staf", {"isian.hps.tanggal": "2027-04-20"})
+    assert "sementara" not in client.get("/paket/1/naskah/hps/tinjau").text
