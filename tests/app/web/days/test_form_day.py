@@ -5,8 +5,10 @@ from datetime import date
 import lxml.html
 import pytest
 
+from pbj_rules import Desk
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
+from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, issue_until
@@ -303,18 +305,16 @@ def test_a_papers_post_without_the_day_issues_on_its_planned_date(tab, desk, dia
     assert read_days(desk) == {"hps": planned["hps"]}
 
 
-def test_the_day_voids_no_approval_but_a_moved_deadline_does(tab, desk, diary):
+def test_neither_the_day_nor_a_deadline_that_moves_with_it_voids_an_approval(tab, desk, diary):
     desk.sign(PACKAGE, "Sari", desk.review(PACKAGE).seal, agreed=True)
     diary.day = date(2027, 4, 26)
     tab.open(FORM).press("Periksa")
-    (doubt,) = tab.find_visible("*[@id='ragu']//li")
-    assert doubt.text_content().startswith("Undangan")
-    tab.press("Terbitkan", {"pasti": "tinjauan"})
+    assert tab.find_visible("*[@id='ragu']//li") == []
+    tab.press("Terbitkan")
     review = desk.review(PACKAGE)
-    assert [name for name, paper in review.by_paper.items() if paper.has_changed] == [INVITATION]
-    assert {difference.title.partition(":")[0] for difference in review.differences()} == {
-        "Undangan menyampaikan penawaran"
-    }
+    assert read_days(desk)[INVITATION] == diary.day
+    assert [name for name, paper in review.by_paper.items() if paper.has_changed] == []
+    assert not review.has_changed
 
 
 def test_the_approval_of_the_package_outlasts_the_day_of_a_paper(tab, desk, diary):
@@ -372,7 +372,8 @@ def test_old_work_with_a_typed_handover_keeps_its_schedule(tmp_path):
 
 def test_no_task_is_overdue_by_a_day_that_is_only_planned(tmp_path):
     with Diary(date(2027, 9, 1)).run_clock():
-        desk = set_up_office(tmp_path / "kantor", WALKS["goods-tender"].law).desk
+        write_office(tmp_path)
+        desk = Desk.open(tmp_path)
         desk.begin(GENSET, "Sari")
         issue_until(desk, "sppbj")
         deadlines = {task.naskah: task.batas for task in find_work(desk.package(PACKAGE)).tasks}
