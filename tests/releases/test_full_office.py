@@ -71,11 +71,10 @@ def test_the_review_of_one_paper_leaves_an_old_approval_alone(home):
 
 
 @pytest.mark.parametrize("release", ["e8163de"])
-def test_a_legal_approval_lapses_only_for_the_corrected_dates(folder):
+def test_a_legal_approval_outlasts_the_corrected_planned_dates(folder):
     """An approval of 0.3.0 is left out: it rightly lapses when the wording of a draft changes."""
-    changed = [(one.title, one.then, one.now) for one in open_desk(folder).review(2).differences()]
-    assert ("Pengumuman tender/seleksi: tanggal selesai", "30 Juli 2020", "28 Juli 2020") in changed  # no addendum yet
-    assert all(": tanggal" in title for title, _, _ in changed)
+    review = open_desk(folder).review(2)
+    assert (review.state, list(review.differences()), review.has_changed) == ("disetujui", [], False)
 
 
 @pytest.mark.parametrize(("release", "next_number"), [("e8163de", "3"), ("194497f", "4")])

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from datetime import date
 from functools import cached_property
-from typing import Final
+from typing import Any, Final
 
 from attrs import evolve, field, frozen
 
@@ -22,7 +22,7 @@ from pbj_rules.documents.review.reviewed_text import ReviewedText, read_text
 from pbj_rules.engine.case.model import Case, PlannedValue
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.inputs.paper_keys import find_paper
-from pbj_rules.inputs.places import values_at_places
+from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.values.provisional import START, ProvisionalDay
 
 _ROW: Final = re.compile(r"<w:tr[ >].*?</w:tr>", re.DOTALL)
@@ -31,7 +31,7 @@ _OPEN_NUMBER: Final = re.compile(r"[^\s(]*\[nomor[^\[\]]*\](?:\S*\w)?")  # where
 
 @frozen(eq=False)
 class CurrentText:
-    """``settled``: the days that nobody typed and that issued papers have fixed, by place.
+    """``settled``: the values that nobody typed and that issued papers have fixed, by place.
 
     ``issued``: the paper in force with its file, whose words then count in place of the ``draft``'s.
     """
@@ -39,7 +39,7 @@ class CurrentText:
     papers: CasePapers
     regulation: Regulation
     draft: Rendered
-    settled: Mapping[str, date] = field(factory=dict)
+    settled: Mapping[str, Any] = field(factory=dict)
     issued: tuple[IssuedPaper, bytes] | None = None
 
     @cached_property
@@ -79,15 +79,38 @@ class CurrentText:
         if self._has_other_terms(seen):
             return text
         case = _make_provisional(self.papers.case, self.list_open_days(seen))
+        drafts = [self._print(case)]
+        if composed := self._list_composed():
+            drafts.append(self._print(write_places(case, dict.fromkeys(composed))))
+        marked = {}
+        for draft in drafts:
+            marked |= {drop_marks(line): line for line in read_text(draft).split("\n") if START in line}
+        return evolve(text, marked=marked, rows=_list_dated_rows(drafts[0]))
+
+    def _print(self, case: Case) -> Rendered:
         (draft,) = evolve(self.papers, case=case).draft([self.draft.production.key.name])
-        marked = {drop_marks(paragraph): paragraph for paragraph in read_text(draft).split("\n")}
-        return evolve(text, marked=marked, rows=_list_dated_rows(draft))
+        return draft
+
+    def _list_composed(self) -> list[str]:
+        """Return the places of the texts that a formula gave and issuing fixed. Made anew, they mark their days."""
+        places = []
+        for source in self.draft.sources:
+            if source.entry is None or not any(formula.name == source.entry.name for formula in source.formulas):
+                continue
+            given = values_at_places(source.stated, index_place(source.place))
+            texts = {place: value for place, value in given if isinstance(value, str)}
+            if texts and all(self.settled.get(place) == value for place, value in texts.items()):
+                places.append(source.place)
+        return places
 
     def _has_other_terms(self, seen: ReviewedText) -> bool:
         """Return whether a typed day or a length has changed. A day that moves with it is then a change too."""
         for place, value in seen.nomor.items():
             is_firm = "[" not in value and not find_paper(place, "nomor")
-            if is_firm and self.text.nomor.get(place, value).strip("[]") != value:
+            if not is_firm:
+                continue
+            now = self.text.nomor.get(place) or value_at({"isian": self.papers.case.isian}, place) or value
+            if str(now).strip("[]") != value:
                 return True
         return False
 

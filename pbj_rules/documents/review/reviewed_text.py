@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import date
 from typing import Final
 
@@ -55,6 +55,7 @@ class ReviewedText:
         for source in draft.sources:
             numbers |= _list_days(source)
             numbers |= _list_lengths(source, graph.case, regulation)
+        numbers |= _list_originals(graph.case, numbers.values())
         reads = match_printed(paper, draft.compiled, templates)
         declared = {*templates.fields.collect_premises(paper.id), *templates.fields.papers[paper.id].decisions}
         standing = paper.conclusions.standing
@@ -111,6 +112,15 @@ def _list_days(source: ValueSource) -> dict[str, str]:
         if isinstance(value, date) or find_paper(place, "tanggal"):
             is_stated = stated.get(place) is not None and not isinstance(stated[place], PlannedValue)
             days[place] = str(value) if is_stated else f"[{value or ''}]"
+    return days
+
+
+def _list_originals(case: Case, recorded: Collection[str]) -> dict[str, str]:
+    """Return the stated days that equal an open one. The schedule may have copied it, as from contract to SPK."""
+    days = {}
+    for place, day in values_at_places(case.isian, "isian"):
+        if type(day) is date and f"[{day}]" in recorded:
+            days[index_place(place)] = str(day)
     return days
 
 

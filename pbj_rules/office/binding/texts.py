@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from datetime import date
+from typing import Any
 
 from attrs import evolve
 
@@ -28,15 +28,13 @@ def read_current(binding: Binding, load_content: Callable[[IssuedPaper], bytes],
 def read_draft(binding: Binding, view: CaseView, key: PaperKey) -> CurrentText:
     """Return a paper as one view of the case prints it."""
     (draft,) = view.render_drafts([key.name])
-    return CurrentText(view.papers, view.regulation, draft, list_settled_days(binding.in_force.values()))
+    return CurrentText(view.papers, view.regulation, draft, list_settled(binding.in_force.values()))
 
 
-def list_settled_days(papers: Iterable[IssuedPaper]) -> dict[str, date]:
-    """Return the days that were proposed or computed when these papers were issued, by place."""
-    days = {}
+def list_settled(papers: Iterable[IssuedPaper]) -> dict[str, Any]:
+    """Return the single values that were proposed or computed when these papers were issued, by place."""
+    settled = {}
     for values in (paper.values for paper in papers if paper.values is not None):
         stated = dict(values_at_places(values.stated))
-        for place, day in values_at_places(values.settled):
-            if isinstance(day, date) and stated.get(place) is None:
-                days[place] = day
-    return days
+        settled |= {place: value for place, value in values_at_places(values.settled) if stated.get(place) is None}
+    return settled

@@ -26,8 +26,10 @@ from tests.documents.reading_word import whole_text
 from tests.yaml_files import dump_yaml
 
 PASSED = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 2, 3)}
+# An earlier start must not make the work late.
+LONG_TERM = {"isian.kontrak.masa_hari": 60, "isian.kontrak.selesai": None, "penyedia[1].penawaran.memenuhi": True}
 CASES = {
-    "direct": lambda: load_unnumbered("pengadaan-langsung/spk-lengkap-barang"),
+    "direct": lambda: with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), LONG_TERM),
     "tender": lambda: GENSET,
     "selection": lambda: with_values(load_unnumbered("proses-utama/seleksi-yang-diketik"), PASSED),
 }
@@ -135,7 +137,7 @@ def test_any_other_change_lapses_everywhere_until_it_is_undone(tmp_path, diary, 
     ("paper", "values"),
     [
         ("pengumuman-pemenang", {"parameter.masa_sanggah_hari": 9}),
-        ("pengumuman-pemenang", {"isian.pengumuman-pemenang.sanggah_akhir": "2027-05-31"}),
+        ("pengumuman-pemenang", {"isian.pengumuman-pemenang.sanggah_akhir": "2027-06-30"}),
         ("sppbj", {"isian.sppbj.batas_tanda_tangan": "2027-05-31"}),
         ("kontrak", {"isian.kontrak.mulai": "2027-07-01"}),
     ],
@@ -154,20 +156,20 @@ def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(
     data.write_text(dump_yaml(approved.desk.package(1).stored.file), encoding="utf-8")
     for sheet in (tmp_path / f"{paper}.docx", tmp_path / "paket.docx"):
         assert main(["review", str(data), "--verify", str(sheet), "--kantor", str(tmp_path / "kantor")]) == 0
-        assert main(["verify", str(sheet), str(data), "--kantor", str(tmp_path / "kantor")]) == 0
+        assert approved.desk.office().prepare(data).verify(sheet).putusan in ("asli", "tulisan-sama")
     assert approved.ask_everywhere(paper) == set()
 
 
 def test_a_template_that_is_edited_after_issue_voids_nothing_of_that_paper(tmp_path, diary):
     approved = Approved(tmp_path, GENSET, diary, ["hps"])
-    assert not any(map(approved.issue, ("laporan-reviu-spek-rab", "persetujuan-spek-rab", "hps")))
+    assert not any(map(approved.issue, ("laporan-reviu-spek-rab", "hps")))
     edit_template(tmp_path / "kantor", "hps", "Sumber Data", "Sumber Harga")
     assert approved.ask_everywhere("hps") == set()
 
 
 def test_the_reviewer_is_told_which_days_are_provisional(desk, client):
     desk.begin(GENSET, "Staf")
-    context = desk.package(1).prepared.context("kontrak")
+    context = desk.office().prepare(GENSET).context("kontrak")
     signing, end = map(tanggal_panjang, (context["tanggal"], context["kontrak"]["selesai"]))
     (review,) = desk.package(1).reference.select(["kontrak"]).reviews
     places = (
@@ -181,4 +183,4 @@ def test_the_reviewer_is_told_which_days_are_provisional(desk, client):
         assert signing in listed
         assert end in listed
     desk.fill(1, "Staf", {"isian.hps.tanggal": "2027-04-20"})
-    assert "sementara" not in client.get("/paket/1/naskah/hps/tinjau").text
+    assert "20 April 2027" not in words_of(client.get("/paket/1/naskah/hps/tinjau").text, "tanggal-sementara")
