@@ -33,7 +33,7 @@ pedoman: # dasar hukum yang ditambahkan `pedoman: ya` di samping `bawaan`
       Pengadaan Barang/Jasa Pemerintah Melalui Penyedia
     berlaku_sejak: 2026-09-22
     regulasi: peraturan-lkpp-3-2026
-    naskah: [sk-pokja, hps, dok-persiapan-pengadaan, ba-reviu-dpp, catatan-metode, penetapan-metode, justifikasi-penunjukan,
+    naskah: [sk-pokja, hps, dok-persiapan-pengadaan, ba-reviu-dpp, penetapan-metode,
              ba-penetapan-kualifikasi, laporan-prakualifikasi-gagal, jawaban-sanggah-kualifikasi, ba-evaluasi, ba-klarifikasi-negosiasi,
              bahp, ba-hasil-langsung, ba-penetapan-pemenang, jawaban-sanggah, jawaban-sanggah-banding, ba-tender-gagal, ba-pembatalan,
              ba-penyelesaian-penolakan, ba-pembahasan-perselisihan, keputusan-pa]

@@ -35,12 +35,15 @@ class LegalBasis:
     start: date
     end: date | None
     papers: tuple[str, ...]
+    law: str = ""
 
     def applies(self, day: date, paper: str) -> bool:
         return self.convert().applies(day, paper)
 
     def convert(self) -> current.LegalBasis:
-        return current.LegalBasis(teks=self.text, berlaku_sejak=self.start, berlaku_sampai=self.end, naskah=self.papers)
+        return current.LegalBasis(
+            teks=self.text, berlaku_sejak=self.start, berlaku_sampai=self.end, naskah=self.papers, regulasi=self.law
+        )
 
 
 @frozen

@@ -84,7 +84,7 @@ def unify_numbers(profile: dict[str, Any]) -> None:
 def _refer_to_shipped_laws(profile: dict[str, Any]) -> None:
     """Replace an untouched copy of the example's legal bases, which later papers and laws would never join."""
     if profile.get("dasar_hukum") == load_setup_data(default_profile().name)["dasar_hukum"]:
-        profile["dasar_hukum"] = [{SHIPPED_LAWS: ALL_LAWS}]
+        profile["dasar_hukum"] = [{SHIPPED_LAWS: ALL_LAWS, GUIDELINES: True}]
 
 
 def build_first_profile() -> bytes:
@@ -92,7 +92,7 @@ def build_first_profile() -> bytes:
     content = default_profile().read_bytes()
     profile = parse_profile(content)
     unify_numbers(profile)
-    profile["dasar_hukum"] = [{SHIPPED_LAWS: ALL_LAWS, GUIDELINES: True}]
+    _refer_to_shipped_laws(profile)
     return rewrite_profile(content, profile)
 
 

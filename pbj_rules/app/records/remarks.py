@@ -265,7 +265,7 @@ def _refuse_bound_terms(before: Package, after: Package) -> None:
     for correction in after.pending:
         if correction.perubahan and correction not in before.pending:
             message = f"kalimat itu sudah terbit dalam {correction.sebutan} nomor {correction.nomor}"
-            remedy = "buat koreksi naskah itu, lalu ubah katanya pada draf koreksinya; naskah ini ikut berubah"
+            remedy = "buat koreksi naskah itu, ubah katanya pada draf koreksinya, lalu tutup catatan ini"
             raise InputError.of(message, remedy=remedy, kode="usulan-naskah-terbit")
 
 

@@ -19,7 +19,7 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.seal import CODE_MARK, short_code, swapped
 from pbj_rules.documents.ooxml.wording import paragraphs_in
-from pbj_rules.documents.papers.rendering import BoundTemplate
+from pbj_rules.documents.papers.rendering import IN_BOTH, IN_THIS_PAPER, BoundTemplate
 from pbj_rules.documents.remarks.model import ADDED, Source, shorten
 from pbj_rules.documents.remarks.proposals import PrintedValue
 from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
@@ -164,7 +164,8 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
 
 def _word_as_released(note: str, explainer: Explainer) -> str:
     """Return a comment as drafts up to 0.9.0 have it, so that what a reviewer typed into it is still found."""
-    return note.replace("menurut tafsir", "menurut peraturan").replace(explainer.name_cause(), REQUESTED)
+    note = note.replace("menurut tafsir", "menurut peraturan").replace(IN_BOTH, IN_THIS_PAPER)
+    return note.replace(explainer.name_cause(), REQUESTED)
 
 
 def _find_clauses(state: CaseReference, made: BoundTemplate) -> Source | None:

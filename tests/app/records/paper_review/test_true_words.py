@@ -1,13 +1,17 @@
 """A contract keeps its draft's words or says where not, an accepted point is printed, and comments are true."""
 
 import re
+from itertools import groupby
 
 import pytest
+from docx.text.paragraph import Paragraph
 
 from pbj_rules import Office, with_values
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
+from pbj_rules.documents.ooxml.markup import w
 from pbj_rules.documents.ooxml.packing import unpack
 from pbj_rules.documents.remarks.originals import render_original
 from pbj_rules.inputs.places import value_at
@@ -19,13 +23,14 @@ from tests.reviewer import Draft
 
 DRAFT = "rancangan-kontrak"
 GUIDELINE = "Nomor 3 Tahun 2026 tentang Pedoman"
+OF_GUIDELINE = ("pemilik_manfaat_sama", "penawaran_lulus", "tanggal_pengumuman")
+OTHER_PACKAGE = ("paket.jenis", "paket.perangkat_daerah")  # with these, its method or its officials would change too
 AMENDED = "sebagaimana telah diubah dengan Undang-Undang Nomor 6 Tahun 2023"
 IDLE = ("28 (dua puluh delapan)", "7 (tujuh)")
+DRAFTED = {f"isian.{DRAFT}.tanggal": "2026-10-01"}
 CASES = {
     "kontrak": lambda: GENSET,
-    "spk": lambda: with_values(
-        load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), {f"isian.{DRAFT}.diminta": True}
-    ),
+    "spk": lambda: with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), DRAFTED),
 }
 
 
@@ -43,7 +48,7 @@ def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path,
     assert list_departures(desk.office().prepare(desk.package(1).stored.file).render([contract])) == []
     edit_template(tmp_path, "syarat_umum", *IDLE)
     (doubt,) = (doubt for doubt in SetPreview(desk, desk.package(1), (contract,)).doubts if "Kata-kata" in doubt.text)
-    assert doubt.field == "pasti"
+    assert doubt.field == "pasti.syarat-kontrak"
     assert re.search(r"“[^”]*28 \(dua puluh delapan\) hari[^”]*” menjadi “[^”]*7 \(tujuh\) hari", doubt.text)
     drafted = desk.office().prepare(desk.package(1).stored.file).render([contract])
     names = [name for name in desk.package(1).produced if name != DRAFT]
@@ -54,8 +59,11 @@ def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path,
 
 def test_a_host_that_keeps_the_records_is_warned_too(tmp_path):
     write_office(tmp_path)
-    numbers = lambda _: "7"  # noqa: E731
-    (draft,) = Office.open(tmp_path).prepare(GENSET, numbers=numbers).render([DRAFT], final=True)
+
+    def numbers(*_):
+        return "7"
+
+    (draft,) = Office.open(tmp_path).prepare(GENSET, numbers=numbers).render([f"{DRAFT}.1"], final=True)
     edit_template(tmp_path, "syarat_umum", *IDLE)
     prepared = Office.open(tmp_path).prepare(GENSET, issued=[draft.record], numbers=numbers)
     for is_final in (False, True):
@@ -63,45 +71,59 @@ def test_a_host_that_keeps_the_records_is_warned_too(tmp_path):
         assert IDLE[1] in warning
 
 
+class ExactDraft(Draft):
+    def find(self, words):
+        paragraphs = (Paragraph(element, self.document) for element in self.document.element.iter(w("p")))
+        return next(paragraph for paragraph in paragraphs if paragraph.text == words)
+
+
 def retype(value):
-    """Return a printed value's new text; None for a kind that is not edited by typing over it."""
+    """Return other words for a printed value; None for one that takes none, such as a choice."""
     kind = value.bound.meaning.kind
-    if kind in ("teks", "paragraf") and value.typed == value.text:
-        return f"Diubah {len(value.source.tempat)}"
+    if kind in ("teks", "paragraf") and value.typed == value.text and not value.bound.meaning.choices:
+        return f"Ubah{value.text.lower()}"
     if kind in ("jumlah", "bilangan") and value.typed.isdigit():
         return str(int(value.typed) + 1)
     return None
+
+
+def list_printed(desk, paper):
+    """Return each value that a paper's body first prints for a place, with its paragraph as `Draft.edit` takes it."""
+    reference = desk.package(1).reference
+    original = render_original(reference, reference.papers.bind(paper))
+    printed = {}
+    for _, group in groupby(original.stories[0].chars, lambda char: char.place):
+        runs = [(at, "".join(char.text for char in run)) for at, run in groupby(group, lambda char: char.value)]
+        for position, (at, _) in enumerate(runs):
+            value = None if at is None else original.values[at]
+            if value and value.bound.place and value.typed:
+                words = (f"<{text}>" if other == position else text for other, (_, text) in enumerate(runs))
+                printed.setdefault(value.bound.place, (value, "".join(words).rstrip("\n")))
+    return printed
 
 
 @pytest.mark.parametrize("contract", CASES)
 def test_every_accepted_value_of_a_draft_is_printed_in_it_and_in_the_contract(desk, contract):
     terms = {"uang_muka_persen": 20, "ketentuan_tambahan": [{"bunyi": "Penyedia melatih dua operator."}]}
     desk.begin(with_values(CASES[contract](), {f"isian.kontrak.{name}": terms[name] for name in terms}), "Staf")
-    papers, edited = list(desk.package(1).produced), set()
-
-    def list_values(paper):
-        reference = desk.package(1).reference
-        values = render_original(reference, reference.papers.bind(paper)).values
-        return {value.bound.place: value for value in values if value.bound and value.bound.place}
-
-    in_contract = list_values(contract)
-    for place in list_values(DRAFT):
-        value = list_values(DRAFT)[place]
-        if not (new := retype(value)) or place.startswith(f"isian.{DRAFT}"):
+    papers, accepted = list(desk.package(1).produced), {}
+    in_contract = set(list_printed(desk, contract))
+    # An official with another name loses the details that the profile gave, so names come last.
+    for place in sorted(list_printed(desk, DRAFT), key=lambda place: place.endswith(".nama")):
+        value, words = list_printed(desk, DRAFT)[place]
+        if place in OTHER_PACKAGE or not (new := retype(value)):
             continue
-        draft = Draft(desk.download(1, DRAFT, draft=True))
-        paragraph = next(line for line in whole_text(draft.save()).splitlines() if value.text in line)
-        before = paragraph.partition(value.text)[0][-30:].rpartition("\t")[2]
-        for point in desk.remarks.upload(1, "Sari", "draf.docx", draft.edit(f"{before}<{value.text}>", new).save())[1]:
-            desk.remarks.accept(1, "Staf", point.id)
-            accepted = point.remark.sumber[0].tempat
-            edited.add(accepted)
-            assert desk.review(1).arrivals[point.id], accepted
-            assert list_values(DRAFT)[accepted].typed == point.remark.usulan
-            if accepted in in_contract or accepted.startswith("isian."):
-                assert list_values(contract)[accepted].typed == point.remark.usulan
-        assert list(desk.package(1).produced) == papers
-    assert {f"isian.kontrak.{name}" for name in ("cacat_mutu_bulan", "masa_hari", "uang_muka_persen")} <= edited
+        draft = ExactDraft(desk.download(1, DRAFT, draft=True)).edit(words, new)
+        (point,) = desk.remarks.upload(1, "Sari", "draf.docx", draft.save())[1]
+        desk.remarks.accept(1, "Staf", point.id)
+        accepted[place] = new
+    assert list(desk.package(1).produced) == papers
+    assert all(desk.review(1).arrivals.values())
+    for paper, places in ((DRAFT, accepted), (contract, in_contract & accepted.keys())):
+        printed = list_printed(desk, paper)
+        assert {place: printed[place][0].typed for place in places} == {place: accepted[place] for place in places}
+    assert {place for place in accepted if place.startswith("isian.") and DRAFT not in place} <= in_contract
+    assert {f"isian.kontrak.{name}" for name in ("cacat_mutu_bulan", "masa_hari", "uang_muka_persen")} <= {*accepted}
 
 
 def test_the_old_key_of_the_defects_period_is_read_until_a_point_replaces_it(desk):
@@ -136,19 +158,18 @@ def test_an_approval_quotes_an_unapplied_edit_whole_and_only_on_its_paper(desk):
     assert notes == {"hps": "Sudah dibaca", "kontrak": "Sudah dibaca"}
 
 
-@pytest.mark.parametrize(("law", "is_cited"), [("berlaku", True), ("perpres-46-2025", False)])
-def test_a_new_office_cites_the_guideline_where_it_decides(desk, law, is_cited):
-    known = desk.office().engine.regulations[law if law != "berlaku" else "peraturan-lkpp-3-2026"].fakta
-    facts = {name: answer for name, answer in GENSET["fakta"].items() if name in known}
-    desk.begin(GENSET | {"regulasi": law, "fakta": facts}, "Staf")
-    assert (GUIDELINE in read(desk, "hps")) is is_cited
+def cites_guideline(folder, case):
+    return GUIDELINE in whole_text(Office.open(folder).prepare(case).render(["sk-pokja"])[0].content)
 
 
-def test_a_profile_of_an_earlier_release_cites_no_guideline(tmp_path):
-    write_office(tmp_path)
+def test_a_new_office_cites_the_guideline_where_it_decides(tmp_path):
+    assert main(["init", str(tmp_path)]) == 0
+    assert cites_guideline(tmp_path, GENSET)
+    facts = {name: answer for name, answer in GENSET["fakta"].items() if name not in OF_GUIDELINE}
+    assert not cites_guideline(tmp_path, GENSET | {"regulasi": "perpres-46-2025", "fakta": facts})
     profile = tmp_path / "profil.yaml"
-    profile.write_text(re.sub(r".*pedoman: .*\n", "", profile.read_text("utf-8")), "utf-8")
-    assert GUIDELINE not in whole_text(Office.open(tmp_path).prepare(GENSET).render(["hps"])[0].content)
+    profile.write_text(re.sub(r".*pedoman: .*\n", "", profile.read_text("utf-8")), "utf-8")  # as 0.9.0 wrote it
+    assert not cites_guideline(tmp_path, GENSET)
 
 
 @pytest.mark.parametrize(("role", "capacity"), [("pa", "Pengguna Anggaran"), ("kpa", "Kuasa Pengguna Anggaran")])
@@ -161,10 +182,7 @@ def test_a_signer_who_is_the_pa_or_kpa_is_called_so(desk, role, capacity):
 
 
 def test_the_firm_is_the_party_to_its_order():
-    sample = next(
-        file for file in sorted(samples_directory().rglob("*.yaml")) if "surat-pesanan:" in file.read_text("utf-8")
-    )
-    prepared = Office.open().prepare(sample)
+    prepared = Office.open().prepare(samples_directory() / "e-purchasing/katalog-lengkap-tanpa-hps.yaml")
     firm = value_at(prepared.context("surat-pesanan"), "pemenang.nama")
     assert f"yang bertindak untuk dan atas nama {firm}," in whole_text(prepared.render(["surat-pesanan"])[0].content)
 
