@@ -82,7 +82,7 @@ class CurrentText:
         drafts = [self._print(case)]
         if composed := self._list_composed():
             drafts.append(self._print(write_places(case, dict.fromkeys(composed))))
-        marked = {}
+        marked: dict[str, str] = {}
         for draft in drafts:
             marked |= {drop_marks(line): line for line in read_text(draft).split("\n") if START in line}
         return evolve(text, marked=marked, rows=_list_dated_rows(drafts[0]))

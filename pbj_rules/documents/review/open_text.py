@@ -102,8 +102,9 @@ def _pair_paragraphs(old: list[str], new: list[str]) -> Iterator[tuple[int, int]
     if len(old) == len(new):
         yield from zip(range(len(old)), range(len(new)), strict=True)
         return
-    shapes = ([_PART_OF_DAY.sub("", paragraph) for paragraph in text] for text in (old, new))
-    for _, start, end, new_start, new_end in SequenceMatcher(None, *shapes).get_opcodes():
+    old_words = [_PART_OF_DAY.sub("", paragraph) for paragraph in old]
+    new_words = [_PART_OF_DAY.sub("", paragraph) for paragraph in new]
+    for _, start, end, new_start, new_end in SequenceMatcher(None, old_words, new_words).get_opcodes():
         yield from zip(range(start, end), range(new_start, new_end), strict=False)
 
 

@@ -33,7 +33,7 @@ def read_draft(binding: Binding, view: CaseView, key: PaperKey) -> CurrentText:
 
 def list_settled(papers: Iterable[IssuedPaper]) -> dict[str, Any]:
     """Return the single values that were proposed or computed when these papers were issued, by place."""
-    settled = {}
+    settled: dict[str, Any] = {}
     for values in (paper.values for paper in papers if paper.values is not None):
         stated = dict(values_at_places(values.stated))
         settled |= {place: value for place, value in values_at_places(values.settled) if stated.get(place) is None}
