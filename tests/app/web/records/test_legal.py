@@ -79,9 +79,12 @@ def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, p
 
     health["pejabat"]["ppk"]["nama"] = "Budi Baru"
     desk.settings.change({"perangkat_daerah": [health, *others]})
+    assert not desk.review(1).has_changed  # the issued HPS binds that name, so no draft prints another
+
+    desk.settings.change({"kantor": {"tempat": "Juai"}})
     review = desk.review(1)
-    assert [(one.then, one.now) for one in review.differences()] == [("Nama PPK Contoh", "Budi Baru")]
-    assert any("Nama PPK Contoh" in one.then and "Budi Baru" in one.now for one in review.list_reworded())
+    assert [(one.then, one.now) for one in review.differences()] == [("Paringin", "Juai")]
+    assert any("Paringin" in one.then and "Juai" in one.now for one in review.list_reworded())
 
     desk.fill(1, "Ani", {"fakta.perlu_pendampingan": True})
     lapsed = box(program, "/paket/1")
