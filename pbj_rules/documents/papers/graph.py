@@ -67,6 +67,7 @@ class ValueGraph:
 
     ``numbers`` gives the running numbers that the case does not state; without it they are blanks. ``memo`` may hold
     the parties of an earlier revision. Without ``has_origins`` it computes faster, but cannot say what is proposed.
+    ``knows_appointers``: a signer who is the PA or KPA is called so.
     """
 
     case: Case
@@ -75,6 +76,7 @@ class ValueGraph:
     papers: Sequence[Production] = ()
     _memo: Memo = field(factory=Memo, kw_only=True)
     has_origins: bool = field(default=True, kw_only=True)
+    knows_appointers: bool = field(default=True, kw_only=True)
     _papers: dict[tuple[str, int], PaperNode] = field(factory=dict, init=False)
     _shared: dict[str, SharedNode] = field(factory=dict, init=False)
     _revisers: dict[str, Reviser] = field(factory=dict, init=False)
@@ -101,7 +103,7 @@ class ValueGraph:
 
     @cached_property
     def variables(self) -> CaseVariables:
-        return CaseVariables(CommonVariables(self.case, self.profile, self.typed, self._memo))
+        return CaseVariables(CommonVariables(self.case, self.profile, self.typed, self._memo, self.knows_appointers))
 
     @cached_property
     def register(self) -> PaperNumbers:

@@ -27,6 +27,7 @@ __all__ = [
     "FIRST_RANK",
     "NO_WINNER",
     "RESTATED",
+    "add_appointers_capacity",
     "appointed",
     "bidders",
     "blank_bidder",
@@ -63,13 +64,11 @@ def officials(case: Case, profile: Profile, filler: Filler, day: date | Blank) -
         capacities = defined.list_capacity_names(source, roles.get(source, title))
         if role != TEAM and capacities and _lacks_capacity(found[role].get("jabatan"), capacities):
             found[role]["selaku"] = capacities[0]
-    for role in defined.called_by_appointer:
-        _add_appointers_capacity(found[role], found, defined)
     found["ketua_pokja"] = _chair(found[TEAM], defined.chair)
     return found
 
 
-def _add_appointers_capacity(signer: dict[str, Any], people: Mapping[str, Any], defined: Roles) -> None:
+def add_appointers_capacity(signer: dict[str, Any], people: Mapping[str, Any], defined: Roles) -> None:
     """Let a signer who is the PA or KPA sign as such, unless the post's title says so."""
     own_number = signer.get("nip")
     if not signer.get("selaku") or not isinstance(own_number, str):

@@ -117,8 +117,8 @@ def test_a_defects_period_that_nobody_typed_is_listed_as_a_default(desk):
     story.fill({"isian.spk": CLERICAL["spk"]})
     story.issue("spk")
     page = story.pages["spk"]
-    assert page.values["isian.spk.cacat_mutu_bulan"] == 6
-    assert "isian.spk.cacat_mutu_bulan" in list_places(one for one in page.proposals if not one.is_guess)
+    assert page.values["isian.kontrak.cacat_mutu_bulan"] == 6
+    assert "isian.kontrak.cacat_mutu_bulan" in list_places(one for one in page.proposals if not one.is_guess)
     assert "6 bulan" in load_defaults()["isian.*.cacat_mutu_bulan"]
 
 

@@ -17,7 +17,7 @@ from pbj_rules.documents.remarks.originals import render_original
 from pbj_rules.inputs.places import value_at
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import load_unnumbered
-from tests.app.records.paper_review.steps import GENSET, edit_template, list_warnings, propose, read, sign
+from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign
 from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft
 
@@ -202,3 +202,10 @@ def test_the_comments_on_a_failed_quorum_are_true():
 def test_an_evaluation_does_not_claim_the_opening():
     (paper,) = Office.open().prepare(samples_directory() / "mulai/kuorum-terpenuhi.yaml").render(["ba-evaluasi"])
     assert "telah melaksanakan evaluasi dokumen penawaran" in whole_text(paper.content)
+
+
+def test_naming_the_signer_as_kpa_afterwards_asks_for_no_correction(desk):
+    head = {"nama": "Kepala Uji", "nip": "197001011995031007", "pangkat": "Pembina", "jabatan": "Kepala Bidang"}
+    desk.begin(GENSET | {"pejabat": {"pejabat_penandatangan_kontrak": head}}, "Staf")
+    issue_until(desk, "sppbj")
+    assert desk.fill(1, "Staf", {"pejabat.pa_kpa": head}).pending == ()

@@ -75,7 +75,8 @@ def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
 
 def test_page_and_api_report_a_skipped_check(program, desk):
     place = "isian.pengumuman-pemenang.sanggah_akhir"
-    desk.begin(with_values(package("barang"), {place: None}), "Staf Contoh")
+    undated = {place: None, "isian.pengumuman-pemenang.tanggal": None}  # else the period is counted from that day
+    desk.begin(with_values(package("barang"), undated), "Staf Contoh")
     papers = {one["id"]: one for one in program.post("/api/kasus/1/naskah/sppbj/terbit").json()["naskah"]}
     assert [(one["id"], one["kurang"]) for one in papers["sppbj"]["tak_terperiksa"]] == [
         ("sppbj-dalam-masa-sanggah", [place]),
