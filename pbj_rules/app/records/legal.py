@@ -28,7 +28,6 @@ from pbj_rules.app.records.points import Point, read_points
 from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
-from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.documents.papers.production import chosen
 from pbj_rules.documents.review.basis import Basis, Change, digest_of_data
 from pbj_rules.documents.review.current_text import CurrentText
@@ -207,7 +206,7 @@ class LegalReview:
         unchecked = [self._call_paper(one.paper.name) for one in self._since.unchecked]
         if self.package.stored.closed and not self.is_edited:  # by an earlier release: what changed before is unknown
             return Verdict(unchecked=[*unchecked, *(one.title for one in self._list_reworded())])
-        found = [change for change in self._since.changes if change.jenis != "naskah" and not _is_new_link(change)]
+        found = [change for change in self._since.changes if change.jenis != "naskah"]
         causes = [one for one in found if "dipakai" not in (one.dahulu, one.kini)] or found
         return Verdict([self._describe(one) for one in causes], self._list_reworded(), unchecked)
 
@@ -467,8 +466,3 @@ def _said(value: str | None) -> str:
         return say_value(date.fromisoformat(read))
     said = say_value(read)
     return said if len(said) <= _LONGEST else f"{said[:_LONGEST]}…"
-
-
-def _is_new_link(change: Change) -> bool:
-    """Return whether a row merely gained the link to its proposal, which is no value that a reviewer read."""
-    return change.jenis == "fakta" and change.dahulu is None and change.nama.endswith(f".{FOLLOWS}")

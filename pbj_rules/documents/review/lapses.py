@@ -12,6 +12,7 @@ from typing import Final
 
 from attrs import evolve, frozen
 
+from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.documents.ooxml.wording import quote_difference
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import match_printed
@@ -181,7 +182,8 @@ def key_papers(names: Iterable[str]) -> dict[tuple[str, int], str]:
 
 def _is_real(change: Change, confirmed: Collection[str]) -> bool:
     """A section that a release added, still empty, is no change; an empty list of answers is an answer."""
-    if change.jenis == "fakta" and change.dahulu is None and change.nama in confirmed:
+    is_new = change.jenis == "fakta" and change.dahulu is None
+    if is_new and (change.nama in confirmed or change.nama.endswith(f".{FOLLOWS}")):  # nobody reads a row's link
         return False
     return change.nama.startswith("fakta.") or change.dahulu not in _EMPTY or change.kini not in _EMPTY
 
