@@ -25,7 +25,7 @@ def told(engine: Engine, regulation: str, name: str, **more) -> dict[str, str]:
 def test_a_decision_says_why_by_which_words_and_how_surely(engine: Engine) -> None:
     said = told(engine, "perbup-balangan-21-2020", "kuorum-penawaran")
     assert said["karena"] == "jumlah penawaran adalah 2, sudah mencapai kuorum penawaran tender/seleksi, yaitu 2"
-    assert said["parameter"].endswith("= 2 (setelan lokal kasus ini; menurut peraturan 3)")
+    assert said["parameter"].endswith("= 2 (setelan lokal kasus ini; menurut tafsir 3)")
     assert said["bunyi peraturan"] == "“Jika jumlah peserta terpenuhi maka dilanjutkan dengan pembukaan dokumen”"
     assert said["dasar"].startswith("setelan-lokal, yaitu")
     assert "menurut" not in said
