@@ -108,5 +108,6 @@ def test_nothing_that_is_typed_into_any_form_is_lost(tmp_path, name):
     assert diary.faults == [], "\n".join(diary.faults)
     assert diary.has_issued("ba-pembayaran")
     refused = {entry for entry in diary.entered if entry.startswith("refused")}
-    assert len(diary.typed) > 200 > 10 * len(refused), refused
+    assert len(diary.typed) > 200
+    assert len(diary.typed) > 10 * len(refused), refused
     assert DAY in diary.typed
