@@ -59,13 +59,11 @@ def test_signed_review_and_account_remain(opened):
         assert store.people.with_password(LOGIN, PASSWORD).name == "Hukum Contoh"
 
 
-def test_approval_lapses_only_for_the_dates_that_its_papers_now_print(opened):
+def test_approval_holds_although_an_untyped_deadline_has_moved(opened):
     """That release planned a deadline on Idul Adha; today's schedule avoids it."""
-    review = opened[0].review(1)
-    changes = [(one.title, one.then, one.now) for one in review.differences()]
-    assert changes[0][:2] == ("Harga Perkiraan Sendiri (HPS): batas akhir pemasukan", "3 Agustus 2020")
-    assert [one for one in changes if not one[1].endswith(" 2020") or not one[2].endswith(" 2020")] == []
-    assert 0 < review.otherwise < len(review.package.papers)
+    review, place = opened[0].review(1), "isian.hps.batas_akhir"
+    assert review.signed[0].basis["fakta"][place] != review.basis["fakta"][place]
+    assert (review.has_changed, list(review.differences())) == (False, [])
 
 
 def test_approval_holds_while_the_same_values_are_printed(opened):

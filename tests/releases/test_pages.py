@@ -29,6 +29,11 @@ STOPPED = {
         {("naskah-belum-lengkap", f"isian.ba-pemeriksaan-hasil[{n}].permohonan_tanggal") for n in (1, 2)},
     ),
 }
+# The printed lines that a corrected result changes.
+CORRECTED = {
+    # A letter of award grants its fourteen working days.
+    ("dff8f99", "docs/paper-life.md"): ("paling lambat tanggal 1 September", "paling lambat tanggal 16 September"),
+}
 
 
 def read_released_pages():
@@ -66,7 +71,8 @@ def open_page(same_path, monkeypatch):
     monkeypatch.chdir(same_path)
 
     def create_runner(release, page):
-        monkeypatch.setitem(PAGES, page, RELEASED[release, page])
+        printed, corrected = CORRECTED.get((release, page), ("", ""))
+        monkeypatch.setitem(PAGES, page, RELEASED[release, page].replace(printed, corrected))
         runner = PageRunner(page)
         shutil.copy(HERE / release / "tender-yang-diketik.yaml", "kasus.yaml")
         if "audit.yaml" in RELEASED[release, page]:
