@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from pbj_rules.app.issuing.sent_day import DAY
 from pbj_rules.app.packages.package import Package
-from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.app.packages.typed_dates import read_typed_papers
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.office.store import Kept
@@ -31,7 +31,7 @@ def find_saved_day(kept: Kept, package: Package, papers: Collection[PaperKey]) -
     savings = [details for details in kept.cases.list_details(package.id) if DAY in details]
     if not savings:
         return None
-    typed = TypedPapers(package.typed, package.office.templates.fields)
+    typed = read_typed_papers(package, package.typed)
     days: dict[PaperKey, date | None] = {}
     for details in savings:
         day = date.fromisoformat(details[DAY]) if details[DAY] else None

@@ -10,7 +10,7 @@ from attrs import evolve
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called
-from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.app.packages.typed_dates import read_typed_papers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE
 from pbj_rules.documents.schedule.planning import find_dating_row
@@ -43,7 +43,7 @@ def _fit_windows(
 
 def _follow_waits(package: Package, windows: Mapping[PaperKey, Window]) -> dict[PaperKey, Window]:
     """Return the windows of papers that the schedule cannot place yet, as after a contract without a term."""
-    typed = TypedPapers(package.binding.bound.typed.as_typed(), package.office.templates.fields)
+    typed = read_typed_papers(package, package.binding.bound.typed.as_typed())
     steps = {paper.key: step for paper in package.produced.values() if (step := find_step(package, paper)) is not None}
     followers, earliest = {}, None
     for paper in sorted(steps, key=steps.__getitem__):

@@ -101,3 +101,21 @@ def test_a_wait_that_a_check_demands_a_reason_for_is_not_asked_again(tmp_path):
         tab = clerk.tab.open(f"{FORM}?hanya=laporan-hasil-pemilihan,tembusan-hasil")
         assert "sebelum masa sanggah berakhir" in tab.text
         assert "baru dapat terbit" not in tab.text
+
+
+@pytest.mark.parametrize("own_reason", ["", "Kontrak harus ditandatangani tahun ini"])
+def test_one_reason_lets_a_report_and_an_award_go_ahead_early(tmp_path, own_reason):
+    diary, reason = Diary(START), "Semua peserta menyatakan tidak menyanggah"
+    with diary.run_clock():
+        _, clerk = walk_until(tmp_path, "goods-tender", "pengumuman-pemenang", diary)
+        answer_until(clerk, "hasil_sesuai")
+        tab = clerk.tab.open(f"{FORM}?hanya=laporan-hasil-pemilihan,sppbj")
+        boxes = "textarea[starts-with(@name, 'alasan:')]"
+        (asked,) = tab.page.xpath(f"//{boxes}[not(ancestor::details[not(@open)])]")
+        (folded,) = tab.page.xpath(f"//details[not(@open)]//{boxes}")
+        tab.send_form(asked, {asked.get("name"): reason, folded.get("name"): own_reason})
+        assert clerk.desk.package(PACKAGE).typed.alasan == {
+            "laporan-hasil-sebelum-sanggah-selesai": reason,
+            "sppbj-dalam-masa-sanggah": own_reason or reason,
+        }
+        assert not tab.page.xpath(f"//{boxes}")
