@@ -167,6 +167,7 @@ def bulan(day: date) -> str:
     return MONTHS[day.month - 1]
 
 
+@mark_provisional
 def bulan_romawi(day: date) -> str:
     """The month as register numbers write it: ``III``."""
     return _ROMAN[day.month - 1]

@@ -14,8 +14,27 @@ END: Final = "\ufdeb"
 Spelling = TypeVar("Spelling", bound=Callable[..., str])
 
 
+class _ProvisionalNumber(int):
+    """A part of such a day, for a template that prints the parts one by one."""
+
+    def __str__(self) -> str:
+        return f"{START}{int(self)}{END}"
+
+
 class ProvisionalDay(date):
     """Adding days to it gives another, so a deadline that is counted from it is provisional too."""
+
+    @property
+    def year(self) -> int:
+        return _ProvisionalNumber(super().year)
+
+    @property
+    def month(self) -> int:
+        return _ProvisionalNumber(super().month)
+
+    @property
+    def day(self) -> int:
+        return _ProvisionalNumber(super().day)
 
 
 def mark_provisional(spell: Spelling) -> Spelling:

@@ -175,7 +175,9 @@ def _piece(
         from_day[name] = running
     if name not in from_day:
         return number
-    return from_day[name](day) if isinstance(day, date) else _short(day, name)
+    if not isinstance(day, date):
+        return _short(day, name)
+    return from_day[name](date(day.year, day.month, day.day))  # a review opens a number whole, not its provisional day
 
 
 def _short(day: Any, name: str) -> Any:

@@ -21,6 +21,7 @@ from pbj_rules.documents.review.open_text import OpenText, drop_marks, squeeze
 from pbj_rules.documents.review.reviewed_text import ReviewedText, read_text
 from pbj_rules.engine.case.model import Case, PlannedValue
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.values.provisional import START, ProvisionalDay
@@ -79,9 +80,13 @@ class CurrentText:
         if self._has_other_terms(seen):
             return text
         case = _make_provisional(self.papers.case, self.list_open_days(seen))
-        drafts = [self._print(case)]
-        if composed := self._list_composed():
-            drafts.append(self._print(write_places(case, dict.fromkeys(composed))))
+        try:
+            drafts = [self._print(case)]
+            if composed := self._list_composed():
+                drafts.append(self._print(write_places(case, dict.fromkeys(composed))))
+        except InputError as error:  # an own template looks something up by a spelt day, which the marks spoil
+            reraise_outage(error)
+            return text
         marked: dict[str, str] = {}
         for draft in drafts:
             marked |= {drop_marks(line): line for line in read_text(draft).split("\n") if START in line}

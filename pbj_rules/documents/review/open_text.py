@@ -10,17 +10,22 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.documents.fields.blanks import DOTS
+from pbj_rules.documents.templates.jinja.date_formats import ENGLISH_DAYS, ENGLISH_MONTHS
 from pbj_rules.values.formatting import DAYS, MONTHS, ONES
 from pbj_rules.values.provisional import END, START
 
 _BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
 _NUMBER_WORDS: Final = (*ONES, "belas", "puluh", "seratus", "ratus", "seribu", "ribu")
+_MONTH_NAMES: Final = (*MONTHS, *ENGLISH_MONTHS)  # `strftime` prints the English ones
+_DAY_NAMES: Final = (*DAYS, *ENGLISH_DAYS)
 # What may take the place of each part of a day. A pattern may shorten a name to three letters.
 _PARTS_OF_DAYS: Final = (
     r"\d+",
-    f"(?:{'|'.join(_NUMBER_WORDS)})+",  # before the months, as "sepuluh" begins like one
-    "|".join((*MONTHS, *(name[:3] for name in MONTHS))),
-    "|".join((*DAYS, *(name[:3] for name in DAYS))),
+    # Before the months, as "sepuluh" begins like one; "Saturday" only begins like a number.
+    f"(?!{'|'.join(_DAY_NAMES)})(?:{'|'.join(_NUMBER_WORDS)})+",
+    "|".join((*_MONTH_NAMES, *(name[:3] for name in _MONTH_NAMES))),
+    "|".join((*_DAY_NAMES, *(name[:3] for name in _DAY_NAMES))),
+    "(?-i:[IVX]+)",
 )
 _PART_OF_DAY: Final = re.compile("|".join(f"({part})" for part in _PARTS_OF_DAYS), re.IGNORECASE)
 

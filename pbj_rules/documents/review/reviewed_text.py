@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Final
 
@@ -19,9 +19,10 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.papers.sources import ValueSource
+from pbj_rules.documents.review.provisional_days import is_provisional
 from pbj_rules.documents.schedule.planning import get_length
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
-from pbj_rules.engine.case.model import Case, PlannedValue
+from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.inputs.paper_keys import find_paper
@@ -55,7 +56,7 @@ class ReviewedText:
         for source in draft.sources:
             numbers |= _list_days(source)
             numbers |= _list_lengths(source, graph.case, regulation)
-        numbers |= _list_originals(graph.case, numbers.values())
+            numbers |= _list_forecasts(source, graph.case, templates.definitions.stages.copies)
         reads = match_printed(paper, draft.compiled, templates)
         declared = {*templates.fields.collect_premises(paper.id), *templates.fields.papers[paper.id].decisions}
         standing = paper.conclusions.standing
@@ -102,7 +103,7 @@ def read_text(paper: Rendered) -> str:
 
 
 def _list_days(source: ValueSource) -> dict[str, str]:
-    """Return the days in a value, in ISO form. One that nobody has stated is in brackets."""
+    """Return the days in a value, in ISO form. One that may still move is in brackets."""
     if not source.place.startswith("isian.") or source.entry is None:
         return {}
     root = index_place(source.place)
@@ -110,18 +111,20 @@ def _list_days(source: ValueSource) -> dict[str, str]:
     days = {}
     for place, value in values_at_places(source.known, root):
         if isinstance(value, date) or find_paper(place, "tanggal"):
-            is_stated = stated.get(place) is not None and not isinstance(stated[place], PlannedValue)
-            days[place] = str(value) if is_stated else f"[{value or ''}]"
+            is_open = stated.get(place) is None or is_provisional(stated[place])
+            days[place] = f"[{value or ''}]" if is_open else str(value)
     return days
 
 
-def _list_originals(case: Case, recorded: Collection[str]) -> dict[str, str]:
-    """Return the stated days that equal an open one. The schedule may have copied it, as from contract to SPK."""
-    days = {}
-    for place, day in values_at_places(case.isian, "isian"):
-        if type(day) is date and f"[{day}]" in recorded:
-            days[index_place(place)] = str(day)
-    return days
+def _list_forecasts(source: ValueSource, case: Case, copies: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Return the stated end of the stage that a day repeats. A late announcement may move the day, but not that end."""
+    edges = copies.get(strip_indexes(source.place).removeprefix("isian."))
+    if not edges or case.timeline is None or not is_provisional(source.stated):
+        return {}
+    closing = case.timeline.closings.get(edges[0].partition(".")[0])
+    if closing is None or closing.day is None or closing.is_proposed or not closing.place:
+        return {}
+    return {index_place(closing.place): str(closing.day)}
 
 
 def _list_lengths(source: ValueSource, case: Case, regulation: Regulation) -> dict[str, str]:

@@ -8,7 +8,6 @@ from datetime import date
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.declared import is_requested
-from pbj_rules.documents.fields.formulas.arithmetic import Later
 from pbj_rules.documents.fields.typed_papers import is_single_sheet
 from pbj_rules.documents.schedule.execution import list_interim_payments, read_execution
 from pbj_rules.documents.schedule.planning import Planned, lasts_a_contract, papers_of, read_timing, select_moments
@@ -86,6 +85,7 @@ class Dates:
     Attributes:
         made: The position of each paper that a row makes, by id and number.
         reached: Those of them that the case has come to.
+        shared: The dates of the papers that stand for shared entries, and are dated there.
         recorded: The positions of the rows whose days follow a stated date.
         edges: The dates that give a legal period's first or last day, by the position of its row and its id.
     """
@@ -105,6 +105,7 @@ class Dates:
         self.fields, self.definitions = templates.fields, templates.definitions
         self.periods = index_periods(planned.preferred)
         self.stated: dict[Key, date] = {}
+        self.shared: set[Key] = set()
         self.wishes: dict[Key, Wish] = {}
         self.made: dict[tuple[str, int], int] = {}
         self.reached = {(paper.id, number) for paper, number in papers_of(result)}
@@ -194,6 +195,7 @@ class Dates:
             holder = Key(self.fields.standing_for(name, self.case.isian), 1, DATE)
             if holder not in self.stated and (day := self.stated.get(Key(name, 1, DATE))):
                 self._state(holder, day)
+                self.shared.add(holder)
         for number, firm in enumerate(self.case.penyedia, 1):
             bid = firm.get("penawaran") or {}
             if bid.get(DATE):
@@ -363,10 +365,10 @@ class Dates:
         if paper in self.fields.shared:
             return entry != DATE
         declared = self.fields.papers.get(paper)
-        formulas = [formula.how for formula in declared.derived if formula.name == entry] if declared else []
+        formulas = [formula for formula in declared.derived if formula.name == entry] if declared else []
         if not formulas:
             return True
-        if any(isinstance(formula, Later) and formula.working for formula in formulas):
+        if any(formula.counts_working_days for formula in formulas):
             return False  # it counts its own days, also where older rules tie it to the row that it is a deadline for
         # A period that is copied from an earlier paper must not follow the reports on the work.
         rows = (name for name in moment.names if name in self.periods and name not in self.regulation.tenggat)

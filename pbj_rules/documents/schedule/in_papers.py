@@ -12,6 +12,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule.dates import BUDGET_YEAR, DATE, STAGE, Dates, list_decision_days
+from pbj_rules.documents.schedule.firm_days import list_following_dates
 from pbj_rules.documents.schedule.legal_periods import LegalPeriod, list_firm_dates, list_last_days, list_legal_periods
 from pbj_rules.documents.schedule.proposals import Proposals
 from pbj_rules.documents.schedule.scheduling import Scheduling
@@ -56,11 +57,12 @@ def with_last_days(engine: Engine, calendar: Calendar, case: Case, templates: Te
     dates = Scheduling(engine, calendar, templates, case, result).dates
     periods = list_legal_periods(dates)
     isian = copy_values(case.isian)
+    following = list_following_dates(dates, periods)
     for period in periods:
         for key in _select_counted(period, dates):
             wish = dates.wishes[key]
             if wish.is_printed and wish.day is not None:
-                _write_day(isian, key, wish.day)
+                _write_day(isian, key, wish.day, is_firm=key in following)
     timeline = case.timeline or read_timeline(dates.statements, result.jalur)
     last_days = list_last_days(dates, periods, dates.stated)
     return evolve(case, isian=isian, timeline=timeline._replace(last_days=last_days, counted=_locate_firm(periods)))
@@ -98,9 +100,10 @@ def with_planned_days(
     for paper, number in dates.made:
         if (paper, number) in dates.reached:
             _get_entries(isian, paper, number)
+    following = list_following_dates(dates, proposals.periods)
     for key, wish in dates.wishes.items():
         if wish.is_printed:
-            _write_day(isian, key, proposals.days[key])
+            _write_day(isian, key, proposals.days[key], is_firm=key in following)
     _write_tables(isian, scheduling)
     _write_hours(isian, dates)
     case = evolve(case, isian=isian, timeline=_build_timeline(proposals, scheduling.result))
@@ -126,12 +129,12 @@ def _get_entries(isian: dict[str, Any], paper: str, number: int) -> dict[str, An
     return entries
 
 
-def _write_day(isian: dict[str, Any], key: Key, day: date) -> None:
+def _write_day(isian: dict[str, Any], key: Key, day: date, *, is_firm: bool = False) -> None:
     row, _, name = key.entry.rpartition(".")
     entries = _get_entries(isian, key.owner, key.number)
     record = value_at(entries, row) if row else entries
     if record.get(name) is None:
-        record[name] = propose_day(day)
+        record[name] = propose_day(day, is_firm=is_firm)
 
 
 def _write_tables(isian: dict[str, Any], scheduling: Scheduling) -> None:

@@ -16,6 +16,7 @@ from pbj_rules.documents.schedule.execution import AS_SIGNED, drop_interim_payme
 from pbj_rules.documents.schedule.outline import outline_case
 from pbj_rules.documents.schedule.planning import Givens, Planned, Span, Visit, plan_rows
 from pbj_rules.documents.schedule.proposals import Proposals
+from pbj_rules.documents.schedule.stage_tables import propose_day
 from pbj_rules.documents.schedule.stages import Schedule
 from pbj_rules.documents.timeline.closings import read_timeline
 from pbj_rules.documents.timeline.fitting import Key
@@ -137,7 +138,7 @@ class Scheduling:
                 stated[name_edge(one.stage, one.round, one.edge)] = one.day
         if turn is not None:
             days = self._plan_undisturbed(days | stated, turn) | days
-        return {key: stated.get(key, day) for key, day in days.items()}
+        return {key: propose_day(stated.get(key, day), is_firm=key in stated) for key, day in days.items()}
 
     def _find_turn(self) -> int | None:
         """Return the position of the last stage that began as scheduled; None if all did."""

@@ -13,13 +13,14 @@ from pbj_rules.documents.schedule.dates import Dates, name_edge
 from pbj_rules.documents.schedule.planning import read_timing
 from pbj_rules.documents.timeline.fitting import Key
 from pbj_rules.documents.timeline.statements import END, START, Origin
-from pbj_rules.engine.case.model import PlannedDay
+from pbj_rules.engine.case.model import FirmDay, PlannedDay
 from pbj_rules.engine.regulation.deadlines import Count, Stage
 
 
-def propose_day(day: date) -> PlannedDay:
-    """Mark a day as given by the schedule."""
-    return PlannedDay(day.year, day.month, day.day)
+def propose_day(day: date, *, is_firm: bool = False) -> PlannedDay:
+    """Mark a day as given by the schedule. ``is_firm``: it only follows a stated day."""
+    kind = FirmDay if is_firm or isinstance(day, FirmDay) else PlannedDay
+    return kind(day.year, day.month, day.day)
 
 
 @frozen
@@ -47,7 +48,8 @@ class StageTables:
             cells = self._describe(declared[stage], round_) if stage in declared else {}
             twins = [one for one in statements.lines.get((stage, round_), ()) if one.name == name_stage(row)]
             if cells and twins and self._is_current(stage, round_):
-                cells |= {edge: propose_day(twins[0].cells[edge]) for edge in (START, END) if twins[0].cells.get(edge)}
+                typed = twins[0].cells
+                cells |= {edge: propose_day(typed[edge], is_firm=True) for edge in (START, END) if typed.get(edge)}
             hours = {"waktu", "jam_selesai"} if statements.get_hour(stage, round_, END, Origin.ENTRY) else set()
             for column in columns:
                 is_known = isinstance(cells.get(column), date) or (column in hours and stage == statements.terms.bids)
@@ -63,7 +65,8 @@ class StageTables:
         if cells and is_dated and not is_plain and self._is_current(stage.id, round_):
             for line in lines:
                 own = evolve(stage, judul=line.name, jam_mulai=line.get_hour(START), jam_selesai=line.get_hour(END))
-                yield self._list_cells(own, line.cells[START], line.cells[END])
+                first, last = (propose_day(line.cells[edge], is_firm=True) for edge in (START, END))
+                yield self._list_cells(own, first, last)
         elif cells:
             yield cells
 

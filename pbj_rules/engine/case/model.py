@@ -21,7 +21,7 @@ from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 
-__all__ = ["Case", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
+__all__ = ["Case", "FirmDay", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
 
 TOLD: Final = Anything()  # by the regulation, or by its papers: `case_file`
 
@@ -32,6 +32,10 @@ class PlannedValue:
 
 class PlannedDay(date, PlannedValue):
     """A day that the schedule gives."""
+
+
+class FirmDay(PlannedDay):
+    """A day that the schedule only copies or counts from a stated one, so that it cannot move by itself."""
 
 
 class PlannedHour(str, PlannedValue):

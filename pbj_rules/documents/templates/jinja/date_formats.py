@@ -12,13 +12,14 @@ from datetime import date, datetime, time
 from typing import Final
 
 from pbj_rules.documents.templates.jinja.budget import require_size
+from pbj_rules.values.provisional import mark_provisional
 
-__all__ = ["format_date"]
+__all__ = ["ENGLISH_DAYS", "ENGLISH_MONTHS", "format_date"]
 
 _WIDEST: Final = 999
 _DIRECTIVE: Final = re.compile(r"%([-_0^#]*)([0-9]*)[EO]?(.?)", re.DOTALL)
-_DAYS: Final = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
-_MONTHS: Final = (
+ENGLISH_DAYS: Final = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
+ENGLISH_MONTHS: Final = (
     "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
     "December",
 )  # fmt: skip
@@ -49,19 +50,20 @@ _NUMBERS: Final[dict[str, tuple[int, Callable[[datetime], int]]]] = {
     **dict.fromkeys("Il", (2, lambda when: when.hour % 12 or 12)),
 }
 _TEXTS: Final[dict[str, Callable[[datetime], str]]] = {
-    "a": lambda when: _DAYS[when.weekday()][:3],
-    "A": lambda when: _DAYS[when.weekday()],
-    "B": lambda when: _MONTHS[when.month - 1],
+    "a": lambda when: ENGLISH_DAYS[when.weekday()][:3],
+    "A": lambda when: ENGLISH_DAYS[when.weekday()],
+    "B": lambda when: ENGLISH_MONTHS[when.month - 1],
     "n": lambda _: "\n",
     "t": lambda _: "\t",
     "z": lambda when: when.strftime("%z"),  # Python itself writes this one
     "Z": lambda when: when.tzname() or "",
     "%": lambda _: "%",
-    **dict.fromkeys("bh", lambda when: _MONTHS[when.month - 1][:3]),
+    **dict.fromkeys("bh", lambda when: ENGLISH_MONTHS[when.month - 1][:3]),
     **dict.fromkeys("pP", lambda when: "AM" if when.hour < 12 else "PM"),
 }
 
 
+@mark_provisional
 def format_date(day: date, format: str) -> str:  # noqa: A002  # a template may name it, as for `strftime`
     """Return ``day.strftime(format)``; an unknown directive stays as written. Raises LimitError for a huge width."""
     when = day if isinstance(day, datetime) else datetime.combine(day, time())

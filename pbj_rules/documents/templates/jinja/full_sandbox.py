@@ -40,6 +40,7 @@ from pbj_rules.documents.templates.jinja.operations import (
 )
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.templates.jinja.sandbox import PICTURES, TESTS, refuse_unreadable
+from pbj_rules.values.provisional import mark_provisional
 
 __all__ = ["FUNCTIONS", "INSERT", "METHODS", "Run", "full_environment", "start_run"]
 
@@ -271,6 +272,8 @@ class _Environment(ImmutableSandboxedEnvironment):
         if not any(isinstance(obj, kind) and attribute in names for kind, names in _ATTRIBUTES.items()):
             return self.undefined(obj=obj, name=attribute)
         value = getattr(obj, attribute)
+        if attribute == "isoformat":
+            return _Function(partial(mark_provisional(type(obj).isoformat), obj))
         if isinstance(obj, str) or attribute == "strftime":
             return _Function(partial(self._call_text_method, obj, attribute), takes_blanks=False)
         return _Function(value) if callable(getattr(type(obj), attribute, None)) else value

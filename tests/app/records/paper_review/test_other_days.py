@@ -1,6 +1,6 @@
 """An approval holds on whichever day its paper is issued, and lapses for any other change. Every place says so."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -49,7 +49,8 @@ class Approved:
 
     def __init__(self, folder, case, diary, names=None):
         self.folder, self.diary = folder, diary
-        write_office(folder / "kantor")
+        if not (folder / "kantor").exists():
+            write_office(folder / "kantor")
         self.desk = desk = Desk.open(folder / "kantor")
         diary.day = date.fromisoformat(str(case["tanggal"]))
         desk.begin(case, "Staf")
@@ -184,3 +185,60 @@ def test_the_reviewer_is_told_which_days_are_provisional(desk, client):
         assert end in listed
     desk.fill(1, "Staf", {"isian.hps.tanggal": "2027-04-20"})
     assert "20 April 2027" not in words_of(client.get("/paket/1/naskah/hps/tinjau").text, "tanggal-sementara")
+
+
+def list_provisional(approved, paper):
+    return " ".join(approved.desk.review(1, [paper]).by_paper[paper].provisional)
+
+
+def test_a_copy_of_a_typed_day_is_not_provisional_and_holds_until_that_day_changes(tmp_path, diary):
+    signing_day = Office.open().prepare(CASES["direct"]()).context("spk")["tanggal"] + timedelta(weeks=1)
+    approved = Approved(
+        tmp_path, with_values(CASES["direct"](), {"isian.kontrak.tanggal": signing_day}), diary, ["spk"]
+    )
+    assert f"{tanggal_panjang(signing_day)} (hanya sebagai tanggal mulai)" in list_provisional(approved, "spk")
+    approved.desk.fill(1, "Staf", {"isian.kontrak.tanggal": signing_day + timedelta(weeks=1)})
+    assert approved.ask_everywhere("spk") == EVERYWHERE
+    approved.desk.fill(1, "Staf", {"isian.kontrak.tanggal": signing_day})
+    assert not any(map(approved.issue, approved.desk.package(1).produced))
+    assert approved.ask_everywhere("spk") == set()
+    assert [paper.day for paper in approved.desk.list_issued(1) if paper.name == "spk"] == [signing_day]
+
+
+def test_a_day_that_only_equals_a_typed_one_stays_open(tmp_path, diary):
+    day, later_paper = date(2027, 4, 14), "isian.dok-persiapan-pengadaan[1].tanggal"
+    approved = Approved(tmp_path, with_values(GENSET, {later_paper: day}), diary, ["hps"])
+    assert approved.desk.package(1).case.isian["hps"]["tanggal"] == day
+    assert tanggal_panjang(day) in list_provisional(approved, "hps")
+    package = approved.desk.fill(1, "Staf", {later_paper: day - timedelta(days=1)})
+    assert package.case.isian["hps"]["tanggal"] < day
+    assert not approved.desk.review(1, ["hps"]).has_changed
+
+
+@pytest.mark.parametrize("stage", ["Pemasukan", "Masa sanggah"])
+def test_a_paper_that_repeats_a_typed_stage_lapses_when_that_changes(tmp_path, diary, stage):
+    paper = "pengumuman-tender" if stage == "Pemasukan" else "pengumuman-pemenang"
+    table = Office.open().prepare(GENSET).case.to_dict()["isian"]["jadwal-pemilihan"]["tahapan"]
+    ((number, row),) = [(number, row) for number, row in enumerate(table, 1) if row["tahap"].startswith(stage)]
+    approved = Approved(tmp_path, with_values(GENSET, {"isian.jadwal-pemilihan.tahapan": table}), diary, [paper])
+    end = date.fromisoformat(row["selesai"])
+    # Only the period for objections is a forecast, which a late announcement moves.
+    assert (tanggal_panjang(end) in list_provisional(approved, paper)) == (stage == "Masa sanggah")
+    approved.desk.fill(1, "Staf", {f"isian.jadwal-pemilihan.tahapan[{number}].selesai": end + timedelta(weeks=1)})
+    assert approved.ask_everywhere(paper) == EVERYWHERE
+
+
+SPELLINGS = (
+    "{{ tanggal.strftime('%A %a, %d %B %b %Y, %d/%m/%y') }} {{ '{:%d.%m.%Y}'.format(tanggal) }}",
+    "{{ tanggal.day }}/{{ tanggal | bulan_romawi }}/{{ tanggal.month }}/{{ tanggal.year }} {{ tanggal.isoformat() }}",
+)
+
+
+@pytest.mark.parametrize("spelling", SPELLINGS)
+def test_an_own_templates_spelling_of_an_untyped_day_is_open(tmp_path, diary, spelling):
+    write_office(tmp_path / "kantor")
+    edit_template(tmp_path / "kantor", "hps", "Sumber Data", f"Sumber Data {spelling}")
+    approved = Approved(tmp_path, GENSET, diary, ["hps"])
+    for day in ("2027-04-24", "2027-05-03", "2027-08-31", "2028-01-04"):
+        approved.desk.fill(1, "Staf", {"isian.hps.tanggal": day})
+        assert "review" not in approved.ask_everywhere("hps"), day
