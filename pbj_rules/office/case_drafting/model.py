@@ -64,6 +64,14 @@ class CaseDrafting:
             return plan_case(self.office, self.typed, self.evaluated).note_typed(self.typed)
         return self.cache.plan(self.view, self.typed, self.evaluated, partial(plan_case, self.office))
 
+    @use_own_arithmetic
+    def add_counted_days(self) -> Case:
+        if self.typed.isian.get("jadwal") is None:
+            return self.case
+        from pbj_rules.office.case_drafting.counted_days import add_counted_days
+
+        return add_counted_days(self.papers, self.typed)
+
     @cached_property
     def papers(self) -> CasePapers:
         from pbj_rules.documents.papers.case_papers import CasePapers

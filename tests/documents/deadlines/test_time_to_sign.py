@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from pbj_rules import with_values
+from pbj_rules import Desk, PlannedDay, with_values
 from tests.documents.deadlines.scenes import EXAMPLE, PERBUP, SCENES, Scene, date_case
 from tests.office.decision_papers.cases import create_office
 
@@ -43,3 +43,12 @@ def test_the_offices_days_off_and_older_rules_leave_the_time_whole(tmp_path):
     office = create_office(tmp_path, "kalender: {libur: {2026-11-23: Hari jadi}}\n", waktu=tie)
     case = date_case(TENDER, {"sppbj.tanggal": "2026-11-18", "kontrak.tanggal": "2026-11-18"})
     assert read_deadline(case, office) == date(2026, 12, 9)
+
+
+def test_a_program_reads_that_day_from_the_scheduled_case_on_every_route(tmp_path):
+    office, case = create_office(tmp_path), date_case(TENDER, {"sppbj.tanggal": "2026-11-18"})
+    package = Desk.open(office.folder).begin(case, "Sari")
+    for planned in (office.prepare(case).case, office.planned(office.engine.read(case)), package.case):
+        deadline = planned.isian["sppbj"]["batas_tanda_tangan"]
+        assert (deadline, isinstance(deadline, PlannedDay)) == (date(2026, 12, 8), True)
+        assert planned.as_typed().isian["sppbj"].get("batas_tanda_tangan") is None

@@ -48,11 +48,9 @@ def list_dates(value, place="isian"):
 @cache
 def type_every_date(name):
     """Return a lawful case that has all its proposals typed, and their places."""
-    prepared = OFFICE.prepare(load(name))
-    planned = prepared.case
+    planned = OFFICE.prepare(load(name)).case
     case = planned.to_dict()
     case["isian"]["jadwal"] = {}
-    case["isian"]["sppbj"]["batas_tanda_tangan"] = prepared.context("sppbj")["batas_tanda_tangan"].isoformat()
     assert not find_blocking(case)
     return case, sorted(list_dates(dict(planned.isian)))
 

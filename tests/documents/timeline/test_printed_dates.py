@@ -210,7 +210,7 @@ def test_an_spse_schedule_comes_out_clean(run, name, bids, objections, appointme
 
 
 def test_the_proposed_signing_deadline_allows_the_whole_typed_stage():
-    deadline = OFFICE.prepare(load(SPSE_TENDER)).context("sppbj")["batas_tanda_tangan"]
+    deadline = OFFICE.prepare(load(SPSE_TENDER)).case.isian["sppbj"]["batas_tanda_tangan"]
     assert deadline >= date(2026, 10, 9)
 
 
