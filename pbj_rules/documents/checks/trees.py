@@ -119,4 +119,4 @@ def list_named(tree: Any, rests_on: Mapping[str, tuple[str, ...]]) -> tuple[str,
 
     look(tree)
     outside = (name for name in found if name.partition(".")[0] not in own)
-    return tuple(dict.fromkeys(one for name in outside for one in rests_on.get(name, (name,))))
+    return tuple(dict.fromkeys(origin for name in outside for origin in rests_on.get(name, (name,))))

@@ -119,16 +119,16 @@ class _PriceBinder(Binder):
         return found
 
 
-def compute_code(made: BoundTemplate) -> str:
-    """Return the verification code of a draft. Raises InputError."""
-    return short_code(made.compiled.digest(made.pages({})))
+def compute_code(made: BoundTemplate, pages: Mapping[str, bytes] | None = None) -> str:
+    """Return the verification code of a draft. ``pages``: its parts, if they are rendered. Raises InputError."""
+    return short_code(made.compiled.digest(pages or made.pages({})))
 
 
 def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     """Render a draft with its sources. Raises InputError."""
     origins = Origins(state.case, state.profile, made.production, made.context["tanggal"], made.context)
     draft = made.finish(made.trace({}), ())
-    code = short_code(made.compiled.digest(draft.parts))
+    code = compute_code(made, draft.parts)
     pages, printout, printed = _render_marked(made, origins, code)
     body, anchors = placed(pages[BODY].decode(), printout)
     pages = {name: swapped(name, data, CODE_MARK, code) for name, data in {**pages, BODY: body.encode()}.items()}

@@ -118,7 +118,7 @@ def test_a_defects_period_that_nobody_typed_is_listed_as_a_default(desk):
     story.issue("spk")
     page = story.pages["spk"]
     assert page.values["isian.kontrak.cacat_mutu_bulan"] == 6
-    assert "isian.kontrak.cacat_mutu_bulan" in list_places(one for one in page.proposals if not one.is_guess)
+    assert "isian.kontrak.cacat_mutu_bulan" in list_places(value for value in page.proposals if not value.is_guess)
     assert "6 bulan" in load_defaults()["isian.*.cacat_mutu_bulan"]
 
 

@@ -39,9 +39,11 @@ def list_first_places(case: Case, only: str | None = None) -> list[tuple[str, st
         # Many samples are older than the ground of a check, which then only asks and names no cure.
         patch.setattr(Source, "in_force", lambda *_: True)
         if only:  # the other checks have their own examples
-            patch.setattr(_Finder, "found_in", lambda one, known: run(one, known) if one.read.check == only else ())
+            patch.setattr(
+                _Finder, "found_in", lambda finder, known: run(finder, known) if finder.read.check == only else ()
+            )
         findings = OFFICE.check(case)
-    return [(one.id, one.tempat[0]) for one in findings if one.tingkat == "salah" and one.id in BLOCKING]
+    return [(found.id, found.tempat[0]) for found in findings if found.tingkat == "salah" and found.id in BLOCKING]
 
 
 def is_real_place(case: Case, place: str) -> bool:
@@ -127,7 +129,7 @@ def test_a_sanction_after_the_award_is_refused_at_the_winners_exit() -> None:
     appointment = with_values(case, {"sop": "pelaksanaan-kontrak", "fakta.hasil_disetujui": True})
     assert list_refused_places(appointment, ["sppbj"]) == {"penyedia[1].keluar.tanggal"}
     # The tender has the same finding, but the firm was rightly evaluated and chosen.
-    assert [one.id for one in prepare_hosted(case).findings if one.tingkat == "salah"] == [
+    assert [found.id for found in prepare_hosted(case).findings if found.tingkat == "salah"] == [
         "pemenang-dalam-daftar-hitam"
     ]
     assert {"ba-evaluasi", "bahp", AWARD} <= render_until_award(case).keys()

@@ -80,4 +80,4 @@ def attempt(call):
 
 def find_decision(result, name):
     """Return the last visit of a decision in a result's JSON; None if it has none."""
-    return next((one for one in reversed(result["keputusan"]) if one["id"] == name), None)
+    return next((decision for decision in reversed(result["keputusan"]) if decision["id"] == name), None)

@@ -152,7 +152,7 @@ def test_an_empty_cell_is_a_blank(prepared, cell):
         "{% for v in xs %}{{ v }}{% endfor %}",
         "{{ xs | select | list | length }}",
     ]
-    printed, of_none = (print_tags(prepared, *tags, x=one, r={"ket": one}, xs=[one]) for one in (cell, None))
+    printed, of_none = (print_tags(prepared, *tags, x=x, r={"ket": x}, xs=[x]) for x in (cell, None))
     assert printed == of_none
     assert printed[2:6] == ["-", "-", "tidak", "True"]
     assert print_tags(prepared, "no tag at all", tgl=cell) == ["no tag at all"]

@@ -97,7 +97,7 @@ def test_a_decision_that_only_the_profiles_law_has_is_known(one_law):
     values = DAY | goods(900_000_000) | facts(sebab_gagal="tidak-ada")
     decisions = one_law.decide("pernyataan-gagal", values)
     stated = one_law.office.decide("pernyataan-gagal", values | {"regulasi": "berlaku"})
-    assert {one["nilai"] for one in decisions.values()} == {stated.nilai}
+    assert {decision["nilai"] for decision in decisions.values()} == {stated.nilai}
 
 
 def test_without_the_key_programs_keep_the_default_and_are_told_of_it(two_laws):

@@ -86,7 +86,7 @@ def test_the_called_papers_are_those_that_finished_samples_link(step):
     for file in files[::step]:
         prepared = EXAMPLE.prepare(file)
         result = prepared.link_papers(prepared.evaluated)
-        for name in () if result.menunggu else DECISIONS & {one.id for one in result.keputusan}:
+        for name in () if result.menunggu else DECISIONS & {decision.id for decision in result.keputusan}:
             decision = result.get_decision(name)
             fields, templates = EXAMPLE.templates.fields, EXAMPLE.engine.templates
             called = set(list_called_papers(decision, prepared.regulation, fields, templates))

@@ -43,7 +43,7 @@ def test_a_remark_keeps_an_ended_sanction_in_doubt_for_two_years():
         further = CLEARED if expected == CLEARED else FURTHER_FIRM
         assert ask(EXAMPLE, SCREENING, values | {"penyedia": [OTHER_FIRM, FIRM]}) == further, (changes, day)
         whole = EXAMPLE.engine.evaluate(values | {"kasus": "a", "sop": "registrasi-penyedia", "penyedia": [FIRM]})
-        assert [one.nilai for one in whole.keputusan] == ([] if expected == UNANSWERED else [expected])
+        assert [decision.nilai for decision in whole.keputusan] == ([] if expected == UNANSWERED else [expected])
 
 
 def test_a_remark_on_a_sanction_without_a_real_end_is_answered_or_refused():

@@ -83,8 +83,8 @@ def test_approval_lapses_only_for_its_own_words_and_keeps_its_note(own_folder, p
 
     desk.settings.change({"kantor": {"tempat": "Juai"}})
     review = desk.review(1)
-    assert [(one.then, one.now) for one in review.differences()] == [("Paringin", "Juai")]
-    assert any("Paringin" in one.then and "Juai" in one.now for one in review.list_reworded())
+    assert [(change.then, change.now) for change in review.differences()] == [("Paringin", "Juai")]
+    assert any("Paringin" in change.then and "Juai" in change.now for change in review.list_reworded())
 
     desk.fill(1, "Ani", {"fakta.perlu_pendampingan": True})
     lapsed = box(program, "/paket/1")
