@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from pbj_rules.app.issuing.sent_day import DAY
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.typed_dates import read_typed_papers
-from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.office.store import Kept
+
+_ALIKE: Final = "sehari"
 
 
 class SavedDay(NamedTuple):
@@ -21,9 +23,13 @@ class SavedDay(NamedTuple):
     papers: Mapping[PaperKey, date | None]
 
 
-def describe_saving(day: date | None, papers: Collection[PaperKey]) -> dict[str, Any]:
-    """Return the history's details for a day that is saved for some papers."""
-    return {FORM_DAY: True, DAY: day.isoformat() if day else None, "naskah": [paper.name for paper in papers]}
+def describe_saving(day: date | None, papers: Collection[PaperKey], alike: Collection[PaperKey]) -> dict[str, Any]:
+    """Return the history's details for a day that is saved for some papers.
+
+    ``alike``: those for which somebody has typed the same day. The box shows it again, but never moves theirs.
+    """
+    details = {FORM_DAY: True, DAY: day.isoformat() if day else None, "naskah": [paper.name for paper in papers]}
+    return details | {_ALIKE: [paper.name for paper in alike]} if alike else details
 
 
 def find_saved_day(kept: Kept, package: Package, papers: Collection[PaperKey]) -> SavedDay | None:
@@ -32,10 +38,17 @@ def find_saved_day(kept: Kept, package: Package, papers: Collection[PaperKey]) -
     if not savings:
         return None
     typed = read_typed_papers(package, package.typed)
+    unissued = {paper.name: paper for paper in papers if paper not in package.issued}
+    shown: list[date | None] = []
     days: dict[PaperKey, date | None] = {}
     for details in savings:
         day = date.fromisoformat(details[DAY]) if details[DAY] else None
-        for paper in map(PaperKey.from_name, details["naskah"]):
-            if paper in papers and paper not in package.issued and typed.get_date(*paper) == day:
+        for name in (*details["naskah"], *details.get(_ALIKE, ())):
+            paper = unissued.get(name)
+            if paper is None or typed.get_date(*paper) != day:
+                continue
+            shown.append(day)
+            is_own_date = find_paper(typed.locate_entry(*paper, "tanggal"), "tanggal") == paper  # not its contract's
+            if name in details["naskah"] and is_own_date:
                 days.setdefault(paper, day)
-    return SavedDay(next(iter(days.values())), days) if days else None
+    return SavedDay(shown[0], days) if shown else None

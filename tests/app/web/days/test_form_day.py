@@ -4,14 +4,16 @@ from datetime import date
 
 import lxml.html
 import pytest
+from starlette.testclient import TestClient
 
-from pbj_rules import Desk
+from pbj_rules import Desk, with_values
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, issue_until
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.days.clerks import PunctualClerk
 from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
@@ -27,6 +29,7 @@ HOME = f"/paket/{PACKAGE}"
 FORM = f"{HOME}/tahap"
 TUESDAY, FRIDAY, SUNDAY = date(2027, 4, 6), date(2027, 4, 9), date(2027, 4, 11)
 INVITATION = "undangan-langsung"
+SIGNED = {"isian.kontrak.tanggal": "2026-10-22", "penyedia[1].penawaran.memenuhi": True}
 
 
 class SavingClerk(PunctualClerk):
@@ -151,6 +154,49 @@ def test_a_saved_day_can_be_changed_again_also_to_today_and_a_papers_own_date_st
     tab.open(FORM).press("Periksa").press("Terbitkan")
     days = read_days(desk)
     assert (days["hps"], days[INVITATION]) == (TUESDAY, FRIDAY)
+
+
+@pytest.mark.parametrize("then", ["8/4/2027", ""])
+def test_a_papers_own_date_stays_although_the_box_once_had_the_same_day(tab, desk, diary, then):
+    diary.day = FRIDAY
+    tab.open(FORM).press("Simpan", {"isian.hps.tanggal": "6/4/2027"}).press("Simpan", {DAY: "6/4/2027"})
+    assert "tidak berlaku bagi" not in tab.text
+    tab.press("Simpan", {DAY: then})
+    assert list_saved_days(desk)["hps"] == TUESDAY
+
+
+@pytest.fixture
+def signed(tmp_path, diary):
+    """A direct procurement up to its SPK, which the case does not name. The contract's date is typed, and past."""
+    write_office(tmp_path / "kantor")
+    desk, diary.day = Desk.open(tmp_path / "kantor"), date(2026, 10, 1)
+    desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), SIGNED), "Sari")
+    names = list(desk.package(PACKAGE).produced)
+    desk.paper_sets.issue(PACKAGE, "Sari", names[: names.index("spk")])
+    diary.day = date(2026, 10, 28)
+    client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}", "Origin": ADDRESS})
+    return desk, WatchingTab(client, diary)
+
+
+@pytest.mark.parametrize("typed", [[], ["22/10/2026", "26/10/2026"], ["22/10/2026", ""], ["26/10/2026", "27/10/2026"]])
+def test_the_box_neither_passes_over_nor_removes_a_contracts_typed_date(signed, typed):
+    desk, tab = signed
+    tab.open(f"{FORM}?hanya=spk")
+    for day in typed:
+        tab.press("Simpan", {DAY: day})
+        assert ("tidak berlaku bagi" in tab.text) == (day not in ("", "22/10/2026"))
+    tab.press("Periksa").press("Terbitkan")
+    assert read_days(desk)["spk"] == desk.package(PACKAGE).typed.isian["kontrak"]["tanggal"] == date(2026, 10, 22)
+
+
+def test_a_papers_page_offers_no_box_for_a_typed_date_and_asks_about_one_that_is_sent(signed):
+    desk, tab = signed
+    tab.open(f"{HOME}/naskah/spk")
+    assert not tab.find_visible(f"*[@id='{DAY}' or @id='tanggal-lampau']")
+    (box,) = tab.page.xpath(f"//*[@id='{DAY}']")
+    tab.send_form(box, {DAY: "26/10/2026"})
+    assert "22 Oktober 2026 menurut tanggal lain yang diketik, bukan 26 Oktober 2026" in tab.text
+    assert "spk" not in read_days(desk)
 
 
 def test_a_page_with_a_saved_day_does_not_grow_old(tab, desk, diary):
