@@ -131,7 +131,10 @@ def test_the_old_key_of_the_defects_period_is_read_until_a_point_replaces_it(des
     assert all("9 (sembilan) bulan sejak" in read(desk, paper) for paper in (DRAFT, "spk"))
     desk.remarks.accept(1, "Staf", propose(desk, DRAFT, "<9 (sembilan)> bulan sejak", "12 (dua belas)").id)
     assert all("12 (dua belas) bulan sejak" in read(desk, paper) for paper in (DRAFT, "spk"))
-    assert "satu-fakta-dua-nilai" in [finding.id for finding in desk.package(1).result.pemeriksaan]
+    assert "satu-fakta-dua-nilai" not in [finding.id for finding in desk.package(1).result.pemeriksaan]
+    both = desk.fill(1, "Staf", {"isian.spk.cacat_mutu_bulan": 9})
+    assert "12 (dua belas) bulan sejak" in read(desk, "spk")
+    assert "satu-fakta-dua-nilai" in [finding.id for finding in both.result.pemeriksaan]
 
 
 def test_a_legal_basis_is_reworded_in_one_paper_beside_an_added_one(desk):
