@@ -26,7 +26,7 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.inputs.paper_keys import find_paper
-from pbj_rules.inputs.places import strip_indexes, values_at_places
+from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
 
 _LIMITS: Final = "menurut_aturan."
 
@@ -122,9 +122,9 @@ def _list_forecasts(source: ValueSource, case: Case, copies: Mapping[str, Sequen
     if not edges or case.timeline is None or not is_provisional(source.stated):
         return {}
     closing = case.timeline.closings.get(edges[0].partition(".")[0])
-    if closing is None or closing.day is None or closing.is_proposed or not closing.place:
-        return {}
-    return {index_place(closing.place): str(closing.day)}
+    place = closing.place if closing else ""
+    end = value_at({"isian": case.isian}, place) if place else None
+    return {index_place(place): str(end)} if type(end) is date else {}
 
 
 def _list_lengths(source: ValueSource, case: Case, regulation: Regulation) -> dict[str, str]:
