@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
+from pbj_rules.documents.fields.twins import apply_aliases
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.engine.case.model import Case
 
@@ -14,10 +15,11 @@ if TYPE_CHECKING:
 
 
 def read_typed_papers(package: Package, case: Case) -> TypedPapers:
-    """Return the papers of an unplanned state of its case.
+    """Return the papers of an unplanned state of its case, with the dates that are typed under another name.
 
     The procedure adds an SPK that the case need not name, and the contract's typed date is then that paper's.
     """
+    templates = package.office.templates
     unnamed = (paper.id for paper in package.produced.values() if case.isian.get(paper.id) is None)
-    isian = {**case.isian, **{paper: {} for paper in unnamed}}
-    return TypedPapers(evolve(case, isian=isian), package.office.templates.fields)
+    named = evolve(case, isian={**case.isian, **{paper: {} for paper in unnamed}})
+    return TypedPapers(apply_aliases(named, templates.definitions.twins.aliases, ()), templates.fields)

@@ -126,6 +126,36 @@ def test_every_accepted_value_of_a_draft_is_printed_in_it_and_in_the_contract(de
     assert {f"isian.kontrak.{name}" for name in ("cacat_mutu_bulan", "masa_hari", "uang_muka_persen")} <= {*accepted}
 
 
+# What `retype` leaves: one changes which values the others have, or takes only some words.
+ONE_BY_ONE = {
+    "paket.perangkat_daerah": "Dinas Pendidikan",
+    "paket.jenis": "Jasa Lainnya",
+    "paket.pagu": "Rp190.000.000,00",
+    "isian.kontrak.jenis": "Harga satuan",
+    "isian.kontrak.cara_bayar": "bulanan",
+    "pejabat.ppk.nip": "19800118 200501 1 954",
+    f"isian.{DRAFT}.tanggal": "2 Oktober 2026",
+    f"isian.{DRAFT}.bentuk": {"kontrak": "Surat perintah kerja", "spk": "Surat perjanjian"},
+}
+
+
+@pytest.mark.parametrize("contract", CASES)
+def test_every_other_accepted_value_is_printed_too(desk, contract):
+    desk.begin(CASES[contract](), "Staf")
+    in_contract = set(list_printed(desk, contract))
+    for place, (value, words) in list_printed(desk, DRAFT).items():
+        if place not in OTHER_PACKAGE and retype(value):
+            continue
+        new = ONE_BY_ONE[place.replace("[1]", "")]
+        new = new[contract] if isinstance(new, dict) else new
+        draft = ExactDraft(desk.download(1, DRAFT, draft=True)).edit(words, new)
+        (point,) = desk.remarks.upload(1, "Sari", "draf.docx", draft.save())[1]
+        desk.remarks.accept(1, "Staf", point.id)
+        for paper in (DRAFT, contract) if place in in_contract else (DRAFT,):
+            assert new.lower() in list_printed(desk, paper)[place][0].text.lower(), (paper, place)
+        desk.undo(1, "Staf")
+
+
 def test_the_old_key_of_the_defects_period_is_read_until_a_point_replaces_it(desk):
     desk.begin(with_values(CASES["spk"](), {"isian.spk.cacat_mutu_bulan": 9}), "Staf")
     assert all("9 (sembilan) bulan sejak" in read(desk, paper) for paper in (DRAFT, "spk"))

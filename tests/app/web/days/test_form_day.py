@@ -1,16 +1,18 @@
 """A form's one date: on the stage's form, on a paper's own page, and for programs that do not know it."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import lxml.html
 import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk, with_values
+from pbj_rules.app.issuing.form_day import FormDay
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.typed_papers import TypedPapers
+from pbj_rules.inputs.paper_keys import PaperKey
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, issue_until
 from tests.app.web.application import ADDRESS, KEY, create_app
@@ -187,6 +189,28 @@ def test_the_box_neither_passes_over_nor_removes_a_contracts_typed_date(signed, 
         assert ("tidak berlaku bagi" in tab.text) == (day not in ("", "22/10/2026"))
     tab.press("Periksa").press("Terbitkan")
     assert read_days(desk)["spk"] == desk.package(PACKAGE).typed.isian["kontrak"]["tanggal"] == date(2026, 10, 22)
+
+
+@pytest.mark.parametrize(
+    ("sample", "paper", "place"),
+    [
+        ("spk-lengkap-barang", "spk", "isian.kontrak.tanggal"),
+        ("spk-lengkap-barang", "spp", "isian.spmk.tanggal"),
+        ("spk-lengkap-konstruksi-diulang", "spmk", "isian.spp.tanggal"),
+        ("spk-lengkap-konstruksi-diulang", "bast-pertama", "isian.bast.tanggal"),
+    ],
+)
+def test_the_box_does_not_date_a_paper_whose_date_is_typed_under_another_name(tmp_path, sample, paper, place):
+    write_office(tmp_path)
+    desk, papers = Desk.open(tmp_path), [PaperKey(paper, 1)]
+    package = desk.begin(
+        with_values(load_unnumbered(f"pengadaan-langsung/{sample}"), {f"isian.{paper}.tanggal": None}), "Sari"
+    )
+    day = package.drafts[paper].context["tanggal"]
+    assert not FormDay.open(desk, package, papers).has_typed_date(papers[0])
+    package = desk.fill(PACKAGE, "Sari", {place: day + timedelta(days=1)})
+    assert package.drafts[paper].context["tanggal"] == day + timedelta(days=1)
+    assert FormDay.open(desk, package, papers).plan_dates(papers) == {}
 
 
 def test_a_papers_page_offers_no_box_for_a_typed_date_and_asks_about_one_that_is_sent(signed):
