@@ -78,3 +78,10 @@ def is_counted_from_plan(finding: Pemeriksaan, templates: TemplateFolder, case: 
         if isinstance(value_at({"isian": case.isian}, place), PlannedDay) and index_place(place) not in counted:
             return True
     return False
+
+
+def rests_on_counted_day(finding: Pemeriksaan, case: Case) -> bool:
+    """Return whether a finding compares a day that nobody typed or issued, and that is counted from a firm one."""
+    counted = case.timeline.counted if case.timeline else ()
+    places = [place for place in finding.tempat if index_place(place) in counted]
+    return any(isinstance(value_at({"isian": case.isian}, place), PlannedDay) for place in places)
