@@ -14,11 +14,14 @@ END: Final = "\ufdeb"
 Spelling = TypeVar("Spelling", bound=Callable[..., str])
 
 
-class _ProvisionalNumber(int):
+class ProvisionalNumber(int):
     """A part of such a day, for a template that prints the parts one by one."""
 
     def __str__(self) -> str:
-        return f"{START}{int(self)}{END}"
+        return format(self)
+
+    def __format__(self, form: str) -> str:
+        return f"{START}{int(self):{form}}{END}"
 
 
 class ProvisionalDay(date):
@@ -26,15 +29,15 @@ class ProvisionalDay(date):
 
     @property
     def year(self) -> int:
-        return _ProvisionalNumber(super().year)
+        return ProvisionalNumber(super().year)
 
     @property
     def month(self) -> int:
-        return _ProvisionalNumber(super().month)
+        return ProvisionalNumber(super().month)
 
     @property
     def day(self) -> int:
-        return _ProvisionalNumber(super().day)
+        return ProvisionalNumber(super().day)
 
 
 def mark_provisional(spell: Spelling) -> Spelling:

@@ -231,6 +231,7 @@ def test_a_paper_that_repeats_a_typed_stage_lapses_when_that_changes(tmp_path, d
 SPELLINGS = (
     "{{ tanggal.strftime('%A %a, %d %B %b %Y, %d/%m/%y') }} {{ '{:%d.%m.%Y}'.format(tanggal) }}",
     "{{ tanggal.day }}/{{ tanggal | bulan_romawi }}/{{ tanggal.month }}/{{ tanggal.year }} {{ tanggal.isoformat() }}",
+    "{{ tanggal.day | terbilang | title }} {{ '{:02}'.format(tanggal.month) }} {{ tanggal.year | terbilang }}",
 )
 
 
