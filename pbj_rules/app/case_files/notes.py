@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from pathlib import PurePosixPath
+from pathlib import Path, PurePosixPath
 from typing import Final
 
 from pbj_rules.documents import Paper
@@ -15,6 +15,7 @@ __all__ = [
     "describe_adopted",
     "describe_examples",
     "describe_kept",
+    "describe_leftovers",
     "describe_proposals",
     "describe_replaced",
     "describe_skipped_checks",
@@ -63,6 +64,15 @@ def describe_kept(files: Sequence[Paper]) -> Iterator[str]:
         yield (
             "Catatan: naskah jadi versi lama dan berkas yang sudah diubah orang tidak ditimpa; "
             f"yang baru ada di sampingnya: {', '.join(beside)}"
+        )
+
+
+def describe_leftovers(files: Sequence[Path]) -> Iterator[str]:
+    """Yield a warning if a folder still holds files that their case no longer makes."""
+    if files:
+        yield (
+            f"Peringatan: {len(files)} berkas lama di {files[0].parent} tidak lagi dibuat oleh kasus ini: "
+            f"{', '.join(file.name for file in files)}. Tidak ada yang dihapus; singkirkan konsep yang tidak berlaku."
         )
 
 

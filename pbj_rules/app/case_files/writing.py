@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, suppress
+from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from pbj_rules.app.case_files import notes
@@ -20,6 +21,7 @@ from pbj_rules.app.case_files.packing import (
 )
 from pbj_rules.app.case_files.rendering import CasePapers, make_papers
 from pbj_rules.documents import Paper, find_soffice, write_papers
+from pbj_rules.documents.filing.leftovers import find_leftovers
 from pbj_rules.engine.result import Result
 from pbj_rules.office.model import Office
 
@@ -60,7 +62,7 @@ def write_cases(office: Office, cases: Sequence[CaseFile], order: Order, tell: T
         files = pack_files([*papers, *pdfs], folders, results, layout)
         replaced = _count_replaced(files, layout)
         write_papers(files, order.out, when_staged=numbers.keep if numbers else None)
-    return Written(results, list(_list_notes(papers, files, replaced, layout)))
+    return Written(results, [*_list_notes(papers, files, replaced, layout), *_name_leftovers(folders, order)])
 
 
 def _open_numbering(
@@ -119,3 +121,11 @@ def _list_notes(papers: Sequence[Paper], files: Sequence[Paper], replaced: int, 
     yield from notes.describe_skipped_checks(papers)
     if layout.order.is_final:
         yield from notes.describe_proposals(papers, is_brief=layout.order.is_brief)
+
+
+def _name_leftovers(cases: Sequence[CaseFolder], order: Order) -> Iterator[str]:
+    """Yield a warning for each case whose folder holds files of its earlier outcome."""
+    for case in cases:
+        folder = Path(order.out, "" if order.as_zip else case.folder)
+        written = [PurePosixPath(paper.name).name for paper in case.papers]
+        yield from notes.describe_leftovers(find_leftovers(folder, case.source, written))
