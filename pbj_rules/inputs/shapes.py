@@ -23,6 +23,7 @@ from pbj_rules.inputs import MAX_PROBLEMS, Node, one_line
 from pbj_rules.inputs.nodes import WrittenNumber, too_many_problems
 from pbj_rules.runtime.records import cached_property, frozen
 from pbj_rules.values.arithmetic import use_own_arithmetic
+from pbj_rules.values.budget_years import read_named_year
 from pbj_rules.values.convention import FILE, Convention, ParseError
 from pbj_rules.values.dates import infer_date_order, parse_date
 from pbj_rules.values.formatting import MONTHS
@@ -35,6 +36,7 @@ from pbj_rules.values.spellings import find_mistyped, list_spellings, match_spel
 __all__ = [
     "INVALID",
     "Anything",
+    "BudgetYear",
     "Choice",
     "Day",
     "Either",
@@ -362,6 +364,19 @@ class Integer:
     def expected(self) -> str:
         what = "jumlah rupiah" if self.unit == "rupiah" else f"bilangan bulat {self.unit}".strip()
         return f"{what} {self.minimum} sampai {self.maximum}"
+
+
+@frozen
+class BudgetYear(Integer):
+    """A year, also beside its fund, as SPSE writes it: `APBD 2027`."""
+
+    def read(self, node: Node, place: Place) -> Any:
+        try:
+            year = read_named_year(node.value)
+        except ParseError as error:
+            message = f"{shown(node.value)} {error.reason}"
+            return place.note(message, self.expected(), error.remedy, kode="bukan-bilangan-bulat")
+        return Integer.read(self, node if year is node.value else Node(year, node.line), place)
 
 
 @frozen

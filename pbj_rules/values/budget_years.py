@@ -7,13 +7,18 @@ from collections.abc import Callable, Mapping
 from datetime import date
 from typing import Any, Final
 
+from pbj_rules.values.convention import ParseError
+from pbj_rules.values.text import MAX_LENGTH
+
 __all__ = [
     "find_budget_year",
     "fits_year",
+    "is_year_place",
     "list_budget_years",
     "list_source_years",
     "move_budget_year",
     "move_source_year",
+    "read_named_year",
 ]
 
 _BUDGETS: Final = r"APB[DN](?:-P)?|RKA|DPA|RUP\)?|DAU|DBH|DAK(?: (?:Non[ -]?)?Fisik)?"
@@ -23,6 +28,29 @@ _SOURCE_YEAR: Final = re.compile(
     r"(?i)\b(?:Tahap|Termin|Triwulan|TW|Semester) [0-9]+"  # the number of an instalment is no regulation's
     r"(?= Tahun)|(?<![0-9])[0-9]{1,3}(?: Tahun |/(?:[\w.]+/)*)[0-9]{4}\b|(?<![0-9])(?<![0-9]\.)(20[0-9]{2})(?!\.?[0-9])"
 )
+_SHORT_RANGE: Final = re.compile(r"20([0-9]{2}) ?[-/\u2013] ?([0-9]{2})(?![0-9])")
+
+
+def is_year_place(place: str) -> bool:
+    """Return whether a place of a case file, or a table's column, holds a budget year."""
+    return place.rpartition(".")[2] == "tahun_anggaran"
+
+
+def read_named_year(raw: object) -> object:
+    """Return the one year that a text names, else the value as it is. Raises ParseError if it names several.
+
+    >>> [read_named_year(text) for text in ("APBD 2027", "APBD 2027 APBD-P 2027", "APBD")]
+    [2027, 2027, 'APBD']
+    """
+    if not isinstance(raw, str) or len(raw) > MAX_LENGTH:
+        return raw
+    years = set(list_source_years(raw))
+    for first, last in _SHORT_RANGE.findall(raw):
+        if last > first:  # 2026/27
+            years.add(int(f"20{last}"))
+    if len(years) > 1:
+        raise ParseError("menyebut lebih dari satu tahun", "tulis satu tahun; untuk tahun jamak, tahun pertamanya")
+    return years.pop() if years else raw
 
 
 def find_budget_year(package: Mapping[str, Any], start: date | str) -> int:

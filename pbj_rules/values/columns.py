@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from pbj_rules.errors import InputError
+from pbj_rules.values.budget_years import is_year_place, list_source_years
 from pbj_rules.values.convention import DAY_FIRST, FILE, MONTH_FIRST, Convention, ParseError
 from pbj_rules.values.dates import find_date_orders
 from pbj_rules.values.formatting import angka, rupiah
@@ -93,8 +94,9 @@ def _is_padded(amount: str, scale: int) -> bool:
 class ColumnScanner:
     """Collects, in constant memory, what the cells of one column show about how it is written."""
 
-    def __init__(self, kind: str, heading: str = "", zone: str | None = None) -> None:
+    def __init__(self, kind: str, heading: str = "", zone: str | None = None, place: str = "") -> None:
         self.kind, self.zone = kind, zone
+        self.is_year = is_year_place(place)
         self.scale = find_scale(heading) if kind == "rupiah" else 1
         self.evidence: dict[str, str] = {}  # a decimal sign or date order, and the first cell that proves it
         self._ambiguous = ""
@@ -108,6 +110,9 @@ class ColumnScanner:
             if cell.isdecimal() or len(cell) > MAX_LENGTH:
                 return
             if _ISO_DATE.fullmatch(cell) or ("," in self.evidence and _MILLIONS.fullmatch(cell)):
+                return
+            if self.is_year:
+                self._note_words(cell)
                 return
             (self._add_date if self.kind == "tanggal" else self._add_number)(cell.strip())
         if self.kind == "rupiah" and (not isinstance(cell, str) or re.search("[0-9]{3}$", cell.strip())):
@@ -183,6 +188,10 @@ class ColumnScanner:
                 self._ambiguous = figures
             elif self.kind == "rupiah" and self.scale == 1 and figures[-4] != self._ambiguous[-4]:
                 self.evidence |= {OTHER_SIGN[one[-4]]: one for one in (self._ambiguous, figures)}
+
+    def _note_words(self, cell: str) -> None:
+        if list_source_years(cell) and any(letter.isalpha() for letter in cell):
+            self._notes.setdefault("year", f"dari sel seperti “{cell:.40}” hanya tahunnya yang dibaca")
 
     def _note_rounding(self, cell: object, decimal: str) -> None:
         if "sen" in self._notes:

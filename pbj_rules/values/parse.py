@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from pbj_rules.errors import InputError
 from pbj_rules.values.arithmetic import use_own_arithmetic
+from pbj_rules.values.budget_years import is_year_place, read_named_year
 from pbj_rules.values.convention import FILE, FORM, Convention, ParseError
 from pbj_rules.values.dates import parse_date
 from pbj_rules.values.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
@@ -63,6 +64,8 @@ def parse_value(
             return parse_choice(raw, choices)
         if kind == "tanggal":
             return parse_date(raw, convention or FORM, today)
+        if kind == "jumlah" and is_year_place(place):
+            return _parse_numeric(kind, read_named_year(raw), convention or FORM)
         if kind in ("rupiah", "jumlah", "bilangan"):
             return _parse_numeric(kind, raw, convention or FORM)
         return parse_flag(raw) if kind == "ya-tidak" else _parse_textual(kind, raw, convention or FORM)

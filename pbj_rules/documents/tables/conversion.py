@@ -99,7 +99,9 @@ class Converter:
             for at, name in names.items()
             if find_scale(header.headings[at]) == 1
         }
-        scanners = {at: ColumnScanner(field.kind, units.get(at, heading), field.zone) for at, heading, field in used}
+        scanners = {}
+        for at, heading, field in used:
+            scanners[at] = ColumnScanner(field.kind, units.get(at, heading), field.zone, field.place)
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
         multiplied, scaled = {at for at, scanner in scanned if scanner.scale > 1}, set[int]()
         plain, unsure = set[int](), set[int]()

@@ -12,6 +12,7 @@ from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import (
     INVALID,
     LAST_DAY,
+    BudgetYear,
     Choice,
     Day,
     Field,
@@ -110,7 +111,7 @@ OFFICIAL: Final = Given(
 )
 _BUDGET: Final = {
     "sumber_dana": _line("sumber dana"),
-    "tahun_anggaran": Field(Integer(2000, 2100), False, "tahun anggaran"),
+    "tahun_anggaran": Field(BudgetYear(2000, 2100), False, "tahun anggaran"),
     "kode_rekening": Field(Text(), False, "kode rekening"),
 }
 PROPOSED: Final = "usulan"  # the package's own `lazim`: papers print it as a proposal, and rules never read it
