@@ -40,6 +40,10 @@ class Numbers:
         found = self._find(text, year, after, _PAGE_SIZE + 1)
         return found[:_PAGE_SIZE], found[_PAGE_SIZE - 1].id if len(found) > _PAGE_SIZE else None
 
+    def find_numbered(self, text: str) -> list[RegisterEntry]:
+        """Return the papers whose whole number a text names, whatever its capitals, spaces and leading zeros."""
+        return self._read(RegisterQuery((), None, None, _PAGE_SIZE, number=text))
+
     def export(self, text: str = "", year: int | None = None) -> bytes:
         """Return all matches as an Excel file, in the order of issue. Raises InputError."""
         from openpyxl import Workbook
@@ -62,7 +66,10 @@ class Numbers:
         for name, value, largest in (("tahun", year, 9999), ("sesudah", after, 2**31 - 1)):
             if value is not None:
                 parse_shape(Integer(1, largest), node_from_python(value), None, path=name)
-        wanted, titles = RegisterQuery(tuple(text.split()), year, after, limit), name_papers(self.session.office())
+        return self._read(RegisterQuery(tuple(text.split()), year, after, limit))
+
+    def _read(self, wanted: RegisterQuery) -> list[RegisterEntry]:
+        titles = name_papers(self.session.office())
         with self.session.open_access() as access:
             return search_register(access.kept.connection, wanted, titles, access.match_visible())
 

@@ -11,6 +11,7 @@ from attrs import asdict, frozen
 from sqlalchemy import Connection, func, or_, select
 
 from pbj_rules.office.store.lookup import IS_CANCELLED
+from pbj_rules.office.store.package_list.search import match_number
 from pbj_rules.office.store.tables import CASES, FILES, ISSUED
 
 __all__ = ["RegisterEntry", "RegisterQuery", "search_register"]
@@ -43,12 +44,16 @@ class RegisterEntry:
 
 @frozen
 class RegisterQuery:
-    """Each of ``words`` must occur in the number, paper, package, unit or code. ``after``: the last id seen."""
+    """Each of ``words`` must occur in the number, paper, package, unit or code. ``after``: the last id seen.
+
+    ``number``: a text that must name the whole number.
+    """
 
     words: tuple[str, ...]
     year: int | None
     after: int | None
     limit: int
+    number: str = ""
 
 
 def search_register(
@@ -70,6 +75,8 @@ def search_register(
     for word in wanted.words:
         kinds = [kind for kind, title in titles.items() if word.casefold() in title.casefold()]
         query = query.where(or_(own.naskah.in_(kinds), *(one.icontains(word, autoescape=True) for one in searched)))
+    if wanted.number:
+        query = query.where(match_number(wanted.number))
     if wanted.year is not None:
         query = query.where(own.tanggal.between(date(wanted.year, 1, 1), date(wanted.year, 12, 31)))
     if wanted.after is not None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from contextlib import suppress
 from datetime import date, timedelta
 from typing import Annotated, Any, Final
 from urllib.parse import urlencode
@@ -20,9 +21,11 @@ from pbj_rules.app.web.rendering import page
 from pbj_rules.app.web.workflow.gallery import show_gallery
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.app.workflow.overview import export_list, name_method, name_status
+from pbj_rules.errors import InputError
 from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, NEWEST, Filter
 from pbj_rules.office.store.package_list.tasks import pick_next
 from pbj_rules.office.store.package_list.totals import Total
+from pbj_rules.office.store.register_search import RegisterEntry
 
 __all__ = ["ROUTES", "send_workbook"]
 
@@ -126,12 +129,23 @@ def show_packages(request: Request, who: Asking, asked: Selected, sesudah: str =
         )
     values["banyak"] = {name: f"{_MOST_COUNTED}+" if count > _MOST_COUNTED else count for name, count in counts.items()}
     values |= {"tab": tabs, "hari_ini": today, "sesudah": sesudah, "terpanjang": LONGEST_SEARCH}
-    tasks = {one.id: select_tasks(one, wanted) for one in listed.kasus}
-    values |= {"berikut": {case: pick_next(some, today) for case, some in tasks.items()}, "pekerjaan": tasks}
+    values["berikut"] = {case.id: pick_next(select_tasks(case, wanted), today) for case in listed.kasus}
     values["upaya"] = list_upkeep(access.office, today) if "mengelola" in who.may else []
     values["tanpa_daftar_hitam"] = access.office.current_blacklist is None
     values["pelaku"] = access.turn_actors
+    values["terbit"] = _find_papers(desk, asked.cari, has_packages=bool(listed.kasus))
     return page(request, "daftar.html", daftar=listed, dipilih=asked, **values)
+
+
+def _find_papers(desk: Desk, text: str, *, has_packages: bool) -> list[RegisterEntry]:
+    """Return the papers with the number that was typed. If nothing else is found, a part of a number will do."""
+    if not any(sign.isdecimal() for sign in text):
+        return []
+    papers = desk.numbers.find_numbered(text)
+    if not papers and not has_packages:
+        with suppress(InputError):  # too long for the register
+            papers = [paper for paper in desk.numbers.search(text)[0] if text.casefold() in paper.nomor.casefold()]
+    return papers
 
 
 @ROUTES.get("/daftar.xlsx")

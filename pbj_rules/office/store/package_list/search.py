@@ -7,13 +7,14 @@ from collections.abc import Collection, Iterable
 from typing import Any, Final
 from unicodedata import category, normalize
 
-from sqlalchemy import ColumnElement, Connection, Select, false, func, or_, select, union_all
+from sqlalchemy import ColumnElement, Connection, Select, and_, false, func, or_, select, union_all
 
 from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS, WORDS
 from pbj_rules.office.store.payments.table import PAYMENTS
-from pbj_rules.office.store.tables import ISSUED
+from pbj_rules.office.store.tables import ISSUED, PRINTED
+from pbj_rules.values.names import fold_number
 
-__all__ = ["fold_words", "is_rare", "join_item_words", "join_words", "match_prefix", "match_text"]
+__all__ = ["fold_words", "is_rare", "join_item_words", "join_words", "match_number", "match_prefix", "match_text"]
 
 _WORD: Final = re.compile(r"\d{1,40}|[^\W\d_]{1,40}")
 _SEPARATOR_IN_NUMBER: Final = re.compile(r"(?<=\d)[.-](?=\d)")
@@ -51,10 +52,34 @@ def _mark_items(words: str) -> str:
 def match_text(
     connection: Connection, text: str, sealed_until: Collection[str] | None = None, *, with_items: bool = True
 ) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
+    """Return the conditions under which a text finds a package, by its words or a paper's number, and the candidates.
+
+    ``sealed_until``: for a reader who may not see bids, the papers that disclose them.
+    """
+    conditions, candidates = _match_words(connection, text, sealed_until, with_items=with_items)
+    if not any(sign.isdecimal() for sign in text):
+        return conditions, candidates
+    cases = connection.scalars(select(ISSUED.c.kasus).where(match_number(text)).distinct()).all()
+    if not cases:
+        return conditions, candidates
+    has_number = LISTING.c.kasus.in_(cases)
+    return [or_(has_number, and_(*conditions))], None if candidates is None else or_(has_number, candidates)
+
+
+def match_number(text: str) -> ColumnElement[bool]:
+    """Return the condition for the issued papers whose whole number a text is, or has among other words."""
+    # A word without a slash may be any figure, such as that of a street.
+    spellings = [text, *(word for word in text.split() if "/" in word)]
+    keys = sorted(set(map(fold_number, spellings)) - {""})
+    return ISSUED.c.id.in_(select(PRINTED.c.terbit).where(PRINTED.c.kunci.in_(keys)))
+
+
+def _match_words(
+    connection: Connection, text: str, sealed_until: Collection[str] | None, *, with_items: bool
+) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
     """Return the conditions under which each term of ``text`` begins a word of a package, and the candidates.
 
     The rarest word selects the candidates by index. If all are common, reading from the newest row soon fills a page.
-    ``sealed_until``: for a reader who may not see bids, the papers that disclose them.
     """
     terms = {term: _list_supplier_forms(typed) for typed in text.split() if (term := fold_words(typed))}
     if not terms:
