@@ -159,6 +159,7 @@ declared.Scoring:
     menurut: The paper whose entries say how bids are scored
     dicatat: Papers that record who passed. The blacklist is read on the date of the first that has one
     kualifikasi_dahulu: A fact that only a case with prequalification answers. There, a qualified firm's bid has not yet passed
+    undangan_disepakati: Where firms are invited in turn, the fact that tells how each invitation ended, with the answer that means agreement. That firm wins, unless a first rank is typed
     turunan: Computed values. They read that paper's entries, the package, and the bids as `penawar`
 
 derived.Derived:

@@ -91,6 +91,8 @@ def spread_over_bidders(
     answered = {counts[fact]: answers[-1] for fact, answers in case.fakta.items() if fact in counts and answers}
     count = min(max(answered.values(), default=0), _MOST_NEW_BIDDERS)
     bidders = list(case.penyedia) or [{}]
+    if f"{_BIDDERS}[{len(bidders) + 1}].nama" in places:  # the next firm that is invited
+        bidders.append({})
     for place in places:
         if not place.startswith(_BIDDERS):
             yield place

@@ -88,7 +88,8 @@ def _name_owner(package: Package, owner: re.Match[str]) -> str:
     number = int(owner["number"] or 1)
     if part == "penyedia":
         firm = value_at(package.stored.file, f"{owner[0]}.nama")
-        is_alone = number == 1 and (len(package.typed.penyedia) == 1 or is_for_one_firm(package))
+        count = len(package.typed.penyedia)
+        is_alone = number == 1 and (count == 1 or (count == 0 and is_for_one_firm(package)))
         return ": ".join(filter(None, ("penyedia" if is_alone else f"penyedia ke-{number}", firm)))
     if part == "tanggal":
         return "tanggal mulai"
@@ -104,6 +105,8 @@ def _name_owner(package: Package, owner: re.Match[str]) -> str:
 
 
 def is_for_one_firm(package: Package) -> bool:
-    """Return whether a package's method deals with one firm at a time, and it has had no second one."""
-    methods = package.office.templates.definitions.form.one_firm
-    return package.typed.paket.get("metode") in methods and len(package.typed.penyedia) < 2
+    """Return whether a package deals with one firm at a time: its only one, or those that it invites in turn."""
+    templates, case = package.office.templates, package.typed
+    if case.paket.get("metode") not in templates.definitions.form.one_firm:
+        return False
+    return len(case.penyedia) < 2 or bool(templates.fields.list_invitation_ends(case))

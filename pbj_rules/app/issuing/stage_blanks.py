@@ -154,6 +154,9 @@ class StageBlanks:
     @cached_property
     def bids(self) -> tuple[BidRow, ...]:
         """The rows for the bidders' results, if a chosen paper records them or lacks one."""
+        if is_for_one_firm(self.package):  # a firm whose invitation has failed is not judged again
+            asked = {place.partition(".")[0] for place in self.unstated}
+            return tuple(row for row in list_bid_rows(self.package) if row.place in asked) if asked else ()
         evaluations = self.package.office.templates.fields.list_evaluations(self.package.typed)
         kinds = {PaperKey.from_name(name).id for name in self.preview.papers}
         is_recorded = not kinds.isdisjoint(evaluations)

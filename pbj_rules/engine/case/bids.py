@@ -9,6 +9,7 @@ from pbj_rules.runtime.records import frozen
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = [
+    "AGREED",
     "ORIGIN",
     "PASSED_OVER",
     "QUALIFICATION",
@@ -21,6 +22,7 @@ __all__ = [
     "rank_bidders",
 ]
 
+AGREED: Final = "disepakati"  # in one of several scored firms that were invited in turn: how its invitation ended
 ORIGIN: Final = "asal_gugur"  # in a scored bid whose `gugur` nobody typed: the place of the record that fails it
 PASSED_OVER: Final = "dilewati"  # in a scored bid that is only proposed to be "tidak dievaluasi"
 QUALIFICATION: Final = "kualifikasi"
@@ -97,6 +99,9 @@ def find_winner(bidders: Sequence[Mapping[str, Any]], *, sole_bidder: bool) -> i
     ranked = rank_bidders(bidders)
     if ranked and ranked[0][0] == 1:
         return ranked[0][1]
+    for index, bidder in enumerate(bidders):
+        if bidder.get(AGREED) and find_failure(bidder) is None:
+            return index
     alone = len(bidders) == 1 and find_failure(bidders[0]) is None
     return 0 if alone and sole_bidder else None
 

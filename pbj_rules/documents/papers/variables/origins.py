@@ -20,6 +20,7 @@ from pbj_rules.documents.papers.sources import ValueSource, find_assumptions
 from pbj_rules.documents.papers.variables.common import CommonVariables
 from pbj_rules.documents.papers.variables.firms import list_supplier_changes
 from pbj_rules.documents.papers.variables.headings import name_approver
+from pbj_rules.engine.case.bids import AGREED
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.engine.case.timeline import Closing
@@ -150,8 +151,11 @@ class VariableOrigins:
         typed_bids = _list_bids(self.common.case)
         if len(typed_bids) < 2 or (name == "pemenang" and any(bid.get("peringkat") == 1 for bid in typed_bids)):
             return []
+        scored_bidders = self.common.score_bids().case.penyedia
+        if any(AGREED in bidder for bidder in scored_bidders):  # firms that are invited in turn are not compared
+            return []
         unranked = {}
-        for number, scored in enumerate(self.common.score_bids().case.penyedia, 1):
+        for number, scored in enumerate(scored_bidders, 1):
             bid = scored.get("penawaran")
             if bid and _is_competing(bid) and "peringkat" not in bidders[number - 1]["penawaran"]:
                 unranked[number] = bid
