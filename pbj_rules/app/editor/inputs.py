@@ -42,6 +42,11 @@ class Input:
     is_missing: bool = False
     mark: str = ""
 
+    @property
+    def is_flag(self) -> bool:
+        """Whether it is answered with yes or no."""
+        return self.choices.keys() == {"ya", "tidak"}
+
 
 def build_input(package: Package, place: str, entry: Entry | None = None, **changes: Any) -> Input | None:
     """Return the input for a place of a package; None for a table, a group or an unknown place."""

@@ -17,6 +17,7 @@ from pbj_rules.app.packages.loose_ends import list_open_choices, list_unused, pr
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_reviews import list_paper_reviews
 from pbj_rules.app.packages.places import name_quoted
+from pbj_rules.app.packages.skipped_notices import group_by_lack
 from pbj_rules.app.packages.winners import ask_decree, may_replace_winner
 from pbj_rules.app.web.prefix import prefix_links
 from pbj_rules.app.web.uploads import MAX_BACKUP_GB
@@ -72,6 +73,7 @@ _PAGES.globals["batas_cadangan"] = MAX_BACKUP_GB
 _PAGES.globals["tinjauan_naskah"] = list_paper_reviews
 _PAGES.globals |= {
     "ask_decree": ask_decree,
+    "group_by_lack": group_by_lack,
     "may_replace_winner": may_replace_winner,
     "list_unused": list_unused,
     "list_open_choices": list_open_choices,

@@ -15,7 +15,7 @@ from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
-__all__ = ["chooses_firm", "is_about_bidders", "select_findings"]
+__all__ = ["chooses_firm", "find_first_evaluation", "is_about_bidders", "select_findings"]
 
 Prints = Callable[[str], bool]
 
@@ -107,6 +107,18 @@ def chooses_firm(paper: Production, prints: Prints, papers: CasePapers) -> bool:
     if paper.id in definitions.findings.before_bids:
         return False
     return paper.id in (*load_vocabulary()["diperiksa_pada"], *definitions.winner.selection) and prints(_BIDDERS)
+
+
+def find_first_evaluation(papers: CasePapers) -> PaperKey | None:
+    """Return the first paper that judges the bids, else the first that rests on their winner."""
+    templates = papers.profile.templates
+    evaluations = templates.fields.list_evaluations(papers.case)
+    winner = templates.definitions.winner
+    for kinds in (evaluations, (*winner.selection, winner.appointment)):
+        for paper in papers.productions:
+            if paper.id in kinds:
+                return paper.key
+    return None
 
 
 def _get_part(place: str) -> str:

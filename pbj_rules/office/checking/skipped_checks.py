@@ -18,7 +18,7 @@ from attrs import define, field, frozen
 from pbj_rules.documents.checks.undecided import CALENDAR, Undecided
 from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import SkippedCheck
-from pbj_rules.documents.papers.homes import chooses_firm, is_about_bidders
+from pbj_rules.documents.papers.homes import chooses_firm, find_first_evaluation, is_about_bidders
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.engine.regulation.model import Regulation
@@ -102,15 +102,7 @@ class SkippedChecks:
 
     @cached_property
     def _first_evaluation(self) -> PaperKey | None:
-        """The first paper that judges the bids, else the first that rests on its winner."""
-        templates = self.source.profile.templates
-        evaluations = templates.fields.list_evaluations(self.source.case)
-        winner = templates.definitions.winner
-        for kinds in (evaluations, (*winner.selection, winner.appointment)):
-            for paper in self.source.productions:
-                if paper.id in kinds:
-                    return paper.key
-        return None
+        return find_first_evaluation(self.source)
 
     @cached_property
     def _candidates(self) -> tuple[Undecided, ...]:

@@ -13,12 +13,17 @@
     return texts.map(([place, text]) => [picker.form.elements[place], text]).filter(([box]) => box);
   }
 
+  function reset(box) {
+    if (box instanceof RadioNodeList) for (const radio of box) radio.checked = radio.defaultChecked;
+    else box.value = box.defaultValue ?? "";
+  }
+
   // Capturing lets this run before the form's typing is kept.
   document.addEventListener("input", ({ target: picker }) => {
     if (!picker.name?.startsWith("pihak:")) return;
     const before = [...picker.options].find((option) => option.defaultSelected);
     if (before) {
-      for (const [box, text] of listBoxes(picker, before)) if (box.value === text) box.value = box.defaultValue ?? "";
+      for (const [box, text] of listBoxes(picker, before)) if (box.value === text) reset(box);
     }
     const picked = picker.selectedOptions[0];
     for (const [box, text] of listBoxes(picker, picked)) box.value = text;

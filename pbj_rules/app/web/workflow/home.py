@@ -131,7 +131,7 @@ def show_packages(request: Request, who: Asking, asked: Selected, sesudah: str =
     values |= {"tab": tabs, "hari_ini": today, "sesudah": sesudah, "terpanjang": LONGEST_SEARCH}
     values["berikut"] = {case.id: pick_next(select_tasks(case, wanted), today) for case in listed.kasus}
     values["upaya"] = list_upkeep(access.office, today) if "mengelola" in who.may else []
-    values["tanpa_daftar_hitam"] = access.office.current_blacklist is None
+    values["tanpa_daftar_hitam"] = "mengelola" in who.may and access.office.current_blacklist is None
     values["pelaku"] = access.turn_actors
     values["terbit"] = _find_papers(desk, asked.cari, has_packages=bool(listed.kasus))
     return page(request, "daftar.html", daftar=listed, dipilih=asked, **values)

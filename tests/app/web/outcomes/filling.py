@@ -57,9 +57,14 @@ class Filler:
         return [str(table) for table in offered if self._recall(table) != "ya"]
 
     def _list_empty_controls(self) -> list:
+        """Of several radio buttons, the first stands for all."""
         controls = [control for control in self.tab.list_controls() if control.get("type") != "checkbox"]
         filled = {control.name for control in controls if (control.value or "").strip()}
-        return [control for control in controls if control.name not in filled]
+        empty = {}
+        for control in controls:
+            if control.name not in filled:
+                empty.setdefault(control.name, control)
+        return list(empty.values())
 
     def _is_wanted(self, control) -> bool:
         place = control.name
