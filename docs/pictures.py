@@ -149,10 +149,8 @@ def take_gallery(folder: Path) -> bytes:
 def take_package(folder: Path) -> bytes:
     """Show a package's next task, and the tasks after it."""
     with serve_office(folder / "kantor", "--contoh", height=790) as page:
-        page.goto("/contoh/tender")
-        page.get_by_text("Berlatih dengan paket baru").click()
-        page.get_by_role("button", name="Buka paket dan jawab sendiri").click()
-        page.wait_for_url("**/paket/2")
+        page.evaluate("fetch('/contoh/tender', {method: 'POST'})")  # a tender that waits at its question
+        page.goto("/paket/2")
         return capture_screen(page)
 
 

@@ -17,9 +17,9 @@
 #     judul             tautan dari daftar kartu ke `kasus` itu, yang harus ada dalam samples/mulai/
 #   nasional   kata sehari-hari untuk nilai yang hanya dikenal hukum nasional
 #
-# Di kantor contoh, kartu dengan `tanya` juga menjadi paket latihan, yang dimulai hari ini dan berhenti pada pertanyaan itu.
+# Untuk program lama, `POST /contoh/ID` tanpa nilai kartunya membuka paket yang dimulai hari ini dan berhenti pada `tanya`.
 #   kasus      isi paket itu, tanpa tanggal, dilengkapi `paket` di bawah ini (bawaan: dari `contoh`)
-#   jawaban    yang ditawarkan (bawaan: semua pilihannya). {hari: N} berarti N hari lagi
+#   jawaban    yang dapat dipilih menurut urutannya (bawaan: semua pilihannya). {hari: N} berarti N hari lagi
 paket:
   perangkat_daerah: Dinas Kesehatan
   sumber_dana: APBD

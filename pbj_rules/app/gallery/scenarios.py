@@ -1,14 +1,13 @@
-"""The cards of galeri.yaml, and the practice packages that the sample office makes of them."""
+"""The cards of galeri.yaml, and the packages that start at their questions."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from datetime import date, timedelta
 from functools import cache
 from itertools import takewhile
 from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
 from attrs import Factory, frozen
 
@@ -19,7 +18,6 @@ from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.app.workflow.route_papers import add_route_papers
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.question import Question
-from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
@@ -31,14 +29,11 @@ from pbj_rules.runtime.resources import samples_directory
 __all__ = [
     "Scenario",
     "begin_scenario",
-    "describe_practice",
     "list_playable",
     "list_scenarios",
     "read_sample",
     "require_demo",
 ]
-
-_UNANSWERED: Final = "Tidak disebut"
 
 
 @frozen
@@ -110,21 +105,11 @@ def require_demo(office: Office) -> None:
         raise InputError.of("paket contoh hanya dibuka di kantor contoh", remedy=remedy, kode="pemakaian-salah")
 
 
-def describe_practice(office: Office, scenario: Scenario, today: date) -> tuple[str, list[str], bool] | None:
-    """Return the question of a practice package, its answers, and whether it needs one; None if there is none."""
-    if not scenario.tanya or not office.profile.examples.is_demo:
-        return None
-    with suppress(InputError):  # the office's rules may lead elsewhere
-        case, question = _start_case(office, scenario, today)
-        names = ShortNames(office.engine.ruling(case).regulation, office.templates.fields.words)
-        values = _list_answers(scenario, question, today)
-        answers = [_UNANSWERED if value is None else names.value(value, Kind(question.tipe)) for value in values]
-        return question.pertanyaan, answers, bool(office.engine.questions(case))
-    return None
-
-
 def begin_scenario(session: Session, who: str, scenario: Scenario, answer: int | None = None) -> Package:
-    """Store a scenario as a new package: at its question, or with its nth answer. Raises InputError."""
+    """Store a scenario as a new package: at its question, or with its nth answer. Raises InputError.
+
+    No page offers this; programs that were written for an earlier release post it.
+    """
     office, today = session.office(), session.now().date()
     require_demo(office)
     case, question = _start_case(office, scenario, today)

@@ -12,7 +12,13 @@ import yaml
 from pbj_rules.runtime.file_names import make_safe_name
 from pbj_rules.runtime.files import write_files
 
-__all__ = ["case_text", "write_cases"]
+__all__ = ["TypedText", "case_text", "write_cases"]
+
+
+class TypedText(str):
+    """Free text, which is quoted even if it looks like a day."""
+
+    __slots__ = ()
 
 
 class _Dumper(yaml.SafeDumper):
@@ -26,7 +32,12 @@ def _text(dumper: yaml.SafeDumper, text: str) -> yaml.Node:
     return dumper.represent_scalar(tag, text, style=style)
 
 
+def _quote_text(dumper: yaml.SafeDumper, text: TypedText) -> yaml.Node:
+    return dumper.represent_scalar("tag:yaml.org,2002:str", str(text), style='"')
+
+
 _Dumper.add_representer(str, _text)
+_Dumper.add_representer(TypedText, _quote_text)
 
 
 def case_text(case: Mapping[str, Any]) -> str:

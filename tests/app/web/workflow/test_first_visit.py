@@ -41,19 +41,6 @@ def test_using_today_keeps_what_was_just_typed(program):
     assert form.xpath(".//button")[0].get("name") is None  # the one that Enter presses
 
 
-@pytest.mark.parametrize(
-    ("sample", "answers"),
-    [
-        ("kuorum", ["3 penawaran", "2 penawaran"]),
-        ("seleksi", ["3 peserta", "2 peserta"]),
-        ("daftar-hitam", ["ya", "tidak"]),
-    ],
-)
-def test_the_practice_buttons_say_what_they_open(program, sample, answers):
-    buttons = fromstring(program.get(f"/contoh/{sample}").text).xpath("//button[@name='jawaban']/text()")
-    assert buttons == [f"Buka paket dengan jawaban “{answer}”" for answer in answers]
-
-
 @pytest.mark.parametrize(("start", "days"), [("14 September 2020", 30), ("13 September 2027", 45)])
 def test_the_headline_of_an_audit_says_the_days_in_force(own_folder, start, days):
     (own_folder / "aturan").mkdir(exist_ok=True)

@@ -8,7 +8,7 @@ from attrs import evolve
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
-from pbj_rules.app.gallery.scenarios import begin_scenario, describe_practice, list_scenarios
+from pbj_rules.app.gallery.scenarios import begin_scenario, list_scenarios
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import example
 from tests.app.web.application import ADDRESS, KEY, create_app
@@ -44,8 +44,6 @@ def test_every_method_has_a_scenario(desk):
 @pytest.mark.parametrize("name", [card.id for card in list_scenarios().values() if card.tanya])
 def test_a_scenario_opens_today_at_its_question(today, name):
     scenario = list_scenarios()[name]
-    _, answers, _ = describe_practice(today.office(), scenario, TODAY)
-    assert len(set(answers)) > 1
     package = begin_scenario(today, "Staf Contoh", scenario)
     assert package.case.tanggal == TODAY
     assert [one.fakta for one in package.questions][:1] == ([] if None in scenario.jawaban else [scenario.tanya])
@@ -57,7 +55,7 @@ def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert 'href="/contoh/kuorum"' in client.get("/contoh").text
     assert "14 Oktober 2020" in words(client.get("/contoh/masa-audit").text)
     assert client.get("/api/kasus").json()["kasus"] == []
-    assert "Buka paket dengan jawaban “3 penawaran”" in words(client.get("/contoh/kuorum").text)
+    assert 'name="jawaban"' not in client.get("/contoh/kuorum").text
     assert "Terlambat" not in words(client.post("/contoh/kuorum", data={"jawaban": 0}).text)
     made = [paper["id"] for paper in client.get("/api/kasus/1").json()["hasil"]["dokumen"]]
     assert "ba-evaluasi" in made
