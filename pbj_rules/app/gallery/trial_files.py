@@ -35,8 +35,11 @@ def drop_unused(office: Office, case: Case, typed: Collection[str]) -> Case:
             case = shorter
     # What only an unused entry read is unused in its turn.
     while unused := set(office.prepare(case, issued=()).list_unused_places()).difference(typed):
-        file = with_values(case.to_dict(), dict.fromkeys(sorted(unused)))
-        file["isian"] = {paper: entries for paper, entries in file["isian"].items() if entries or not case.isian[paper]}
+        whole = case.to_dict()
+        file = with_values(whole, dict.fromkeys(sorted(unused)))
+        for paper, entries in whole["isian"].items():
+            if entries and not file["isian"].get(paper):  # an empty entry would ask for its paper
+                file["isian"].pop(paper, None)
         shorter = office.engine.read(file)
         if shorter == case:
             break

@@ -87,7 +87,8 @@ def test_packages_that_wait_come_first_and_are_found_by_whose_turn_it_is(
     assert listed.index("Perencanaan Gedung Contoh") < listed.index("Paket Usai")
     assert "Paket Usai" not in words(program.get("/?giliran=Pokja Pemilihan").text)
     answered(program, qualifying, "jumlah_peserta", "5")
-    assert "lulus pembuktian kualifikasi" in words(program.get("/").text)
+    assert "lulus pembuktian kualifikasi" in words(program.get(qualifying).text)
+    assert "pekerjaan lain" in words(program.get("/").text)
 
 
 @pytest.mark.usefixtures("own_folder")

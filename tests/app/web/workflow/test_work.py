@@ -100,7 +100,8 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
         ((2027, 6, 1), True, True),
     ):
         assert bool(on_day(desk, *day).search(pelaku=owner).kasus) == is_due
-        assert ("Pembayaran retensi Rp16.095.000" in read(on_day(desk, *day), "/?tenggat=terlambat")) == is_late
+        assert ("Serah terima akhir 1 pekerjaan lain" in read(on_day(desk, *day), "/?tenggat=terlambat")) == is_late
+    assert "Pembayaran retensi Rp16.095.000" in read(desk, "/paket/1", "//*[@id='pekerjaan']")
     assert "Mulai 19 Mei 2027" in read(desk, "/paket/1", "//*[@id='pekerjaan']")
     june = on_day(desk, 2027, 6, 15)
     assert "Terlambat: 19 Mei 2027" in read(june, "/paket/1", "//*[@id='pekerjaan']")
