@@ -149,6 +149,10 @@ class StoreUnavailableError(OfficeError):
     """The store is unreachable, missing, damaged, full or busy. The input is not at fault: answer with HTTP 503."""
 
 
+class MissingStoreError(StoreUnavailableError):
+    """The store is gone. Drafts are still made, without what it held."""
+
+
 class DuplicatePackageError(InputError):
     """A stored package already has this case name. ``id`` is that package's, or None if the caller may not see it."""
 

@@ -10,7 +10,7 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
-from pbj_rules.office.layout import PROFILE, STORE
+from pbj_rules.office.layout import LOCATION, PROFILE, STORE
 from pbj_rules.office.model import Office
 from pbj_rules.office.setup import build_first_profile
 from pbj_rules.runtime.file_names import is_litter, quote_path
@@ -77,7 +77,12 @@ def write_office(folder: Path, register: str | None = None, *, profile: bytes | 
     example = default_profile()
     files = {PROFILE: profile or example.read_bytes(), "logo.png": example.with_name("logo.png").read_bytes()}
     files |= {f"{name}/{_READ_ME}": text.encode() for name, text in _FOLDERS.items()}
-    store = [] if register is None else [(folder / STORE, _brought_over(register))]
+    store = []
+    if register is not None:
+        from pbj_rules.office.location import format_location
+
+        store.append((folder / STORE, _brought_over(register)))
+        files[LOCATION] = format_location(STORE)
     write_store = partial(write_files, store, mode=0o600)
     write_files([(folder / name, content) for name, content in files.items()], folder=folder, when_staged=write_store)
 

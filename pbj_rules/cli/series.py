@@ -66,12 +66,16 @@ def read_report(office: Office) -> SeriesReport:
 def show_series(report: SeriesReport) -> None:
     """Print each unit with its other names and its series."""
     console = screen()
+    numbered = {unit.nama for unit in report.unit if report.is_numbered(unit)}
     for name, aliases in ((None, ()), *((unit.nama, unit.alias) for unit in report.unit)):
         table = plain_table("Naskah", "Tahun", "Terakhir", "Berikutnya", whole=(1, 2, 3))
-        for one in (one for one in report.deret if one.unit == name):
-            table.add_row(one.naskah or "semua naskah", str(one.tahun), str(one.terakhir or "–"), str(one.berikut))
+        for series in report.buku:
+            if series.unit == name:
+                last = str(series.terakhir or "–")
+                table.add_row(Text(series.describe_papers()), series.describe_year(), last, str(series.berikut))
         if name is not None or table.rows:
             others = f" (nama lain: {'; '.join(aliases)})" if aliases else ""
             console.print(Text.assemble((name or "Semua unit", "bold"), others))
-            console.print(table if table.rows else "Belum ada nomor.")
+            otherwise = "Memakai deret di bawah “Semua unit”." if name in numbered else "Belum ada nomor."
+            console.print(table if table.rows else otherwise)
             console.print()

@@ -10,7 +10,8 @@ from datetime import datetime
 from functools import partial
 from os import PathLike
 from pathlib import Path
-from typing import Final
+from tempfile import TemporaryDirectory
+from typing import TYPE_CHECKING, Final
 
 from attrs import evolve, frozen
 from sqlalchemy import Connection
@@ -44,10 +45,11 @@ from pbj_rules.office.store.attachments import ATTACHMENTS
 from pbj_rules.office.store.backup_file import Backup, open_backup, refuse_backup, sum_contents, write_backup
 from pbj_rules.office.store.callers import Credential
 from pbj_rules.office.store.copying import clear_tables, copy_tables, count_rows
+from pbj_rules.office.store.counting.listing import SeriesListing
 from pbj_rules.office.store.events import LIBRARY, EventLog
 from pbj_rules.office.store.faults import missing_store
 from pbj_rules.office.store.number_doubts import record_restore
-from pbj_rules.office.store.series import Series, SeriesBook
+from pbj_rules.office.store.series import Series
 from pbj_rules.office.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
 from pbj_rules.office.store.units import Roster
 from pbj_rules.runtime.file_names import is_litter, require_usable_path
@@ -55,6 +57,9 @@ from pbj_rules.runtime.files import open_scratch, publish_file, write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
+
+if TYPE_CHECKING:
+    from pbj_rules.documents.papers.profile import Profile
 
 __all__ = [
     "Inventory",
@@ -108,7 +113,11 @@ class Inventory:
 
     def list_contents(self) -> list[tuple[str, list[str]]]:
         """After a restore: the series' last numbers and the accounts, as lines under two headings."""
-        series = [f"{one.tahun}, {one.unit}, {one.naskah}: {one.terakhir}" for one in self.series if one.terakhir]
+        series = []
+        for used in self.series:
+            if used.terakhir:
+                papers = f"{used.unit or 'semua unit'}, {used.describe_papers()}"
+                series.append(f"{used.describe_year()}, {papers}: {used.terakhir}")
         accounts = list(self.accounts)
         return [
             ("Nomor terakhir setiap deret:" if series else "Belum ada nomor di dalamnya.", series),
@@ -208,7 +217,7 @@ def _back_up(
     files, notes = _select_files(office)
     if not store.exists():
         if office.register is not None or store.must_exist or not store.is_file or os.path.lexists(store.name):
-            raise missing_store(store.address)
+            raise missing_store(store.address, is_remembered=store.witness is not None)
         notes.append("Kantor ini belum mempunyai simpanan. Bila datanya ada di tempat lain, sebutkan --database.")
     elif office.folder is not None and (own := locate_store(office.folder)).name != store.name:
         notes.append(f"Ini bukan simpanan yang diingat kantor, {own.name}.")
@@ -280,7 +289,7 @@ def restore(
     if folder is None and not database:
         raise InputError.of("sebutkan folder kantor atau databasenya", kode="kantor-tidak-ditemukan")
     file, home = Path(file), Path(folder) if folder is not None else None
-    store = evolve(locate_store(home, database), must_exist=False)
+    store = evolve(locate_store(home, database), must_exist=False, witness=None)
     if store.is_file and Path(store.name).resolve() == file.resolve():
         message, remedy = "cadangan dan tujuannya berkas yang sama", "sebutkan tujuan lain"
         raise InputError.of(message, str(file), remedy=remedy, kode="simpanan-sudah-berisi")
@@ -366,10 +375,25 @@ def _describe_restored(
     backup: Backup, store: Store, now: datetime, files: tuple[str, ...], notes: list[str]
 ) -> Inventory:
     made = datetime.fromisoformat(backup.label["waktu"]) if "waktu" in backup.label else None
-    with backup.store.reading() as kept:
-        series = SeriesBook(kept.connection, Roster.load(kept.connection)).list_series()
+    with _open_profile(backup) as profile, backup.store.reading() as kept:
+        roster = Roster.load(kept.connection)
+        if profile is not None:
+            roster.apply_profile(profile)
+        series = SeriesListing(kept.connection, roster, profile, now.date()).list_series()
         accounts = tuple(describe_accounts(kept, now))
     return Inventory(store.name, _count(backup.store), files, tuple(notes), made, series, accounts)
+
+
+@contextmanager
+def _open_profile(backup: Backup) -> Iterator[Profile | None]:
+    """Yield the profile whose patterns say which papers share a series; None if the backup has no valid one."""
+    with TemporaryDirectory(ignore_cleanup_errors=True) as folder:
+        profile = None
+        if PROFILE in backup.files:
+            with suppress(InputError):
+                write_files([(Path(folder, name), content) for name, content in backup.files.items()])
+                profile = Office.open(folder).stated_profile
+        yield profile
 
 
 def _count(store: Store) -> dict[str, int]:

@@ -75,7 +75,8 @@ def put_zone(profile: dict[str, Any], zone: str | None) -> None:
 
 
 def unify_numbers(profile: dict[str, Any]) -> None:
-    """Replace the example's number patterns, if untouched, with one pattern for all papers of a package."""
+    """Let patterns alone decide what a number prints. The example's, if untouched, become one for all papers."""
+    profile["nomor_menurut_pola"] = True
     if profile.get("nomor") == load_setup_data(default_profile().name)["nomor"]:
         apply_patch(profile, {"nomor": {"pola_naskah": None}})
         apply_patch(profile, {"nomor": load_setup_data()["nomor"] | {"kode": None, SHIPPED_CODES: True}})

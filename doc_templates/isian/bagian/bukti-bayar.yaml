@@ -39,9 +39,14 @@ turunan:
   berkuitansi: {tabel: {baris: [{bila: {jumlah_pembayaran: {ada: ya, sampai: 0}}, maka: 0}, {maka: 1}]}}
 
   # Pejabat keuangan yang tidak disebut profil atau kasus menulis namanya dengan tangan.
-  keuangan: {baris: {isi: [{pptk: "{pptk.nama}", bendahara: "{bendahara.nama}"}]}}
+  keuangan:
+    baris:
+      isi: [{pptk: "{pptk.nama}", bendahara: "{bendahara.nama}", jabatan_pptk: "{pptk.jabatan}", jabatan_bendahara: "{bendahara.jabatan}"}]
   pptk_disebut: {saring: {dari: keuangan, kolom: pptk, ada: true}}
   bendahara_disebut: {saring: {dari: keuangan, kolom: bendahara, ada: true}}
+  # Jabatannya sendiri, misalnya Plh., dicetak bila diketahui.
+  jabatan_pptk_disebut: {saring: {dari: keuangan, kolom: jabatan_pptk, ada: true}}
+  jabatan_bendahara_disebut: {saring: {dari: keuangan, kolom: jabatan_bendahara, ada: true}}
 
   # Pasal 141, 146, 148, dan 149 PP 12/2019 meminta bukti yang lengkap; rinciannya menurut kebiasaan daerah.
   lampiran_lazim:

@@ -1,15 +1,20 @@
-"""What an administrator must bring up to date: the tax review, the holidays, the choice of law and the blacklist."""
+"""What an administrator must bring up to date, such as the tax review, the holidays and posts without a holder."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Final, NamedTuple
 
+from pbj_rules.documents.papers.parties import describe_vacancy
+from pbj_rules.engine.case.terms import TEAM, Post, has_terms
 from pbj_rules.engine.sanctions.notices import list_warnings
 from pbj_rules.office.model import Office
 from pbj_rules.office.purchase_terms import load_definition
+from pbj_rules.values.formatting import kapital_awal
 
 _NOTICE: Final = timedelta(days=31)  # the next year is due from December on
+_ABOLISHED: Final = timedelta(days=366)  # a post that has been empty for so long is no longer in use
 
 
 class Upkeep(NamedTuple):
@@ -36,10 +41,39 @@ def list_upkeep(office: Office, today: date) -> list[Upkeep]:
     if office.profile.regulasi is None and not office.stands_alone and not office.profile.examples.is_demo:
         text = "Kantor belum memilih hukumnya, jadi paket baru hanya mengikuti Perbup. Pilihlah di bagian Hukum."
         due.append(Upkeep("pilihan hukum", text))
+    due += _list_vacancies(office, today)
     blacklist = office.current_blacklist
     for warning in list_warnings({**blacklist.source, "tak_terbaca": 0}, today) if blacklist else ():
         due.append(Upkeep("daftar hitam", f"{warning}. Impor yang baru di halaman Daftar hitam."))
     return due
+
+
+def _list_vacancies(office: Office, today: date) -> Iterator[Upkeep]:
+    """Yield each post that has terms, and no certain holder now or soon."""
+    profile = office.profile
+    owners = {"": profile.pejabat}
+    for name, unit in profile.perangkat_daerah.items():
+        owners[f" di {name}"] = unit.pejabat
+    for where, officials in owners.items():
+        for role, holders in officials.items():
+            if role == TEAM or not has_terms(role, holders):
+                continue
+            post = Post.parse(role, holders)
+            day = _find_vacant_day(post, today)
+            if day is not None:
+                reason = describe_vacancy(post, day, f"{profile.templates.fields.roles[role]}{where}")
+                remedy = "Tambahkan penggantinya atau betulkan masa jabatannya; pejabat lama tidak kembali sendiri."
+                yield Upkeep("jabatan kosong", f"{kapital_awal(reason)}. {remedy}")
+
+
+def _find_vacant_day(post: Post, today: date) -> date | None:
+    """Return the first day from today on without a certain holder. The end of the last term is told only when near."""
+    end = max(term.last for term in post.terms)
+    for day in (today, *post.list_changes(today)):
+        is_due = day <= end or today - _ABOLISHED <= end < today + _NOTICE
+        if is_due and not post.find_holders(day):
+            return day
+    return None
 
 
 def _find_reviewed_year(office: Office) -> int:

@@ -15,6 +15,7 @@ from pbj_rules.values.names import fold_number
 
 __all__ = [
     "NumberForm",
+    "describe_form",
     "find_form",
     "group_by_form",
     "has_running_number",
@@ -84,6 +85,15 @@ def find_form(profile: Profile, paper: str, unit: str) -> NumberForm | None:
     return NumberForm(fold_number(number), "{tahun}" in pieces)
 
 
+def describe_form(profile: Profile, paper: str, unit: str, year: int) -> str:
+    """Return how a year's numbers look, with dots for what differs from paper to paper."""
+    known = {"{kode}": _code(profile, paper), "{tahun}": str(year)}
+    form = ""
+    for text in _pieces(profile, paper, unit, group=_GROUP):
+        form += known.get(text, "…") if text.startswith("{") else text
+    return form
+
+
 def group_by_form(profile: Profile, unit: str) -> Mapping[NumberForm, frozenset[str]]:
     """Return the kinds of paper that can bear the letterhead of the office or a unit, by the form of their numbers."""
     if unit not in profile.number_forms:
@@ -144,7 +154,12 @@ def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True, gro
     is_own = unit in ("", profile.kantor.nama)
     names = (profile.nomor.unit or profile.kantor.nama,) if is_own else (owner.nama, *owner.alias) if owner else (unit,)
     is_borrowed = not is_own and not (owner and owner.pola_nomor) and "{unit}" not in pattern
-    if marked and is_borrowed and paper in profile.templates.definitions.numbers.with_unit:
+    if (
+        marked
+        and is_borrowed
+        and not profile.nomor_menurut_pola
+        and paper in profile.templates.definitions.numbers.with_unit
+    ):
         pattern = re.sub(r"(?=(/\{(bulan|bulan_romawi|tahun)\})*$)", "/{unit}", pattern, count=1)
     pattern = pattern.replace(_GROUP, group) if group else _GROUP_WITH_SEPARATOR.sub("", pattern)
     return [text for text in re.split(r"(\{[^{}]*\})", pattern.replace("{unit}", _mark_unit(names))) if text]

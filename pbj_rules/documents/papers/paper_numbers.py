@@ -119,7 +119,7 @@ class PaperNumbers:
         package = f", {holder.package.kind} {holder.package}" if str(holder.package) else ""
         filler.problems.append(
             Problem(
-                f"nomor “{stated}” sudah diberikan kepada naskah lain: nomor urut {read[1]} `{made.id}` tahun"
+                f"nomor “{stated}” sudah diberikan kepada naskah lain: nomor urut {read[1]} `{holder.paper}` tahun"
                 f" {read[0]} milik kasus `{holder.case}`{package}",
                 path=f"{self.typed.given(made.id, made.number)[1]}.nomor",
                 expected="nomor yang belum dipakai",

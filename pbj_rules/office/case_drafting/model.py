@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from functools import cached_property, partial
 from operator import call
 from typing import TYPE_CHECKING
 
 from attrs import evolve, frozen
 
+from pbj_rules.errors import MissingStoreError
 from pbj_rules.office.case_drafting.planning import plan_case
 from pbj_rules.runtime.tracking import Memo, Recall
 from pbj_rules.values.arithmetic import use_own_arithmetic
@@ -49,9 +50,16 @@ class CaseDrafting:
         units, name = profile.perangkat_daerah, profile.defaults.find_unit(self.typed.paket)
         if self.office.folder is None or not name or name in units:
             return profile
-        if (unit := units.get(self.office.former_names.get(fold_name(name), ""))) is None:
+        if (unit := units.get(self._read_former_names().get(fold_name(name), ""))) is None:
             return profile
         return evolve(profile, perangkat_daerah={**units, unit.nama: evolve(unit, alias=(*unit.alias, name))})
+
+    def _read_former_names(self) -> Mapping[str, str]:
+        """A lost store stops no draft, which warns of it."""
+        try:
+            return self.office.former_names
+        except MissingStoreError:
+            return {}
 
     @cached_property
     def regulation(self) -> Regulation:

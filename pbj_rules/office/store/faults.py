@@ -11,7 +11,7 @@ from sqlalchemy import URL
 from sqlalchemy.exc import DataError, DBAPIError, IntegrityError, PendingRollbackError
 from sqlalchemy.exc import TimeoutError as NoConnectionError
 
-from pbj_rules.errors import InputError, StoreUnavailableError
+from pbj_rules.errors import InputError, MissingStoreError, StoreUnavailableError
 from pbj_rules.office.store.addresses import describe_address
 from pbj_rules.runtime.credentials import redact
 
@@ -81,9 +81,15 @@ def not_a_store(store: URL) -> InputError:
     )
 
 
-def missing_store(store: URL) -> InputError:
+def missing_store(store: URL, *, is_remembered: bool = False) -> InputError:
+    """``is_remembered``: an office folder says that it existed."""
     message, remedy = "buku register nomor tidak ditemukan", "periksa alamatnya, atau pulihkan dengan `pbj restore`"
-    return StoreUnavailableError.of(message, describe_address(store), remedy=remedy, kode="berkas-tidak-ditemukan")
+    if is_remembered:
+        remedy += (
+            ". Bila memang hendak mulai dari kosong, hapus simpanan.json di folder kantor dan jalankan ulang "
+            "programnya; nomor lalu mulai lagi dari 1, kecuali deretnya dilanjutkan dengan `pbj register --lanjut`"
+        )
+    return MissingStoreError.of(message, describe_address(store), remedy=remedy, kode="berkas-tidak-ditemukan")
 
 
 def newer_store(store: URL) -> InputError:

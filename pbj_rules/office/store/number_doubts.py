@@ -11,7 +11,6 @@ from sqlalchemy import Column, ColumnElement, Connection, Integer, Row, Table, T
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.office.store.counting.counters import SharedCounter, find_counter, read_starts
 from pbj_rules.office.store.positions import SAME_PAPER, find_corrected, find_position, is_far
-from pbj_rules.office.store.series import match_series
 from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, STARTS, TABLES
 from pbj_rules.office.store.units import Roster
 from pbj_rules.values.formatting import tanggal_panjang
@@ -60,12 +59,11 @@ def describe_doubts(
     series = counter.match_numbers() & ~being_issued
     starts = counter.select_starts(read_starts(connection), roster)
     start = counter.find_start(starts, roster)
-    own_series = match_series(unit, letter.paper, year) & ~being_issued
     guesses = roster.list_guesses(unit, profile)
     doubts = (
         *_describe_restore(connection, counter, starts, number),
         *_describe_jump(connection, series, start, letter, number, typed=typed),
-        *_describe_guess(connection, own_series, guesses, letter, roster.list_names(unit)[0]),
+        *_describe_guess(connection, series & (NUMBERS.c.unit == unit), guesses, letter, roster.list_names(unit)[0]),
     )
     return ". ".join(doubts)
 

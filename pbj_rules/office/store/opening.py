@@ -10,7 +10,7 @@ from functools import cache, partial
 from operator import call
 from os import getpid, lstat
 from threading import RLock
-from typing import Any, Final
+from typing import Any, Final, Protocol
 from weakref import WeakValueDictionary
 
 from attrs import evolve, field, frozen
@@ -38,6 +38,7 @@ from pbj_rules.office.store.snapshots import Snapshots
 from pbj_rules.office.store.upgrading import is_current, upgrade
 from pbj_rules.runtime.files import HALF_WRITTEN
 from pbj_rules.runtime.open_files import IN_USE
+from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sqlite_files import build_uri, create_private, guard_file, is_on_network
 
 __all__ = ["CHECKSUMS", "Kept", "Store"]
@@ -108,17 +109,29 @@ class Kept:
         return Snapshots(self.connection)
 
 
+class Witness(Protocol):
+    """What knows, outside a store, that it was made."""
+
+    def has_seen(self) -> bool:
+        """Return whether the store existed once."""
+
+    def record(self, store: Store, /) -> None:
+        """Note that it exists, if that can be noted."""
+
+
+@accept_old_pickles
 @frozen
 class Store:
     """A store, made at its first write: a file on a disk of this machine, or a PostgreSQL database by its address.
 
     ``timeout``: how many seconds to wait for another writer. ``must_exist``: if it is gone, fail instead of
-    starting an empty one, which would give the same numbers again.
+    starting an empty one, which would give the same numbers again. So it does once its ``witness`` has seen it.
     """
 
     address: URL = field(converter=parse_address, repr=describe_address)
     timeout: float = 30.0
     must_exist: bool = field(default=False, kw_only=True)
+    witness: Witness | None = field(default=None, kw_only=True, eq=False, repr=False)
 
     @classmethod
     def passing(cls) -> Store:
@@ -295,7 +308,7 @@ class Store:
             with saying(self.address), held.begin_nested():  # or a failed read would abort PostgreSQL's transaction
                 yield held
             return
-        creates = to_write and not self.must_exist
+        creates = to_write and not self._is_required()
         if creates or not self._lacks_file():
             with saying(self.address), self._open_connection(to_write=to_write) as connection:
                 # A file's connection lasts one request, whose readers ask once. A writer always asks.
@@ -309,12 +322,17 @@ class Store:
                     elif to_write and self.is_file and not connection.info["immutable"]:
                         _set_journal(connection, self.name)
                     connection.commit()
+                    if creates and self.witness is not None:
+                        self.witness.record(self)
                     with hold(connection):
                         yield connection
                     return
-        if self.must_exist:
-            raise missing_store(self.address)
+        if self._is_required():
+            raise missing_store(self.address, is_remembered=self.witness is not None)
         yield None
+
+    def _is_required(self) -> bool:
+        return self.must_exist or (self.witness is not None and self.witness.has_seen())
 
     @contextmanager
     def _opened(self, *, to_write: bool = False) -> Iterator[Connection]:
@@ -328,7 +346,7 @@ class Store:
     @contextmanager
     def _open_connection(self, *, to_write: bool) -> Iterator[Connection]:
         is_on_disk = self.is_file and self.address.database
-        if is_on_disk and to_write and not self.must_exist:
+        if is_on_disk and to_write and not self._is_required():
             create_private(self.name)
         with guard_file(self.name, to_write=to_write) if is_on_disk else nullcontext(False) as immutable:
             engine = _get_engine(self, to_write=to_write and not self.is_file, immutable=immutable)

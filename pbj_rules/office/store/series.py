@@ -1,25 +1,23 @@
-"""Number series: where each continues, and which numbers occur twice."""
+"""Number series: where each continues, and which numbers occur twice. `counting` says which papers share one."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
-from attrs import asdict, frozen
-from sqlalchemy import ColumnElement, Connection, Row, Table, and_, exists, func, insert, select, tuple_, update
+from attrs import asdict, evolve, field, frozen
+from sqlalchemy import Connection, Row, Table, and_, exists, func, insert, select, update
 
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.printed_values import PrintedValues
-from pbj_rules.office.store.counting.counters import SharedCounter, choose_start, find_counter, read_starts
+from pbj_rules.office.store.counting.counters import SharedCounter, read_starts
 from pbj_rules.office.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
 from pbj_rules.office.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED, STARTS
-from pbj_rules.office.store.units import Roster, find_unit
+from pbj_rules.office.store.units import Roster
+from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.values.names import fold_name, fold_number
-
-if TYPE_CHECKING:
-    from pbj_rules.documents.papers.profile import Profile
 
 __all__ = [
     "MISSING_ORIGINAL",
@@ -28,7 +26,6 @@ __all__ = [
     "SeriesBook",
     "describe_printed",
     "find_next",
-    "match_series",
     "select_printed",
 ]
 
@@ -36,19 +33,43 @@ __all__ = [
 MISSING_ORIGINAL: Final = and_(NUMBERS.c.asal != "", NUMBERS.c.tanpa_asli == "", ~exists().where(SAME_PAPER))
 
 
+@accept_old_pickles
 @frozen
 class Series:
-    """A series with its last and next running number. ``unit`` or ``naskah`` is None in a setting for all of them."""
+    """A series with its last and next running number. ``unit`` or ``naskah`` is None if it counts several.
+
+    Attributes:
+        bentuk: How its numbers look, such as ``000.3/…/DISDIK/2026``; empty if that is not known.
+        is_yearless: It runs on through the years; ``tahun`` is then its latest.
+    """
 
     unit: str | None
     naskah: str | None
     tahun: int
     terakhir: int
     berikut: int
+    bentuk: str = field(default="", eq=False, repr=False)
+    is_yearless: bool = field(default=False, eq=False, repr=False)
+
+    @property
+    def is_start(self) -> bool:
+        """Whether it only says where several series without a number will begin."""
+        return not self.bentuk and (self.unit is None or self.naskah is None)
+
+    def describe_papers(self, titles: Mapping[str, str] | None = None) -> str:
+        """Return which papers it numbers, in Indonesian. Without ``titles`` a kind is called by its id."""
+        if self.naskah is None:
+            return "deret yang belum dipakai" if self.is_start else f"naskah bernomor {self.bentuk}"
+        title = (titles or {}).get(self.naskah, self.naskah)
+        return f"{title} yang belum pernah diberi nomor" if self.is_start else title
+
+    def describe_year(self) -> str:
+        """Return its year in Indonesian."""
+        return "semua tahun" if self.is_yearless else str(self.tahun)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the series as JSON values."""
-        return asdict(self)
+        return {name: getattr(self, name) for name in ("unit", "naskah", "tahun", "terakhir", "berikut")}
 
 
 @frozen
@@ -78,59 +99,10 @@ class Duplicate:
 
 @frozen
 class SeriesBook:
-    """The series of one transaction, grouped by the units of ``roster``, which need not be stored yet.
-
-    ``profile``: its patterns say which series share a counter.
-    """
+    """The stored numbers of one transaction, grouped by the units of ``roster``, which need not be stored yet."""
 
     connection: Connection
     roster: Roster
-    profile: Profile | None = None
-
-    def list_series(self) -> tuple[Series, ...]:
-        """Return every series that has a number or a starting point, the latest year first.
-
-        Series that share a counter all show its last and next number.
-        """
-        starts = read_starts(self.connection)
-        numbered = self._read_numbered()
-        keys: dict[tuple[int | None, str | None, int], None] = {}
-        for start in starts:
-            unit = None if start.unit is None else self.roster.names[start.unit].unit
-            keys[unit, start.naskah, start.tahun] = None
-        keys |= dict.fromkeys(numbered)
-        found = []
-        positions: dict[object, tuple[int, int]] = {}
-        for unit, paper, year in keys:
-            name = None if unit is None else self.roster.list_names(unit)[0]
-            if name is None or paper is None:
-                found.append(Series(name, paper, year, 0, choose_start(starts, self.roster, unit, paper, year)))
-                continue
-            counter = find_counter(self.roster, self.profile, name, paper, year)
-            key = frozenset(counter.papers.items()), counter.year
-            if key not in positions:
-                rows = [row for series, own in numbered.items() if counter.has(*series) for row in own]
-                positions[key] = self._find_position(rows, counter.find_start(starts, self.roster))
-            found.append(Series(name, paper, year, *positions[key]))
-        return tuple(sorted(found, key=lambda series: (-series.tahun, series.unit or "", series.naskah or "")))
-
-    def _read_numbered(self) -> dict[tuple[int, str, int], list[Row[Any]]]:
-        """Return, by unit, kind and year, a row for each name that the unit was written with."""
-        series = NUMBERS.c.kantor, NUMBERS.c.naskah, NUMBERS.c.tahun
-        corrected = func.count(ISSUED.c.id).label("dikoreksi")
-        statement = select(*series, func.max(NUMBERS.c.urut).label("terakhir"), corrected).group_by(*series)
-        numbered: dict[tuple[int, str, int], list[Any]] = defaultdict(list)
-        for row in self.connection.execute(statement.outerjoin_from(NUMBERS, ISSUED, and_(SAME_PAPER, REPLACED))):
-            numbered[self.roster.add(row.kantor), row.naskah, row.tahun].append(row)
-        return numbered
-
-    def _find_position(self, rows: Sequence[Row[Any]], start: int) -> tuple[int, int]:
-        """The rows are matched by name, because the stored units may not be those of the roster yet."""
-        if not any(row.dikoreksi for row in rows):
-            last = max((row.terakhir for row in rows), default=0)
-            return last, max(last + 1, start)
-        written = tuple_(NUMBERS.c.kantor, NUMBERS.c.naskah, NUMBERS.c.tahun)
-        return find_position(self.connection, written.in_([tuple(row[:3]) for row in rows]), start)
 
     def set_start(self, unit: str | None, paper: str | None, year: int, number: int, who: str, when: datetime) -> None:
         """Record the next number of the series that match."""
@@ -138,7 +110,7 @@ class SeriesBook:
         self.connection.execute(insert(STARTS).values(**series, berikut=number, oleh=who, kapan=when.isoformat()))
 
     def find_duplicates(self) -> tuple[Duplicate, ...]:
-        """Return the papers that share a running number, within a series, or a printed number."""
+        """Return the papers that share a running number, within a unit, kind and year, or a printed number."""
         found: dict[frozenset[tuple[Any, ...]], Duplicate] = {}
         for table in (NUMBERS, PRINTED):
             groups = defaultdict(list)
@@ -218,16 +190,11 @@ def _was_typed(row: Row[Any]) -> bool:
     return PrintedValues.from_json(row.nilai).stated.get(f"isian.{row.naskah}[{row.pembuatan}].nomor") is not None
 
 
-def match_series(unit: int | None, paper: str, year: int) -> ColumnElement[bool]:
-    """Return the condition for the rows of one unit, kind and year in `NUMBERS`; an unknown unit has none."""
-    return and_(NUMBERS.c.unit == unit, NUMBERS.c.naskah == paper, NUMBERS.c.tahun == year)
-
-
-def find_latest_day(connection: Connection, office: str, paper: str, today: date) -> date | None:
-    """Return the date of the latest paper of a kind that an office has numbered in any year, up to ``today``."""
-    is_of_series = and_(NUMBERS.c.unit == find_unit(connection, office), NUMBERS.c.naskah == paper)
+def find_latest_day(connection: Connection, counter: SharedCounter, today: date) -> date | None:
+    """Return the date of the latest paper that a series has numbered in any year, up to ``today``."""
+    in_any_year = evolve(counter, year=None).match_numbers()
     day: date | None = connection.scalar(
-        select(func.max(NUMBERS.c.tanggal)).where(is_of_series, NUMBERS.c.tanggal <= today)
+        select(func.max(NUMBERS.c.tanggal)).where(in_any_year, NUMBERS.c.tanggal <= today)
     )
     return day
 

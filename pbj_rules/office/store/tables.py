@@ -83,7 +83,7 @@ STARTS: Final = Table(
     Column("oleh", Text, nullable=False),
     Column("kapan", Text, nullable=False),
 )
-# A series is `unit`, `naskah` and `tahun`. `kantor` is the name as it was written.
+# The running numbers. `SharedCounter` says which rows are one series. `kantor` is the name as it was written.
 NUMBERS: Final = Table(
     "nomor",
     TABLES,

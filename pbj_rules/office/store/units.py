@@ -177,7 +177,7 @@ def find_unit(connection: Connection, name: str) -> int | None:
 
 
 def lock_series(connection: Connection, name: str, paper: str) -> None:
-    """Lock a unit's series of one paper, of every year; all units if this one must be added."""
+    """Lock a unit's numbers of one kind, of every year; all units if this one must be added."""
     if is_shared(connection):
         lock(connection, Lock.UNITS, shared=True)
         if (unit := find_unit(connection, name)) is None:

@@ -2,15 +2,16 @@
 
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
-from datetime import date
+from datetime import date, timedelta
 from random import Random
 
 import docx
 import pytest
 
-from pbj_rules import Desk, Office
+from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.series import continue_series, report_series
 from pbj_rules.office.store.counting.case_numbers import CaseNumbers
 from pbj_rules.runtime.resources import samples_directory
@@ -190,3 +191,54 @@ def test_no_number_repeats_and_no_series_has_a_gap(folder, address, seed):
             series[name_series(pattern, paper.id, unit, day)] += list_running([paper])
     for name, running in series.items():
         assert sorted(running) == list(range(1, len(running) + 1)), name
+
+
+def read_next(desk, pattern, paper, unit, day):
+    """Return the next number that the page of numbers gives for a paper's series."""
+    letterhead = desk.office().profile.kantor.nama if NOTES[paper] == "kantor" else unit
+    found = []
+    for series in desk.series().buku:
+        is_of_year = series.tahun == day.year or "{tahun}" not in pattern
+        if is_of_year and series.unit in (None, letterhead) and series.naskah in (None, paper):
+            found.append(series.berikut)
+    assert len(found) <= 1, pattern
+    return found[0] if found else 1
+
+
+@pytest.mark.parametrize("seed", subset(range(40), range(6)))
+@pytest.mark.sample(2)
+def test_sets_with_typed_numbers_rise_with_their_dates(folder, address, seed):
+    random = Random(seed)
+    add_notes(folder)
+    pattern = draw_pattern(random)
+    office = open_with(folder, pattern, address)
+    desk, printed = Desk(lambda: office, lambda: NOW), {}
+    for number in range(10):
+        name, unit = f"k{number}", random.choice([HEALTH, EDUCATION])
+        papers = random.sample(list(NOTES), random.randint(1, 3))
+        days = {paper: date(2026, 12, 28) + timedelta(random.randint(0, 6)) for paper in papers}
+        series = {paper: name_series(pattern, paper, unit, days[paper]) for paper in papers}
+        due = {series[paper]: read_next(desk, pattern, paper, unit, days[paper]) for paper in papers}
+        first = min(papers, key=days.get)
+        if series[first] in printed and random.random() < 0.5:
+            with pytest.raises(InputError, match="sudah diberikan kepada naskah lain"):
+                issue_dated(office, name, days, unit, {first: random.choice(printed[series[first]])})
+        typed = {}
+        if list(days.values()).count(days[first]) == 1 and random.random() < 0.4:
+            due[series[first]] += random.randint(0, 3)
+            letterhead = office.profile.kantor.nama if NOTES[first] == "kantor" else unit
+            running = str(due[series[first]])
+            typed[first] = spell_number(office.profile, first, days[first], running, letterhead, "Pokja 1")
+        issued = issue_dated(office, name, days, unit, typed)
+        for paper in sorted(issued, key=lambda paper: (paper.tanggal, list_running([paper]))):
+            assert list_running([paper]) == [due[series[paper.id]]], (pattern, name, paper.id)
+            due[series[paper.id]] += 1
+            printed.setdefault(series[paper.id], []).append(paper.nomor)
+    assert report_series(office).ganda == ()
+
+
+def issue_dated(office, name, days, unit, typed):
+    package = {"nama": name, "perangkat_daerah": unit, "kelompok_kerja": "Pokja 1"}
+    entries = {paper: {"tanggal": day, "nomor": typed.get(paper)} for paper, day in days.items()}
+    case = {"kasus": name, "sop": "perencanaan-pengadaan", "tanggal": "2026-12-28", "paket": package, "isian": entries}
+    return office.prepare(case).render(list(days), final=True)

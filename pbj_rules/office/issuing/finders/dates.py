@@ -16,15 +16,17 @@ from pbj_rules.office.issuing.doubts import (
     DATE,
     NUMBER,
     OFFICIAL,
+    VACANT,
     Candidate,
     Doubt,
     Level,
     Subject,
 )
 from pbj_rules.office.issuing.former_officials import describe_former_officials
+from pbj_rules.office.issuing.vacancies import list_vacancies
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.budget_years import find_budget_year
-from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.formatting import kapital_awal, tanggal_panjang
 
 _MANY_MONTHS: Final = timedelta(days=270)  # a late receipt of December stays quiet
 _UNSTATED_DAY: Final = "sebelum hari ini, padahal tanggal itu tidak diketik dan keputusannya diambil menurut hari itu"
@@ -71,11 +73,15 @@ def _find_far_later_day(subject: Subject, paper: Candidate) -> date | None:
         return None
     if paper.day >= subject.today - _MANY_MONTHS:
         return None
-    from pbj_rules.office.store.series import find_latest_day  # a host's own register needs no store
+    from pbj_rules.office.store.counting.counters import find_counter  # a host's own register needs no store
+    from pbj_rules.office.store.series import find_latest_day
+    from pbj_rules.office.store.units import Roster
 
     graph = subject.get_view(paper).papers.build_graph()
     letter = graph.register.letter(graph.produced[paper.key], paper.day)
-    latest = find_latest_day(subject.kept.connection, letter.office, letter.paper, subject.today)
+    connection = subject.kept.connection
+    counter = find_counter(Roster.load(connection), graph.profile, letter.office, letter.paper, paper.day.year)
+    latest = find_latest_day(connection, counter, subject.today)
     return latest if latest is not None and paper.day < latest - _MANY_MONTHS else None
 
 
@@ -159,3 +165,16 @@ def find_former_officials(subject: Subject) -> Iterator[Doubt]:
             continue
         for text in describe_former_officials(subject.binding, paper.key, paper.day):
             yield Doubt(OFFICIAL, Level.CONFIRM, text, (paper.name,))
+
+
+def find_vacant_posts(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each signer whom a paper cannot name, as the post has terms and none includes its date."""
+    for paper in subject.new:
+        if paper.day is None:
+            continue
+        for place, reason in list_vacancies(subject.get_view(paper), paper.key, paper.day):
+            sentence = kapital_awal(reason)
+            text = f"{sentence}. Sebutkan siapa yang menandatangani"
+            remedy = f"isi `{place}`, atau catat penggantinya dalam profil"
+            warning = f"{sentence}, sehingga namanya tidak tercetak; {remedy}"
+            yield Doubt(VACANT, Level.CHOOSE, text, (paper.name,), places=(place,), warning=warning)

@@ -39,6 +39,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     other_packages.find_renamed_suppliers,
     reviews.find_unapproved_texts,
     dates.find_former_officials,
+    dates.find_vacant_posts,
     corrections.find_unprinted_changes,
     payments.find_unissued_payments,
 ]

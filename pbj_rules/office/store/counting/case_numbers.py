@@ -72,7 +72,7 @@ class CaseNumbers:
         """Yield what the case states for the counter's other kinds. The register learns it only when they are read."""
         if self.case is None:
             return
-        for paper in set().union(*counter.papers.values()) - {letter.paper}:
+        for paper in counter.kinds - {letter.paper}:
             for entries in list_entries(self.case.isian.get(paper)):
                 if isinstance(entries.get("nomor"), str):
                     yield fold_number(entries["nomor"])

@@ -1,14 +1,14 @@
-"""Which numbers count together. They are stored by unit, kind and year; those that print alike share one counter."""
+"""What a series is. Numbers are stored by unit, kind and year; those that print alike share one counter."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, Row, and_, false, or_, select
 
-from pbj_rules.documents.papers.numbering import find_form, group_by_form
+from pbj_rules.documents.papers.numbering import NumberForm, find_form, group_by_form
 from pbj_rules.office.store.tables import NUMBERS, STARTS
 from pbj_rules.office.store.units import OFFICE, Roster
 
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 @frozen
 class SharedCounter:
-    """The kinds of paper, by unit, that take their running numbers from one count.
+    """A series: the kinds of paper, by unit, that take their running numbers from one count.
 
     Attributes:
         year: None if it runs on through the years.
@@ -28,6 +28,16 @@ class SharedCounter:
     papers: Mapping[int, frozenset[str]]
     year: int | None
     form: str = ""
+
+    @property
+    def key(self) -> Hashable:
+        """What tells it from every other series."""
+        return frozenset(self.papers.items()), self.year
+
+    @property
+    def kinds(self) -> frozenset[str]:
+        """Its kinds of paper, under any letterhead."""
+        return frozenset().union(*self.papers.values())
 
     def match_numbers(self) -> ColumnElement[bool]:
         """Return the condition for its rows in `NUMBERS`."""
@@ -44,18 +54,22 @@ class SharedCounter:
         """Return whether the numbers of a unit, kind and year belong to it."""
         return paper in self.papers.get(unit, ()) and self.year in (None, year)
 
+    def concerns(self, unit: int | None, paper: str | None) -> bool:
+        """Return whether it numbers a kind of paper under a unit's letterhead. None means any."""
+        kinds = self.kinds if unit is None else self.papers.get(unit, frozenset())
+        return bool(kinds) and paper in (None, *kinds)
+
     def select_starts(self, starts: Iterable[Row[Any]], roster: Roster) -> list[Row[Any]]:
         """Return the rows of `STARTS` that concern a part of it."""
         selected = []
         for start in starts:
-            units = self.papers if start.unit is None else [roster.names[start.unit].unit]
-            kinds = {paper for unit in units for paper in self.papers.get(unit, ())}
-            if self.year in (None, start.tahun) and kinds and start.naskah in (None, *kinds):
+            unit = None if start.unit is None else roster.names[start.unit].unit
+            if self.year in (None, start.tahun) and self.concerns(unit, start.naskah):
                 selected.append(start)
         return selected
 
     def find_start(self, starts: Iterable[Row[Any]], roster: Roster) -> int:
-        """Return the highest number from which one of its series was told to continue, else 1."""
+        """Return the highest number from which a part of it was told to continue, else 1."""
         own = self.select_starts(starts, roster)
         highest = 1
         for year in {start.tahun for start in own}:
@@ -77,6 +91,15 @@ def find_counter(roster: Roster, profile: Profile | None, office: str, paper: st
         if alike:
             papers[unit] = papers.get(unit, frozenset()) | alike
     return SharedCounter(papers, year if form.has_year else None, form.key)
+
+
+def list_counters(roster: Roster, profile: Profile, year: int) -> list[SharedCounter]:
+    """Return every counter of a year that the office and its known units can use."""
+    by_form: dict[NumberForm, dict[int, frozenset[str]]] = {}
+    for unit, name in _list_letterheads(roster, profile, profile.kantor.nama):
+        for form, kinds in group_by_form(profile, name).items():
+            by_form.setdefault(form, {})[unit] = kinds
+    return [SharedCounter(papers, year if form.has_year else None, form.key) for form, papers in by_form.items()]
 
 
 def _list_letterheads(roster: Roster, profile: Profile, office: str) -> list[tuple[int, str]]:

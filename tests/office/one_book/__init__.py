@@ -1,0 +1,1 @@
+"""An office with one book of outgoing letters for each letterhead."""

@@ -1,0 +1,135 @@
+"""An office that has written its store never starts an empty one by itself."""
+
+import json
+import shutil
+
+import pytest
+
+from pbj_rules import Desk, InputError, Office, Offices
+from pbj_rules.cli.main import main
+from pbj_rules.office import location
+from pbj_rules.office.backup import back_up, restore
+from tests.office.one_book.office import WHO, list_codes, make_purchase
+from tests.trials import subset
+
+MISSING = "buku register nomor tidak ditemukan"
+
+
+def write_case(folder, case):
+    file = folder.parent / f"{case['kasus']}.json"
+    file.write_text(json.dumps(case))
+    return str(file)
+
+
+def by_library(folder, case):
+    Office.open(folder).render(case, final=True)
+
+
+def by_offices(folder, case):
+    Offices(folder.parent)[folder.name].render(case, final=True)
+
+
+def by_desk(folder, case):
+    desk = Desk.open(folder)
+    package = desk.begin(case, WHO)
+    desk.paper_sets.issue(package.id, WHO, [paper.id for paper in package.papers])
+
+
+def by_command(folder, case, *options):
+    out = str(folder.parent / case["kasus"])
+    if main(["run", write_case(folder, case), "--kantor", str(folder), "--final", "--out", out, *options]):
+        raise InputError.of(MISSING)
+
+
+def by_named_register(folder, case):
+    by_command(folder, case, "--register", str(folder / "berkas.sqlite"))
+
+
+def lose_store(folder):
+    for file in folder.glob("berkas.sqlite*"):
+        file.unlink()
+
+
+ROUTES = [by_library, by_offices, by_desk, by_command, by_named_register]
+PAIRS = [(first, second) for first in ROUTES for second in ROUTES]
+
+
+@pytest.mark.parametrize(("first", "second"), subset(PAIRS, [(by_command, by_desk), (by_desk, by_command)]))
+def test_every_route_notices(folder, first, second, capsys):
+    first(folder, make_purchase("a"))
+    lose_store(folder)
+    with pytest.raises(InputError, match=MISSING) as refusal:
+        second(folder, make_purchase("b"))
+    told = f"{refusal.value} {capsys.readouterr().err}"
+    assert "pbj restore" in told
+    assert "hapus simpanan.json" in " ".join(told.split())
+    assert not (folder / "berkas.sqlite").exists()
+
+
+@pytest.mark.parametrize("is_emptied", [False, True])
+def test_the_program_that_made_the_store_notices_too(folder, is_emptied):
+    office = Office.open(folder)
+    office.render(make_purchase("a"), final=True)
+    lose_store(folder)
+    if is_emptied:
+        (folder / "berkas.sqlite").touch()
+    with pytest.raises(InputError, match=MISSING):
+        office.render(make_purchase("b"), final=True)
+
+
+def test_the_refusals_two_ways_out_work(folder):
+    by_library(folder, make_purchase("a"))
+    back_up(Office.open(folder), folder.parent / "cadangan.sqlite")
+    lose_store(folder)
+    restore(folder.parent / "cadangan.sqlite", folder)
+    assert Office.open(folder).render(make_purchase("b"), final=True)[0].nomor == "000.3/004/DISDIK/2026"
+    lose_store(folder)
+    (folder / "simpanan.json").unlink()
+    assert Office.open(folder).render(make_purchase("c"), final=True)[0].nomor == "000.3/001/DISDIK/2026"
+
+
+@pytest.mark.parametrize("unit", ["Dinas Pendidikan", "Dinas Lain"])
+def test_deciding_drafting_and_a_hosts_register_need_no_store(folder, unit):
+    by_library(folder, make_purchase("a"))
+    lose_store(folder)
+    office, case = Office.open(folder), make_purchase("b")
+    case["paket"]["perangkat_daerah"] = unit
+    assert office.prepare(case).result.status == "selesai"
+    assert all("simpanan-tak-terbaca" in list_codes(draft) for draft in office.render(case))
+    file = write_case(folder, case)
+    for command in ("run", "review"):
+        assert main([command, file, "--kantor", str(folder), "--out", str(folder.parent / command)]) == 0
+    (order,) = office.prepare(make_purchase("c"), numbers=lambda *_: 7).render(["nota-pesanan"], final=True)
+    assert order.nomor == "000.3/007/DISDIK/2026"
+    assert not (folder / "berkas.sqlite").exists()
+
+
+def test_what_writes_no_own_store_remembers_none(folder):
+    Office.open(folder).render(make_purchase("a"))
+    Office.open(folder).prepare(make_purchase("a"), numbers=lambda *_: 7).render(["nota-pesanan"], final=True)
+    by_command(folder, make_purchase("a"), "--register", str(folder.parent / "lain.sqlite"))
+    assert [file.name for file in folder.iterdir()] == ["profil.yaml"]
+
+
+def test_a_moved_office_goes_on(folder):
+    by_library(folder, make_purchase("a"))
+    moved = shutil.move(folder, folder.parent / "pindah")
+    assert Office.open(moved).render(make_purchase("b"), final=True)[0].nomor == "000.3/004/DISDIK/2026"
+
+
+def test_a_folder_that_takes_no_note_still_issues(folder, monkeypatch):
+    def refuse(*_files, **_options):
+        raise InputError.of("folder hanya dapat dibaca")
+
+    monkeypatch.setattr(location, "write_files", refuse)
+    by_library(folder, make_purchase("a"))
+    assert len(Office.open(folder).numbers()) == 3
+
+
+def test_a_register_that_was_brought_over_is_remembered(folder):
+    by_library(folder, make_purchase("a"))
+    new = folder.parent / "baru"
+    assert main(["init", str(new), "--register", str(folder / "berkas.sqlite")]) == 0
+    lose_store(new)
+    with pytest.raises(InputError, match=MISSING):
+        Office.open(new).numbers()
