@@ -72,6 +72,8 @@ def parse_value(
     except ParseError as error:
         message = f"“{' '.join(str(raw).split()):.60}” {error.reason or 'tidak terbaca'}"
         expected = _EXPECTED.get(kind) or ", ".join(dict.fromkeys(choices))
+        if kind == "jumlah" and is_year_place(place):
+            expected = "tahun dengan empat angka, mis. 2027 atau APBD 2027"
         kode = _CODES.get(kind, "bukan-bilangan")
         raise InputError.of(message, path=place, expected=expected, remedy=error.remedy, kode=kode) from None
 

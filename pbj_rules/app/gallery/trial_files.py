@@ -13,7 +13,9 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.beginning import begin_named
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.writer import TypedText, case_text
+from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.inputs.paper_entries import list_copies
+from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.model import Office
 
@@ -34,7 +36,7 @@ def drop_unused(office: Office, case: Case, typed: Collection[str]) -> Case:
         if (again.keputusan, again.dokumen) == (result.keputusan, result.dokumen):  # else a paper's condition reads one
             case = shorter
     # What only an unused entry read is unused in its turn.
-    while unused := set(office.prepare(case, issued=()).list_unused_places()).difference(typed):
+    while unused := _list_unwanted(office, case).difference(typed):
         whole = case.to_dict()
         file = with_values(whole, dict.fromkeys(sorted(unused)))
         for paper, entries in whole["isian"].items():
@@ -45,6 +47,17 @@ def drop_unused(office: Office, case: Case, typed: Collection[str]) -> Case:
             break
         case = shorter
     return case
+
+
+def _list_unwanted(office: Office, case: Case) -> set[str]:
+    """Return the entries that no paper prints, and those that ask for a paper which the decisions rule out."""
+    prepared = office.prepare(case, issued=())
+    places = set(prepared.list_unused_places())
+    for finding in prepared.findings:
+        paper = find_paper(finding.tempat[0]) if finding.id == FALSE_PREMISE else None
+        if paper is not None and office.templates.fields.papers[paper.id].extra is not None:
+            places.add(f"isian.{paper.id}")
+    return places
 
 
 def write_case_file(office: Office, scenario: Scenario, case: Case) -> tuple[str, bytes]:

@@ -12,6 +12,7 @@ from typing import Any, Final
 
 from attrs import evolve
 
+from pbj_rules.app.packages.awaiting import list_due_findings
 from pbj_rules.app.packages.issuers import find_answerers, name_turn
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.policy import load_policy
@@ -190,6 +191,6 @@ def _count_papers(package: Package, today: str) -> dict[str, Any]:
         "naskah": len(papers),
         "terbit": sum(one.keadaan == "terbit" for one in papers),
         "belum_lengkap": sum(one.keadaan == "konsep" and bool(one.own_blanks) for one in papers),
-        "temuan": sum(one.alasan is None for one in package.result.pemeriksaan or ()),
+        "temuan": sum(finding.alasan is None for finding in list_due_findings(package)),
     }
     return {**_summarize(package), "hitungan": stamp | counts}

@@ -8,6 +8,7 @@ from lxml.html import fromstring
 from pbj_rules import InputError
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.cli.main import main
+from pbj_rules.values.parse import parse_value
 from tests.app.web.admin.imports import run_import
 from tests.app.workflow.money import WHO, purchase
 
@@ -70,3 +71,8 @@ def test_the_main_search_finds_a_paper_by_its_number(desk, program):
     part = fromstring(program.get("/", params={"cari": number.partition("/")[2]}).text)
     assert part.xpath("//*[@id='register']//*[@class='nama']/text()") == [number]
     assert "Tidak ada paket yang cocok" in program.get("/", params={"cari": f"9{number}"}).text
+
+
+def test_a_short_year_is_refused_with_an_example_of_a_year():
+    with pytest.raises(InputError, match="tahun dengan empat angka"):
+        parse_value("jumlah", "APBD 27", place="paket.tahun_anggaran")

@@ -147,7 +147,7 @@ def test_hints_name_the_outcome_and_say_where_the_flow_ends(desk):
         assert "Lanjut ke" not in hints
         assert "memyampaikan" not in hints
         desk.answer(1, WHO, fact, answer)
-    assert "Gagal. Alur berakhir di sini" in hints
+    assert "Gagal. Lalu dibuat: Berita acara tender/seleksi gagal. Alur berakhir di sini" in hints
 
 
 @pytest.mark.parametrize(

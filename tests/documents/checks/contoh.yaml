@@ -390,6 +390,9 @@
 - pemeriksaan: dua-penawar-satu-npwp
   salah: {kasus: barang, ubah: {'penyedia[3].npwp': 0006667778735000}}
   boleh: {kasus: barang, ubah: {'penyedia[3].npwp': 0007778889735000}, karena: bentuk 16 angka dari NPWP-nya sendiri}
+- pemeriksaan: penyedia-tercatat-dua-kali
+  salah: {kasus: konsultansi, ubah: {'penyedia[1].npwp': 00.666.777.8-735.000, 'penyedia[4].npwp': 0006667778735000}}
+  boleh: {kasus: barang, ubah: {'penyedia[3].npwp': 0006667778735000}, karena: dua penawar yang ber-NPWP sama mempunyai pemeriksaan sendiri}
 - pemeriksaan: dua-penawar-satu-alamat
   salah: {kasus: barang, ubah: {'penyedia[3].alamat': 'Jalan Contoh Nomor 16, Banjarmasin'}}
   boleh: {kasus: barang, ubah: {'penyedia[3].alamat': 'Jalan Contoh Nomor 16A, Banjarmasin'}, karena: tetangga}

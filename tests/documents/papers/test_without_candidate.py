@@ -208,3 +208,19 @@ def test_a_failed_negotiation_claims_none_with_the_reserves():
     answers = {"sebab_gagal": "tidak-ada", "ada_sanggah": False, "negosiasi_tercapai": False}
     text = read(make_tender(NATIONAL, make_bidders(*scored), "konsultansi", **answers), NEGOTIATION)
     assert "tidak mencapai kesepakatan, sehingga seleksi dinyatakan gagal" in text
+
+
+@pytest.mark.parametrize(
+    ("results", "answer", "is_told"),
+    [
+        ((PASSED, TOO_DEAR), "lainnya", True),
+        ((PASSED, TOO_DEAR), "dua-harga-terendah", True),
+        ((PASSED, TOO_DEAR), "hanya-satu", False),
+        ((PASSED, PASSED), "lainnya", False),
+        ((PASSED,), "lainnya", False),  # the second bid is not typed yet
+    ],
+)
+def test_a_sole_passing_bid_does_not_skip_its_negotiation_silently(results, answer, is_told):
+    case = make_tender(NATIONAL, make_bidders(*results), jumlah_penawaran=2, penawaran_lulus=answer)
+    levels = [found.tingkat for found in OFFICE.prepare(case).findings if found.id == "penawaran-lulus-hanya-satu"]
+    assert levels == (["periksa"] if is_told else [])

@@ -44,11 +44,15 @@ class Stage:
 
     @property
     def required(self):
-        return [index_place(name) for name in self.page.xpath("//*[@aria-required='true']/@name")]
+        return self._list_inputs("aria-required")
 
     @property
     def refused(self):
-        return [index_place(name) for name in self.page.xpath("//*[@aria-invalid='true']/@name")]
+        return self._list_inputs("aria-invalid")
+
+    def _list_inputs(self, mark):
+        names = dict.fromkeys(self.page.xpath(f"//*[@{mark}='true']/@name"))  # radio buttons share theirs
+        return [index_place(name) for name in names]
 
     def list_suggestions(self, place):
         (name,) = self.page.xpath("//*[@name=$place]/@list", place=place)

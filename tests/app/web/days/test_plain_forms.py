@@ -4,7 +4,7 @@ import re
 from functools import cache
 
 import pytest
-from lxml.html import tostring
+from lxml.html import fromstring, tostring
 
 from pbj_rules import Office
 from pbj_rules.inputs.places import with_values
@@ -123,6 +123,19 @@ def test_a_hint_under_an_answer_says_what_happens_next(walk, name):
     hints = {hint for page in pages for hint in page.xpath(under_answers)}
     assert hints
     assert [hint for hint in hints if not re.match("Lalu dibuat: |Kembali ke |Alur berakhir|Ubah metode", hint)] == []
+    legends = {legend for page in pages for legend in page.xpath("//*[@class='menurut']//dd/text()")}
+    assert [legend for legend in legends if not re.search("Lalu dibuat: |Kembali ke |Alur berakhir", legend)] == []
+
+
+def test_the_list_counts_the_findings_that_the_package_shows(desk, program):
+    case = load_sample("pengadaan-langsung/spk-lengkap-barang")
+    del case["paket"]["kode_tender"]
+    del case["fakta"]["hasil_penawaran"]
+    desk.begin(case, WHO)
+    shown = fromstring(program.get("/paket/1").text).xpath("//li[@class='temuan']")
+    assert len(shown) < len(desk.package(1).result.pemeriksaan)
+    counted = re.findall(r"(\d+) hal perlu diperiksa", program.get("/").text)
+    assert sum(map(int, counted)) == len(shown)
 
 
 @pytest.mark.parametrize("terms", [None, "Pengadaan langsung, harga terendah"])

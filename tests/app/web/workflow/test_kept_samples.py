@@ -139,3 +139,18 @@ def test_a_value_that_was_typed_but_not_tried_reaches_the_package(screen):
     with screen.expect_navigation():
         screen.get_by_role("button", name="Berlatih").click()
     assert "Rp135.000.000.000" in screen.locator("main").inner_text()
+
+
+@pytest.mark.parametrize("answer", ["tidak-sepakat", "tidak-menawar", "tidak-memenuhi-syarat"])
+def test_a_failed_invitation_leaves_no_payment_in_the_file(program, tmp_path, capsys, answer):
+    page = open_card(program, "pengadaan-langsung", {"fakta.hasil_penawaran": answer})
+    file = download_case(program, page, tmp_path)
+    assert "ba-pembayaran" not in yaml.safe_load(file.read_text("utf-8"))["isian"]
+    assert [found["id"] for found in run_case(file, capsys)["pemeriksaan"] if found["tingkat"] == "salah"] == []
+
+
+@pytest.mark.parametrize("day", range(1, 8))
+def test_what_preceded_the_start_still_does_on_any_weekday(program, tmp_path, day):
+    page = open_card(program, "penetapan", {"tanggal": f"{day} Februari 2027"})
+    case = yaml.safe_load(download_case(program, page, tmp_path).read_text("utf-8"))
+    assert case["isian"]["dok-pemilihan"]["tanggal"] <= case["isian"]["pengumuman-tender"]["tanggal"]
