@@ -65,16 +65,16 @@ class SeriesListing:
 
     def list_rows(self) -> tuple[Series, ...]:
         """Return a row for each starting point and each unit, kind and year, with the numbers of its series."""
-        rows = {}
+        rows: dict[tuple[str | None, str | None, int], Series] = {}
         for start in self._list_start_rows():
             rows[start.unit, start.naskah, start.tahun] = start
         for unit, paper, year in self._numbered:
             name = self._name_unit(unit)
             rows[name, paper, year] = Series(name, paper, year, 0, 1)
-        for (name, kind, year), row in rows.items():
-            if name is not None and kind is not None:
-                series = self.find_series(name, kind, year)
-                rows[name, kind, year] = evolve(row, terakhir=series.terakhir, berikut=series.berikut)
+        for key, row in rows.items():
+            if row.unit is not None and row.naskah is not None:
+                series = self.find_series(row.unit, row.naskah, row.tahun)
+                rows[key] = evolve(row, terakhir=series.terakhir, berikut=series.berikut)
         return _sort_series(list(rows.values()))
 
     def find_series(self, office: str, paper: str, year: int) -> Series:
