@@ -25,7 +25,15 @@ from pbj_rules.app.web.forms import read_form
 from pbj_rules.app.web.people import ask_who
 from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, moment, rendered
-from pbj_rules.errors import EvaluationError, InputError, OfficeError, PbjError, Problem, StoreUnavailableError
+from pbj_rules.errors import (
+    EvaluationError,
+    InputError,
+    MissingStoreError,
+    OfficeError,
+    PbjError,
+    Problem,
+    StoreUnavailableError,
+)
 from pbj_rules.office.store import Change
 from pbj_rules.values.parse import format_value
 
@@ -146,7 +154,11 @@ def _hide_folders(problem: Problem) -> Problem:
 def _report_outage(request: Request, error: StoreUnavailableError) -> Response:
     """Only the log names the store: nobody can be authenticated now."""
     logging.getLogger("pbj_rules").error("%s", error)
-    answer = refusal(request, 503)
+    said = _SAID[503]
+    if isinstance(error, MissingStoreError):  # waiting does not help
+        remedy = f"hubungi administrator: {error.problems[0].remedy}"
+        said = evolve(said, message=f"{said.message}, karena tidak ditemukan", remedy=remedy)
+    answer = refusal(request, 503, InputError([said]))
     answer.headers["Retry-After"] = "30"
     return answer
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Sequence
 from datetime import date
 from itertools import groupby
 
@@ -34,31 +34,45 @@ class _Turn:
         self.graph.compute(node.read, "nomor")
 
 
-def draw_numbers(parts: Iterable[tuple[CaseView, Sequence[str] | None]], register: NumberSource) -> None:
+def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: NumberSource) -> None:
     """Number papers by date, and within a day the cited one first. Rendering then finds these numbers.
 
     Args:
         parts: The names of the papers that are issued together, each with the view that prints them.
         register: The office's store. Whoever calls must roll it back if the set is refused.
     """
+    shared = _list_shared_forms(parts)
+    if not shared:
+        return
     with register.issue() as give:
-        by_form: dict[NumberForm, list[_Turn]] = defaultdict(list)
+        by_form: dict[NumberForm | None, list[_Turn]] = defaultdict(list)
         for view, names in parts:
-            selected = view.papers.select(names, final=True)
+            selected = view.papers.select(names)
             issuing = Issuing.of(view.papers.case, register, view.profile)
             wanted = frozenset(paper.key for paper in selected)
             graph = view.papers.build_graph(build_numbers(register, give, wanted, issuing))
             undrawn = view.papers.build_graph()  # a formula for a date may read numbers
             for paper in _add_typed_earlier(selected, undrawn):
-                if (paper.id, paper.number, undrawn.register.corrects(paper)) in issuing.before:
-                    continue
-                day = _read_day(undrawn, paper)
-                form = find_form(view.profile, paper.id, undrawn.register.letter(paper, day).office)
-                if day is not None and form is not None:
+                form = _find_form(undrawn, paper)
+                is_issued = (paper.id, paper.number, undrawn.register.corrects(paper)) in issuing.before
+                day = _read_day(undrawn, paper) if form in shared and not is_issued else None
+                if day is not None:
                     by_form[form].append(_Turn(view, graph, paper, day))
         for turns in by_form.values():
-            if len(turns) > 1:
-                _draw_series(turns)
+            _draw_series(turns)
+
+
+def _list_shared_forms(parts: Sequence[tuple[CaseView, Sequence[str]]]) -> set[NumberForm]:
+    """Return the forms of number that several of the papers have. Only among those is there an order."""
+    counts: Counter[NumberForm | None] = Counter()
+    for view, names in parts:
+        graph = view.papers.build_graph()
+        counts.update(_find_form(graph, paper) for paper in view.papers.select(names))
+    return {form for form, count in counts.items() if form is not None and count > 1}
+
+
+def _find_form(graph: ValueGraph, paper: Production) -> NumberForm | None:
+    return find_form(graph.profile, paper.id, graph.register.letter(paper, None).office)
 
 
 def _add_typed_earlier(selected: Sequence[Production], graph: ValueGraph) -> list[Production]:

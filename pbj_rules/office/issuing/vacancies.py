@@ -1,4 +1,4 @@
-"""Finds the posts that a paper would leave to be filled in by hand, because nobody holds them on its date."""
+"""Finds the posts that a paper names although they have no certain holder on its date."""
 
 from __future__ import annotations
 
@@ -18,11 +18,9 @@ _SOMEBODY: Final = "Pejabat Penguji Kekosongan"
 
 
 def list_vacancies(view: CaseView, paper: PaperKey, day: date) -> Iterator[tuple[str, str]]:
-    """Yield the place of each such post, and why it is empty. One that the paper has a blank for is asked already."""
+    """Yield the place of each such post, and why it is empty."""
     for role, post in view.profile.defaults.find_dated_posts(view.case).items():
-        if role == TEAM or post.find_holders(day):
-            continue
-        if _omits_holder(view, paper, role):
+        if not post.find_holders(day) and _omits_holder(view, paper, role):
             yield f"pejabat.{role}", describe_vacancy(post, day, view.office.templates.fields.roles[role])
 
 
@@ -35,7 +33,9 @@ def _omits_holder(view: CaseView, paper: PaperKey, role: str) -> bool:
     filled = evolve(view.case, pejabat={**view.case.pejabat, role: {"nama": _SOMEBODY}})
     try:
         (outline,) = view.list_outlines([paper.name])
-        if place in outline.kosong or all(source.place != place for source in outline.sources):
+        if place in outline.kosong:
+            return True
+        if role == TEAM or all(source.place != place for source in outline.sources):
             return False
         (draft,) = evolve(view.papers, case=filled).draft([paper.name])
     except InputError as error:  # rendering reports it

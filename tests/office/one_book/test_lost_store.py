@@ -9,7 +9,7 @@ from pbj_rules import Desk, InputError, Office, Offices
 from pbj_rules.cli.main import main
 from pbj_rules.office import location
 from pbj_rules.office.backup import back_up, restore
-from tests.office.one_book.office import WHO, list_codes, make_purchase
+from tests.office.one_book.office import WHO, list_codes, make_purchase, open_client, open_desk
 from tests.trials import subset
 
 MISSING = "buku register nomor tidak ditemukan"
@@ -133,3 +133,16 @@ def test_a_register_that_was_brought_over_is_remembered(folder):
     lose_store(new)
     with pytest.raises(InputError, match=MISSING):
         Office.open(new).numbers()
+
+
+def test_the_page_and_the_check_say_what_to_do(folder, capsys):
+    by_library(folder, make_purchase("a"))
+    client = open_client(open_desk(folder, "2026-12-01"))
+    assert client.get("/").status_code == 200
+    lose_store(folder)
+    page = client.get("/")
+    assert (page.status_code, str(folder) in page.text) == (503, False)
+    assert main(["check", "--kantor", str(folder)]) == 0
+    for told in (page.text, capsys.readouterr().out):
+        assert "pbj restore" in told
+        assert "hapus simpanan.json" in told

@@ -1,5 +1,7 @@
 """A series is the shared counter: in refusals, on the page of numbers and after a restore."""
 
+import re
+
 import pytest
 from lxml import html
 
@@ -115,11 +117,12 @@ def test_the_next_number_passes_over_one_that_is_printed(folder):
     assert (book.berikut, order.nomor) == (3, "X/3/DISDIK/2026")
 
 
-def test_a_kind_without_a_number_cannot_turn_its_book_back(folder):
+@pytest.mark.parametrize("paper", ["hps", None])
+def test_a_book_that_is_named_cannot_be_turned_back(folder, paper):
     desk = open_desk(folder, "2026-12-02")
     desk.office().render(load_case("first"), final=True)
     with pytest.raises(InputError, match="sudah sampai nomor 3"):
-        desk.continue_series(2, WHO, unit=UNIT, paper="hps")
+        desk.continue_series(2, WHO, unit=UNIT, paper=paper)
 
 
 def test_a_restore_names_each_book_once(folder):
@@ -129,3 +132,9 @@ def test_a_restore_names_each_book_once(folder):
     back_up(office, folder.parent / "cadangan.sqlite")
     inventory = restore(folder.parent / "cadangan.sqlite", folder.parent / "pulih")
     assert inventory.list_contents()[0][1] == [f"2026, {UNIT}, naskah bernomor 000.3/…/DISDIK/2026: 20"]
+
+
+def test_the_register_lists_a_day_in_the_order_of_its_numbers(folder, capsys):
+    Office.open(folder).render(load_case("first"), final=True)
+    assert main(["register", "--kantor", str(folder)]) == 0
+    assert re.findall(r"000\.3/(\d+)", capsys.readouterr().out) == ["001", "002", "003"]

@@ -127,7 +127,7 @@ def test_the_purchase_screen_asks_who_signs(folder):
     screen = Screen(open_client(desk)).fill(FIRST | {"paket.perangkat_daerah": UNIT, "paket.sumber_dana": "APBD"})
     assert VACANT in screen.text
     assert screen.send("terbit").answer.status_code == 422
-    screen.fill({f"pejabat.bendahara.{name}": text for name, text in SUCCESSOR.items()})
+    screen.fill({f"pejabat.bendahara[3].{name}": text for name, text in SUCCESSOR.items()})
     assert VACANT not in screen.text
     number = screen.issue()
     assert SUCCESSOR["nama"] in read_text(desk.issue(number, WHO, "kuitansi"))
@@ -135,9 +135,57 @@ def test_the_purchase_screen_asks_who_signs(folder):
 
 def test_a_post_that_every_receipt_needs_is_still_a_blank(folder):
     office = edit_posts(folder, ppk=get_post(folder, "ppk")[0] | {"selesai": "2026-11-30"})
-    assert all(CODE not in list_codes(draft) for draft in office.render(make_purchase("a")))
     with pytest.raises(InputError, match="tidak ada PPK yang menjabat"):
         office.render(make_purchase("a"), final=True)
+    desk = open_desk(folder, "2026-12-01")
+    desk.begin(make_purchase("a"), WHO)
+    text = open_form(open_client(desk)).text
+    assert "Tidak ada PPK yang menjabat pada 1 Desember 2026" in text
+    assert "Ppk" not in text
+
+
+def fill_purchase(folder, received):
+    """The PPK leaves on 30 November, between the order and the day of ``received``."""
+    edit_posts(folder, ppk=get_post(folder, "ppk")[0] | {"selesai": "2026-11-30"})
+    desk = open_desk(folder, "2026-12-01")
+    days = {"tanggal": "26/11/2026", "isian.bast-pembelian.tanggal": "27/11/2026", "isian.kuitansi.tanggal": received}
+    typed = FIRST | days | {"paket.perangkat_daerah": UNIT, "paket.sumber_dana": "APBD"}
+    return desk, Screen(open_client(desk)).fill(typed)
+
+
+def test_who_signs_in_a_gap_does_not_sign_for_the_holder_before_it(folder):
+    desk, screen = fill_purchase(folder, "1/12/2026")
+    assert "Tidak ada PPK yang menjabat pada 1 Desember 2026" in screen.text
+    screen.fill({f"pejabat.ppk[2].{name}": text for name, text in (SUCCESSOR | {"jabatan": "Plt. PPK"}).items()})
+    screen.fill({"pejabat.ppk[2].pangkat": "Penata (III/c)"})
+    number = screen.issue()
+    handover, receipt = (read_text(desk.issue(number, WHO, paper)) for paper in PAPERS[1:])
+    assert ("Ppk Lama Dik" in handover, SUCCESSOR["nama"] in handover) == (True, False)
+    assert ("Ppk Lama Dik" in receipt, SUCCESSOR["nama"] in receipt) == (False, True)
+
+
+def test_a_purchase_without_its_signer_can_be_kept_as_a_draft(folder):
+    desk, screen = fill_purchase(folder, "1/12/2026")
+    screen.send("konsep")
+    assert not desk.package(1).left
+
+
+def test_a_stand_in_is_not_stored_once_the_dates_leave_the_gap(folder):
+    desk, screen = fill_purchase(folder, "1/12/2026")
+    screen.fill({"pejabat.ppk[2].nama": SUCCESSOR["nama"]})
+    number = screen.fill({"isian.kuitansi.tanggal": "30/11/2026"}).issue()
+    assert SUCCESSOR["nama"] not in str(desk.package(number).stored.file)
+
+
+def test_two_holders_at_once_stop_a_purchase_but_not_its_draft(folder):
+    first, second = get_post(folder, "ppk")
+    edit_posts(folder, ppk=[first | {"selesai": "2027-01-08"}, second])
+    desk = open_desk(folder, "2027-01-05")
+    screen = Screen(open_client(desk)).fill(FIRST | {"paket.perangkat_daerah": UNIT, "paket.sumber_dana": "APBD"})
+    assert "tumpang tindih" in screen.text
+    assert screen.send("terbit").answer.status_code == 422
+    screen.send("konsep")
+    assert not desk.package(1).left
 
 
 @pytest.mark.parametrize(

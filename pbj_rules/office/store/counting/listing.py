@@ -77,6 +77,11 @@ class SeriesListing:
                 rows[key] = evolve(row, terakhir=series.terakhir, berikut=series.berikut)
         return _sort_series(list(rows.values()))
 
+    def find_only_series(self, office: str | None, paper: str | None, year: int) -> Series | None:
+        """Return the series that a unit and a kind of paper name; None if they name several. None stands for any."""
+        counters = list(self._select_counters(office, paper, year))
+        return self._describe(counters[0], year) if len(counters) == 1 else None
+
     def find_series(self, office: str, paper: str, year: int) -> Series:
         """Return the series that numbers a paper under a letterhead."""
         return self._describe(find_counter(self.roster, self.profile, office, paper, year), year)
@@ -108,16 +113,19 @@ class SeriesListing:
             rows.append(Series(name, start.naskah, start.tahun, 0, number))
         return list(dict.fromkeys(rows))
 
+    def _select_counters(self, office: str | None, paper: str | None, year: int) -> Iterator[SharedCounter]:
+        if office is not None and paper is not None:
+            yield find_counter(self.roster, self.profile, office, paper, year)
+        elif self.profile is not None:
+            unit = None if office is None else self.roster.add(office)
+            for counter in list_counters(self.roster, self.profile, year):
+                if counter.concerns(unit, paper):
+                    yield counter
+
     def _select_started(self, start: Series) -> Iterator[SharedCounter]:
         """Yield the series whose first number a starting point decides."""
-        if start.unit is not None and start.naskah is not None:
-            yield find_counter(self.roster, self.profile, start.unit, start.naskah, start.tahun)
-            return
-        if self.profile is None:
-            return
-        unit = None if start.unit is None else self.roster.add(start.unit)
-        for counter in list_counters(self.roster, self.profile, start.tahun):
-            if counter.concerns(unit, start.naskah) and counter.find_start(self._starts, self.roster) == start.berikut:
+        for counter in self._select_counters(start.unit, start.naskah, start.tahun):
+            if counter.find_start(self._starts, self.roster) == start.berikut:
                 yield counter
 
     def _describe(self, counter: SharedCounter, year: int) -> Series:
