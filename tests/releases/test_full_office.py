@@ -12,6 +12,8 @@ from pbj_rules import InputError, Office, restore
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.issuing.consent import Caller, Consent, Demand
+from pbj_rules.office.store.counting.listing import SeriesListing
+from pbj_rules.office.store.units import Roster
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import (
     LATER,
@@ -88,7 +90,7 @@ def test_ended_rounds_stay_ended_and_numbers_continue(home, next_number):
 
 @EVERY_RELEASE
 @pytest.mark.parametrize("pattern", [None, "027/{urut}/PBJ"], ids=["own patterns", "one book"])
-def test_the_next_numbers_repeat_none_of_its_own(home, pattern):
+def test_the_next_numbers_leave_no_gap_and_repeat_none_of_its_own(home, pattern):
     folder = home / "kantor"
     if pattern:
         write_profile(folder, read_profile(folder) | {"nomor": {"pola": pattern}})
@@ -100,7 +102,11 @@ def test_the_next_numbers_repeat_none_of_its_own(home, pattern):
         numbers.use_profile(office.profile)
         for position, paper in enumerate(issued):
             letter = evolve(paper.letter, case=f"baru-{position}", corrects="", ended_round=0)
+            listing = SeriesListing(numbers.connection, Roster.load(numbers.connection), office.profile, letter.day)
+            series = listing.find_series(letter.office, letter.paper, letter.day.year)
             running = numbers.write(letter, letter.day.year)
+            assert running == series.berikut
+            assert running in (series.terakhir + 1, 41)  # the office was told to continue from 41
             number = spell_number(office.profile, letter.paper, letter.day, str(running), letter.office)
             assert number not in printed
             assert not pattern or "/PBJ/" in number or running > highest  # some kinds add the unit
