@@ -41,6 +41,7 @@ def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: Numb
         parts: The names of the papers that are issued together, each with the view that prints them.
         register: The office's store. Whoever calls must roll it back if the set is refused.
     """
+    parts = [(view, names) for view, names in parts if names]
     shared = _list_shared_forms(parts)
     if not shared:
         return

@@ -146,3 +146,14 @@ def test_the_page_and_the_check_say_what_to_do(folder, capsys):
     for told in (page.text, capsys.readouterr().out):
         assert "pbj restore" in told
         assert "hapus simpanan.json" in told
+
+
+def test_a_running_desk_starts_afresh_once_the_note_is_deleted(folder):
+    by_library(folder, make_purchase("a"))
+    desk = Desk.open(folder)
+    assert desk.series().buku
+    lose_store(folder)
+    with pytest.raises(InputError, match=MISSING):
+        desk.series()
+    (folder / "simpanan.json").unlink()
+    assert desk.begin(make_purchase("b"), WHO).id == 1

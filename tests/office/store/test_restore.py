@@ -227,7 +227,10 @@ def test_retention_spares_foreign_files_and_the_last_good_backup(office):
         rotate(office, 1)
     assert set(Path("harian").iterdir()) == foreign | good
     Path("k/berkas.sqlite").unlink()
-    empty = rotate(office, 1)
+    with pytest.raises(InputError, match="tidak ditemukan"):
+        rotate(office, 1)
+    Path("k/simpanan.json").unlink()
+    empty = rotate(Office.open("k"), 1)
     assert set(Path("harian").iterdir()) == foreign | good | {empty}
     assert main(["backup", "harian", "--simpan", "0", "--kantor", "k"]) == 2
 

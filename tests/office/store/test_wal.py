@@ -52,7 +52,7 @@ def test_writes_are_synced_and_an_idle_store_is_one_file(store):
     with store.writing() as kept:
         assert kept.connection.exec_driver_sql("PRAGMA synchronous").scalar() >= 2  # FULL syncs the WAL at each commit
     back_up(Office.open("k"), "b")
-    assert (list_names("k"), read_mode(FILE)) == (["berkas.sqlite"], "wal")
+    assert (list_names("k"), read_mode(FILE)) == (["berkas.sqlite", "simpanan.json"], "wal")
 
 
 def test_backup_is_one_file_with_what_the_wal_held(crashed):
@@ -101,6 +101,6 @@ def test_a_store_is_read_where_no_wal_can_be_created(obstacle, store, monkeypatc
             take(store, letter("b"))
     assert back_up(Office.open("k"), "b").counts["nomor"] == 1
     with store.reading() as kept:
-        assert (len(kept.numbers.given()), list_names("k")) == (1, ["berkas.sqlite"])
+        assert (len(kept.numbers.given()), list_names("k")) == (1, ["berkas.sqlite", "simpanan.json"])
     with pytest.raises(InputError, match="berubah selagi dibaca"), store.reading():
         os.utime(FILE, (0, 0))
