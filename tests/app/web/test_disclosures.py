@@ -6,6 +6,7 @@ from time import sleep
 import pytest
 from starlette.testclient import TestClient
 
+from pbj_rules import Desk, Office
 from pbj_rules.app.admin.importing import Importing
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.importing.incoming import Record
@@ -13,6 +14,7 @@ from pbj_rules.office.store import Store
 from pbj_rules.runtime.files import write_files
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, create_app
+from tests.office.series import print_units
 from tests.staff import UNIT, staff_office
 
 SECRET, OTHER_UNIT = "Kursi Rahasia", "Dinas Pendidikan"
@@ -43,6 +45,13 @@ def staffed(desk, monkeypatch):
     return desk
 
 
+def separate_series(desk):
+    """Within one series a repeated number would be refused."""
+    print_units(desk.office().folder)
+    office = Office.open(desk.office().folder)
+    return Desk(lambda: office, desk.now)
+
+
 def connect(desk, login):
     desk.accounts.separate_duties("administrator")
     key = desk.accounts.create_key(next(one.id for one in desk.accounts.all() if one.login == login))
@@ -50,7 +59,9 @@ def connect(desk, login):
 
 
 @pytest.mark.parametrize(("login", "is_named"), [("ppk-lain", False), ("pokja", True)])
+@pytest.mark.usefixtures("own_folder")
 def test_a_repeated_number_names_only_a_visible_package(staffed, login, is_named):
+    staffed = separate_series(staffed)
     number = staffed.issue(1, "Staf", "hps").nomor
     staffed.fill(2, "Staf", {"isian.hps.nomor": number})
     staffed.accounts.change(1, roles=["ukpbj", "auditor"])  # `pokja` now sees the whole office
@@ -94,6 +105,7 @@ def test_an_import_names_the_row_and_not_the_hidden_package(staffed):
 
 @pytest.mark.usefixtures("own_folder")
 def test_an_administrator_learns_of_a_duplicate_but_not_of_its_packages(staffed):
+    staffed = separate_series(staffed)
     taken = staffed.issue(1, "Staf", "hps").nomor
     staffed.fill(2, "Staf", {"paket.perangkat_daerah": "Dinkes", "isian.hps.nomor": taken})
     staffed.issue(2, "Staf", "hps")

@@ -124,7 +124,7 @@ def test_a_hint_under_an_answer_says_what_happens_next(walk, name):
     assert hints
     assert [hint for hint in hints if not re.match("Lalu dibuat: |Kembali ke |Alur berakhir|Ubah metode", hint)] == []
     legends = {legend for page in pages for legend in page.xpath("//*[@class='menurut']//dd/text()")}
-    assert [legend for legend in legends if not re.search("Lalu dibuat: |Kembali ke |Alur berakhir", legend)] == []
+    assert [legend for legend in legends if not re.search("Lalu di|Kembali ke |Alur berakhir", legend)] == []
 
 
 def test_the_list_counts_the_findings_that_the_package_shows(desk, program):

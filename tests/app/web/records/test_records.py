@@ -36,12 +36,12 @@ def test_backup_without_a_store_warns(desk, tmp_path, capsys):
 
 def test_repeated_number_is_announced_before_issuing(program, desk):
     first = desk.issue(desk.begin(make_case("a"), "Ani").id, "Ani", REQUEST)
-    repeat = {"nomor": first.nomor, "unit": HEALTH, "sederet": False}
+    repeat = {"nomor": first.nomor, "unit": HEALTH, "sederet": True}  # the pattern names no unit
     for case, expected in (
         (make_case("b", HEALTH.upper()), None),
         (make_case("c", "Dinas Sosial"), None),
         (make_case("e", "Dinas Sosial", first.nomor), repeat),
-        (make_case("d", HEALTH, first.nomor), repeat | {"sederet": True}),
+        (make_case("d", HEALTH, first.nomor), repeat),
     ):
         number = desk.begin(case, "Ani").id
         papers = {one["id"]: one for one in program.get(f"/api/kasus/{number}").json()["naskah"]}

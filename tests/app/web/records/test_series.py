@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import Office
 from tests.office.old_folders import CASE, load
-from tests.office.series import HEALTH, REQUEST, make_case
+from tests.office.series import HEALTH, REQUEST, make_case, print_units
 from tests.releases.fixtures import read_archive
 
 
@@ -42,8 +42,10 @@ def test_old_number_is_not_issued_until_its_original_is_declared_lost(program, d
     assert [paper.number for paper in desk.office().store.issued()] == ["1 Tahun 2020"]
 
 
-def test_number_that_another_unit_printed_is_questioned(program, desk):
-    for name, unit, typed in (("a", HEALTH, ()), ("b", "Dinkes", ("027/1/MOHON-PEMILIHAN/2020",))):
+@pytest.mark.usefixtures("own_folder")
+def test_number_that_another_series_printed_is_questioned(program, desk):
+    print_units(desk.office().folder)
+    for name, unit, typed in (("a", HEALTH, ()), ("b", "Dinkes", ("027/1/MOHON-PEMILIHAN/DINAS-KESEHATAN/2020",))):
         number = desk.begin(make_case(name, unit, *typed), "Ani").stored.id
         day = desk.package(number).case.isian[REQUEST]["tanggal"]
         page = program.post(f"/paket/{number}/naskah/{REQUEST}/terbit", data={"tanggal": str(day)})
