@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.plans import is_moot
 from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place, read_place
@@ -46,6 +47,8 @@ def list_due_findings(package: Package) -> list[Pemeriksaan]:
         if finding.tingkat == "periksa" and not unasked.isdisjoint(map(index_place, finding.tempat)):
             continue
         if finding.tingkat == "periksa" and _awaits_blanks(package, finding):
+            continue
+        if is_moot(package, finding):
             continue
         due.setdefault((finding.id, finding.pesan), finding)
     return list(due.values())

@@ -15,6 +15,7 @@ from attrs import evolve
 from pbj_rules.app.packages.awaiting import list_due_findings
 from pbj_rules.app.packages.issuers import find_answerers, name_turn
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.plans import is_plan
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.packages.work import CORRECTING, find_work
@@ -55,6 +56,8 @@ def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[
         if stored is not None:
             package = Package(stored, office)
             columns = _count_papers(package, today) if case in counted else _summarize(package)
+            if case not in counted and is_plan(package):  # its purchases change its findings, but not its revision
+                columns["hitungan"] = None
             rows.append((case, stored.revision, columns))
     if rows:
         # A list must not wait for a long import, nor fail on a read-only store. The rows then stay stale.

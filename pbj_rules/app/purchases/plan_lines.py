@@ -9,6 +9,7 @@ from attrs import frozen
 
 from pbj_rules.app.packages.listing import list_unit_names
 from pbj_rules.app.packages.package import Package
+from pbj_rules.app.packages.plans import is_plan
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import UnknownPackageError, load_case, load_visible
 from pbj_rules.app.workflow.overview import name_method
@@ -60,10 +61,6 @@ class PlanLine:
         """Return whether a package is this line, and so has no procurement of its own to ask about."""
         return package.id == self.package.id and is_plan(package) and any(not one.is_cancelled for one in self.draws)
 
-    def list_moot_checks(self, package: Package) -> list[str]:
-        """Return the ids of the checks that advise a procurement of its own to a line that purchases draw on."""
-        return load_definition()["rencana"]["tanpa_pemeriksaan"] if self.is_spent_by_purchases(package) else []
-
     def check(self, purchase: Package) -> Iterator[Doubt]:
         """Yield what speaks against buying from it in parts. The law's limits are judged on the whole line too."""
         definition, line = load_definition(), self.package
@@ -86,7 +83,8 @@ class PlanLine:
             yield Doubt("rencana.pemecahan", Level.EXPLAIN, texts["pemecahan"].format(**words))
         own = {one.id: one.nilai for one in purchase.evaluated.keputusan}
         shown = [one for one in whole.keputusan if one.id in definition["keputusan"] and whole.boleh]
-        others = [" ".join(describe_decision(line, one)) for one in shown if own.get(one.id) != one.nilai]
+        # By the purchase's rules: a line without a method may follow a regulation that knows no such decisions.
+        others = [" ".join(describe_decision(purchase, one)) for one in shown if own.get(one.id) != one.nilai]
         if others:
             text = texts["sekaligus"].format(**words, keputusan="; ".join(others))
             yield Doubt("rencana.sekaligus", Level.NOTE, text)
@@ -94,15 +92,10 @@ class PlanLine:
 
 def describe_decision(package: Package, decision: Keputusan) -> tuple[str, str]:
     """Return the title and the outcome of a decision."""
-    rules = package.regulation
-    title = next(one.judul for one in rules.row(decision.baris).keputusan if one.id == decision.id)
+    rows = package.regulation.sop[decision.baris.partition("/")[0]].baris.values()
+    titles = (declared.judul for row in rows for declared in row.keputusan if declared.id == decision.id)
+    title = next(titles, decision.id)
     return title, package.names.value(decision.nilai)
-
-
-def is_plan(package: Package) -> bool:
-    """Return whether a package is open, has a budget, and has not begun a procurement of its own."""
-    stored = package.stored
-    return bool(read_budget(stored)) and not (stored.closed or stored.file.get("fakta") or package.left)
 
 
 def list_lines(access: Access, unit: str) -> dict[int, str]:

@@ -15,7 +15,9 @@ from tests.app.web.forms import load_sample, open_form, save
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import _restore_store, set_up_office
+from tests.app.web.workflow.purchases import draw, plan
 from tests.app.workflow.money import WHO
+from tests.office.one_book.office import open_client, open_desk
 from tests.trials import subset
 
 GOODS = buy("pengadaan-langsung", "barang", 150)
@@ -206,3 +208,16 @@ def test_at_most_two_inputs_stand_abreast_outside_tables(walk, screen):
     for page in pages:
         for main in page.xpath("//main[.//form[@id='tahap']]"):
             assert screen.evaluate(MOST_ABREAST, tostring(main, encoding="unicode")) <= 2
+
+
+def test_a_line_without_a_method_is_bought_from_and_then_has_no_finding_anywhere(own_folder):
+    desk = open_desk(own_folder, "2026-12-22")
+    program = open_client(desk)
+    line = plan(desk, 150_000_000, None)
+    assert "1 hal perlu diperiksa" in program.get("/").text
+    screen = draw(program, line, "2 juta")
+    screen.send("konsep", dict.fromkeys(screen.tree.xpath("//*[@id='temuan']//input/@name"), "Sesuai rencana"))
+    assert len(desk.packages()) == 2
+    (row,) = fromstring(program.get("/").text).xpath(f"//tr[.//a[@href='/paket/{line}']]")
+    assert "perlu diperiksa" not in row.text_content()
+    assert fromstring(program.get(f"/paket/{line}").text).xpath("//li[@class='temuan']") == []
