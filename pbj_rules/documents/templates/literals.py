@@ -13,7 +13,8 @@ from pbj_rules.errors import Problem
 __all__ = ["describe_dotted_number", "list_dotted_numbers", "list_stopping", "mark_dotted"]
 
 _CODE: Final = "angka-bertitik"
-_TAG: Final = re.compile(r"\{\{.*?\}\}|\{%.*?%\}", re.DOTALL)
+# Broken templates are read too. A search stops at the next opening, or many of them would take the square of the time.
+_TAG: Final = re.compile(r"\{\{(?:(?!\{\{).)*?\}\}|\{%(?:(?!\{%).)*?%\}", re.DOTALL)
 _QUOTED: Final = re.compile(r"""["“”][^"“”]*["“”]|['\u2018\u2019][^'\u2018\u2019]*['\u2018\u2019]""")
 _DOTTED: Final = re.compile(r"(?<![\w.])[1-9][0-9]{0,2}(?:\.[0-9]{3})+(?![\w.])")
 

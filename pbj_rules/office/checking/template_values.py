@@ -21,7 +21,7 @@ from pbj_rules.documents.templates.literals import describe_dotted_number, list_
 from pbj_rules.runtime.open_files import read_whole
 
 _NAME: Final = r"(?<![\w.'\"])[a-z_]\w*(?:\.[a-z_]\w*)*"
-_CONDITION: Final = re.compile(r"\{%[a-z-]*\s*(?:el)?if\s(.*?)-?%\}", re.DOTALL)
+_CONDITION: Final = re.compile(r"\{%[a-z-]*\s*(?:el)?if\s((?:(?!\{%).)*?)-?%\}", re.DOTALL)
 _PRINTED: Final = re.compile(rf"\{{\{{[a-z]?\s*({_NAME})")
 # What the converter of 0.6.0 and before put around every optional value.
 _SILENT: Final = re.compile(rf"\{{% if ({_NAME}) is not none %\}}")

@@ -328,6 +328,8 @@ REFUSED = {
     "elements in elements": body("<w:p>" * 100_000 + "</w:p>" * 100_000),
     "tables in tables": body("<w:tbl><w:tblGrid/><w:tr><w:tc>" * 60 + line("x") + "</w:tc></w:tr></w:tbl>" * 60),
     "tags without an end in runs of their own": body("<w:p>" + run("{") * 25_000 + "</w:p>"),
+    "tags without an end in one run": body(line("{{ " * 300_000)),
+    "statements without an end in one run": body(line("{% if " * 150_000)),
     "a row of tags for rows": body(table(row(*["{%tr if a %}"] * 9_000))),
     "more blocks than anybody reads": body(line("{{p kop }}") * 20_000),
     "a page full of unknown names": body("".join(line(f"{{{{ nama{n} }}}}") for n in range(9_000))),
@@ -388,7 +390,13 @@ def outcome(content: bytes, folder: Path) -> tuple[list[str], str]:
     "name",
     subset(
         REFUSED,
-        ["a page of a hundred megabytes", "tables in tables", "loops in loops", "a text that grows when it is joined"],
+        [
+            "a page of a hundred megabytes",
+            "tables in tables",
+            "tags without an end in one run",
+            "loops in loops",
+            "a text that grows when it is joined",
+        ],
         past_faults=REFUSED,
     ),
 )
