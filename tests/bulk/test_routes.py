@@ -24,6 +24,7 @@ from tests.bulk.layouts import (
     split_table,
     write_folder,
 )
+from tests.trials import subset
 
 # Two bids: the tender fails under the Perbup, and goes on under national law or a quorum of two.
 ROW = {
@@ -247,7 +248,7 @@ def test_an_unknown_spelling_is_refused_once(option):
         run_arrow(build_table([ROW]).to_batches(), **option)
 
 
-@pytest.mark.parametrize("is_nested", [False, True])
+@pytest.mark.parametrize("is_nested", subset([False, True], slice(1)))
 def test_a_midnight_that_spark_wrote_keeps_its_day(is_nested):
     amendment = "sejak: 2022-06-01\ndasar_hukum: Perbup 9/2022\nparameter: [{id: kuorum_penawaran, nilai: 2}]\n"
     write_office("aturan/kuorum.yaml", amendment)

@@ -98,6 +98,7 @@ def test_a_zip_in_which_a_paper_was_changed_stays(case_file: str, tmp_path: Path
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_a_pdf_that_was_signed_stays_and_so_does_its_paper(case_file: str, tmp_path: Path) -> None:
     out = tmp_path / "naskah"
     command = ["run", case_file, "--out", str(out), "--pdf", "--only", "bapp"]

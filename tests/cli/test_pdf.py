@@ -21,6 +21,7 @@ def test_papers_are_written_as_pdf_with_an_index_page(case_file: Path, tmp_path:
         assert written[name].startswith(b"%PDF-" if name.endswith(".pdf") else b"PK")
 
 
+@pytest.mark.lama
 def test_a_zip_holds_pdf_too_and_is_the_same_each_time(case_file: Path, tmp_path: Path) -> None:
     for folder in ("satu", "dua"):
         assert main(["run", str(case_file), "--out", str(tmp_path / folder), "--zip", "--pdf"]) == 0

@@ -95,6 +95,7 @@ def test_a_conditional_paper_beside_the_rows_own_keeps_both(folder):
     assert (made.count("ba-pemeriksaan-hasil"), made.count("teguran")) == (2, 1)
 
 
+@pytest.mark.lama
 def test_no_advice_names_a_table_that_is_changed_already(folder):
     tables = """
 sop:

@@ -8,6 +8,7 @@ import pytest
 
 from pbj_rules import InputError, Office, with_values
 from tests.docs.harness import CASES, FIRST_PAGES, GUIDE, PAGES, ROOT, PageRunner, find_blocks, find_runnable
+from tests.trials import subset
 
 # Its example on the guide's `kasus.yaml` is type-checked with the guide's own.
 GUIDE_SEQUEL = "docs/reference/api.md"
@@ -29,10 +30,12 @@ def _empty_folder(tmp_path, monkeypatch):
     monkeypatch.delenv("PBJ_KANTOR", raising=False)
 
 
-@pytest.mark.parametrize(
-    ("page", "case"),
-    [(page, case) for page in PAGES if page not in FIRST_PAGES and find_runnable(page) for case in list_cases(page)],
-)
+RUNS = [(page, case) for page in PAGES if page not in FIRST_PAGES and find_runnable(page) for case in list_cases(page)]
+# This page loads and checks an office anew after each of its many edits.
+LONG_RUNS = [run for run in RUNS if run[0] == "docs/integration/own-rules.md"]
+
+
+@pytest.mark.parametrize(("page", "case"), subset(RUNS, set(RUNS) - set(LONG_RUNS)))
 def test_page_runs(page, case):
     PageRunner(page, case).run()
 

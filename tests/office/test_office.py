@@ -172,6 +172,7 @@ def test_a_folder_that_is_no_office_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.usefixtures("narrow_check")
+@pytest.mark.lama
 def test_its_own_template_and_field_take_the_place_of_the_shipped_ones(folder: Path) -> None:
     word_file(folder / "naskah" / "daftar-hadir.docx", line("Ruang {{ ruang }}, acara {{ acara }}") + FOOTER)
     gone = "[waktu, tempat, sebut_paket, hadirin]"
@@ -214,6 +215,7 @@ def test_a_template_needs_no_fields_of_its_own_where_the_rules_make_its_paper(fo
 
 
 @pytest.mark.usefixtures("narrow_check")
+@pytest.mark.lama
 def test_a_template_that_nothing_asks_for_is_told_with_its_remedy(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -73,7 +73,7 @@ def build_case(**facts):
 
 
 @pytest.mark.parametrize(
-    "paper", subset(["surat-jaminan", "kontrak", "surat-peringatan", "daftar-hadir", "hps"], slice(2))
+    "paper", subset(["surat-jaminan", "kontrak", "surat-peringatan", "daftar-hadir", "hps"], ["kontrak"])
 )
 @pytest.mark.sample(1)
 def test_a_paper_owes_nothing_to_a_shipped_namesake(paper, tmp_path, capsys):
@@ -105,6 +105,7 @@ def test_a_gap_or_overlap_is_the_fault_of_the_office(old, new, tmp_path):
         assert str(tmp_path) not in answer.text
 
 
+@pytest.mark.lama
 def test_a_choice_wins_over_a_fact_of_its_name(tmp_path, capsys):
     choice = '  - {{id: {}, judul: Ukuran, tipe: pilihan, nilai: [besar, kecil], pertanyaan: "Yang mana?"}}\n'
     table = TABLE.replace("anggota = tidak", "jenis = besar").replace("anggota = ya", "jenis = kecil")
@@ -132,6 +133,7 @@ def test_an_error_under_one_law_names_that_law(tmp_path):
     assert "maksudnya" not in str(raised.value)
 
 
+@pytest.mark.lama
 def test_replaced_rules_are_freed(tmp_path, monkeypatch):
     monkeypatch.setattr(rule_caches, "MOST_RULE_SETS", 5)
     make_office(tmp_path)

@@ -27,10 +27,10 @@ from tests.releases.full_office import (
     open_desk,
 )
 from tests.together.office import read_profile, write_profile
+from tests.trials import subset
 
-EVERY_RELEASE = pytest.mark.parametrize(
-    "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
-)
+RELEASES = ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
+EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES)
 # The ids of the packages that `build_office` adds since 0.3.0.
 WAITING, FAILED, PAID_ORDER, OWN_RULES, PLAN_LINE = 4, 5, 6, 7, 8
 
@@ -53,7 +53,8 @@ def folder(request, home):
     return home / request.param
 
 
-@EVERY_RELEASE
+# The oldest store takes every step of the upgrade, and the newest holds the most. Every run of the trials has all.
+@pytest.mark.parametrize("release", subset(RELEASES, [RELEASES[0], RELEASES[-1]], past_faults=RELEASES))
 def test_every_record_is_kept(home, folder):
     desk = open_desk(folder)
     assert describe_office(desk) == json.loads((home / "expected.json").read_text())

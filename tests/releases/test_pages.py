@@ -49,6 +49,10 @@ def read_released_pages():
 RELEASED = read_released_pages()
 RUNNABLE = [key for key in RELEASED if key[1] not in (HTTP, BULK) and key not in STOPPED]
 
+# These take longest, and today's pages run much the same examples. Every run of the trials has them.
+LONG_PAGES = ("integration/own-rules", "paper-life", "reference/rule-language", "reference/templates")
+LONG = [("dff8f99", f"docs/{page}.md") for page in LONG_PAGES]
+
 
 def list_releases(page):
     return [release for release, path in RELEASED if path == page]
@@ -84,7 +88,9 @@ def open_page(same_path, monkeypatch):
     return create_runner
 
 
-@pytest.mark.parametrize(("release", "page"), subset(RUNNABLE, select_distinct(RUNNABLE)))
+@pytest.mark.parametrize(
+    ("release", "page"), subset(RUNNABLE, set(select_distinct(RUNNABLE)) - set(LONG), past_faults=LONG)
+)
 def test_released_page_runs(release, page, open_page):
     runner = open_page(release, page)
     runner.run()
@@ -113,7 +119,7 @@ def test_no_example_hides_an_error(release, page):
                 assert re.search(r"\bprint\(|\braise\b|\bproblems = |return \([45]\d\d,", ast.unparse(node))
 
 
-@pytest.mark.parametrize("release", list_releases(HTTP))
+@pytest.mark.parametrize("release", subset(list_releases(HTTP), slice(None, None, 3)))
 def test_http_client_and_mounted_application_run(release, open_page, monkeypatch):
     runner = open_page(release, HTTP)
     app = create_app("kantor", KEY)

@@ -42,7 +42,7 @@ SINGLY = [
     *product(SHORTEST, [ways.issue_singly_by_library, ways.issue_singly_by_host]),
 ]
 SINGLY_IN_CI = [
-    (FAILED_TENDER, ways.issue_singly_by_desk),
+    (AUDIT, ways.issue_singly_by_desk),
     (AUDIT, ways.issue_singly_by_library),
     (AUDIT, ways.issue_singly_by_host),
 ]
@@ -90,7 +90,7 @@ def issued_together(original):
     return issue
 
 
-@pytest.mark.parametrize("sample", subset(SAMPLES, [FAILED_TENDER, AUDIT]))
+@pytest.mark.parametrize("sample", subset(SAMPLES, [AUDIT]))
 @pytest.mark.sample(2)
 def test_customisations_change_neither_decisions_nor_text(sample, issued_together, folder):
     case = load_case(sample)

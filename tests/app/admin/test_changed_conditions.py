@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from pbj_rules import Office
 from pbj_rules.app.admin.rule_cautions import list_cautions
 from pbj_rules.app.admin.rule_preview import load_proposed
@@ -29,6 +31,7 @@ def read_papers(office, *papers):
     return [" ".join(paragraphs_in(open_paper(drafts[one].content))) for one in papers]
 
 
+@pytest.mark.lama
 def test_papers_cite_the_basis_in_place_of_a_dropped_threshold():
     office, (small, papers) = propose("penetap-pemenang", "pa-kpa", "paket.pagu <= 50", "pokja")
     assert "Rp50 sangat kecil" in small
@@ -38,6 +41,7 @@ def test_papers_cite_the_basis_in_place_of_a_dropped_threshold():
         assert "[ambang" not in text
 
 
+@pytest.mark.lama
 def test_papers_print_no_quorum_that_was_compared_otherwise():
     office, (_,) = propose("kuorum-penawaran", "terpenuhi", "jumlah_penawaran != kuorum_penawaran", "kurang")
     for text in read_papers(office, "ba-pembukaan-penawaran", "ba-evaluasi"):

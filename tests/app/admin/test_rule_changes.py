@@ -73,6 +73,7 @@ def test_a_change_is_previewed_approved_and_withdrawn(desk, monkeypatch):
     assert list_groups(level) == {"temuan_lain": {"mahal"}, "aturan_lama": {"dua"}, "tak_terperiksa": {"rusak"}}
 
 
+@pytest.mark.lama
 def test_the_sheet_says_from_when_until_when_and_for_whom(desk):
     set_rules(
         desk.office().folder, {"parameter.yaml": "parameter: [{id: kuorum_penawaran, nilai: 4, sejak: 2027-07-01}]"}
@@ -94,6 +95,7 @@ def test_an_unfinished_proof_is_no_proof(desk, monkeypatch):
         approve(desk, desk.rule_changes.propose(WHO, QUORUM))
 
 
+@pytest.mark.lama
 def test_a_gap_cannot_be_approved(desk):
     proposal = desk.rule_changes.propose(WHO, change_signs(terpenuhi=">"))
     assert proposal["akibat"]["bukti"]["temuan"][0]["kasus"]["fakta"]["jumlah_penawaran"] == 3
@@ -102,6 +104,7 @@ def test_a_gap_cannot_be_approved(desk):
     assert not desk.office().own_rule_files
 
 
+@pytest.mark.lama
 def test_a_decision_that_national_law_splits_changes_only_in_the_perbup(desk):
     case = build_tender("tepat", 3, pagu=100_000_000_000)
     desk.begin(case, WHO)

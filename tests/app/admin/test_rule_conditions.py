@@ -93,6 +93,7 @@ def test_removing_a_row_keeps_its_atau(decisions):
     assert text.endswith(") atau paket.pagu > ambang_pa_umum")
 
 
+@pytest.mark.lama
 def test_threshold_is_changed_by_choosing(tmp_path):
     def send(address, changes):
         form = fromstring(client.get(address).text).xpath("//form[@action='/usulan/baru']")[0]

@@ -21,6 +21,7 @@ from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
+from tests.trials import subset
 
 PAYMENTS = ["ba-pembayaran", "ba-pembayaran.2", "ba-pembayaran.3"]
 UNSETTLED = "selisih-sesudah-koreksi"
@@ -76,7 +77,9 @@ def test_the_next_payment_settles_a_corrected_amount(package):
     assert UNSETTLED not in package.findings
 
 
-@pytest.mark.parametrize(("change", "first"), [(TYPO, MONTH), (LESS, 7_770_000)], ids=["number", "amount"])
+@pytest.mark.parametrize(
+    ("change", "first"), subset([(TYPO, MONTH), (LESS, 7_770_000)], slice(1)), ids=["number", "amount"]
+)
 def test_a_program_may_still_correct_the_later_payments(package, change, first):
     package.fill(change)
     package.begin_corrections(*PAYMENTS)
@@ -247,11 +250,14 @@ def issue_purchase(desk):
 @pytest.mark.parametrize("route", ["one by one", "together", "listed as others"])
 @pytest.mark.parametrize(
     "edit",
-    [
-        {"isian.nota-pesanan.rincian[1].harga_satuan": 2_109_000},
-        {"penyedia[1].nama": "Toko Ejaan Benar"},
-        {"paket.nama": "Belanja Lain"},
-    ],
+    subset(
+        [
+            {"isian.nota-pesanan.rincian[1].harga_satuan": 2_109_000},
+            {"penyedia[1].nama": "Toko Ejaan Benar"},
+            {"paket.nama": "Belanja Lain"},
+        ],
+        slice(1),
+    ),
 )
 def test_a_correction_that_begins_before_its_edit_leaves_no_paper_wrong(desk, edit, route):
     package = issue_purchase(desk)

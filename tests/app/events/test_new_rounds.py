@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from pbj_rules.app.packages.work import find_work
 from tests.app.events.cases import AWARD, RESERVE, WINNER, load_sample, tender
 from tests.app.events.routes import PlainCase, StoredPackage
@@ -42,6 +44,7 @@ def evaluate_again(package, reason, day):
     package.fill(values | {"fakta.sebab_gagal": "tidak-ada"})
 
 
+@pytest.mark.lama
 def test_the_second_and_third_round_name_what_they_replace(desk):
     package = StoredPackage.begin(desk, tender(UNDECIDED))
     package.issue("pengumuman-tender")

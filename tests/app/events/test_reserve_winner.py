@@ -49,7 +49,7 @@ def test_the_award_stands_and_the_reserve_is_appointed_at_its_own_price(begin):
     sign(package, RESERVE)
 
 
-@pytest.mark.parametrize("day", ["2026-10-01", "2026-10-05"], ids=["same day", "later"])
+@pytest.mark.parametrize("day", subset(["2026-10-01", "2026-10-05"], slice(1)), ids=["same day", "later"])
 def test_a_second_appointment_revokes_the_first(begin, day):
     package = award(begin)
     first = package.issue("sppbj")

@@ -15,7 +15,7 @@ PAYMENTS = ("kuitansi", "ba-pembayaran", "ba-uang-muka", "pembayaran-swakelola")
 WITHOUT_STORE = Office.open()
 
 
-@pytest.mark.parametrize("seed", subset(range(23), [0, 2, 4]))
+@pytest.mark.parametrize("seed", subset(range(23), [0, 2]))
 @pytest.mark.sample(2)
 def test_a_walk_ends_with_papers_that_agree(desk, seed):
     walk = choose_walk(desk, seed)

@@ -25,6 +25,7 @@ def read_bid(desk, number):
     return {key: bid[key] for key in ("memenuhi", "tahap_gugur", "gugur") if key in bid}
 
 
+@pytest.mark.lama
 def test_the_page_issues_no_evaluation_until_every_bidder_has_a_result(desk, client):
     desk.begin(load_award(), WHO)
     assert "Isi hasil setiap peserta" in Screen(client, client.get("/paket/1/naskah/ba-evaluasi")).text
@@ -47,6 +48,7 @@ def test_one_button_passes_the_rest_and_keeps_what_was_chosen(desk, client):
     assert [read_bid(desk, number).get("memenuhi") for number in range(1, 6)] == [True, False, None, None, True]
 
 
+@pytest.mark.lama
 def test_a_new_result_replaces_the_old_one(desk, client):
     desk.begin(load_award(), WHO)
     bid = "penyedia[2].penawaran"
@@ -62,11 +64,14 @@ def test_a_new_result_replaces_the_old_one(desk, client):
 
 @pytest.mark.parametrize(
     "late",
-    [
-        {"penyedia[2].pembuktian.sesuai": False},
-        {"penyedia[2].penawaran.gugur": "Akta palsu"},
-        {"daftar_hitam[2]": ENTRY | {"nama": NAMES[1], "npwp": "02.222.222.2-733.000"}},
-    ],
+    subset(
+        [
+            {"penyedia[2].pembuktian.sesuai": False},
+            {"penyedia[2].penawaran.gugur": "Akta palsu"},
+            {"daftar_hitam[2]": ENTRY | {"nama": NAMES[1], "npwp": "02.222.222.2-733.000"}},
+        ],
+        slice(1),
+    ),
 )
 def test_a_winner_who_fails_after_the_evaluation_stops_new_papers_until_it_is_corrected(desk, late):
     names = [one.id for one in desk.begin(load_award(), WHO).papers]
@@ -103,6 +108,7 @@ def test_a_correction_that_replaces_the_winner_warns_of_what_stays(desk, late):
     assert "mengganti pemenang" not in str(again)
 
 
+@pytest.mark.lama
 def test_a_rival_in_the_winners_row_is_another_winner(desk):
     issue_award(desk)
     rival, winner, *others = desk.package(1).stored.file["penyedia"]
@@ -118,6 +124,7 @@ def test_a_respelled_winner_is_no_other_winner(desk):
     assert "mengganti pemenang" not in str(notes)
 
 
+@pytest.mark.lama
 def test_the_page_asks_a_reason_to_replace_the_winner(desk, client):
     issue_award(desk)
     desk.fill(1, WHO, RESULTS | {"penyedia[2].penawaran.memenuhi": None, "penyedia[2].pembuktian.sesuai": False})

@@ -42,6 +42,7 @@ def test_a_member_is_added_on_the_form(desk, client):
     assert desk.package(1).stored.file["pejabat"]["pokja"][0]["nama"] == "Ketua Rekaan"
 
 
+@pytest.mark.lama
 def test_a_correction_begins_from_its_task(desk, client):
     desk.begin(with_values(load_award(), RESULTS), WHO)
     assert open_stage(client).send().has("terbit")

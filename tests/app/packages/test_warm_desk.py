@@ -10,7 +10,7 @@ from pbj_rules import InputError, with_values
 from pbj_rules.office.edit_cache import EditCaches
 from tests.app.packages.edits import choose_edit, list_printed
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered
-from tests.trials import scale, sizes
+from tests.trials import scale, sizes, subset
 
 SANCTION = {"nama": "PT Contoh Enam", "npwp": "00.666.777.8-735.000", "mulai": "2020-08-05", "selesai": "2021-08-01"}
 EVALUATION_DAY = "isian.ba-evaluasi.tanggal"
@@ -100,7 +100,7 @@ def check_edit(desk, program, number, edit):
     assert [after.get(key) for key in shown] != [before.get(key) for key in shown], "the edit shows nowhere"
 
 
-@pytest.mark.parametrize("name", AIMED_EDITS)
+@pytest.mark.parametrize("name", subset(AIMED_EDITS, slice(None, None, 3)))
 def test_an_edit_reaches_what_reads_it_indirectly(desk, program, name):
     package, edit = AIMED_EDITS[name]
     check_edit(desk, program, begin_package(desk, package), edit)
@@ -114,7 +114,9 @@ def test_an_edit_reaches_an_own_check_through_a_derived_fact(own_folder, request
 
 
 @sizes("edits", 5, scale(15, 200))
-@pytest.mark.parametrize("name", ["works", "selection", "national-spk", "issued-with-sanction"])
+@pytest.mark.parametrize(
+    "name", subset(["works", "selection", "national-spk", "issued-with-sanction"], ["works", "national-spk"])
+)
 @pytest.mark.sample(2)
 def test_random_edits_show_as_on_an_empty_desk(desk, program, name, edits):
     random, office = Random(f"{name} {edits}"), desk.office()

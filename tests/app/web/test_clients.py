@@ -63,6 +63,7 @@ def read_words(file):
 
 
 @pytest.mark.needs("TypeScript")
+@pytest.mark.lama
 def test_a_generated_typescript_client_compiles_and_gets_a_word_file(url, run, tmp_path):
     node, modules = require("Node.js"), CLIENTS / "node_modules"
     for name in ("client.ts", "package.json"):

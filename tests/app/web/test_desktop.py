@@ -22,6 +22,7 @@ from pbj_rules.office.store.tables import LAYOUT
 from pbj_rules.runtime.single_instance import Claim, claim_folder
 from tests.releases.fixtures import read_archive, unpack
 from tests.releases.full_office import describe_office, open_desk
+from tests.trials import subset
 
 posix = pytest.mark.skipif(os.name == "nt", reason="the stand-in browser is a shell script")
 
@@ -210,6 +211,7 @@ def list_backups(office):
 
 
 @posix
+@pytest.mark.lama
 def test_an_office_of_another_version_is_backed_up_once_and_opens(computer):
     home, office = unpack("e8163de/office.tar.xz", computer.office.parent), computer.office
 
@@ -313,7 +315,7 @@ def test_the_launcher_says_why_it_cannot_start(tmp_path, monkeypatch, damage, wo
     assert "pip" not in message.split()
 
 
-@pytest.mark.parametrize("name", ["profil.yaml.txt", "Profil.yml", "profil.txt", "profil"])
+@pytest.mark.parametrize("name", subset(["profil.yaml.txt", "Profil.yml", "profil.txt", "profil"], slice(1)))
 def test_a_renamed_profile_does_not_become_the_example(tmp_path, name):
     assert main(["init", str(tmp_path / "k")]) == 0
     desk = Desk.open(tmp_path / "k")

@@ -19,9 +19,9 @@ SAMPLES = [
     "e-purchasing/katalog-lengkap-berjaminan",
     "penunjukan-langsung/penunjukan-lengkap-hak-paten",
     "swakelola/swakelola-tipe-ii-lengkap",
-    "tender-cepat/tender-cepat-lengkap",
+    pytest.param("tender-cepat/tender-cepat-lengkap", marks=pytest.mark.lama),
     "proses-utama/pengadaan-lengkap-barang",
-    "proses-utama/pengadaan-lengkap-konsultansi",
+    pytest.param("proses-utama/pengadaan-lengkap-konsultansi", marks=pytest.mark.lama),
 ]
 DEPTHS = [1, pytest.param(scale(3, 1000), marks=pytest.mark.lama)]
 

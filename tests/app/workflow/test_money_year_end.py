@@ -187,6 +187,7 @@ def test_one_invoice_does_not_pay_two_months_unasked(invoice, level):
     assert list_findings(OFFICE.prepare(cleaning("Kebersihan", {"isian.ba-pembayaran": payments}))).get(MONTHS) == level
 
 
+@pytest.mark.lama
 def test_twelve_months_are_paid_alike(desk):
     story = Story(desk, cleaning("Kebersihan Setahun", {"isian.jadwal": {}}))
     paid = [story.pay(date(2026, month, 2)).gross for month in range(2, 13)]

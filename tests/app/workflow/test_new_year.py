@@ -78,6 +78,7 @@ def check_recap(desk, year, payments):
     assert not recap.tidak_dihitung
 
 
+@pytest.mark.lama
 def test_an_office_goes_from_december_into_july(tmp_path):
     write_office(tmp_path / "kantor")
     clock = Clock("2026-12-14")

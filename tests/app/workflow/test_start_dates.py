@@ -16,6 +16,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.trials import subset
 
 INPUTS = Path(__file__).parent / "inputs"
 WHO = "Staf"
@@ -132,13 +133,16 @@ def test_a_typed_budget_year_moves_the_proposals_or_warns(desk):
 
 @pytest.mark.parametrize(
     ("values", "named", "unnamed"),
-    [
-        ({"isian.spk.tanggal": "2026-10-26"}, ["hps", "undangan-langsung", "sppbj"], ["spk", "bast"]),
-        ({"isian.undangan-langsung.tanggal": "2026-10-05"}, ["hps"], ["undangan-langsung", "sppbj"]),
-        ({"isian.hps.tanggal": "2026-10-05"}, [], []),
-        ({"isian.spk.tanggal": "2026-10-16"}, [], []),
-        ({"isian.kontrak.masa_hari": 45}, [], []),
-    ],
+    subset(
+        [
+            ({"isian.spk.tanggal": "2026-10-26"}, ["hps", "undangan-langsung", "sppbj"], ["spk", "bast"]),
+            ({"isian.undangan-langsung.tanggal": "2026-10-05"}, ["hps"], ["undangan-langsung", "sppbj"]),
+            ({"isian.hps.tanggal": "2026-10-05"}, [], []),
+            ({"isian.spk.tanggal": "2026-10-16"}, [], []),
+            ({"isian.kontrak.masa_hari": 45}, [], []),
+        ],
+        slice(None, None, 2),
+    ),
 )
 def test_only_earlier_papers_that_move_are_named(desk, values, named, unnamed):
     before = begin_spk(desk, {BID: None})

@@ -178,7 +178,7 @@ def test_papers_in_force_agree(own_folder, sample, seed):
     assert len(walk.list_in_force()) >= 3, walk.log
 
 
-@pytest.mark.parametrize("sample", SAMPLES)
+@pytest.mark.parametrize("sample", subset(SAMPLES, [PURCHASE]))
 def test_ordinary_work_leaves_nothing_pending(own_folder, sample):
     walk = Walk(own_folder, sample, sample)
     for _ in range(4):

@@ -65,6 +65,7 @@ def test_every_check_has_an_example() -> None:
     assert {example["pemeriksaan"] for example in EXAMPLES} == set(CHECKS)
 
 
+@pytest.mark.lama
 def test_no_sample_is_wrong() -> None:
     cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
     wrong = {(case.kasus, one.id) for case in cases for one in OFFICE.check(case) if one.tingkat == "salah"}
@@ -124,6 +125,7 @@ LATER |= {("keputusan-ppk-perubahan", "usulan-perubahan"), ("keputusan-ppk-perub
 LATER |= {("rancangan-kontrak", "sppbj")}
 
 
+@pytest.mark.lama
 def test_no_paper_cites_another_that_the_order_of_papers_forgets() -> None:
     fields, look, files = OFFICE.templates.fields, OFFICE.profile.look, OFFICE.templates.files
     blocks = stamps_of(OFFICE.templates.blocks_of(files["rancangan-kontrak"]).values())  # with those that it embeds

@@ -17,7 +17,7 @@ from tests.documents.deadlines.scenes import (
     draw_acts,
     write_own_office,
 )
-from tests.trials import sizes
+from tests.trials import sizes, subset
 
 LATENESS = {scene.finding for scene in SCENES.values()}
 # A waiting period for the qualification's objections is tried through the answer's deadline, which runs from it.
@@ -113,7 +113,7 @@ def own_office(tmp_path_factory):
 
 
 @sizes("starts", 2, 30)
-@pytest.mark.parametrize("is_scheduled", [True, False])
+@pytest.mark.parametrize("is_scheduled", subset([True, False], [False]))
 @pytest.mark.parametrize(
     ("sop", "name", "typed_start"),
     [

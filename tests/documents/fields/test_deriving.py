@@ -484,6 +484,7 @@ def test_a_derived_value_that_looks_at_nothing_is_refused_with_its_file_and_path
     assert said in str(problem)
 
 
+@pytest.mark.lama
 def test_checking_tells_of_a_wrong_declaration_once(
     refused: Refused, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

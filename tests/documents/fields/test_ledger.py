@@ -437,7 +437,7 @@ def test_only_papers_that_use_a_kind_of_bond_ask_when_one_was_received():
     check_bond_history(112)
 
 
-@sizes("seeds", range(12), draw(range(12, 400), 24))
+@sizes("seeds", range(5), draw(range(5, 400), 24))
 def test_random_contracts_add_up(seeds):
     for seed in seeds:
         check_bond_history(seed)

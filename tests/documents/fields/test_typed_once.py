@@ -17,6 +17,7 @@ from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.formatting import MONTHS
 from tests.documents.reading_word import W, body_of, text_of
+from tests.trials import subset
 
 SAMPLES: Final = samples_directory() / "proses-utama"
 # What is typed of a complete sample, and how many values that may be.
@@ -96,7 +97,7 @@ def test_what_remains_to_be_typed_is_little(sample: str) -> None:
     assert sum(counts.values()) - len(answers) <= TYPED[sample][1], counts
 
 
-@pytest.mark.parametrize("sample", TYPED)
+@pytest.mark.parametrize("sample", subset(TYPED, slice(1)))
 def test_it_is_decided_as_the_complete_sample_is(sample: str) -> None:
     (_, result, _), (_, complete, _) = made(sample), made(TYPED[sample][0])
     assert (result.status, result.jalur) == (complete.status, complete.jalur)

@@ -9,6 +9,7 @@ from tests.documents.outcomes.choosing import FIELDS, list_values
 from tests.documents.outcomes.stories import CHAPTERS, LAWS, STORIES, Story
 from tests.documents.outcomes.walks import OFFICE, search_walks
 from tests.documents.reading_word import whole_text
+from tests.trials import subset
 
 PREFIX = "keputusan."
 
@@ -136,7 +137,7 @@ def find_fault(law, trigger):
 
 
 @pytest.mark.parametrize("list_triggers", [list_field_triggers, list_row_triggers])
-@pytest.mark.parametrize("law", LAWS)
+@pytest.mark.parametrize("law", subset(LAWS, slice(None, None, 3)))
 def test_a_decision_names_and_renders_the_paper_that_it_triggers(law, list_triggers):
     triggers = list_triggers(law)
     assert triggers

@@ -234,6 +234,7 @@ def test_an_item_in_a_section_is_edited_in_its_own_row():
 
 
 @pytest.mark.needs("LibreOffice")
+@pytest.mark.lama
 def test_no_first_page_is_left_a_third_empty():
     extra_time = amend(SPK, {"sebab": "pemberian kesempatan", "selesai_baru": "2026-11-24"})
     papers = [render(extra_time, name) for name in ("spk", "adendum-kontrak", "ba-pembayaran")]

@@ -32,6 +32,7 @@ def list_copy_lines(made):
     return lines[1:]
 
 
+@pytest.mark.lama
 def test_every_paper_prints_its_recipients_once():
     office = copy_all_to(Office.open(), RECIPIENT)
     cases = [SAMPLES[name] for name in COVERING] + [full_case(name) for name in CASES]

@@ -269,6 +269,7 @@ def folder(tmp_path, capsys):
     return tmp_path / "kantor"
 
 
+@pytest.mark.lama
 def test_an_offices_older_template_cannot_award_what_the_pa_refused(folder, capsys):
     old = read_archive("0be4d61/files.tar.xz")["doc_templates/ba-penetapan-pemenang.docx"]
     (folder / "naskah" / "ba-penetapan-pemenang.docx").write_bytes(old)
@@ -284,6 +285,7 @@ def test_an_offices_copy_of_an_older_field_file_keeps_the_premises(folder):
     assert "terindikasi korupsi" in text_of_paper(papers, "ba-tender-gagal")
 
 
+@pytest.mark.lama
 def test_check_warns_an_office_of_a_premise_that_no_law_knows(folder, capsys):
     (folder / "isian" / "sppbj.yaml").write_text("premis: {ketersediaan-anggaran: [tersdia]}")
     assert main(["check", "--kantor", str(folder)]) == 0

@@ -8,6 +8,7 @@ from pbj_rules import Office, with_values
 from pbj_rules.documents.forms.page import Page
 from pbj_rules.office.checking.skipped_checks import SkippedChecks
 from pbj_rules.runtime.resources import samples_directory
+from tests.trials import subset
 
 
 def describe(office, file, paper):
@@ -23,7 +24,14 @@ def disable_reuse(patch):
 
 @pytest.mark.parametrize(
     ("sample", "paper"),
-    [("tender-yang-diketik", "bahp"), ("pengadaan-lengkap-jalan", "hps"), ("pengadaan-lengkap-konsultansi", "kontrak")],
+    subset(
+        [
+            ("tender-yang-diketik", "bahp"),
+            ("pengadaan-lengkap-jalan", "hps"),
+            ("pengadaan-lengkap-konsultansi", "kontrak"),
+        ],
+        slice(1),
+    ),
 )
 def test_random_edits_match_the_uncached_result(sample, paper, monkeypatch):
     office, random = Office.open(), Random(sample)

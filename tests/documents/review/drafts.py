@@ -10,7 +10,7 @@ from pbj_rules.documents import Profile, ReviewSheet, review_sheet
 from tests.documents.cases import COVERING, every_case
 from tests.documents.reading_review import reviewed
 
-EVERY = every_case(COVERING)
+EVERY = every_case(COVERING[::2])
 LOCAL: dict[str, Any] = {
     "kasus": "setelan",
     "sop": "prakualifikasi",

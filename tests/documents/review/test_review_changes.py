@@ -18,6 +18,7 @@ from pbj_rules.documents.review.basis import Change
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed
+from tests.trials import subset
 
 CASE = full_case("tender")
 _SHEETS: dict[tuple[int, int], ReviewSheet] = {}
@@ -152,7 +153,7 @@ def with_rules(folder: Path, file: str, old: str, new: str) -> Engine:
     return evolve(Engine.from_directory(made), isian=SHIPPED.fields.isian_shape())
 
 
-@pytest.mark.parametrize(("file", "old", "new", "expected"), RULES.values(), ids=RULES)
+@pytest.mark.parametrize(("file", "old", "new", "expected"), subset(RULES.values(), slice(1)), ids=RULES)
 def test_a_changed_part_of_a_rule_is_named_before_and_after(
     file: str,
     old: str,
@@ -210,6 +211,7 @@ def touched(file: Path, old: bytes, new: bytes) -> None:
     file.write_bytes(pack(parts))
 
 
+@pytest.mark.lama
 def test_a_changed_template_is_named_with_its_paper(engine: Engine, office: Profile, tmp_path: Path) -> None:
     folder = templates(tmp_path)
     own = evolve(office, templates=TemplateFolder(folder))

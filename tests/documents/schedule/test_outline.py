@@ -7,9 +7,10 @@ from pbj_rules import Desk, Office
 from pbj_rules.documents.schedule import scheduling
 from tests.app.offices import borrow_office
 from tests.covering_samples import FILLED, SAMPLES
+from tests.trials import subset
 
 
-@pytest.mark.parametrize("is_dated", [True, False])
+@pytest.mark.parametrize("is_dated", subset([True, False], slice(1)))
 def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch, is_dated):
     office = Office.open()
     cases = [office.engine.read(SAMPLES[name]).to_dict() for name in FILLED]

@@ -21,6 +21,7 @@ from pbj_rules.office.store.events import Actor
 from pbj_rules.runtime.resources import samples_directory, templates_directory
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import whole_text
+from tests.trials import subset
 from tests.yaml_files import load_yaml
 
 ANNOUNCEMENT = "pengumuman-pemenang"
@@ -184,10 +185,13 @@ def test_a_finding_holds_back_what_derives_from_its_value(folder, line):
 
 @pytest.mark.parametrize(
     ("paper", "last", "sample"),
-    [
-        ("checklist-penyedia", "akta", "daftar-hitam-bersih"),
-        ("checklist-berkas-auditor", "surat_tugas", "audit-30-hari"),
-    ],
+    subset(
+        [
+            ("checklist-penyedia", "akta", "daftar-hitam-bersih"),
+            ("checklist-berkas-auditor", "surat_tugas", "audit-30-hari"),
+        ],
+        slice(1),
+    ),
 )
 def test_a_checklist_counts_an_added_item(folder, paper, last, sample):
     word = docx.Document(templates_directory() / f"{paper}.docx")
@@ -207,6 +211,7 @@ def test_a_checklist_counts_an_added_item(folder, paper, last, sample):
     assert paper in [made.id for made in office.render(case, final=True)]
 
 
+@pytest.mark.lama
 def test_an_own_letter_of_a_deciding_row_is_asked_when_it_is_true(folder):
     name = "persetujuan-sekda"
     (folder / "aturan/tender.yaml").write_text(APPROVAL, encoding="utf-8")

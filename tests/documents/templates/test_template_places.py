@@ -268,6 +268,7 @@ def test_a_block_can_be_checked_by_itself(shipped: Path) -> None:
     assert [problem.message for problem in check_templates(block)] == ["`kop.namaa` tidak dikenal"]
 
 
+@pytest.mark.lama
 def test_a_changed_copy_of_a_shipped_block_is_checked_in_the_shipped_papers(tmp_path: Path) -> None:
     block = tmp_path / "pengawas_pekerjaan(pengawas).docx"  # few papers use these two blocks
     shutil.copy(templates_directory() / BLOCKS / block.name, block)

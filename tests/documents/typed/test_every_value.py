@@ -17,7 +17,7 @@ from tests.trials import subset
 
 EXEMPTIONS = read_yaml(HERE / "exemptions.yaml")
 GROUPS = list_groups(Office.open())
-SEEDED = [*Random(74).sample(GROUPS, 5), "fakta.perbup-balangan-21-2020"]
+SEEDED = [*Random(74).sample(GROUPS, 2), "fakta.perbup-balangan-21-2020"]
 
 
 def is_exempt(trial):

@@ -36,6 +36,7 @@ def check(folder, capsys):
     return " ".join((printed.out + printed.err).split())
 
 
+@pytest.mark.lama
 def test_check_tells_of_lost_papers_and_missed_rows(tmp_path, capsys):
     tables = {
         "persiapan-pemilihan": [{"label": "3", "output": [ITEM]}, {"label": "6", "output": []}],
@@ -53,6 +54,7 @@ def test_check_tells_of_lost_papers_and_missed_rows(tmp_path, capsys):
     assert "pelaksanaan-kontrak/8z" not in warned
 
 
+@pytest.mark.lama
 def test_the_advised_lines_end_the_warnings(tmp_path):
     tables = {
         "persiapan-pemilihan": [{"label": "3", "tambah_output": [ITEM]}],

@@ -75,6 +75,8 @@ def test_a_last_day_before_the_first_is_refused_at_its_line(rules, tmp_path):
 
 
 @BOTH
+@pytest.mark.lama
+@pytest.mark.sample(1)
 def test_diff_names_the_last_day(rules, tmp_path, capsys):
     main(["diff", PERBUP, str(write_change(tmp_path / "aturan", rules))])
     assert "sejak 1 Oktober 2026, sampai 31 Desember 2026" in " ".join(capsys.readouterr().out.split())

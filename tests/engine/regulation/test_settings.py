@@ -17,6 +17,7 @@ from pbj_rules.engine.explanation.dated_amendments import list_amendments
 from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_directory
 from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
+from tests.trials import subset
 
 LAWS = [DEFAULT_REGULATION, "berlaku"]
 
@@ -48,7 +49,7 @@ def undated(tmp_path_factory):
     return open_office(tmp_path_factory.mktemp("kantor"), parameter="parameter: [{id: kuorum_penawaran, nilai: 2}]")
 
 
-@pytest.mark.parametrize("law", LAWS)
+@pytest.mark.parametrize("law", subset(LAWS, slice(1)))
 def test_the_case_date_chooses_the_rules(dated, engine, law):
     pinned = PinnedOffice.of(dated, dated.snapshot)
     versions, walks = set(), WalkCache(dated.engine)

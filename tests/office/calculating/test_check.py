@@ -86,6 +86,7 @@ def test_a_dotted_number_warns_on_issue(faulty):
         assert other not in warnings
 
 
+@pytest.mark.lama
 def test_the_paper_of_an_ended_amendment_passes_and_serves_its_time(tmp_path, capsys):
     folder = write_low_bid_office(tmp_path / "kantor")
     dated = "sejak: 2026-01-01\nsampai: 2026-11-30\ndasar_hukum: Edaran 1/2026\nparameter:"
@@ -98,6 +99,7 @@ def test_the_paper_of_an_ended_amendment_passes_and_serves_its_time(tmp_path, ca
     assert main(["check", "--kantor", str(folder)]) == 0, capsys.readouterr()
 
 
+@pytest.mark.lama
 def test_a_fault_in_the_rules_is_not_blamed_on_the_formulas_that_read_them(tmp_path, capsys):
     formula = {"isian/tagihan.yaml": "turunan: {ganda: {hitung: {kali: [fakta.lembar, parameter.tarif]}}}"}
     folder = write_fee_office(tmp_path / "kantor", formula)

@@ -162,6 +162,7 @@ def test_a_reader_from_whom_prices_are_secret_learns_nothing_counted_from_them(t
     assert leaks == []
 
 
+@pytest.mark.lama
 def test_the_api_takes_a_list(desk):
     client = connect_owner(desk)
     case = json.loads(json.dumps(load_case("fee"), default=str))

@@ -20,6 +20,7 @@ from tests.office.calculating.offices import (
     write_fee_office,
 )
 from tests.office.one_view.hosts import Host, ask_correction, catch_code, list_codes
+from tests.trials import subset
 
 OWN_NAMES = """
 sejak: 2020-01-01
@@ -44,6 +45,7 @@ FORMULAS = {
 }
 
 
+@pytest.mark.lama
 def test_templates_and_formulas_read_the_names_of_own_rules(tmp_path):
     tags = list(PRINTED)
     fields = ["turunan:", "  semua: {jumlah: {dari: permintaan.butir, kolom: lembar}}"]
@@ -132,6 +134,7 @@ def test_the_desk_asks_to_correct_a_paper_that_prints_only_the_amount(tmp_path):
         assert "Rp110.000,00" in whole_text(desk.download(1, paper))
 
 
+@pytest.mark.lama
 def test_a_stored_package_keeps_its_calculation_until_it_is_moved(tmp_path):
     folder = write_fee_office(tmp_path / "kantor")
     open_desk(folder).begin(load_case("fee"), WHO)
@@ -164,10 +167,13 @@ def write_answered_office(folder):
 
 @pytest.mark.parametrize(
     ("edit", "words", "amount"),
-    [
-        ({"fakta.ongkos": 0}, "kini “0”", "Rp60.000,00"),
-        ({"fakta.diambil": "2026-12-21"}, "“20 Desember 2026”, kini “21 Desember 2026”", "Rp63.000,00"),
-    ],
+    subset(
+        [
+            ({"fakta.ongkos": 0}, "kini “0”", "Rp60.000,00"),
+            ({"fakta.diambil": "2026-12-21"}, "“20 Desember 2026”, kini “21 Desember 2026”", "Rp63.000,00"),
+        ],
+        slice(1),
+    ),
 )
 def test_an_issued_paper_binds_the_answers_of_its_calculation(tmp_path, edit, words, amount):
     desk = open_desk(write_answered_office(tmp_path / "kantor"))
@@ -233,7 +239,7 @@ def test_a_changed_multiple_choice_is_quoted_by_its_choices(tmp_path):
     assert "“kurir”, kini “kurir, pos”" in pending.pesan.lower()
 
 
-@pytest.mark.parametrize("source", SURCHARGES)
+@pytest.mark.parametrize("source", subset(SURCHARGES, slice(1)))
 def test_an_issued_amount_binds_every_kind_of_input(tmp_path, source):
     _, _, values, edit = SURCHARGES[source]
     folder = write_surcharge_office(tmp_path / "kantor", source)

@@ -53,6 +53,7 @@ def write_case(folder, case):
     return file
 
 
+@pytest.mark.lama
 def test_the_tools_for_a_case_show_each_link_with_its_figures(pbj, fee, low_bid):
     explained = pbj("explain", FEE, "--kantor", fee.folder)
     unreachable = pbj("why-not", FEE, "pungutan=gratis", "--kantor", fee.folder, status=1)

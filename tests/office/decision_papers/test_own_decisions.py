@@ -90,6 +90,7 @@ def test_the_example_offices_permission_gives_its_letter():
     assert refused.result.get_decision("izin-cuti").naskah == ()
 
 
+@pytest.mark.lama
 def test_the_example_office_gets_no_warning(capsys):
     assert main(["check", "--kantor", str(SUBDISTRICT)]) == 0
     assert "peringatan" not in "".join(capsys.readouterr()).lower()

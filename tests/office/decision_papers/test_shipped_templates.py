@@ -71,7 +71,7 @@ def choose_samples():
     return chosen
 
 
-@pytest.mark.parametrize("paper", EXAMPLE.templates.files)
+@pytest.mark.parametrize("paper", subset(EXAMPLE.templates.files, slice(None, None, 4)))
 def test_every_template_gives_the_text_of_its_draft(paper, tmp_path):
     prepared = EXAMPLE.prepare(SAMPLES[choose_samples()[paper]])
     content = compare_with_draft(prepared, f"{paper}.1")

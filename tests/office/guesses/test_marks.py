@@ -51,6 +51,7 @@ def test_a_whole_package_has_few_marks_and_few_further_answers(desk, build, most
     assert len(marked) <= most, marked
 
 
+@pytest.mark.lama
 def test_a_repeated_small_purchase_needs_no_further_answer(desk, client):
     paper = {"tempelan": ""} | row("Kertas HVS", "50 rim", "55.500")
     Screen(client).fill(FIRST | paper).issue()
@@ -60,7 +61,7 @@ def test_a_repeated_small_purchase_needs_no_further_answer(desk, client):
     assert len(desk.list_issued(number)) == 3
 
 
-@pytest.mark.parametrize("sample", subset(SAMPLES, [*FILLED, *COVERING[::10]]))
+@pytest.mark.parametrize("sample", subset(SAMPLES, [*FILLED[::2], *COVERING[::10]]))
 def test_no_sample_is_warned_of_a_guess_or_a_copy(office, sample):
     warnings = [warning for paper in office.render(SAMPLES[sample]) for warning in paper.peringatan]
     assert [warning.pesan for warning in warnings if warning.kode in (UNCHOSEN, COPIED)] == []

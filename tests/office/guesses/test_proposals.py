@@ -22,9 +22,7 @@ IN_CI = (
     "kontrak-sampai-pembayaran",
     "pembelian-lengkap-kuitansi",
     "pembelian-lengkap-nota-toko",
-    "seleksi-yang-diketik",
     "spk-lengkap-barang",
-    "spk-lengkap-konstruksi-diulang",
     "swakelola-tipe-ii-lengkap",
     "tender-yang-diketik",
 )

@@ -90,13 +90,13 @@ def list_changed(office, case, papers, release):
     return [paper.id for paper in again if CHANGED in list_codes(paper)]
 
 
-@pytest.mark.parametrize("release", LACKED_KEYS)
+@pytest.mark.parametrize("release", subset(LACKED_KEYS, slice(1)))
 def test_new_words_in_a_template_are_no_change_of_the_case(reworded, issued, release):
     changed = {name: list_changed(reworded, case, issued[name], release) for name, (case, _) in CASES.items()}
     assert changed == {name: [] for name in CASES}
 
 
-@pytest.mark.parametrize("release", LACKED_KEYS)
+@pytest.mark.parametrize("release", subset(LACKED_KEYS, slice(1)))
 def test_an_edited_answer_setting_or_sanction_is_a_change(office, issued, release):
     unnoticed = []
     for name, edit in EDITS:

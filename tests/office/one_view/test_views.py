@@ -20,6 +20,7 @@ from tests.office.one_view.hosts import (
     list_codes,
     read_winner,
 )
+from tests.trials import subset
 
 
 @pytest.mark.parametrize(
@@ -72,13 +73,16 @@ def test_a_prepared_case_sees_what_was_issued_since(office):
 
 @pytest.mark.parametrize(
     "change",
-    [
-        {"penyedia[2].penawaran.harga": 900_000_000},
-        {"isian.ba-evaluasi.tanggal": "2026-04-29"},
-        {"paket.nama": "Pengadaan Komputer Jinjing"},
-        {"paket.hps": 2_000_000_000},
-        {"isian.bapp.waktu": None},
-    ],
+    subset(
+        [
+            {"penyedia[2].penawaran.harga": 900_000_000},
+            {"isian.ba-evaluasi.tanggal": "2026-04-29"},
+            {"paket.nama": "Pengadaan Komputer Jinjing"},
+            {"paket.hps": 2_000_000_000},
+            {"isian.bapp.waktu": None},
+        ],
+        slice(2),
+    ),
     ids=str,
 )
 def test_an_issued_paper_never_changes(keeper, change):

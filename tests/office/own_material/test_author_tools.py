@@ -15,6 +15,7 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.forms import load_sample
 from tests.covering_samples import FILLED, SAMPLES
 from tests.documents.reading_word import whole_text
+from tests.trials import subset
 
 SPK, TENDER = "pengadaan-langsung/spk-lengkap-barang", "proses-utama/tender-yang-diketik"
 HEAD = "sejak: 2020-04-01\ndasar_hukum: Perbup 30/2020\n"
@@ -47,6 +48,7 @@ def amend(folder, rules):
     return Office.open(folder)
 
 
+@pytest.mark.lama
 def test_the_diff_names_every_paper_that_changes(folder, capsys):
     amend(folder, "parameter: [{id: batas_jaminan_pelaksanaan, nilai: 100000000}]")
     case = str(samples_directory() / f"{SPK}.yaml")
@@ -98,11 +100,14 @@ def test_a_role_with_an_ordinary_name_changes_no_paper(folder):
 
 @pytest.mark.parametrize(
     ("sop", "label", "paper", "sample"),
-    [
-        ("pengadaan-langsung", "5", "permohonan-pemilihan", SPK),
-        ("tender-seleksi", "4", "bapp", TENDER),
-        ("persiapan-pengadaan", "4", "persetujuan-spek-rab", TENDER),
-    ],
+    subset(
+        [
+            ("pengadaan-langsung", "5", "permohonan-pemilihan", SPK),
+            ("tender-seleksi", "4", "bapp", TENDER),
+            ("persiapan-pengadaan", "4", "persetujuan-spek-rab", TENDER),
+        ],
+        slice(1),
+    ),
 )
 def test_a_paper_is_dropped_by_its_id(folder, sop, label, paper, sample):
     office = amend(folder, f'sop: [{{sop: {sop}, baris: [{{label: "{label}", hapus: [{paper}]}}]}}]')

@@ -118,6 +118,7 @@ def test_an_own_letter_with_three_triggers(folder, lines, more, errors):
     assert len(list_errors(folder)) == errors
 
 
+@pytest.mark.lama
 def test_a_fixed_letterhead_warns_on_every_paper_of_a_department_and_on_no_other(folder):
     write_word(folder / "blok/kop.docx", "SEKRETARIAT DAERAH, BAGIAN PENGADAAN")
     office = Office.open(folder)

@@ -48,6 +48,7 @@ def upload_receipt(office):
     take_in(office, templates_of(office)["kuitansi"], RECEIPT)
 
 
+@pytest.mark.lama
 def test_a_failed_commit_changes_nothing_and_the_next_try_works(folder, monkeypatch):
     desk = open_desk(folder)
     desk.settings.change({"kantor": {"laman_spse": "spse.rekaan.go.id"}, "kop": {"alamat": ["Jalan Rekaan 1"]}})

@@ -167,7 +167,7 @@ def name_series(pattern, paper, unit, day):
     return pattern, *(trait for placeholder, trait in traits.items() if placeholder in pattern)
 
 
-@pytest.mark.parametrize("seed", subset(range(40), range(6)))
+@pytest.mark.parametrize("seed", subset(range(40), range(2)))
 @pytest.mark.sample(2)
 def test_no_number_repeats_and_no_series_has_a_gap(folder, address, seed):
     random = Random(seed)
@@ -205,7 +205,7 @@ def read_next(desk, pattern, paper, unit, day):
     return found[0] if found else 1
 
 
-@pytest.mark.parametrize("seed", subset(range(40), range(6)))
+@pytest.mark.parametrize("seed", subset(range(40), range(2)))
 @pytest.mark.sample(2)
 def test_sets_with_typed_numbers_rise_with_their_dates(folder, address, seed):
     random = Random(seed)

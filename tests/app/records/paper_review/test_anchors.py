@@ -182,7 +182,7 @@ def test_other_values_leave_an_edit_in_place_or_report_it(folder, seed):
         assert edit.word not in reported or edit.word == "seltabel"  # another row now has the same volume
 
 
-@pytest.mark.parametrize("renderer", ["own", "docxtpl"])
+@pytest.mark.parametrize("renderer", subset(["own", "docxtpl"], ["own"]))
 @pytest.mark.parametrize("seed", subset(range(2), slice(1)))
 @pytest.mark.sample(1)
 def test_the_final_paper_has_each_edit_where_the_draft_had_it(folder, seed, renderer):

@@ -234,6 +234,7 @@ def test_an_accepted_value_arrives(desk, client):
 
 
 @pytest.mark.usefixtures("contract")
+@pytest.mark.lama
 def test_a_value_that_the_sppbj_holds_names_its_correction(desk, client):
     number = desk.issue(1, "Staf", "sppbj").nomor
     propose(desk, "kontrak", *DAYS)

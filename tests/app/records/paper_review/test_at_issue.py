@@ -20,6 +20,7 @@ def issue_with_correction(desk):
 
 
 @pytest.mark.usefixtures("contract")
+@pytest.mark.lama
 def test_a_correction_in_the_same_batch_ends_an_approval(desk):
     point = propose(desk, "kontrak", "Nomor 16, <Banjarmasin>", "Martapura")
     desk.remarks.accept(1, "Staf", point.id)

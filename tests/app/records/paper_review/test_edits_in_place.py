@@ -9,6 +9,7 @@ from tests.app.records.paper_review.wordings import LETTER, SPK, UNTIL, find_ref
 from tests.app.web.forms import load_sample, open_form
 from tests.app.web.pages import words_of
 from tests.reviewer import Draft
+from tests.trials import subset
 
 DISTRICT = "Pemerintah Provinsi Andai c.q. "
 
@@ -24,7 +25,9 @@ def list_changed_clauses(desk):
 
 
 @pytest.mark.parametrize("author", ["Sari", ""])
-@pytest.mark.parametrize("words", ["c.q. <>Dinas Kesehatan", "atas nama <>Pemerintah", "atas nama <>PT "])
+@pytest.mark.parametrize(
+    "words", subset(["c.q. <>Dinas Kesehatan", "atas nama <>Pemerintah", "atas nama <>PT "], slice(1))
+)
 @pytest.mark.usefixtures("contract")
 def test_words_before_a_value_stay_where_they_were_typed(desk, client, words, author):
     others = read(desk, "spp", draft=True)

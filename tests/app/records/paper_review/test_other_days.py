@@ -1,6 +1,7 @@
 """An approval holds on whichever day its paper is issued, and lapses for any other change. Every place says so."""
 
 from datetime import date, timedelta
+from itertools import product
 
 import pytest
 
@@ -102,7 +103,8 @@ def diary():
         yield diary
 
 
-@pytest.mark.parametrize("name", trials.subset(CASES, slice(2)))
+@pytest.mark.parametrize("name", trials.subset(CASES, slice(1)))
+@pytest.mark.sample(1)
 def test_no_approval_lapses_when_every_paper_is_issued_on_another_day(tmp_path, diary, name):
     approved = Approved(tmp_path, CASES[name](), diary)
     assert [paper for paper in approved.names if approved.issue(paper)] == []
@@ -118,30 +120,32 @@ def test_no_approval_lapses_when_every_paper_is_issued_on_another_day(tmp_path, 
     assert sum(moved) > len(moved) / 2
 
 
-@pytest.mark.parametrize("name", trials.subset(CASES, slice(1)))
-def test_any_other_change_lapses_everywhere_until_it_is_undone(tmp_path, diary, name):
-    contract, case = CONTRACTS[name], CASES[name]()
+@pytest.mark.parametrize(("name", "kind"), trials.subset(product(CASES, CHANGES), [("direct", "amount")]))
+def test_any_other_change_lapses_everywhere_until_it_is_undone(tmp_path, diary, name, kind):
+    contract, case, values = CONTRACTS[name], CASES[name](), CHANGES[kind]
     signing_day = Office.open().prepare(case).context(contract)["tanggal"]
-    for kind, values in CHANGES.items():
-        typed = {"isian.kontrak.tanggal": signing_day} if kind == "typed date" else {}
-        approved = Approved(tmp_path / kind, with_values(case, typed), diary, [contract])
-        before = approved.desk.package(1).stored.file
-        approved.desk.fill(1, "Staf", values)
-        assert approved.ask_everywhere(contract) == EVERYWHERE, kind
-        assert is_doubted(approved.open_form(contract)), kind
-        approved.desk.fill(1, "Staf", {place: value_at(before, place) for place in values})
-        assert approved.ask_everywhere(contract) == set(), kind
-        assert not is_doubted(approved.open_form(contract)), kind
+    typed = {"isian.kontrak.tanggal": signing_day} if kind == "typed date" else {}
+    approved = Approved(tmp_path, with_values(case, typed), diary, [contract])
+    before = approved.desk.package(1).stored.file
+    approved.desk.fill(1, "Staf", values)
+    assert approved.ask_everywhere(contract) == EVERYWHERE
+    assert is_doubted(approved.open_form(contract))
+    approved.desk.fill(1, "Staf", {place: value_at(before, place) for place in values})
+    assert approved.ask_everywhere(contract) == set()
+    assert not is_doubted(approved.open_form(contract))
 
 
 @pytest.mark.parametrize(
     ("paper", "values"),
-    [
-        ("pengumuman-pemenang", {"parameter.masa_sanggah_hari": 9}),
-        ("pengumuman-pemenang", {"isian.pengumuman-pemenang.sanggah_akhir": "2027-06-30"}),
-        ("sppbj", {"isian.sppbj.batas_tanda_tangan": "2027-05-31"}),
-        ("kontrak", {"isian.kontrak.mulai": "2027-07-01"}),
-    ],
+    trials.subset(
+        [
+            ("pengumuman-pemenang", {"parameter.masa_sanggah_hari": 9}),
+            ("pengumuman-pemenang", {"isian.pengumuman-pemenang.sanggah_akhir": "2027-06-30"}),
+            ("sppbj", {"isian.sppbj.batas_tanda_tangan": "2027-05-31"}),
+            ("kontrak", {"isian.kontrak.mulai": "2027-07-01"}),
+        ],
+        slice(1),
+    ),
 )
 def test_a_period_that_somebody_lengthens_or_moves_is_a_change(tmp_path, diary, paper, values):
     approved = Approved(tmp_path, GENSET, diary, [paper])
@@ -150,6 +154,7 @@ def test_a_period_that_somebody_lengthens_or_moves_is_a_change(tmp_path, diary, 
 
 
 @pytest.mark.parametrize("paper", ["hps", "kontrak"])
+@pytest.mark.lama
 def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(tmp_path, diary, paper):
     approved = Approved(tmp_path, GENSET, diary, [paper])
     issue_until(approved.desk, paper)
@@ -161,6 +166,7 @@ def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(
     assert approved.ask_everywhere(paper) == set()
 
 
+@pytest.mark.lama
 def test_a_template_that_is_edited_after_issue_voids_nothing_of_that_paper(tmp_path, diary):
     approved = Approved(tmp_path, GENSET, diary, ["hps"])
     assert not any(map(approved.issue, ("laporan-reviu-spek-rab", "hps")))
@@ -191,6 +197,7 @@ def list_provisional(approved, paper):
     return " ".join(approved.desk.review(1, [paper]).by_paper[paper].provisional)
 
 
+@pytest.mark.lama
 def test_a_copy_of_a_typed_day_is_not_provisional_and_holds_until_that_day_changes(tmp_path, diary):
     signing_day = Office.open().prepare(CASES["direct"]()).context("spk")["tanggal"] + timedelta(weeks=1)
     approved = Approved(
@@ -205,6 +212,7 @@ def test_a_copy_of_a_typed_day_is_not_provisional_and_holds_until_that_day_chang
     assert [paper.day for paper in approved.desk.list_issued(1) if paper.name == "spk"] == [signing_day]
 
 
+@pytest.mark.lama
 def test_a_day_that_only_equals_a_typed_one_stays_open(tmp_path, diary):
     day, later_paper = date(2027, 4, 14), "isian.dok-persiapan-pengadaan[1].tanggal"
     approved = Approved(tmp_path, with_values(GENSET, {later_paper: day}), diary, ["hps"])
@@ -215,7 +223,7 @@ def test_a_day_that_only_equals_a_typed_one_stays_open(tmp_path, diary):
     assert not approved.desk.review(1, ["hps"]).has_changed
 
 
-@pytest.mark.parametrize("stage", ["Pemasukan", "Masa sanggah"])
+@pytest.mark.parametrize("stage", trials.subset(["Pemasukan", "Masa sanggah"], slice(1)))
 def test_a_paper_that_repeats_a_typed_stage_lapses_when_that_changes(tmp_path, diary, stage):
     paper = "pengumuman-tender" if stage == "Pemasukan" else "pengumuman-pemenang"
     table = Office.open().prepare(GENSET).case.to_dict()["isian"]["jadwal-pemilihan"]["tahapan"]
@@ -236,6 +244,8 @@ SPELLINGS = (
 
 
 @pytest.mark.parametrize("spelling", SPELLINGS)
+@pytest.mark.lama
+@pytest.mark.sample(1)
 def test_an_own_templates_spelling_of_an_untyped_day_is_open(tmp_path, diary, spelling):
     write_office(tmp_path / "kantor")
     edit_template(tmp_path / "kantor", "hps", "Sumber Data", f"Sumber Data {spelling}")

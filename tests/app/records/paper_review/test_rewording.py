@@ -23,6 +23,7 @@ def list_lost(package):
 
 
 @pytest.mark.usefixtures("contract")
+@pytest.mark.lama
 def test_a_contract_is_made_in_three_copies_for_the_district(desk):
     reword(desk, "kontrak", *COPIES)
     point = propose(desk, "kontrak", "c.q. <>Dinas", "perangkat daerah ")

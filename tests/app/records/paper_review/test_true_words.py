@@ -20,6 +20,7 @@ from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign
 from tests.documents.reading_word import whole_text
 from tests.reviewer import Draft
+from tests.trials import subset
 
 DRAFT = "rancangan-kontrak"
 GUIDELINE = "Nomor 3 Tahun 2026 tentang Pedoman"
@@ -38,7 +39,7 @@ def list_departures(papers):
     return [text for paper in papers for text in list_warnings(paper, "syarat-kontrak")]
 
 
-@pytest.mark.parametrize("contract", CASES)
+@pytest.mark.parametrize("contract", subset(CASES, ["spk"]))
 def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path, contract):
     write_office(tmp_path)
     desk = Desk.open(tmp_path)
@@ -102,7 +103,7 @@ def list_printed(desk, paper):
     return printed
 
 
-@pytest.mark.parametrize("contract", CASES)
+@pytest.mark.parametrize("contract", subset(CASES, ["spk"]))
 def test_every_accepted_value_of_a_draft_is_printed_in_it_and_in_the_contract(desk, contract):
     terms = {"uang_muka_persen": 20, "ketentuan_tambahan": [{"bunyi": "Penyedia melatih dua operator."}]}
     desk.begin(with_values(CASES[contract](), {f"isian.kontrak.{name}": terms[name] for name in terms}), "Staf")
@@ -139,7 +140,7 @@ ONE_BY_ONE = {
 }
 
 
-@pytest.mark.parametrize("contract", CASES)
+@pytest.mark.parametrize("contract", subset(CASES, ["spk"]))
 def test_every_other_accepted_value_is_printed_too(desk, contract):
     desk.begin(CASES[contract](), "Staf")
     in_contract = set(list_printed(desk, contract))

@@ -20,6 +20,7 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
+from tests.trials import subset
 
 TENDER = "proses-utama/pengadaan-lengkap-barang"
 WORKS = "proses-utama/pengadaan-lengkap-jalan"
@@ -75,6 +76,7 @@ def list_doubts(office, case):
     return " ".join(finding.pesan for finding in office.prepare(case).findings if finding.id == UNCERTAIN)
 
 
+@pytest.mark.lama
 def test_the_usual_marks_print_the_shipped_figure_or_ask(folder):
     office, tried, matched = Office.open(folder), set(), set()
     letter = write_letter(*(f"Sebesar Rp [{mark}]." for mark in USUAL_MARKS))
@@ -111,6 +113,7 @@ def test_a_free_amount_on_a_replaced_paper_is_questioned(folder):
     assert "harga_kontrak" not in replaced["isian"]
 
 
+@pytest.mark.lama
 def test_the_page_shows_each_amount_and_waits_for_its_tick(folder):
     desk = Desk.open(folder)
     desk.begin(load_sample(TENDER), "Staf")
@@ -135,7 +138,7 @@ def load_uncorrected():
     return case
 
 
-@pytest.mark.parametrize("may_be_empty", [False, True])
+@pytest.mark.parametrize("may_be_empty", subset([False, True], slice(1)))
 def test_a_missing_value_is_a_blank_unless_it_may_be_empty(folder, may_be_empty):
     letter = write_letter("Nomor [nomor surat]", "Penawaran sebesar Rp[harga terkoreksi],- ([terbilang]) kami terima.")
     choice = {"[harga terkoreksi]": {"isian": ":ikut", "boleh_kosong": may_be_empty}}

@@ -130,6 +130,7 @@ def test_a_citation_left_unchosen_says_why(desk):
     assert (payment["saran"][0], "yang terakhir" in payment["ragu"]) == ("ba_pembayaran.nomor", True)
 
 
+@pytest.mark.lama
 def test_letters_print_their_own_amounts_and_dates(desk):
     begin_spk(desk, {})
     expected = {

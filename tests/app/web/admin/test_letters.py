@@ -66,6 +66,7 @@ def desk(tmp_path, monkeypatch):
     return desk
 
 
+@pytest.mark.lama
 def test_a_letter_is_issued_in_a_package_under_earlier_rules(desk, program):
     set_rules(desk.office().folder, QUORUM)
     plan = PLAN | {"penerbit": "ppk", "cocok": {"[sic]": {"isian": ":teks"}}}
@@ -147,6 +148,7 @@ def test_an_administrator_previews_no_package_that_is_closed_to_them(desk, progr
     assert (answer.status_code, "Kursi" in answer.text) == (200, False)
 
 
+@pytest.mark.lama
 def test_the_page_keeps_the_letter_and_the_choices_after_a_refusal(program):
     def resend(answer, changed):
         assert answer.status_code == 422

@@ -56,6 +56,7 @@ def test_a_new_office_does_nothing_until_it_is_set_up_once(tmp_path):
     assert client.get("/api/kasus/1").json()["kasus"]["regulasi"] == "berlaku"
 
 
+@pytest.mark.lama
 def test_no_paper_of_another_district_has_an_example_value(real):
     office = real.office()
     texts = {file.name: read_text(file.read_bytes()) for file in templates_directory().rglob("*.docx")}

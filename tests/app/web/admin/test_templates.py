@@ -52,6 +52,7 @@ def test_a_fault_is_told_in_its_paragraph_and_nothing_is_kept(program: TestClien
     assert program.get("/templat/sppbj.docx").content == SHIPPED.read_bytes()
 
 
+@pytest.mark.lama
 def test_a_block_that_papers_share_is_checked_in_those_that_use_it(program: TestClient) -> None:
     (block,) = templates_directory().glob("blok/para_pihak*.docx")
     parts = unpack(block)

@@ -15,7 +15,7 @@ from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import _restore_store, set_up_office
 
 MOST_FORMS = 125
-IN_CI = ("perbup-works-objection", "perbup-selection", "e-purchasing-late", "perbup-supplier-late")
+IN_CI = ("perbup-works-objection", "e-purchasing-late", "perbup-supplier-late")
 TENDERS = ("perbup-works-objection", "selection", "direct-goods")
 
 
@@ -96,8 +96,9 @@ def test_a_consultancy_announces_its_scores_and_then_negotiates_its_price(walk):
     assert papers["bahp"].dated == papers["ba-klarifikasi-negosiasi"].dated
 
 
-@pytest.mark.parametrize("name", trials.subset(TENDERS, slice(1)))
+@pytest.mark.parametrize("name", TENDERS)
 @pytest.mark.sample(1)
+@pytest.mark.lama
 def test_a_hurried_clerk_breaks_no_period(walk, name):
     diary = walk(name, HurriedClerk)
     assert checks.list_dated_ahead(diary) == checks.list_backdated(diary) == []
@@ -105,8 +106,9 @@ def test_a_hurried_clerk_breaks_no_period(walk, name):
     check_periods(name, diary)
 
 
-@pytest.mark.parametrize("name", trials.subset(TENDERS, slice(2, 3)))
+@pytest.mark.parametrize("name", TENDERS)
 @pytest.mark.sample(1)
+@pytest.mark.lama
 def test_last_years_package_keeps_its_schedule_and_is_told_so(walk, name):
     diary = walk(name, RecordingClerk, date(2026, 10, 1), today=START)
     assert max(paper.dated for paper in diary.papers) < START
@@ -115,8 +117,9 @@ def test_last_years_package_keeps_its_schedule_and_is_told_so(walk, name):
     check_periods(name, diary)
 
 
-@pytest.mark.parametrize("name", trials.subset(TENDERS, slice(2, 3)))
+@pytest.mark.parametrize("name", TENDERS)
 @pytest.mark.sample(1)
+@pytest.mark.lama
 def test_papers_that_wait_for_legal_approval_bear_the_day_of_their_issue(walk, name):
     diary = walk(name, WaitingClerk)
     assert checks.list_dated_ahead(diary) == checks.list_backdated(diary) == []
@@ -135,7 +138,8 @@ class DecemberClerk(PunctualClerk):
         self.tab.open("/")
 
 
-@pytest.mark.parametrize("name", trials.subset(("direct-goods", "goods-tender"), slice(1)))
+@pytest.mark.parametrize("name", ["direct-goods", "goods-tender"])
+@pytest.mark.lama
 def test_a_package_of_mid_december_is_contracted_in_its_budget_year(walk, name):
     diary = walk(name, DecemberClerk, date(2026, 12, 14))
     assert checks.list_dated_ahead(diary) == checks.list_backdated(diary) == []

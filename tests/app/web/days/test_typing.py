@@ -7,7 +7,6 @@ import pytest
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.inputs.places import value_at
 from pbj_rules.values.parse import format_value
-from tests import trials
 from tests.app.web.days.clerks import PunctualClerk
 from tests.app.web.days.diary import Diary
 from tests.app.web.days.walks import START, WALKS
@@ -99,7 +98,8 @@ def read_controls(tab):
     return dict(tab.page.get_element_by_id("tahap").form_values()) if tab.page.xpath("//*[@id='tahap']") else {}
 
 
-@pytest.mark.parametrize("name", trials.subset(("direct-goods", "goods-tender"), slice(1)))
+@pytest.mark.lama
+@pytest.mark.parametrize("name", ["direct-goods", "goods-tender"])
 def test_nothing_that_is_typed_into_any_form_is_lost(tmp_path, name):
     diary = Diary(START)
     with diary.run_clock():

@@ -10,6 +10,7 @@ from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import _copy_store, _restore_store, set_up_office
+from tests.trials import subset
 
 FORM = f"/paket/{PACKAGE}/tahap"
 WAIT, LATER = "*[@id='masa-tunggu']", "//details[@id='pertanyaan-nanti'][not(@open)]"
@@ -31,7 +32,7 @@ def answer_until(clerk, last_fact):
         clerk.desk.answer(PACKAGE, "Sari", fact, clerk.plan.get_answer(fact, default=clerk.plan.story.estimate))
 
 
-@pytest.fixture(scope="module", params=["direct-goods", "direct-works-late"])
+@pytest.fixture(scope="module", params=subset(["direct-goods", "direct-works-late"], slice(1)))
 def invited(request, tmp_path_factory):
     """A direct procurement whose price is agreed, approved and funded on the day after the invitation."""
     diary = Diary(START)
@@ -83,6 +84,7 @@ def test_going_ahead_early_keeps_today_and_asks_once(clerk):
     assert sum("baru dapat terbit" in doubt for doubt in doubts) == 1
 
 
+@pytest.mark.lama
 def test_an_objections_outcome_is_folded_away_while_its_answer_waits(tmp_path):
     diary = Diary(START)
     with diary.run_clock():
@@ -93,6 +95,7 @@ def test_an_objections_outcome_is_folded_away_while_its_answer_waits(tmp_path):
         assert tab.page.xpath(f"{LATER}//input[@name='fakta']/@value") == ["sanggah_diterima"]
 
 
+@pytest.mark.lama
 def test_a_wait_that_a_check_demands_a_reason_for_is_not_asked_again(tmp_path):
     diary = Diary(START)
     with diary.run_clock():
@@ -104,6 +107,7 @@ def test_a_wait_that_a_check_demands_a_reason_for_is_not_asked_again(tmp_path):
 
 
 @pytest.mark.parametrize("own_reason", ["", "Kontrak harus ditandatangani tahun ini"])
+@pytest.mark.lama
 def test_one_reason_lets_a_report_and_an_award_go_ahead_early(tmp_path, own_reason):
     diary, reason = Diary(START), "Semua peserta menyatakan tidak menyanggah"
     with diary.run_clock():

@@ -137,6 +137,7 @@ def test_the_former_list_leads_to_the_form_and_still_saves(desk, program):
     assert desk.package(1).case.paket["lokasi"] == "Hulu"
 
 
+@pytest.mark.lama
 def test_a_long_table_is_paged_and_a_double_click_changes_one_row(desk, program):
     begin(desk, anggaran_tersedia=True)
     table = "isian.kontrak.barang"

@@ -10,6 +10,7 @@ from tests.app.web.forms import load_bidders, open_form, save
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
 
 
+@pytest.mark.lama
 def test_a_form_with_130_bidders_is_saved(desk, program):
     desk.begin(load_bidders(130), WHO)
     screen = open_form(program, "ba-evaluasi")

@@ -126,6 +126,7 @@ def test_an_approval_closed_by_an_earlier_release_is_not_compared(own_folder):
     assert "Harga Perkiraan Sendiri (HPS)" in desk.review(1).unchecked
 
 
+@pytest.mark.lama
 def test_only_papers_issued_as_approved_are_spared_a_later_profile(own_folder):
     desk = Desk.open(own_folder)
     for number in (1, 2):

@@ -13,6 +13,7 @@ from tests.app.packages_in_work import read_words
 from tests.app.web.sittings.conftest import NOW, connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
 from tests.staff import PASSWORD
+from tests.trials import subset
 
 PURCHASE = {
     "penyedia[1].nama": "Toko Pena Uji",
@@ -105,7 +106,9 @@ def test_a_repeated_purchase_is_offered_its_tax_rates(reader):
     assert (shown[LOCAL_TAX], shown["isian.kuitansi.pph_persen"]) == ("10%", "2,5")
 
 
-@pytest.mark.parametrize(("paid", "is_asked"), [(2_510_000, False), (2_500_000, True), (2_510_100, True)])
+@pytest.mark.parametrize(
+    ("paid", "is_asked"), subset([(2_510_000, False), (2_500_000, True), (2_510_100, True)], slice(1))
+)
 def test_a_small_bill_may_be_rounded_down(new_desk, reader, paid, is_asked):
     items = {"tempelan": "Uraian\tVolume\tHarga satuan\nKertas\t37 rim\t67.850"}
     reader.open("/belanja").press("Periksa", PURCHASE | items).press("Simpan sebagai konsep")
@@ -126,7 +129,7 @@ def test_a_mistyped_price_leaves_the_form_open(new_desk, reader):
     assert "hps" in new_desk.package(walker.number).produced
 
 
-@pytest.mark.parametrize(("name", "rounds"), [("works", 2), ("order", 1)])
+@pytest.mark.parametrize(("name", "rounds"), subset([("works", 2), ("order", 1)], slice(1, 2)))
 def test_an_issued_contract_is_late_after_its_last_day(new_desk, reader, name, rounds):
     walker = Walker(reader, load_walk(name)).begin()
     while len(walker.rounds) < rounds:
@@ -187,6 +190,7 @@ def test_a_typed_day_is_late_once_it_has_passed(new_desk, reader):
     assert list_found(later, "tenggat=terlambat") == ["Belanja ATK November"]
 
 
+@pytest.mark.lama
 def test_a_rounded_bill_is_paid_without_a_reason(reader):
     walk = load_walk("works")
     walk["isian"]["penyedia[1].penawaran.harga_negosiasi"] = "185.300.000"

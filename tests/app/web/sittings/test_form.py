@@ -3,6 +3,7 @@
 import pytest
 
 from tests.app.web.sittings.walker import Walker, load_walk
+from tests.trials import subset
 
 ORDERED = "isian.nota-pesanan.rincian"
 
@@ -13,10 +14,13 @@ def find_form(reader):
 
 @pytest.mark.parametrize(
     ("name", "titles"),
-    [
-        ("works", ["Persiapan sampai undangan", "Penawaran sampai kontrak", "Serah terima dan pembayaran"]),
-        ("order", ["Katalog sampai surat pesanan", "Serah terima dan pembayaran"]),
-    ],
+    subset(
+        [
+            ("works", ["Persiapan sampai undangan", "Penawaran sampai kontrak", "Serah terima dan pembayaran"]),
+            ("order", ["Katalog sampai surat pesanan", "Serah terima dan pembayaran"]),
+        ],
+        slice(1),
+    ),
 )
 def test_every_page_of_a_journey_is_plain(reader, name, titles):
     walker, seen = Walker(reader, load_walk(name)).begin(), []
@@ -38,6 +42,7 @@ def test_every_page_of_a_journey_is_plain(reader, name, titles):
     assert list(dict.fromkeys(seen)) == titles
 
 
+@pytest.mark.lama
 def test_the_check_page_repeats_the_answers_of_its_sitting(reader):
     walker = Walker(reader, load_walk("works")).begin()
     while len(walker.rounds) < 1 or not reader.page.xpath("//*[@id='periksa']"):
@@ -45,6 +50,7 @@ def test_the_check_page_repeats_the_answers_of_its_sitting(reader):
     assert reader.page.xpath("//*[@id='jawaban']//b/text()") == ["disepakati", "disetujui", "tersedia"]
 
 
+@pytest.mark.lama
 def test_marking_all_says_what_it_enters_and_spares_a_rejected_row(new_desk, reader):
     walker = Walker(reader, load_walk("works")).begin()
     rows = "isian.ba-pemeriksaan-hasil.hasil_periksa"
@@ -82,6 +88,7 @@ def test_a_finding_about_a_total_offers_its_rows(reader):
     assert "Rp2.028.000" in reader.page.get_element_by_id("uang-dan-pihak").text_content()
 
 
+@pytest.mark.lama
 def test_a_computed_value_gets_its_box_when_somebody_asks_to_change_it(reader):
     walker = Walker(reader, load_walk("works")).begin()
     while len(walker.rounds) < 1 or not reader.page.xpath("//*[@id='periksa']"):

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.app.web.sittings.walker import Walker, load_walk
+from tests.trials import subset
 
 FIRST = {"nilai": "tidak-tersedia", "lalu:dokumen_lengkap": "ya", "lalu:informasi_harga_tersedia": "tidak"}
 NOT_STORED = "tidak disimpan"
@@ -73,7 +74,7 @@ def test_one_answer_at_a_time_still_works(new_desk, reader, number):
     assert list_facts(new_desk, number) == ["katalog_elektronik"]
 
 
-@pytest.mark.parametrize("day", ["3/8/2020", "3/8/2022", "4/8/2025", "5/10/2026"])
+@pytest.mark.parametrize("day", subset(["3/8/2020", "3/8/2022", "4/8/2025", "5/10/2026"], slice(None, None, 3)))
 @pytest.mark.parametrize(("name", "kind"), [("works", "konstruksi"), ("works", "barang"), ("order", "barang")])
 def test_the_sittings_reach_the_handover_under_every_law(reader, day, name, kind):
     walk = load_walk(name)

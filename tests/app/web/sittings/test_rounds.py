@@ -6,6 +6,7 @@ from tests.app.packages_in_work import read_words
 from tests.app.web.sittings.conftest import connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
 from tests.staff import PASSWORD
+from tests.trials import subset
 
 PAYMENT = "ba-pembayaran"
 
@@ -55,15 +56,18 @@ def test_an_order_takes_two_rounds(new_desk, reader):
 
 
 @pytest.mark.parametrize(
-    "walk", [load_other_kind("barang", "barang biasa", "190.000.000"), load_consultancy()], ids=["goods", "consultancy"]
+    "walk",
+    [load_other_kind("barang", "barang biasa", "190.000.000"), load_consultancy()],
+    ids=["goods", "consultancy"],
 )
+@pytest.mark.lama
 def test_other_direct_procurements_take_three_rounds(reader, walk):
     walker = Walker(reader, walk).begin().finish()
     assert len(walker.rounds) == 3
     assert walker.rounds[-1][-1] == PAYMENT
 
 
-@pytest.mark.parametrize(("name", "papers"), [("works", 16), ("order", 7)])
+@pytest.mark.parametrize(("name", "papers"), subset([("works", 16), ("order", 7)], slice(1, 2)))
 def test_a_whole_bundle_is_prepared_at_once(reader, name, papers):
     walker = Walker(reader, load_walk(name), at_once=True).begin().finish()
     assert list(map(len, walker.rounds)) == [papers]
@@ -93,6 +97,7 @@ def is_asked(reader, role):
     return bool(turn) and is_own
 
 
+@pytest.mark.lama
 def test_each_official_does_their_own_part(new_desk, officials):
     walker = Walker(officials["ppk"], load_walk("works")).begin()
     for role in ("ppk", "pejabat-pengadaan", "ppk"):

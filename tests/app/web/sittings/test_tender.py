@@ -5,11 +5,12 @@ import pytest
 from tests.app.packages_in_work import WHO
 from tests.app.web.sittings.answers import ANSWERS, answer_screen
 from tests.app.web.sittings.walker import UNIT
+from tests.trials import subset
 
 DAY = "2026-12-01"
 
 
-@pytest.mark.parametrize("law", ["perbup-balangan-21-2020", "berlaku"])
+@pytest.mark.parametrize("law", subset(["perbup-balangan-21-2020", "berlaku"], ["berlaku"]))
 @pytest.mark.parametrize(
     ("kind", "method", "qualification", "most"),
     [("konstruksi", "tender", "pascakualifikasi", 6), ("konsultansi", "seleksi", "prakualifikasi", 8)],

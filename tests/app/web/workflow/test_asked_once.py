@@ -30,6 +30,7 @@ def test_an_emptied_abbreviation_is_free_for_another_unit(program):
         assert fromstring(program.get(address).text).xpath("//*[@name='singkatan']/@value") == [short]
 
 
+@pytest.mark.lama
 def test_a_member_is_added_while_an_hour_is_typed_in_the_schedule(desk, program):
     file = load_sample("proses-utama/tender-yang-diketik")
     del file["paket"]["kelompok_kerja"]
@@ -101,6 +102,7 @@ def test_the_profile_beats_a_remembered_rank(desk, program):
     assert "Pembina Baru" in read_words(desk, 2, "bast-pembelian")
 
 
+@pytest.mark.lama
 def test_answers_about_goods_are_kept_for_the_same_goods_only(desk, program):
     paper, catalogue = row("Kertas HVS", "10 rim", "55.500"), "fakta.katalog_elektronik"
     Screen(program).fill(FIRST | {"tempelan": ""} | paper).issue()

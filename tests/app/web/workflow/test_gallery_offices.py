@@ -16,6 +16,7 @@ from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.admin.settings_forms import connect
 from tests.app.web.workflow.cards import list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
+from tests.trials import subset
 
 TODAY = date(2026, 12, 28)
 MARK = "CONTOH, bukan naskah resmi"
@@ -81,7 +82,7 @@ def test_every_sop_is_named_by_a_card():
     assert openings == {f"SOP {names.sop(sop)}" for sop in office.engine.sops}
 
 
-@pytest.mark.parametrize("name", list_scenarios())
+@pytest.mark.parametrize("name", subset(list_scenarios(), slice(None, None, 2)))
 @pytest.mark.parametrize(
     ("is_real", "day"),
     [
@@ -127,6 +128,7 @@ def test_a_real_office_tries_cards_but_gets_no_practice_package(real):
     assert (real.packages(), real.office().store.numbers()) == ((), ())
 
 
+@pytest.mark.lama
 def test_an_amendment_decides_from_its_first_day(amended):
     page = read_page(amended, "/contoh/kuorum")
     page = submit(amended, page, {"fakta.jumlah_penawaran": "2", "tanggal": "31 Desember 2026"})

@@ -33,6 +33,7 @@ def begin(desk, name):
     return new_package(desk, WHO, nama=name, perangkat_daerah=UNIT, jenis="barang", pagu="850 juta")
 
 
+@pytest.mark.lama
 def test_a_rank_is_typed_once_for_each_person(desk):
     change_ppk(desk)
     client = connect(desk)

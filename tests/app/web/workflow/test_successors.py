@@ -14,6 +14,7 @@ from tests.app.web.forms import open_form, save
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.office.issuing.cases import purchase
 from tests.staff import UNIT
+from tests.trials import subset
 
 CODE = "pejabat-berganti"
 RANK, LOW_RANK = "Penata (III/c)", "Pengatur (II/c)"
@@ -148,7 +149,7 @@ def type_both_holders(client):
     assert client.patch("/api/kasus/1", json={"pejabat.verifikator_lpse": holders}).is_success
 
 
-@pytest.mark.parametrize("remedy", [retype_rank, name_successor, type_both_holders])
+@pytest.mark.parametrize("remedy", subset([retype_rank, name_successor, type_both_holders], slice(1)))
 @pytest.mark.usefixtures("second_visit")
 def test_putting_the_successors_rank_right_needs_no_correction(desk, program, remedy):
     remedy(program)

@@ -15,7 +15,7 @@ ANSWERS = ("kasus", "sop", "tanggal", "fakta")
     "sample",
     [
         "persiapan-pemilihan/dokumen-lengkap-pascakualifikasi",
-        "pelaksanaan-kontrak/barang-dikirim-dengan-spp",
+        pytest.param("pelaksanaan-kontrak/barang-dikirim-dengan-spp", marks=pytest.mark.lama),
         *(
             pytest.param(f"proses-utama/pengadaan-lengkap-{kind}", marks=pytest.mark.lama)
             for kind in ("barang", "konsultansi")

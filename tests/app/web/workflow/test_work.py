@@ -82,6 +82,7 @@ def test_a_skipped_paper_holds_up_nothing(desk):
     ]
 
 
+@pytest.mark.lama
 def test_retention_becomes_due_and_overdue_without_an_edit(desk):
     desk = on_day(desk, 2026, 12, 1)
     desk.begin(load_unnumbered(CONSTRUCTION), WHO)
@@ -121,6 +122,7 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
     assert june.search().kasus[0].keadaan == "selesai"
 
 
+@pytest.mark.lama
 def test_retention_waits_for_the_last_instalment(desk):
     desk, file = on_day(desk, 2026, 12, 1), load_unnumbered(CONSTRUCTION)
     file["isian"]["ba-pembayaran"] = {"tagihan": "15/TAG/2026", "persen": 60}
