@@ -10,7 +10,6 @@ import pytest
 
 from benchmarks.first_call import prepare_direct
 from benchmarks.readme import read_example
-from tests.trials import subset
 
 pytestmark = [
     pytest.mark.needs("durable-rules"),
@@ -34,7 +33,7 @@ CANDIDATES = {
 }
 
 
-@pytest.mark.parametrize("part", subset(CANDIDATES, ["evaluation"]))
+@pytest.mark.parametrize("part", CANDIDATES)
 def test_peers_give_our_answers(part):
     command = [sys.executable, "-m", "benchmarks", part, "--rounds", "1", "--no-write"]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
