@@ -57,6 +57,7 @@ from pbj_rules.runtime.files import open_scratch, publish_file, write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
+from pbj_rules.values.zones import ZONES
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile
@@ -66,6 +67,7 @@ __all__ = [
     "back_up",
     "back_up_rotating",
     "back_up_unmigrated",
+    "list_automatic_backups",
     "locate_backups",
     "restore",
     "restore_over",
@@ -168,6 +170,14 @@ def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBR
 def locate_backups(store: Store) -> Path:
     """Return the folder of the backups that the program makes by itself. Beside an SQLite store it can write."""
     return Path(store.name).absolute().with_name(BACKUPS)
+
+
+def list_automatic_backups(store: Store) -> list[Path]:
+    """Return the backups that the program made by itself, oldest first."""
+    if not store.is_file:
+        return []
+    # A name ends in its time and checksum. It begins with a version, and as text 0.10.0 comes before 0.9.0.
+    return sorted(locate_backups(store).glob("*.sqlite"), key=lambda file: file.stem.split("-")[-5:])
 
 
 def back_up_unmigrated(office: Office, title: str) -> Path:
@@ -381,6 +391,8 @@ def _describe_restored(
             roster.apply_profile(profile)
         series = SeriesListing(kept.connection, roster, profile, now.date()).list_series()
         accounts = tuple(describe_accounts(kept, now))
+    if made is not None and profile is not None and profile.zona_waktu:
+        made = made.astimezone(ZONES[profile.zona_waktu])
     return Inventory(store.name, _count(backup.store), files, tuple(notes), made, series, accounts)
 
 

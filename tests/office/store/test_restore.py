@@ -127,7 +127,7 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     with office.store.writing() as kept:
         sari = kept.people.add("sari", "Sari", "sandi", frozenset({"ppk"}))
         kept.people.give_key(sari, datetime.now(UTC), timedelta(days=1))
-    made = back_up(office, "b", who="Ani").made
+    made = back_up(office, "b", who="Ani").made.astimezone(office.now().tzinfo)
     os.utime("b", (0, 0))
     assert main(["restore", "b", "--kantor", "baru"]) == 0
     printed = capsys.readouterr().out

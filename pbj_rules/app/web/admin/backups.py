@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Iterator
-from contextlib import suppress
 from pathlib import Path
 from tempfile import gettempdir
 from threading import Lock
 from typing import Annotated, Final
 
-from attrs import evolve
 from fastapi import APIRouter, Depends, Request, Response
 from fastapi.responses import FileResponse, HTMLResponse
 from starlette.datastructures import UploadFile
@@ -20,7 +18,7 @@ from pbj_rules.app.web.describing import WRITING, gives_file
 from pbj_rules.app.web.rendering import page, rendered
 from pbj_rules.app.web.uploads import RESTORE
 from pbj_rules.errors import InputError, Refusal, reason_of
-from pbj_rules.office.backup import locate_backups, take_inventory
+from pbj_rules.office.backup import list_automatic_backups, take_inventory
 from pbj_rules.office.restoring import require_unused
 from pbj_rules.runtime.files import open_scratch
 
@@ -43,8 +41,7 @@ def show_backup(request: Request, _: Managing) -> Response:
     office = desk_of(request).office()
     with office.store.reading() as kept, Refusal() as refusal:
         require_unused(kept.connection)
-    automatic = sorted(locate_backups(office.store).glob("*.sqlite")) if office.store.is_file else []
-    shown = {"folder": office.folder, "otomatis": automatic, "halangan": refusal.problems}
+    shown = {"folder": office.folder, "otomatis": list_automatic_backups(office.store), "halangan": refusal.problems}
     return page(request, "cadangan.html", cadangan=take_inventory(office), is_file=office.store.is_file, **shown)
 
 
@@ -90,7 +87,4 @@ def restore_backup(
     except InputError as error:
         can_retry = error.problems[0].kode not in ("simpanan-sudah-berisi", "pemulihan-belum-selesai")
         return HTMLResponse(rendered("pemulihan.html", salah=error.problems, dapat_diulang=can_retry), 422)
-    with suppress(InputError):  # the backup's profile may be broken
-        zone = desk_of(request).office().now().tzinfo  # as in the name of a download
-        inventory = evolve(inventory, made=inventory.made and inventory.made.astimezone(zone))
     return HTMLResponse(rendered("pemulihan.html", salah=(), isi=inventory))

@@ -1,6 +1,7 @@
 """Restoring a backup on the page."""
 
 import json
+import re
 import sqlite3
 import subprocess
 import sys
@@ -15,6 +16,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.admin.uploaded_backups import settle_restore
+from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.setup import create_blank_office
 from pbj_rules.office.store.backup_file import read_label
@@ -152,8 +154,23 @@ def test_a_store_or_a_backup_without_a_profile_leaves_a_blank_office_blank(clien
     assert upload(client).status_code == 200
 
 
-def test_a_backups_time_is_shown_in_the_offices_zone(client, tmp_path):
+def test_a_backups_time_is_shown_in_the_offices_zone(client, tmp_path, capsys):
     client.post("/api/kantor/mulai", json=ANSWERS | {"zona_waktu": "WIT"}).raise_for_status()
     (tmp_path / "c").write_bytes(client.post("/cadangan").content)
     made = datetime.fromisoformat(read_label(tmp_path / "c")["waktu"]).astimezone(timezone(timedelta(hours=9)))
     assert f"pukul {made:%H.%M}" in upload(client, (tmp_path / "c").read_bytes()).text
+    assert main(["restore", str(tmp_path / "c"), "--kantor", str(tmp_path / "baru")]) == 0
+    assert f"pukul {made:%H.%M} ({made:%Y-%m-%dT%H:%M:%S}+0900)" in capsys.readouterr().out
+
+
+def test_automatic_backups_are_listed_by_their_time_and_not_by_their_version(client, folder):
+    client.post("/api/kantor/mulai", json=ANSWERS).raise_for_status()
+    names = [
+        "sebelum-0.9.0-2026-12-31-080000-ffffffff.sqlite",
+        "sebelum-pemulihan-2027-01-01-090000-eeeeeeee.sqlite",
+        "sebelum-0.10.0-2027-01-02-070000-00000000.sqlite",
+    ]
+    (folder / "cadangan-otomatis").mkdir()
+    for name in reversed(names):
+        (folder / "cadangan-otomatis" / name).touch()
+    assert re.findall(r"sebelum-\S+?\.sqlite", client.get("/cadangan").text) == names
