@@ -88,6 +88,7 @@ def build_filter(
     """Return the filter for the arguments of `Desk.search`. Raises InputError."""
     wanted = Filter(
         text=text,
+        synonyms=_list_synonyms(office) if text else (),
         perihal=perihal or None,
         tahun=tahun,
         units=list_unit_names(office, [perangkat_daerah]) if perangkat_daerah else None,
@@ -168,6 +169,12 @@ def list_unit_names(office: Office, units: Collection[str]) -> list[str]:
     keys = set(map(office.defaults.unit_key, units))
     known = (name for key, unit in office.profile.perangkat_daerah.items() for name in (key, *unit.alias))
     return [*units, *(name for name in known if office.defaults.unit_key(name) in keys)]
+
+
+def _list_synonyms(office: Office) -> list[list[str]]:
+    """Return the names of each unit that has an alias."""
+    units = office.profile.perangkat_daerah
+    return [list_unit_names(office, [name]) for name, unit in units.items() if unit.alias]
 
 
 def _get_counts(entry: Entry) -> Mapping[str, Any]:

@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Connection, Table, false, func, select
 
 from pbj_rules.office.store.access import Membership
 from pbj_rules.office.store.package_list.listing_tables import LISTING, TURNS
-from pbj_rules.office.store.package_list.search import is_rare, match_text
+from pbj_rules.office.store.package_list.search import is_rare, join_words, match_text
 from pbj_rules.office.store.package_list.summaries import make_key
 
 __all__ = ["ARCHIVED", "CANCELLED", "NEWEST", "ORDERS", "Filter", "match_columns", "plan_conditions"]
@@ -53,6 +53,7 @@ class Filter:
     """
 
     text: str = ""
+    synonyms: Collection[Collection[str]] = ()  # the names of each unit that has several; the text finds it by any
     perihal: str | None = None
     tahun: int | None = None
     metode: str | None = None
@@ -106,7 +107,12 @@ def plan_conditions(connection: Connection, wanted: Filter, order: str = NEWEST)
 
     SQLite has no statistics here. Left to choose, it reads and sorts a whole year to show one page.
     """
-    text, candidates = match_text(connection, wanted.text, wanted.sealed_until, with_items=not wanted.hides_items)
+    unit_words: dict[str, str] = {}
+    for names in wanted.synonyms:
+        unit_words |= dict.fromkeys(map(make_key, names), join_words(names))
+    text, candidates = match_text(
+        connection, wanted.text, wanted.sealed_until, unit_words, with_items=not wanted.hides_items
+    )
     found = match_columns(wanted)
     if turns := _match_turns(wanted):
         cases = select(TURNS.c.kasus).where(*turns)

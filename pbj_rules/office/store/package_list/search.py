@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from typing import Any, Final
 from unicodedata import category, normalize
 
@@ -50,13 +50,19 @@ def _mark_items(words: str) -> str:
 
 
 def match_text(
-    connection: Connection, text: str, sealed_until: Collection[str] | None = None, *, with_items: bool = True
+    connection: Connection,
+    text: str,
+    sealed_until: Collection[str] | None,
+    unit_words: Mapping[str, str],
+    *,
+    with_items: bool,
 ) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
     """Return the conditions under which a text finds a package, by its words or a paper's number, and the candidates.
 
     ``sealed_until``: for a reader who may not see bids, the papers that disclose them.
+    ``unit_words``: by the key of a unit's name, the searchable form of all its names.
     """
-    conditions, candidates = _match_words(connection, text, sealed_until, with_items=with_items)
+    conditions, candidates = _match_words(connection, text, sealed_until, unit_words, with_items=with_items)
     if not any(sign.isdecimal() for sign in text):
         return conditions, candidates
     cases = connection.scalars(select(ISSUED.c.kasus).where(match_number(text)).distinct()).all()
@@ -75,7 +81,12 @@ def match_number(text: str) -> ColumnElement[bool]:
 
 
 def _match_words(
-    connection: Connection, text: str, sealed_until: Collection[str] | None, *, with_items: bool
+    connection: Connection,
+    text: str,
+    sealed_until: Collection[str] | None,
+    unit_words: Mapping[str, str],
+    *,
+    with_items: bool,
 ) -> tuple[list[ColumnElement[bool]], ColumnElement[bool] | None]:
     """Return the conditions under which each term of ``text`` begins a word of a package, and the candidates.
 
@@ -87,17 +98,25 @@ def _match_words(
     conditions: list[ColumnElement[bool]] = []
     for term, forms in terms.items():
         is_item = LISTING.c.teks.contains(_mark_items(term)) if with_items else false()
-        conditions.append(LISTING.c.teks.contains(term) | is_item | _match_supplier(forms, sealed_until))
+        is_unit = _match_unit(term, unit_words)
+        conditions.append(LISTING.c.teks.contains(term) | is_item | is_unit | _match_supplier(forms, sealed_until))
     fewest, rarest = _COMMON, None
     for term, forms in terms.items():
         suppliers = [_select_cases(max(form.split(), key=len), whole=form.endswith(" ")) for form in forms]
+        of_unit = select(LISTING.c.kasus).where(_match_unit(term, unit_words))
         for word in dict.fromkeys(term.split()):
             own = (select(WORDS.c.kasus).where(match_prefix(WORDS.c.kata, start)) for start in (word, _ITEM + word))
-            cases = union_all(*own, *suppliers)
+            cases = union_all(*own, *suppliers, of_unit)
             count = connection.scalars(select(func.count()).select_from(cases.limit(fewest).subquery())).one()
             if count < fewest:
                 fewest, rarest = count, cases
     return conditions, None if rarest is None else LISTING.c.kasus.in_(rarest)
+
+
+def _match_unit(term: str, unit_words: Mapping[str, str]) -> ColumnElement[bool]:
+    """A row keeps its unit's name as typed, which may be an alias."""
+    keys = [key for key, words in unit_words.items() if term in words]
+    return LISTING.c.unit.in_(keys) if keys else false()
 
 
 def _list_supplier_forms(typed: str) -> list[str]:
