@@ -14,6 +14,11 @@ isian:
       jabatan: {judul: jabatan, tipe: teks, wajib: false}
       instansi: {judul: instansi, tipe: teks}
 turunan:
+  sebutan_ppk: # jabatannya sendiri bila sudah menyebut peran itu, seperti "Plh. PPK"
+    tabel:
+      baris:
+        - {bila: {ppk.jabatan: {ada: ya, kata: [Pejabat Pembuat Komitmen, PPK]}}, maka: "{ppk.jabatan}"}
+        - maka: Pejabat Pembuat Komitmen
   undangan:
-    baris: {isi: [{nama: "{ppk.nama}", jabatan: Pejabat Pembuat Komitmen, instansi: "{perangkat_daerah}"}, pokja]}
+    baris: {isi: [{nama: "{ppk.nama}", jabatan: "{sebutan_ppk}", instansi: "{perangkat_daerah}"}, pokja]}
   hadirin: {setiap: {dari: undangan, turunan: {instansi: {pakai: {yang_ada: [kelompok_kerja]}}}}}

@@ -75,6 +75,18 @@ def test_a_stand_in_signs_with_their_own_title(folder):
     assert CODE not in list_codes(receipt)
 
 
+@pytest.mark.parametrize(
+    ("title", "listed"),
+    [("Plh. PPK", "Plh. PPK"), ("Kepala Bidang", "Pejabat Pembuat Komitmen"), (None, "Pejabat Pembuat Komitmen")],
+)
+def test_an_attendance_list_keeps_a_title_that_names_the_capacity(folder, title, listed):
+    case = make_purchase("a")
+    case["pejabat"] = {"ppk": SUCCESSOR | {"jabatan": title}}
+    case["isian"]["daftar-hadir"] = {"acara": "Rapat"}
+    (attendance,) = Office.open(folder).render(case, only=["daftar-hadir"])
+    assert f"\n{SUCCESSOR['nama']}\n{listed}\n" in read_text(attendance)
+
+
 @pytest.mark.lama
 def test_every_paper_prints_the_title_of_each_official_who_signs_it(same_path):
     write_office(same_path / "kantor")
@@ -96,7 +108,7 @@ def test_every_paper_prints_the_title_of_each_official_who_signs_it(same_path):
                     if person["jabatan"].casefold() not in lines:
                         untitled.add((draft.id, role))
     assert {"bendahara", "pptk", "ppk", "pa"} <= seen
-    assert untitled == {("daftar-hadir", "ppk")}  # its proposed rows say in which capacity people attend
+    assert untitled == set()
 
 
 @pytest.mark.parametrize("mended_in", ["package", "profile"])
