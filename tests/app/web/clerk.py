@@ -118,6 +118,8 @@ class Clerk:
         self.entered.append(name)
         if value is True:
             field.check()
+        elif field.get_attribute("type") == "radio":
+            self.page.locator(f'[name="{field.get_attribute("name")}"][value="{value}"]').check()
         elif field.evaluate("field => field.tagName") == "SELECT":
             options = field.evaluate("field => [...field.options].flatMap(option => [option.value, option.label])")
             assert value in options, f"{name} has no option {value!r}"

@@ -57,10 +57,10 @@ class StageClerk(Clerk):
         page = self.page
         names = page.locator(_BLANKS).evaluate_all("fields => fields.map(field => field.name)")
         tables = [name.removeprefix("tempel:") for name in names if name.startswith("tempel:") and name in self.values]
-        for name in names:
+        for name in dict.fromkeys(names):  # radio buttons share theirs
             is_table, is_pasted = name.startswith("tempel:"), name.startswith(tuple(f"{one}[" for one in tables))
             if not is_pasted and (text := self.values.get(name) if is_table else find_value(self.values, name)):
-                self.enter(page.locator(f'[name="{name}"]'), name, text)
+                self.enter(page.locator(f'[name="{name}"]').first, name, text)
         self.fill_results()
 
     def fill_results(self):
@@ -73,7 +73,7 @@ class StageClerk(Clerk):
             value = self.values.get(place, "ya" if place.endswith(".memenuhi") else "")
             if not value and field.get_attribute("aria-invalid"):
                 value = find_value(self.values, place)
-            if value and not field.input_value():
+            if value and not field.evaluate("field => new FormData(field.form).get(field.name)"):
                 self.enter(field, place, value)
 
     def issue_stage(self, look=lambda: None):
