@@ -22,15 +22,7 @@ from attrs import evolve
 from benchmarks.blacklist import draw_firm
 from benchmarks.first_call import DECISION, Program
 from benchmarks.measuring import Measurement, Must, Turn, Worker, costs, here, time_alone
-from benchmarks.release import (
-    BASELINE,
-    BASELINE_COMMIT,
-    IN_BASELINE,
-    MOST_SLOWDOWN,
-    compare_with_release,
-    find_checkouts,
-    start_worker,
-)
+from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, RELEASE, compare_with_release, find_checkouts, start_worker
 from pbj_rules import Engine, Office
 
 Values = dict[str, Any]
@@ -57,8 +49,8 @@ LONG_LIST: Final = 3000
 def decisions() -> Iterator[Measurement]:
     with TemporaryDirectory() as folder:
         home = Path(folder)
-        checkouts = find_checkouts(home, BASELINE, BASELINE_COMMIT)
-        if IN_BASELINE in checkouts:
+        checkouts = find_checkouts(home)
+        if IN_RELEASE in checkouts:
             yield from compare_reused(checkouts, home)
             yield compare_processes(checkouts, home)
     yield compare_blacklists()
@@ -85,13 +77,13 @@ def compare_reused(checkouts: Mapping[str, Path], home: Path) -> Iterator[Measur
             rounds=ROUNDS,
             note=f"The same calls, with `regulasi: {law}` and only the values that the decision needs.",
         )
-    samples = checkouts[IN_BASELINE] / "samples"
+    samples = checkouts[IN_RELEASE] / "samples"
     yield Measurement(
         "Evaluating a shipped case",
         prepare_turns(workers, SHIPPED, "shipped", str(samples)),
         list_targets(SHIPPED, most=MOST_SLOWDOWN),
         rounds=13,
-        note=f"The mean of `Engine.evaluate` over all samples of {BASELINE}, with the default evaluator. "
+        note=f"The mean of `Engine.evaluate` over all samples of {RELEASE}, with the default evaluator. "
         "Each round has the same cases, so the last row turns off the evaluator's reuse of steps that it has seen.",
     )
     for worker in workers.values():
@@ -107,7 +99,7 @@ def prepare_turns(workers: Mapping[str, Worker], names: Sequence[str], *job: str
         for suffix, worker in workers.items():
             _, outcomes[suffix] = worker.ask(question)  # also loads the rules
             turns[name + suffix] = partial(ask_time, worker, question)
-        assert outcomes[""] == outcomes[IN_BASELINE], f"{BASELINE} decides something else: {question}"
+        assert outcomes[""] == outcomes[IN_RELEASE], f"{RELEASE} decides something else: {question}"
     return turns
 
 
@@ -120,7 +112,7 @@ def list_targets(names: Sequence[str], most: float) -> list[Must]:
     """Return one target for each name, so that no gain can hide another's loss."""
     targets = []
     for name in names:
-        target = compare_with_release(name, most, BASELINE)
+        target = compare_with_release(name, most)
         targets.append(evolve(target, said=f"{name}: {target.said}"))
     return targets
 

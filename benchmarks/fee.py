@@ -29,6 +29,7 @@ def fee() -> Iterator[Measurement]:
     yield Measurement(
         "A fee from a list of three rows",
         turns,
+        ours=[way for way in turns if way.startswith(("plain", "durable"))],
         rounds=ROUNDS,
         note="The procedure in `benchmarks/fee-rules/` adds up sheets, multiplies by a rate, counts ten working days "
         f"and takes up to two decisions. Each round has {REQUESTS} new random requests. All must give the sheets, "

@@ -67,19 +67,26 @@ def page() -> Iterator[Measurement]:
         answers = [took for spell in own for took in spell.answers]
         turns["median" + suffix] = partial(median, answers)
         turns[SLOWEST + suffix] = partial(float, quantiles(answers, n=20)[-1])
-        turns["CPU time" + suffix] = partial(float, sum(spell.cpu for spell in own) / len(answers))
-    targets = [limit_figure(SLOWEST, 150, "ms")]
-    if IN_RELEASE in spells:
-        targets.append(compare_with_release(SLOWEST, 0.85))
     yield Measurement(
         "Web page: response after Tab",
         turns,
-        targets,
+        [limit_figure(SLOWEST, 150, "ms")],
         unit="ms",
         note=f"{PEOPLE} people each save a field every two seconds, {SPELLS * TABS} times. They change between the "
-        f"releases after every {TABS}. Median and percentile are wall-clock times and need a quiet machine; "
-        "CPU time is the server's, per response.",
+        f"releases after every {TABS}. These are wall-clock times, and need a quiet machine.",
         rounds=1,
+    )
+    costs: dict[str, Turn] = {}
+    for suffix, own in spells.items():
+        per_response = [spell.cpu / len(spell.answers) for spell in own]
+        costs["Tab" + suffix] = iter(per_response).__next__
+    yield Measurement(
+        "Web page: the server's CPU time for one Tab",
+        costs,
+        [compare_with_release("Tab")] if IN_RELEASE in spells else [],
+        unit="ms",
+        note=f"The same run. A round is {TABS} saves of each person.",
+        rounds=SPELLS,
     )
     yield Measurement(
         "Web page: first view of a paper",

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 from benchmarks.measuring import ROOT, SCALES
 from benchmarks.readme import README
-from benchmarks.release import BASELINE, IN_RELEASE, RELEASE
+from benchmarks.release import RELEASE
 from benchmarks.results import MET, Result, Results, Target, format_figure, load_results
 from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
 
@@ -30,11 +30,11 @@ METHOD: Final = f"""## Method
 Only results of the present version are shown; after a new version is set, each part must run again.
 
 pbj-rules is compared with release {RELEASE}, which runs beside it, and with peers, whose answers must equal ours.
-Parts `decisions` and `fee` measure the code that follows {BASELINE}, and `decisions` runs beside that release.
 CI runs one round with the peers, and checks only their answers.
 The candidates take turns in each round.
 A time is the median of the rounds. A target's ratio is the median of the ratios within each round,
 so it can differ from the ratio of two times in a table.
+A job counts as slower than that release if it was so in three quarters of the rounds; less is noise.
 A busy machine can triple the times but changes their ratios little, so compare releases only within one run.
 Percentiles, the gain from a second process and the number of clerks need two cores that nothing else uses, not even
 another virtual machine."""
@@ -67,13 +67,11 @@ HEADLINES: Final = (
         "example",
         "durable-rules and docxtpl alone",
     ),
-    Headline(
-        "A prequalification with five Word files, as a new process with an empty cache", "first_call", "empty cache"
-    ),
-    Headline("That prequalification as a new process, after an amendment", "first_call", "new amendment"),
+    Headline("Five Word files as a new process, after an amendment of the rules", "first_call", "new amendment"),
     Headline("A whole tender, scheduled and checked, with all its Word files", "waits", "tender"),
     Headline("A tender of 300 items, checked and drafted", "waits", "items"),
     Headline("Saving one field on the page", "waits", "save"),
+    Headline("The answer to such a save while ten people type; median, wall-clock", "page", "median"),
     Headline("Opening the stage screen of a whole tender", "waits", "stage screen"),
     Headline("Issuing one correction among many", "waits", "correction"),
     Headline("Clerks whom two cores serve, 95% of answers within 300 ms", "load", "clerks"),
@@ -119,11 +117,11 @@ def format_speed(results: Results) -> str:
 def format_summary(results: Results) -> str:
     measured = list_results(results)
     blocks = ["# Benchmarks", describe_setting(results), format_headlines(results)]
-    blocks += ["## Missed targets and slowdowns", format_shortfalls(measured)]
     blocks += ["## Beside peers", "![Times of pbj-rules and its peers](../images/benchmarks.svg)"]
     for result in measured:
         if result.ours:
             blocks += [format_table(result, list(result.medians)), result.note]
+    blocks += ["## Missed targets and slowdowns", format_shortfalls(measured)]
     blocks.append("## Capacity")
     for result in measured:
         if result.title in CAPACITY:
@@ -155,21 +153,16 @@ def describe_setting(results: Results) -> str:
 
 
 def format_headlines(results: Results) -> str:
-    rows = [f"| Job | This version | {RELEASE}, run beside it |", "|---|--:|--:|"]
+    rows = ["| What users wait for | Figure |", "|---|--:|"]
     for job, part, candidate in HEADLINES:
-        figure = NOT_MEASURED
-        earlier = ""
         result = find_result(results, part, candidate)
-        if result is not None:
-            figure = format_with_unit(result, candidate)
-            if candidate + IN_RELEASE in result.medians:
-                earlier = format_with_unit(result, candidate + IN_RELEASE)
-        rows.append(f"| {job} | {figure} | {earlier} |")
+        figure = NOT_MEASURED if result is None else format_with_unit(result, candidate)
+        rows.append(f"| {job} | {figure} |")
     return "\n".join(rows)
 
 
 def format_shortfalls(measured: Sequence[Result]) -> str:
-    """List every missed target, and every job that is slower than in the earlier release."""
+    """List every missed target, and every job that is slower than in the earlier release beyond the noise."""
     rows = []
     for result in measured:
         for target in result.targets:
@@ -210,7 +203,7 @@ def list_detailed_candidates(part: str, result: Result) -> list[str]:
     stated = {target.candidate for target in result.targets}
     for headline in HEADLINES:
         if headline.part == part:
-            stated |= {headline.candidate, headline.candidate + IN_RELEASE}
+            stated.add(headline.candidate)
     return [candidate for candidate in result.medians if candidate not in stated]
 
 

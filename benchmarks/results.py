@@ -57,15 +57,16 @@ def measure(one: Measurement, max_rounds: int) -> Result:
     """Run the candidates in turn, round after round."""
     rounds = [{name: turn() for name, turn in one.turns.items()} for _ in range(min(max_rounds, one.rounds))]
     medians = {name: float(f"{median(each[name] for each in rounds):.4g}") for name in one.turns}
-    targets = [check_target(must, median(map(must.figure, rounds))) for must in one.musts]
+    targets = [check_target(must, [*map(must.figure, rounds)]) for must in one.musts]
     load = round(os.getloadavg()[0], 1)
     return Result(one.title, one.note, one.unit, [*one.ours], medians, targets, len(rounds), load, describe_machine())
 
 
-def check_target(must: Must, figure: float) -> Target:
+def check_target(must: Must, figures: Sequence[float]) -> Target:
+    """Judge a target by the median of its figures, one from each round."""
+    figure = median(figures)
     limit = f"at least {must.least:g}" if must.most == inf else f"at most {must.most:g}"
-    # A ratio that is printed as 1 is no slowdown.
-    is_slower = must.is_against_release and round(figure, 2) > 1
+    is_slower = must.is_against_release and exceeds_noise(figures)
     if must.least <= figure <= must.most:
         text = format_figure(figure)
         verdict = SLOWER if is_slower else MET
@@ -73,6 +74,12 @@ def check_target(must: Must, figure: float) -> Target:
         text = format_miss(figure, must)
         verdict = MISSED_AND_SLOWER if is_slower else MISSED
     return Target(must.said.format(text), limit, verdict, must.candidate)
+
+
+def exceeds_noise(ratios: Sequence[float]) -> bool:
+    """Return whether three quarters of the rounds were slower. A ratio that is printed as 1 is not."""
+    slower = [ratio for ratio in ratios if round(ratio, 2) > 1]
+    return len(slower) >= 0.75 * len(ratios)
 
 
 def format_miss(figure: float, must: Must) -> str:

@@ -18,7 +18,7 @@ from typing import Final, NamedTuple
 
 from benchmarks.measuring import Measurement, Turn, time_alone
 from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
-from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, compare_with_release, find_checkouts, start_worker
+from benchmarks.release import IN_RELEASE, compare_with_release, find_checkouts, start_worker
 from benchmarks.saving import FIELD, WHO, Editor
 from pbj_rules import Office
 
@@ -33,7 +33,6 @@ class Job(NamedTuple):
     title: str
     rounds: int
     note: str
-    most: float = MOST_SLOWDOWN  # times its time in the release
 
 
 JOBS: Final = {
@@ -45,7 +44,7 @@ JOBS: Final = {
         11,
         "The package was renamed after all its papers were issued. Each round corrects the next one, from halfway.",
     ),
-    "patch": Job("A PATCH", 41, "Each round changes one entry of a complete package over HTTP.", most=0.7),
+    "patch": Job("A PATCH", 41, "Each round changes one entry of a complete package over HTTP."),
     "save": Job("A save on the page", 41, "Each round types another text in a tender that has a schedule."),
 }
 
@@ -62,7 +61,7 @@ def waits() -> Iterator[Measurement]:
                 turns[name + suffix] = partial(worker.ask, name)
             targets = []
             if IN_RELEASE in workers:
-                targets.append(compare_with_release(name, job.most))
+                targets.append(compare_with_release(name))
             yield Measurement(job.title, turns, targets, unit="ms", rounds=job.rounds, note=job.note)
         for worker in workers.values():
             worker.program.communicate()

@@ -7,6 +7,7 @@ import ast
 import inspect
 import json
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from functools import cache
@@ -28,6 +29,7 @@ PUBLIC_API = yaml.safe_load((ROOT / "docs/public-names.yaml").read_bytes())
 SCHEMAS = ("kasus", "sop", "fakta", "parameter", "pemeriksaan", "waktu", "rujukan", "lapisan", "harapan", "wewenang")
 LISTED_ELSEWHERE = ("`fakta.", "`parameter.", "`isian.", "`pejabat.", "`alasan.")  # the page says where
 KINDS = {"string": "text", "object": "mapping", "integer": "whole number", "boolean": "yes or no"}
+COMMON_FROM = 3  # commands that describe an option in the same words
 OUTCOME_BOOK = ROOT / "tests/documents/outcomes/__snapshots__/test_book"
 
 
@@ -252,21 +254,44 @@ def format_argument(action: argparse.Action) -> str:
     return argument
 
 
+def list_arguments(parser: argparse.ArgumentParser) -> list[tuple[str, str]]:
+    """Return each argument that a command's help shows, with its meaning."""
+    rows = []
+    for action in parser._actions:
+        if action.dest != "help" and action.help != argparse.SUPPRESS:
+            rows.append((format_argument(action), action.help or ""))
+    return rows
+
+
 def generate_cli() -> Iterator[str]:
     """Yield each command's help as a table, because argparse's layout depends on the terminal and on Python."""
+    purposes = {}
     for commands in _COMMANDS.values():
-        for command, purpose in commands.items():
-            parser = load_parser(command)
-            rows = []
-            for action in parser._actions:
-                if action.dest != "help" and action.help != argparse.SUPPRESS:
-                    rows.append((format_argument(action), action.help or ""))
-            yield f"## pbj {command}"
-            yield escape_text(parser.description or purpose)
-            if rows:
-                yield format_table(("Argument", "Meaning"), rows)
-            if parser.epilog:
-                yield escape_text(parser.epilog)
+        purposes.update(commands)
+    parsers = {command: load_parser(command) for command in purposes}
+    uses: Counter[tuple[str, str]] = Counter()
+    for parser in parsers.values():
+        uses.update(list_arguments(parser))
+    common = [row for row, count in uses.most_common() if count >= COMMON_FROM and row[0].startswith("`--")]
+    yield "## Common options"
+    yield format_table(("Argument", "Meaning"), common)
+    for command, parser in parsers.items():
+        yield f"## pbj {command}"
+        yield from describe_command(parser, purposes[command], common)
+
+
+def describe_command(parser: argparse.ArgumentParser, purpose: str, common: list[tuple[str, str]]) -> Iterator[str]:
+    """Yield a command's help, in which the common options are only named."""
+    arguments = list_arguments(parser)
+    own = [row for row in arguments if row not in common]
+    shared = [row[0].strip("`").split()[0] for row in arguments if row in common]
+    yield escape_text(parser.description or purpose)
+    if own:
+        yield format_table(("Argument", "Meaning"), own)
+    if shared:
+        yield f"Common: {format_names(shared)}"
+    if parser.epilog:
+        yield escape_text(parser.epilog)
 
 
 SECTIONS = {

@@ -75,7 +75,9 @@ def validate_setup(words):
             extra = re.search(r"\[(\w+)\]", target)[1]
             assert extra in dev["read_setup"]()["options.extras_require"]
             wheel = f"dist/pbj_rules-{VERSION}-py3-none-any.whl[{extra}]"
-            assert target in (wheel, f"pbj-rules[{extra}] @ git+$REPO")
+            assert target in (wheel, f"pbj-rules[{extra}] @ git+$REPO@$COMMIT")
+        case ["git", "checkout", commit]:
+            assert commit == "$COMMIT"
         case _:
             assert words[:2] in (["git", "clone"], ["cd", "pbj-rules"], ["pip", "wheel"]), f"cannot run {words}"
 

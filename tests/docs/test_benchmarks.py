@@ -10,7 +10,7 @@ from benchmarks import report, results
 from benchmarks.decisions import list_targets
 from benchmarks.measuring import costs, faster, limit_figure
 from benchmarks.readme import read_example, read_expected_output
-from benchmarks.release import IN_BASELINE, IN_RELEASE, compare_with_release
+from benchmarks.release import IN_RELEASE, compare_with_release
 from benchmarks.results import Result, check_target, load_results
 
 PAGES = ("PAGE", "DETAILS", "README")
@@ -18,7 +18,7 @@ PAGES = ("PAGE", "DETAILS", "README")
 
 def make_result(title, medians, musts=(), **changes):
     """Return the result of one round with these times, as a measurement on some machine would."""
-    targets = [check_target(must, must.figure(medians)) for must in musts]
+    targets = [check_target(must, [must.figure(medians)]) for must in musts]
     result = Result(title, "", "ms", [], medians, targets, 1, 0.5, "Some CPU, 2 cores, Python 3.11.7")
     return evolve(result, **changes)
 
@@ -57,8 +57,26 @@ def read_pages():
     ],
 )
 def test_a_missed_figure_never_reads_as_its_limit(must, figure, printed, verdict):
-    target = check_target(must, figure)
+    target = check_target(must, [figure])
     assert (target.figure.split()[1], target.verdict) == (printed, verdict)
+
+
+@pytest.mark.parametrize(
+    ("ratios", "verdict"),
+    [
+        ([0.97, 0.99, 1.05, 1.06, 1.08], "met"),
+        ([1.001, 1.002, 1.004], "met"),
+        ([0.97, 1.02, 1.05, 1.06, 1.08], "met, but **slower**"),
+        ([0.9, 0.95, 1.2, 1.3, 1.4], "**missed**"),
+    ],
+)
+def test_a_slowdown_within_the_noise_is_none(ratios, verdict):
+    assert check_target(compare_with_release("save"), ratios).verdict == verdict
+
+
+def test_page_leads_with_waits_and_peers():
+    headings = re.findall(r"^## (.+)", report.PAGE.read_text(encoding="utf-8"), re.MULTILINE)
+    assert headings[:2] == ["Beside peers", "Missed targets and slowdowns"]
 
 
 def test_page_opens_with_at_most_twelve_figures():
@@ -108,12 +126,12 @@ def test_further_hardware_names_its_parts(write_pages):
     assert "Some CPU, 2 cores, Python 3.11.7; for `fee`, on Other CPU, 4 cores, Python 3.11.7." in summary
 
 
-def test_each_decision_has_its_own_verdict_beside_the_baseline():
-    medians = {"quorum": 1, "quorum" + IN_BASELINE: 10, "blacklist": 7, "blacklist" + IN_BASELINE: 10}
+def test_each_decision_has_its_own_verdict_beside_the_release():
+    medians = {"quorum": 1, "quorum" + IN_RELEASE: 10, "blacklist": 7, "blacklist" + IN_RELEASE: 10}
     result = make_result("Decide", medians, list_targets(["quorum", "blacklist"], most=0.6))
     assert [(target.figure, target.verdict) for target in result.targets] == [
-        (f"quorum: 0.1 times its time{IN_BASELINE}", "met"),
-        (f"blacklist: 0.7 times its time{IN_BASELINE}", "**missed**"),
+        (f"quorum: 0.1 times its time{IN_RELEASE}", "met"),
+        (f"blacklist: 0.7 times its time{IN_RELEASE}", "**missed**"),
     ]
 
 

@@ -22,6 +22,8 @@ from docs.references import (
 )
 from pbj_rules import Office
 from pbj_rules.cli.commands import _COMMANDS
+from pbj_rules.documents import Profile
+from pbj_rules.inputs.declarations import Made
 from tests.docs.harness import PAGES, ROOT, find_blocks
 from tests.totals import update_totals
 
@@ -54,8 +56,13 @@ def test_links_to_signatures_work_without_the_site():
 
 
 def test_command_reference_is_complete():
-    documented = re.findall(r"^## pbj (\S+)", "\n".join(generate_cli()), re.MULTILINE)
-    assert documented == [name for group in _COMMANDS.values() for name in group]
+    common, *sections = "\n".join(generate_cli()).split("## pbj ")
+    commands = [name for group in _COMMANDS.values() for name in group]
+    assert [section.split()[0] for section in sections] == commands
+    for command, section in zip(commands, sections, strict=True):
+        options = set(re.findall(r"^  (--[a-z-]+)", load_parser(command).format_help(), re.MULTILINE))
+        assert options <= set(re.findall(r"`(--[a-z-]+)", section)), command
+    assert "\n".join([common, *sections]).count("| `--kantor") == 1
 
 
 def test_every_paper_is_listed():
@@ -93,10 +100,29 @@ def test_readme_is_short():
     assert len(PAGES["README.md"].split()) <= 750
 
 
-def test_readme_quotes_a_real_rule():
-    (excerpt,) = [block.code for block in find_blocks("README.md") if block.language == "yaml"]
+def test_readme_quotes_real_rules():
+    shipped, own = [block.code for block in find_blocks("README.md") if block.language == "yaml"]
     rules = (ROOT / "rules/perbup-balangan-21-2020/06-tender-seleksi.yaml").read_text("utf-8")
-    assert textwrap.indent(excerpt, " " * 10) in rules
+    assert textwrap.indent(shipped, " " * 10) in rules
+    rest = (ROOT / "docs/contoh/kota-umpama/aturan/harga-rendah.yaml").read_text("utf-8")
+    for line in own.splitlines():
+        _, quoted, rest = rest.partition(line.partition(" # ")[0] + "\n")
+        assert quoted, line
+
+
+def test_profile_table_has_every_key():
+    table = PAGES["docs/reference/cli.md"].partition("\n## Profile\n")[2].partition("\n## ")[0]
+    listed = re.findall(r"^\| \[?`(\w+)`", table, re.MULTILINE)
+    assert sorted(listed) == sorted(Made(Profile).record.fields)
+
+
+def test_design_names_functions_where_they_are():
+    named = re.findall(r"`([\w.]+)` (?:in |\()`([\w/]+\.py)`", PAGES["docs/development/design.md"])
+    assert len(named) > 20
+    for name, path in named:
+        definition = rf"^ *(def |class )?{name.rpartition('.')[2]}[(:]"
+        sources = [file.read_text("utf-8") for file in (ROOT / "pbj_rules").glob(f"**/{path}")]
+        assert any(re.search(definition, source, re.MULTILINE) for source in sources), (name, path)
 
 
 def test_table_of_decisions_links_to_real_files():
