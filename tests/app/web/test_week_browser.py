@@ -146,7 +146,9 @@ def copy_for_snacks(page, original, today):
     copier.open(SET[1])
     copier.fill_paper()
     expect(page.locator("form.tindakan [data-tanggal-jauh]").first).not_to_be_checked()
-    copier.issue_papers()
+    copier.issue_paper()
+    with fix_clock(NOW + timedelta(weeks=6, days=2)):  # a receipt of today would precede that handover
+        copier.issue_papers()
     assert "Rp2.625.000,00" in copier.read("kuitansi")
 
 

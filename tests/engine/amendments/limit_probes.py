@@ -93,7 +93,6 @@ PROBES = {
         "pengumuman-pemenang.sanggah_akhir",
         "jawaban-sanggah.tanggal",
         APPEAL,
-        working=True,
     ),
     "masa_sanggah_banding_hari": Period(
         "sanggah-banding-di-luar-waktunya",
