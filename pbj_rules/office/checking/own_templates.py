@@ -21,7 +21,12 @@ from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import FALSE_PREMISE, UNCERTAIN_TEMPLATE, Bunyi, Pemeriksaan
 from pbj_rules.errors import InputError, reraise_outage
-from pbj_rules.office.checking.template_values import list_dotted_literals, list_printed_steps, list_unstated_values
+from pbj_rules.office.checking.template_values import (
+    find_dotted_blocks,
+    list_dotted_literals,
+    list_printed_steps,
+    list_unstated_values,
+)
 
 
 def list_unread_decisions(profile: Profile, paper: str) -> list[str]:
@@ -89,14 +94,16 @@ def list_template_warnings(profile: Profile) -> Iterator[str]:
 def find_unserved_outcomes(graph: ValueGraph, regulation: Regulation) -> Iterator[Pemeriksaan]:
     """Yield a finding for each paper whose own template is not known to be true for its case."""
     templates = graph.profile.templates
+    dotted_blocks = find_dotted_blocks(templates)
     for paper in graph.papers:
-        for message in list_dotted_literals(templates, paper.id):
-            yield Pemeriksaan(
-                UNCERTAIN_TEMPLATE, "periksa", message, (graph.typed.locate(paper.id, paper.number),), (), None
-            )
-        if templates.files[paper.id] == SHIPPED.files.get(paper.id):
+        is_shipped = templates.files[paper.id] == SHIPPED.files.get(paper.id)
+        if is_shipped and not dotted_blocks:
             continue
         declared, place = templates.fields.papers[paper.id], graph.typed.locate(paper.id, paper.number)
+        for message in list_dotted_literals(templates, paper.id, dotted_blocks):
+            yield Pemeriksaan(UNCERTAIN_TEMPLATE, "periksa", message, (place,), (), None)
+        if is_shipped:
+            continue
         names = [*declared.serves, *list_unread_decisions(graph.profile, paper.id)]
         ignored = (*_list_ignored_entries(graph, paper), *_list_unprinted_entries(graph, paper))
         for message in (*ignored, *_list_open_negations(templates, paper)):

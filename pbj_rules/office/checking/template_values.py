@@ -19,6 +19,7 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.templates.literals import describe_dotted_number, list_dotted_numbers
 from pbj_rules.runtime.open_files import read_whole
+from pbj_rules.runtime.resources import BLOCKS, list_word_files
 
 _NAME: Final = r"(?<![\w.'\"])[a-z_]\w*(?:\.[a-z_]\w*)*"
 _CONDITION: Final = re.compile(r"\{%[a-z-]*\s*(?:el)?if\s((?:(?!\{%).)*?)-?%\}", re.DOTALL)
@@ -47,18 +48,26 @@ def list_printed_steps(templates: TemplateFolder, paper: str) -> list[str]:
     ]
 
 
-def list_dotted_literals(templates: TemplateFolder, paper: str) -> Iterator[str]:
-    """Yield a sentence for each number with a thousands dot in a paper's own template or own blocks."""
-    if templates.own is None:
-        return
+def find_dotted_blocks(templates: TemplateFolder) -> dict[Path, list[str]]:
+    """Return the numbers with a thousands dot in each of the office's own blocks that has any."""
+    found = {}
+    for file in list_word_files(templates.own / BLOCKS) if templates.own is not None else ():
+        if numbers := list_dotted_numbers(_read_text(file)):
+            found[file] = numbers
+    return found
+
+
+def list_dotted_literals(templates: TemplateFolder, paper: str, blocks: Mapping[Path, list[str]]) -> Iterator[str]:
+    """Yield a sentence for each such number in a paper's template, and in those of ``blocks`` that it calls."""
     template = templates.files[paper]
-    files = [template] if template.is_relative_to(templates.own) else []
-    files += [file for file in templates.find_blocks(template).values() if file.is_relative_to(templates.own)]
-    for file in files:
-        numbers = list_dotted_numbers(_read_text(file))
-        if numbers and (file == template or re.search(rf"\b{re.escape(name_of(file)[0])}\b", _read_text(template))):
-            for fault, remedy in map(describe_dotted_number, numbers):
-                yield f"Dalam {file.name}, {fault}, jadi periksa angka naskah ini. Administrator: {remedy}."
+    text = _read_text(template)
+    found = {template: list_dotted_numbers(text)}
+    for file, numbers in blocks.items():
+        if re.search(rf"\b{re.escape(name_of(file)[0])}\b", text):
+            found[file] = numbers
+    for file, numbers in found.items():
+        for fault, remedy in map(describe_dotted_number, numbers):
+            yield f"Dalam {file.name}, {fault}, jadi periksa angka naskah ini. Administrator: {remedy}."
 
 
 def list_unstated_values(graph: ValueGraph, paper: Production) -> Iterator[str]:
