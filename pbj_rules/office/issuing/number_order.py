@@ -65,6 +65,8 @@ def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: Numb
 
 def _list_shared_forms(parts: Sequence[tuple[CaseView, Sequence[str]]]) -> set[NumberForm]:
     """Return the forms of number that several of the papers have. Only among those is there an order."""
+    if sum(len(names) for _, names in parts) < 2:
+        return set()
     counts: Counter[NumberForm | None] = Counter()
     for view, names in parts:
         graph = view.papers.build_graph()
