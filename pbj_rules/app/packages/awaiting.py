@@ -97,7 +97,7 @@ def _list_deferred(package: Package) -> set[str]:
 
 def _records_return(package: Package, paper: Production) -> bool:
     """The rules repeat a check as soon as the procedure loops back, but its day comes when the applicant returns."""
-    if paper.id not in package.office.templates.definitions.papers.dated_by_case:
+    if not package.binding.prepared.bears_decision_day(paper.id):
         return False
     is_dated = read_place(package.typed, f"{paper.key.place}.tanggal") is not None
     return not is_dated and 1 < paper.number == package.questions[0].kunjungan

@@ -17,6 +17,7 @@ from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place, write_places
 from pbj_rules.documents.papers.rendering import Rendered
+from pbj_rules.documents.review.decided_days import mark_counted
 from pbj_rules.documents.review.open_text import OpenText, drop_marks, squeeze
 from pbj_rules.documents.review.reviewed_text import ReviewedText, read_text
 from pbj_rules.engine.case.model import Case, PlannedValue
@@ -79,11 +80,11 @@ class CurrentText:
         text = OpenText(self.text.kata, {}, numbers, blanks or _OPEN_NUMBER.findall(seen.kata))
         if self._has_other_terms(seen):
             return text
-        case = _make_provisional(self.papers.case, self.list_open_days(seen))
+        papers = self._mark_open_days(seen)
         try:
-            drafts = [self._print(case)]
+            drafts = [self._print(papers)]
             if composed := self._list_composed():
-                drafts.append(self._print(write_places(case, dict.fromkeys(composed))))
+                drafts.append(self._print(evolve(papers, case=write_places(papers.case, dict.fromkeys(composed)))))
         except InputError as error:  # an own template looks something up by a spelt day, which the marks spoil
             reraise_outage(error)
             return text
@@ -92,8 +93,15 @@ class CurrentText:
             marked |= {drop_marks(line): line for line in read_text(draft).split("\n") if START in line}
         return evolve(text, marked=marked, rows=_list_dated_rows(drafts[0]))
 
-    def _print(self, case: Case) -> Rendered:
-        (draft,) = evolve(self.papers, case=case).draft([self.draft.production.key.name])
+    def _mark_open_days(self, seen: ReviewedText) -> CasePapers:
+        """Return the papers with the open days of their case provisional, and what the rules count from those."""
+        days, own = self.list_open_days(seen), self.draft.production
+        marked = mark_counted(own, days, seen.nomor, self.regulation)
+        productions = [marked if paper.key == own.key else paper for paper in self.papers.productions]
+        return evolve(self.papers, case=_make_provisional(self.papers.case, days), productions=productions)
+
+    def _print(self, papers: CasePapers) -> Rendered:
+        (draft,) = papers.draft([self.draft.production.key.name])
         return draft
 
     def _list_composed(self) -> list[str]:

@@ -19,6 +19,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.papers.sources import ValueSource
+from pbj_rules.documents.review.decided_days import record_counting
 from pbj_rules.documents.review.provisional_days import is_provisional
 from pbj_rules.documents.schedule.planning import get_length
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
@@ -57,6 +58,8 @@ class ReviewedText:
             numbers |= _list_days(source)
             numbers |= _list_lengths(source, graph.case, regulation)
             numbers |= _list_forecasts(source, graph.case, templates.definitions.stages.copies)
+        if any(name in draft.compiled.variables for name in ("fakta", "hasil")):
+            numbers = record_counting(paper, graph.case, regulation) | numbers
         reads = match_printed(paper, draft.compiled, templates)
         declared = {*templates.fields.collect_premises(paper.id), *templates.fields.papers[paper.id].decisions}
         standing = paper.conclusions.standing

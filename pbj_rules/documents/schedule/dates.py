@@ -75,7 +75,7 @@ def list_decision_days(case: Case, result: Result, regulation: Regulation) -> It
     rules = collect_dated_decisions(regulation)
     visits = Counter(decision.id for decision in result.keputusan if decision.id in rules)
     for decision, count in visits.items():
-        for visit in range(1, count + 1) if rules[decision].naskah in case.isian else ():
+        for visit in range(1, count + 1):
             yield Key(rules[decision].naskah, visit, DATE), find_decision_day(case, rules[decision], visit)
 
 
@@ -116,7 +116,9 @@ class Dates:
         self._interim: set[Key] = set()
         self._read_case()
         for key, day in list_decision_days(case, result, regulation):
-            self._state(key, day)
+            # Any other may stand late in a long procedure, where the case's date would pull the earlier papers back.
+            if key.owner in self.definitions.papers.dated_by_case and key.owner in case.isian:
+                self._state(key, day)
         self._wish_for_papers()
         self._wish_for_triggered(list_triggered(result, templates))
         self._wish_for_followers()

@@ -42,9 +42,10 @@ def with_stated_days(engine: Engine, case: Case, templates: TemplateFolder, resu
     """Return a case that asks for no proposals, with its stated deadlines and the days of its decisions."""
     regulation = engine.ruling(case).regulation
     for key, day in list_decision_days(case, result, regulation):
-        isian = {**case.isian, key.owner: copy_values(case.isian[key.owner])}
-        _write_day(isian, key, day)
-        case = evolve(case, isian=isian)
+        if key.owner in case.isian:
+            isian = {**case.isian, key.owner: copy_values(case.isian[key.owner])}
+            _write_day(isian, key, day)
+            case = evolve(case, isian=isian)
     statements = Statements(case, regulation, templates.definitions)
     case = _with_meeting_hours(case, statements)
     timeline = read_timeline(statements, result.jalur)
@@ -100,6 +101,9 @@ def with_planned_days(
     for paper, number in dates.made:
         if (paper, number) in dates.reached:
             _get_entries(isian, paper, number)
+    for key, day in list_decision_days(case, unfitted.result, dates.regulation):
+        if key in dates.wishes and dates.wishes[key].is_printed:
+            _write_day(isian, key, day)  # its rules have counted from this day, whatever the plan prefers
     following = list_following_dates(dates, proposals.periods)
     for key, wish in dates.wishes.items():
         if wish.is_printed:

@@ -1,4 +1,4 @@
-"""Where in a case the values stand that a decision was calculated from."""
+"""What a decision has calculated, and where in a case the values stand that it was calculated from."""
 
 from __future__ import annotations
 
@@ -7,12 +7,13 @@ from collections.abc import Iterator
 from pbj_rules.engine.case.columns import BIDS
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.statements import Calculation
-from pbj_rules.engine.language.tree import Kind, Source
-from pbj_rules.engine.regulation.derivations import list_derived
+from pbj_rules.engine.language.tree import Kind, Source, get_kind
+from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.derivations import list_counted_from_day, list_derived, reads_day
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, restore_day
 
-__all__ = ["list_calculation_places"]
+__all__ = ["collect_result_kinds", "list_calculation_places", "list_following_days"]
 
 
 def list_calculation_places(decision: Keputusan, regulation: Regulation, case: Case) -> Iterator[str]:
@@ -32,6 +33,41 @@ def list_calculation_places(decision: Keputusan, regulation: Regulation, case: C
             yield name if part in ("paket", "isian") else part
 
 
+def list_following_days(decision: Keputusan, regulation: Regulation) -> dict[str, Calculation]:
+    """Return the dates that a decision counts from a day of its own, by names such as ``hasil.batas``."""
+    declared = _find_declared(decision, regulation)
+    if declared is None or declared.hari is None:
+        return {}
+    found = {f"fakta.{fact.id}": fact.calculation for fact in list_counted_from_day(declared.fakta, regulation.fakta)}
+    for name, result in _collect_results(decision, declared).items():
+        if reads_day(result.inputs, regulation.fakta):
+            found[f"hasil.{name}"] = result
+    return {name: counted for name, counted in found.items() if counted and counted.kind is Kind.DAY}
+
+
+def collect_result_kinds(decision: Keputusan, regulation: Regulation) -> dict[str, Kind]:
+    """Return the kind of each of a decision's results."""
+    declared = _find_declared(decision, regulation)
+    results = _collect_results(decision, declared) if declared else {}
+    return {name: get_kind(result.tree) for name, result in results.items()}
+
+
+def _find_declared(decision: Keputusan, regulation: Regulation) -> Decision | None:
+    """Return None for a decision that other rules took."""
+    row = regulation.find_row(decision.baris)
+    for declared in row.keputusan if row else ():
+        if declared.id == decision.id:
+            return declared
+    return None
+
+
+def _collect_results(decision: Keputusan, declared: Decision) -> dict[str, Calculation]:
+    for branch in declared.cabang:
+        if branch.aturan == decision.aturan:
+            return {name: calculation for name, calculation, _ in branch.list_results()}
+    return {}
+
+
 def _list_answers(decision: Keputusan, case: Case) -> Iterator[str]:
     """Yield the place of each answer that a decision read. Those of other visits are not its own."""
     for name, value in decision.fakta.items():
@@ -42,13 +78,11 @@ def _list_answers(decision: Keputusan, case: Case) -> Iterator[str]:
 
 
 def _list_calculations(decision: Keputusan, regulation: Regulation) -> list[Calculation]:
-    """Return none for a decision that other rules took, and leave out a day that is only handed on."""
-    row = regulation.find_row(decision.baris)
-    calculations = []
-    for declared in (declared for declared in (row.keputusan if row else ()) if declared.id == decision.id):
-        facts = list_derived(declared.fakta, regulation.fakta)
-        calculations += [fact.calculation for fact in facts if fact.calculation is not None]
-        for branch in (branch for branch in declared.cabang if branch.aturan == decision.aturan):
-            results = (calculation for _, calculation, _ in branch.list_results())
-            calculations += [result for result in results if result.kind is not Kind.DAY or not result.is_certain]
-    return calculations
+    """Leave out a day that is only handed on."""
+    declared = _find_declared(decision, regulation)
+    if declared is None:
+        return []
+    facts = list_derived(declared.fakta, regulation.fakta)
+    calculations = [fact.calculation for fact in facts if fact.calculation is not None]
+    results = _collect_results(decision, declared).values()
+    return calculations + [result for result in results if result.kind is not Kind.DAY or not result.is_certain]

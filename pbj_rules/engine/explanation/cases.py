@@ -49,9 +49,12 @@ class CaseTeller:
         grounds = self.grounds(decision)
         cited = branch.cite(decision.parameter)
         said = cited.penjelasan if decision.rumusan == cited.kutipan else ""
+        titles = {name: self.title(name) for name in decision.fakta}
+        if self.named(decision).hari is not None:
+            titles["tanggal"] = "Hari keputusan"
         told = {
             "karena": _reason(branch.jika, {**decision.fakta, **decision.parameter}),
-            "fakta": "; ".join(f"{self.title(name)} = {self.value(name, one)}" for name, one in decision.fakta.items()),
+            "fakta": "; ".join(f"{titles[name]} = {self.value(name, value)}" for name, value in decision.fakta.items()),
             "parameter": "; ".join(self._parameter(name, one) for name, one in decision.parameter.items()),
             "hasil": "; ".join(_list_results(decision, branch)),
             **grounds,

@@ -8,7 +8,7 @@ from graphlib import CycleError, TopologicalSorter
 from pbj_rules.engine.language.tree import And, Compare, Condition, Literal, Not, Operator, Or, Symbol
 from pbj_rules.engine.regulation.vocabulary import Fact
 
-__all__ = ["find_cycle", "list_definitions", "list_derived", "with_inputs"]
+__all__ = ["find_cycle", "list_counted_from_day", "list_definitions", "list_derived", "reads_day", "with_inputs"]
 
 
 def with_inputs(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> tuple[Symbol, ...]:
@@ -30,6 +30,17 @@ def list_derived(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> list[F
     """Return the derived facts among the names and their inputs, each after those that it reads."""
     named = (facts.get(symbol.name) for symbol in with_inputs(symbols, facts))
     return [fact for fact in named if fact is not None and fact.is_derived]
+
+
+def reads_day(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> bool:
+    """Return whether `tanggal` is among the names or their inputs."""
+    return any(symbol.name == "tanggal" for symbol in with_inputs(symbols, facts))
+
+
+def list_counted_from_day(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> list[Fact]:
+    """Return the calculated facts among the names and their inputs that rest on `tanggal`."""
+    calculated = [fact for fact in list_derived(symbols, facts) if fact.calculation is not None]
+    return [fact for fact in calculated if reads_day(fact.needed_to_derive, facts)]
 
 
 def list_definitions(symbols: Iterable[Symbol], facts: Mapping[str, Fact]) -> tuple[Condition, ...]:

@@ -7,6 +7,8 @@ from itertools import takewhile
 from typing import Any, TypeVar
 
 from pbj_rules.engine.language.tree import Condition, Source, symbols_of
+from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.derivations import list_counted_from_day
 from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
@@ -72,6 +74,8 @@ def flow_problems(regulation: Regulation, idle: Container[str] = ()) -> list[Pro
         problems.extend(_disagreeing_decisions(sop))
         problems.extend(_bad_calls(regulation, sop))
     problems.extend(_bad_references(regulation))
+    if regulation.calculates:
+        problems.extend(_find_facts_of_two_days(regulation))
     return problems
 
 
@@ -189,6 +193,22 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
                 else:
                     continue
                 yield _problem(row, f"`{symbol.name}` {fault}", f"rujuk keputusan {remedy}")
+
+
+def _find_facts_of_two_days(regulation: Regulation) -> Iterator[Problem]:
+    """Each decision calculates with its own day, so such a fact would have two values in one case."""
+    first_readers: dict[str, Decision] = {}
+    for row in regulation.rows():
+        for decision in row.keputusan:
+            for fact in list_counted_from_day(decision.fakta, regulation.fakta):
+                first = first_readers.setdefault(fact.id, decision)
+                if first.hari != decision.hari:
+                    message = (
+                        f"`{fact.id}` dihitung dari `tanggal`, sedangkan keputusan `{first.id}` dan `{decision.id}` "
+                        "yang membacanya diambil pada hari yang berbeda"
+                    )
+                    yield _problem(row, message, "beri keduanya `hari` yang sama, atau buat fakta untuk masing-masing")
+                    break
 
 
 def _list_results(row: Row) -> Iterator[tuple[int, Any]]:

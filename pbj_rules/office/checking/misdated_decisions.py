@@ -11,7 +11,7 @@ from attrs import evolve
 
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.schedule.usual_way import evaluate_under
-from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions
+from pbj_rules.engine.evaluation.decision_days import dates_a_decision
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.result import MISDATED_DECISION, Bunyi, Pemeriksaan
 from pbj_rules.values.formatting import tanggal_panjang
@@ -27,7 +27,7 @@ def find_misdated_decisions(engine: Engine, graph: ValueGraph) -> Iterator[Pemer
         if printed == decided:
             continue
         program = engine.choose_program(graph.case)
-        if any(rule.naskah == paper.id for rule in collect_dated_decisions(program.regulation).values()):
+        if dates_a_decision(paper.id, program.regulation):
             continue  # only an issued paper can then have another day, and that waits for its correction
         result = evaluate_under(engine, program, evolve(graph.case, tanggal=printed))
         outcomes = {one.id: (one.nilai, one.hasil) for one in result.keputusan}

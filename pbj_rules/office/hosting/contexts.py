@@ -72,7 +72,7 @@ def build_case_context(view: CaseView) -> dict[str, Any]:
     names = view.profile.templates.names(letter.id)
     of_case = {name: names[name] for name in names if name not in _OF_PAPERS}
     context = _compute_variables(view, letter, of_case, PlacedBlank.of)
-    context["parameter"] = dict(conclusions.parameters)
+    context["parameter"] = {**context["parameter"], **conclusions.parameters}
     context["hasil"] = dict(conclusions.outcomes)
     if not _has_winner(view):
         context |= _blank_winner(view)

@@ -113,4 +113,7 @@ def _ask_tick(doubt: Doubt) -> Problem:
 
 
 def _describe(doubt: Doubt) -> str:
-    return doubt.describe(", ".join(f"`{name}`" for name in doubt.papers))
+    """A refusal may concern one paper of many, so it names them."""
+    names = ", ".join(f"`{name}`" for name in doubt.papers)
+    text = doubt.describe(names)
+    return text.replace("Naskah ini", f"Naskah {names}", 1) if names and text.startswith("Naskah ini ") else text

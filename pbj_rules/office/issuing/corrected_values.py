@@ -9,9 +9,11 @@ from typing import Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.meanings import Value
 from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.engine.language.tree import Kind
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.office.binding.model import Binding
+from pbj_rules.office.binding.recalculated import list_recalculated
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.parse import parse_text
 
@@ -44,6 +46,8 @@ def list_changes(binding: Binding, key: PaperKey, hides: Callable[[str], bool]) 
             if is_money or root in old.settled:
                 values = "" if is_secret else f" dari {say_value(before, is_money)} menjadi {say_value(now, is_money)}"
                 changes[Change(title + values, is_money)] = None
+    for value in list_recalculated(binding.in_force[key], binding.corrected):
+        changes[Change(value.title if is_secret else value.describe(), value.kind is Kind.RUPIAH)] = None
     return list(changes)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
+from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.issuing import REVERSED
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import collect_printed, index_place
@@ -125,10 +126,13 @@ def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
 
 def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each issued paper that states another outcome than the one which the new papers follow."""
-    in_force, decisions = subject.binding.in_force, subject.binding.bound.evaluated.keputusan
+    in_force = subject.binding.in_force
     corrected = {paper.key for paper in subject.new}
     names = tuple(paper.name for paper in subject.new if paper.key not in in_force)
-    for key, issued in in_force.items() if names else ():
+    if not names:  # corrections alone never need the view of new papers, which is dear to make
+        return
+    decisions = subject.binding.bound.evaluated.keputusan
+    for key, issued in in_force.items():
         for name, stated in issued.values.outcomes.items() if issued.values and key not in corrected else ():
             outcomes = [decision.nilai for decision in decisions if decision.id == name]
             if outcomes and stated not in outcomes:
@@ -137,6 +141,15 @@ def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
                     f"`{name}` kini `{outcomes[-1]}`. Koreksi atau cabut naskah itu, atau kembalikan jawabannya"
                 )
                 yield Doubt(REVERSED, Level.CONFIRM, text, names, spares_programs=True)
+
+
+def find_recalculated_papers(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for an office's own new papers, if an issued one printed what the rules now calculate otherwise."""
+    in_force = subject.binding.in_force
+    own = [paper for paper in subject.new if paper.key not in in_force and paper.key.id not in SHIPPED.fields.papers]
+    names = tuple(paper.name for paper in own)
+    for finding in subject.binding.recalculated if names else ():
+        yield Doubt(REVERSED, Level.CONFIRM, finding.pesan.removesuffix("."), names, spares_programs=True)
 
 
 def find_inherited_details(subject: Subject) -> Iterator[Doubt]:

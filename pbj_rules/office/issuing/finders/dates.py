@@ -87,7 +87,7 @@ def _find_far_later_day(subject: Subject, paper: Candidate) -> date | None:
 
 def _is_backdated_by_default(subject: Subject, paper: Candidate) -> bool:
     """Return whether a new paper's decision was taken as of a past day that nobody gave it."""
-    if paper.key.id not in subject.templates.definitions.papers.dated_by_case or paper not in subject.new:
+    if not subject.binding.prepared.bears_decision_day(paper.key.id) or paper not in subject.new:
         return False
     corrected = subject.binding.in_force.get(paper.key)
     if corrected is not None and corrected.letter.day == paper.day:

@@ -32,6 +32,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     corrections.find_changed_values,
     corrections.find_replaced_winners,
     corrections.find_reversed_papers,
+    corrections.find_recalculated_papers,
     corrections.find_inherited_details,
     corrections.find_carried_failures,
     other_packages.find_overdraft,

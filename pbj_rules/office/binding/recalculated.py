@@ -1,0 +1,83 @@
+"""Compares what rules had calculated for an office's own issued paper with what they calculate now."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any, NamedTuple
+
+from pbj_rules.documents.fields.names import list_rule_names
+from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.contradicting import match_printed
+from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.papers.production import Production
+from pbj_rules.documents.papers.rendering import make_loader
+from pbj_rules.engine.evaluation.calculated import collect_result_kinds
+from pbj_rules.engine.language.saying import say_value
+from pbj_rules.engine.language.tree import Kind
+from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.result import FALSE_PREMISE, Pemeriksaan
+from pbj_rules.office.binding.issued import describe_issued
+from pbj_rules.office.case_view import CaseView
+from pbj_rules.values.formatting import rangkai
+
+
+class Recalculated(NamedTuple):
+    """A value that a paper prints: as it was issued, and as the rules give it now."""
+
+    title: str
+    kind: Kind | None
+    issued: Any
+    now: Any
+
+    def describe(self) -> str:
+        """Return the change in words."""
+        return f"{self.title} dari {say_value(self.issued, self.kind)} menjadi {say_value(self.now, self.kind)}"
+
+
+def list_recalculated(issued: IssuedPaper, view: CaseView) -> list[Recalculated]:
+    """Return the results and calculated facts that an own paper prints, and that differ in a view of its case."""
+    key, grounds = issued.letter.key, issued.values.grounds if issued.values else None
+    if not grounds or key.id in SHIPPED.fields.papers:
+        return []
+    paper = next((made for made in view.productions if made.key == key), None)
+    if paper is None:
+        return []
+    changed = []
+    for name, kind, now in _list_calculated(paper, view.regulation):
+        if grounds.get(name, now) == now or not _is_printed(name, paper, view):
+            continue
+        group, _, value = name.partition(".")
+        declared = list_rule_names(view.office.templates.fields, group).get(value)
+        changed.append(Recalculated(declared.title if declared else value, kind, grounds[name], now))
+    return changed
+
+
+def find_recalculated(papers: Iterable[IssuedPaper], view: CaseView) -> Iterator[Pemeriksaan]:
+    """Yield a `periksa` finding for each such paper. It quotes no value, since a reader may not see the bids."""
+    for paper in papers:
+        if changed := list_recalculated(paper, view):
+            titles = rangkai(list(dict.fromkeys(value.title for value in changed)))
+            message = (
+                f"Naskah {describe_issued(paper)} sudah terbit, tetapi menurut aturan dan kalender yang sekarang "
+                f"hitungannya lain: {titles}. Naskah berikutnya memakai hitungan yang sekarang. Koreksi naskah itu "
+                "bila keduanya harus sama."
+            )
+            yield Pemeriksaan(FALSE_PREMISE, "periksa", message, (paper.letter.key.place,), (), None)
+
+
+def _list_calculated(paper: Production, regulation: Regulation) -> Iterator[tuple[str, Kind | None, Any]]:
+    """Yield the name, kind and value of all that was calculated before a paper."""
+    concluded = paper.conclusions
+    for name in regulation.list_calculated():
+        if name in concluded.facts:
+            yield f"fakta.{name}", regulation.fakta[name].tipe, concluded.facts[name]
+    kinds: dict[str, Kind] = {}
+    for decision in concluded.standing.values():
+        kinds |= collect_result_kinds(decision, regulation)
+    for name, value in concluded.outcomes.items():
+        yield f"hasil.{name}", kinds.get(name), value
+
+
+def _is_printed(name: str, paper: Production, view: CaseView) -> bool:
+    template = make_loader(view.profile)(paper)
+    return match_printed(paper, template, view.office.templates)(name)
