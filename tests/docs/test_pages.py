@@ -16,6 +16,7 @@ from docs.references import (
     generate_deprecated,
     generate_keys,
     generate_papers,
+    list_arguments,
     list_sections,
     load_parser,
     update_page,
@@ -60,7 +61,7 @@ def test_command_reference_is_complete():
     commands = [name for group in _COMMANDS.values() for name in group]
     assert [section.split()[0] for section in sections] == commands
     for command, section in zip(commands, sections, strict=True):
-        options = set(re.findall(r"^  (--[a-z-]+)", load_parser(command).format_help(), re.MULTILINE))
+        options = set(re.findall(r"`(--[a-z-]+)", " ".join(name for name, _ in list_arguments(load_parser(command)))))
         assert options <= set(re.findall(r"`(--[a-z-]+)", section)), command
     assert "\n".join([common, *sections]).count("| `--kantor") == 1
 
@@ -120,7 +121,7 @@ def test_design_names_functions_where_they_are():
     named = re.findall(r"`([\w.]+)` (?:in |\()`([\w/]+\.py)`", PAGES["docs/development/design.md"])
     assert len(named) > 20
     for name, path in named:
-        definition = rf"^ *(def |class )?{name.rpartition('.')[2]}[(:]"
+        definition = rf"^ *(def |class )?{name.rpartition('.')[2]}( =|[(:])"
         sources = [file.read_text("utf-8") for file in (ROOT / "pbj_rules").glob(f"**/{path}")]
         assert any(re.search(definition, source, re.MULTILINE) for source in sources), (name, path)
 

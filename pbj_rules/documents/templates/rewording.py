@@ -28,7 +28,7 @@ from pbj_rules.documents.templates.locked_words import LockedWords
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _UNANCHORED: Final = "tempat ia diketik tidak ada lagi dalam naskah, atau kini ada lebih dari satu"
 _REPEATED: Final = "kata-kata itu ada lebih dari sekali; sebut yang keberapa dengan `ke`"
-_VALUE: Final = "bagian ini sebuah nilai atau satuannya; ubah di asalnya: isian paket, profil kantor, atau aturan"
+_VALUE: Final = "bagian ini sebuah nilai atau satuannya; ubah di isian naskah, profil kantor, atau asal hitungannya"
 _QUOTATION: Final = "bagian ini kutipan; kutipan tidak diubah dalam konsep, hanya pada templat yang memuatnya"
 _LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
 _CONTEXT: Final = 8  # words and spaces that a change quotes on either side
