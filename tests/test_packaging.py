@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+import re
 import shlex
+import shutil
 import subprocess
 import sys
 import sysconfig
@@ -19,6 +21,8 @@ from pbj_rules.runtime.resources import cases_in
 from tests.app.web.admin.import_guide import COMMANDS, follow_guide
 from tests.distributions import HOME, SERVE, SOURCES
 from tests.distributions import run_command as _run
+from tests.docs.harness import PAGES, find_runnable
+from tests.documents.reading_word import every_text
 from tests.first_samples.outcomes import OUTCOMES, assert_outcome
 from tests.programs import require
 from tests.trials import draw, sizes, subset
@@ -28,7 +32,9 @@ def _commit_sources(source: Path) -> str:
     git = (require("Git"), "-c", "user.name=Contoh", "-c", "user.email=contoh@example.org")
     for command in (["init"], ["add", *SOURCES], ["commit", "--no-gpg-sign", "-m", "Add sources"]):
         _run(*git, *command, at=source)
-    return f"git+{source.as_uri()}".replace("file://", "file://localhost")  # older pips demand a host after `name @`
+    commit = _run(*git, "rev-parse", "HEAD", at=source).strip()
+    url = source.as_uri().replace("file://", "file://localhost")  # older pips demand a host after `name @`
+    return f"git+{url}@{commit}"
 
 
 @pytest.fixture(scope="module", params=subset(["wheel-alone", *draw(["wheel", "git"], 1)], ["wheel-alone"]))
@@ -97,6 +103,21 @@ def test_the_installed_command_takes_the_first_samples_to_final_papers(pbj: Path
     for name, outcome in OUTCOMES.items():
         printed = _run(pbj, "run", f"contoh/mulai/{name}.yaml", "--json", "--final", "--out", name, at=tmp_path)
         assert_outcome(outcome, json.loads(printed), tmp_path / name)
+
+
+def test_the_readme_and_the_low_bid_example_run_where_it_is_installed(pbj: Path, tmp_path: Path) -> None:
+    blocks = find_runnable("README.md")
+    program = "\n".join(block.code for block in blocks if block.language == "python")
+    printed = _run(pbj.with_name("python"), "-c", program, at=tmp_path)
+    assert printed.splitlines() == re.findall(r"^# -> (.*)", program, re.MULTILINE)
+    shutil.copytree(HOME / "docs/contoh/kota-umpama", tmp_path / "umpama")
+    commands = re.findall(r"^pbj (.+)", "\n".join(block.code for block in blocks), re.MULTILINE)
+    commands += re.findall(r"^pbj (run umpama/.+)", PAGES["docs/integration/own-rules.md"], re.MULTILINE)
+    for command in commands:
+        _run(pbj, *shlex.split(command), at=tmp_path)
+    (minutes,), (letter,) = (tmp_path.glob(f"{folder}/*.docx") for folder in ("keluaran", "surat"))
+    assert "gagal" in every_text(minutes.read_bytes())
+    assert "Rp704.000.000,00" in every_text(letter.read_bytes())
 
 
 def test_the_installed_page_takes_the_sample_exports_to_final_papers(pbj: Path, tmp_path: Path) -> None:

@@ -171,10 +171,9 @@ def list_unit_names(office: Office, units: Collection[str]) -> list[str]:
     return [*units, *(name for name in known if office.defaults.unit_key(name) in keys)]
 
 
-def _list_synonyms(office: Office) -> list[list[str]]:
+def _list_synonyms(office: Office) -> list[tuple[str, ...]]:
     """Return the names of each unit that has an alias."""
-    units = office.profile.perangkat_daerah
-    return [list_unit_names(office, [name]) for name, unit in units.items() if unit.alias]
+    return [(unit.nama, *unit.alias) for unit in office.profile.perangkat_daerah.values() if unit.alias]
 
 
 def _get_counts(entry: Entry) -> Mapping[str, Any]:
