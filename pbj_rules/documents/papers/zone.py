@@ -14,6 +14,7 @@ from pbj_rules.errors import InputError, OfficeError
 from pbj_rules.inputs import Node, read_file
 from pbj_rules.inputs.shapes import Flag
 from pbj_rules.runtime.cache import get_or_build, make_key
+from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.values.zones import ZONES
 
@@ -40,7 +41,7 @@ def read_zone_and_law(profile: Path) -> tuple[str | None, str | None, bool]:
         except InputError as error:
             if error.problems[0].kode in ("berkas-tidak-ditemukan", "berkas-tidak-terbaca"):
                 raise OfficeError(error.problems) from None
-            return None, None, False  # reading the profile itself reports it
+            return None, None, FOR_PROGRAMS.encode() in read_whole(profile)  # reading the profile itself reports it
         keys = node.value if isinstance(node.value, dict) else {}
         law = keys.get("regulasi", Node(None)).value
         is_for_programs = Flag.meant(keys.get(FOR_PROGRAMS, Node(None)).value)

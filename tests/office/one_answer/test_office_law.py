@@ -3,10 +3,14 @@
 import json
 
 import pytest
+from starlette.testclient import TestClient
 
-from pbj_rules import Desk, Office, with_values
+from pbj_rules import Desk, Office, OfficeError, with_values
+from pbj_rules.cli.main import main
 from pbj_rules.office.setup import create_blank_office
 from tests.app.web.admin.settings_forms import ANSWERS, connect
+from tests.app.web.application import ADDRESS, create_app
+from tests.app.web.application import KEY as SERVER_KEY
 from tests.office.decision_papers.cases import (
     AWARD,
     FAILURE,
@@ -227,3 +231,20 @@ def test_pa_for_pa_kpa_matters_only_where_a_kpa_signs(no_law, roles, is_warned):
     case = with_values(LARGE_TENDER, {"pejabat.pa": None} | {f"pejabat.{role}": officials[role] for role in roles})
     for paper in no_law.render(case, only=["bahp", AWARD]):
         assert (UNCHOSEN in list_codes(paper)) is is_warned, paper.id
+
+
+def test_a_broken_profile_never_leaves_its_cases_to_the_default_law(tmp_path, capsys):
+    folder, cases = tmp_path / "kantor", tmp_path / "kasus.jsonl"
+    create_office(folder, ONE_LAW)
+    Desk.open(folder).begin(SHORT_TENDER, WHO)
+    client = TestClient(create_app(Desk.open(folder)), ADDRESS, headers={"Authorization": f"Bearer {SERVER_KEY}"})
+    with (folder / "profil.yaml").open("a", encoding="utf-8") as profile:
+        profile.write("\nkalender: {libur: [rusak\n")
+    values = {"tanggal": "2027-03-01", "fakta": {"jumlah_penawaran": 2}}
+    with pytest.raises(OfficeError, match=r"profil\.yaml"):
+        Office.open(folder).decide(QUORUM, values)
+    cases.write_text(json.dumps({"kasus": "a", "sop": "tender-seleksi", **values}), "utf-8")
+    assert main(["batch", str(cases), "--kantor", str(folder), "--out", str(tmp_path / "hasil.jsonl")]) != 0
+    assert "profil.yaml" in capsys.readouterr().err
+    assert {client.get(path).status_code for path in ("/", "/paket/1", "/api/sehat")} == {503}
+    assert main(["backup", str(tmp_path / "cadangan.sqlite"), "--kantor", str(folder)]) == 0
