@@ -227,7 +227,7 @@ class Refusal:
 def explain_missing_extra(feature: str, library: str | None, extra: str) -> InputError:
     """Return the error for an optional library. The remedy names a path: the project is not on PyPI."""
     message = f"{feature} memerlukan {library}, yang tidak terpasang"
-    remedy = f'jalankan `pip install ".[{extra}]"` di folder pbj-rules'
+    remedy = f'jalankan `pip install ".[{extra}]"` di folder pbj-rules, atau pasang ulang dengan ekstra `{extra}`'
     return InputError.of(message, remedy=remedy, kode="program-lain-tidak-ada")
 
 

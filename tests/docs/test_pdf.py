@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from pypdf import PdfReader
 
-from pbj_rules import Office
-from pbj_rules.documents import write_papers
+from pbj_rules import InputError, Office
+from pbj_rules.documents import to_pdf, write_papers
 from tests.docs.harness import GUIDE, SAMPLES, find_blocks
 
 
@@ -18,3 +18,5 @@ def test_a_draft_becomes_a_pdf(tmp_path, monkeypatch):
     exec(example, {"draft": draft, "write_papers": write_papers})
     (file,) = Path("pdf").glob("*bahp.pdf")
     assert "HASIL PEMILIHAN" in PdfReader(file).pages[0].extract_text()
+    with pytest.raises(InputError, match="daftar naskah"):
+        to_pdf(draft)

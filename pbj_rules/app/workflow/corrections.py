@@ -98,7 +98,8 @@ def list_repeating(package: Package, paper: str, also: Collection[PaperKey] = ()
         for state in package.papers
         if state.keadaan == "terbit" and state.id in package.produced
     }
-    affected = binding.differences.find_affected([corrected, *binding.pending, *also])
+    recalculated = binding.recalculated if corrected in binding.recalculated else ()
+    affected = binding.differences.find_affected([corrected, *binding.pending, *also, *recalculated])
     return tuple(states[key] for key in affected if key != corrected and key in states)
 
 

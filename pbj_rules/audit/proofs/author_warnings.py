@@ -12,7 +12,9 @@ from pbj_rules.audit.proofs.prover import Prover
 from pbj_rules.audit.proofs.witnesses import Witnesses
 from pbj_rules.documents.schedule.planning import Time
 from pbj_rules.engine.analysis.enumerating import Enumeration
+from pbj_rules.engine.language.tree import symbols_of
 from pbj_rules.engine.regulation.decisions import Decision
+from pbj_rules.engine.regulation.derivations import reads_day
 from pbj_rules.engine.regulation.flow import find_reachable, successors
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Bypass, Regulation
@@ -42,7 +44,9 @@ def list_author_warnings(regulation: Regulation, folder: Path) -> Iterator[Probl
                 own = [
                     place for place in _list_places(row, decision, regulation) if Path(place[0] or "").parent == folder
                 ]
-                for message, remedy in _prove_decision(prover, row, number) if own else ():
+                if not own:
+                    continue
+                for message, remedy in (*_prove_decision(prover, row, number), *_doubt_day(row, decision, regulation)):
                     yield Problem(message, *own[0], f"baris {row.id}", remedy=remedy)
 
 
@@ -68,6 +72,21 @@ def _list_places(row: Row, decision: Decision, regulation: Regulation) -> Iterat
     yield from (branch.written_at for branch in decision.cabang)
     yield row.written_at
     yield from (regulation.fakta[symbol.name].written_at for symbol in decision.fakta)
+
+
+def _doubt_day(row: Row, decision: Decision, regulation: Regulation) -> Iterator[tuple[str, str]]:
+    """Staff date only a paper that is made. If that depends on the date, the case's first day decides unasked."""
+    if decision.hari is None:
+        return
+    paper = decision.hari.naskah
+    is_conditional = any(made.id == paper and made.jika is not None for made in row.dokumen)
+    read = [symbol for branch in decision.cabang for symbol in symbols_of(branch.jika)]
+    if is_conditional and reads_day(read, regulation.fakta):
+        message = (
+            f"hasil keputusan `{decision.id}` bergantung pada tanggal `{paper}`, yang tidak selalu dibuat. "
+            "Selama tanggal itu tidak diketik, tanggal kasus dipakai, sehingga naskahnya dapat terlewat"
+        )
+        yield message, "tanyakan harinya sebagai fakta bertipe `tanggal`, atau buat naskah itu pada setiap hasil"
 
 
 def _prove_decision(prover: Prover, row: Row, number: int) -> Iterator[tuple[str, str]]:

@@ -55,7 +55,9 @@ def list_blank_problems(bound: BoundTemplate) -> Iterator[Problem]:
         if path == NO_WINNER and blank.reason:
             remedy = _RECORD_FAILURE
         if isinstance(blank, Undecided):
-            remedy = "kasus belum sampai pada langkah itu; lanjutkan kasusnya, atau beri `| default(…)` dalam templat"
+            remedy = (
+                "lanjutkan kasusnya bila belum sampai pada langkah itu; bila sudah, beri `| default(…)` dalam templat"
+            )
         where = f" pada “{quotes[path]}”" if path in quotes else ""
         source = _whereabouts(path) + (_describe_unknown_names(bound.values) if path.startswith("pejabat.") else "")
         cells = {path: blank.title}

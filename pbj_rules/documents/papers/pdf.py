@@ -132,6 +132,8 @@ def to_pdf(papers: Sequence[Paper], *, limit: float | None = None) -> tuple[Pape
     Raises:
         InputError: LibreOffice is missing, fails or times out, or the queue is full.
     """
+    if isinstance(papers, Paper):
+        raise InputError.of("`to_pdf` menerima daftar naskah", remedy="tulis `to_pdf([paper])`", kode="argumen-salah")
     if not papers:
         return ()
     soffice = find_soffice()

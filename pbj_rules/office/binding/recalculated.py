@@ -16,9 +16,9 @@ from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import FALSE_PREMISE, Pemeriksaan
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.case_view import CaseView
-from pbj_rules.values.formatting import rangkai
 
 
 class Recalculated(NamedTuple):
@@ -52,17 +52,19 @@ def list_recalculated(issued: IssuedPaper, view: CaseView) -> list[Recalculated]
     return changed
 
 
-def find_recalculated(papers: Iterable[IssuedPaper], view: CaseView) -> Iterator[Pemeriksaan]:
-    """Yield a `periksa` finding for each such paper. It quotes no value, since a reader may not see the bids."""
+def find_recalculated(papers: Iterable[IssuedPaper], view: CaseView) -> Iterator[tuple[PaperKey, Pemeriksaan]]:
+    """Yield a `periksa` finding for each such paper. It quotes only dates, since a reader may not see the bids."""
     for paper in papers:
-        if changed := list_recalculated(paper, view):
-            titles = rangkai(list(dict.fromkeys(value.title for value in changed)))
+        changed = list_recalculated(paper, view)
+        told = [value.describe() if value.kind is Kind.DAY else value.title for value in changed]
+        if told:
             message = (
                 f"Naskah {describe_issued(paper)} sudah terbit, tetapi menurut aturan dan kalender yang sekarang "
-                f"hitungannya lain: {titles}. Naskah berikutnya memakai hitungan yang sekarang. Koreksi naskah itu "
-                "bila keduanya harus sama."
+                f"hitungannya lain: {'; '.join(dict.fromkeys(told))}. Naskah berikutnya memakai hitungan yang "
+                "sekarang. Koreksi naskah itu bila keduanya harus sama."
             )
-            yield Pemeriksaan(FALSE_PREMISE, "periksa", message, (paper.letter.key.place,), (), None)
+            key = paper.letter.key
+            yield key, Pemeriksaan(FALSE_PREMISE, "periksa", message, (key.place,), (), None)
 
 
 def _list_calculated(paper: Production, regulation: Regulation) -> Iterator[tuple[str, Kind | None, Any]]:

@@ -10,6 +10,7 @@ from pbj_rules.app.issuing.form_day import FormDay
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.issuing.service import issue_preview
 from pbj_rules.app.packages.work import find_work
+from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.paper_keys import PaperKey
 from tests.app.records.paper_review.steps import sign
@@ -28,6 +29,7 @@ from tests.office.one_view.hosts import list_codes
 from tests.together.office import read_profile, write_profile
 
 NOTE = "nota-jawaban"
+MOVED = "batas dari 20 November 2026 menjadi 23 November 2026"
 DATE = f"isian.{LETTER}.tanggal"
 DAY = f"            hari: {{naskah: {LETTER}}}\n"
 FILES = {
@@ -179,12 +181,35 @@ def test_a_holiday_that_moves_an_issued_deadline_is_told(folder):
     assert not [finding for finding in desk.package(1).result.pemeriksaan if "hitungannya lain" in finding.pesan]
     write_profile(folder, read_profile(folder) | {"kalender": {"libur": {"2026-11-20": "Hari jadi"}}})
     desk = Desk.open(folder)
-    assert any("hitungannya lain: batas." in finding.pesan for finding in desk.package(1).result.pemeriksaan)
+    assert any(MOVED in finding.pesan for finding in desk.package(1).result.pemeriksaan)
     assert "keputusan-berbalik" in list_codes(desk.issue(1, WHO, NOTE))
     desk.corrections.begin(1, WHO, LETTER, "Hari libur baru")
     corrected = desk.issue(1, WHO, LETTER)
-    assert any("batas dari 20 November 2026 menjadi 23 November 2026" in told.pesan for told in corrected.peringatan)
+    assert any(MOVED in told.pesan for told in corrected.peringatan)
     assert not [finding for finding in desk.package(1).result.pemeriksaan if "hitungannya lain" in finding.pesan]
+
+
+def test_a_correction_for_a_holiday_takes_along_each_paper_with_that_deadline(folder):
+    begin(folder, {f"isian.{NOTE}.tanggal": "2026-11-17"}).paper_sets.issue(1, WHO, [LETTER, NOTE])
+    write_profile(folder, read_profile(folder) | {"kalender": {"libur": {"2026-11-20": "Hari jadi"}}})
+    desk = Desk.open(folder)
+    pending = desk.corrections.begin(1, WHO, LETTER, "Hari libur baru").pending
+    assert [paper.naskah for paper in pending] == [LETTER, NOTE]
+    assert not any("()" in paper.pesan for paper in pending)
+    for paper in desk.paper_sets.issue(1, WHO, [LETTER, NOTE]):
+        assert "23 November 2026" in whole_text(paper.content)
+
+
+def test_an_author_is_warned_of_a_letter_whose_own_date_decides_whether_it_is_made(folder):
+    def list_warnings():
+        office = Office.open(folder)
+        found = list_author_warnings(office.engine.regulation, folder / "aturan")
+        return [problem for problem in found if "tidak selalu dibuat" in problem.message]
+
+    assert not list_warnings()
+    replace_text(folder / LOW_BID_RULES, "jika: perlu_klarifikasi = ya,", "jika: dijawab > batas_jawab,")
+    replace_text(folder / LOW_BID_RULES, "jika: perlu_klarifikasi = tidak", "jika: dijawab <= batas_jawab")
+    assert list_warnings()
 
 
 def test_other_rules_begin_the_correction_of_the_papers_that_print_what_they_change(folder):

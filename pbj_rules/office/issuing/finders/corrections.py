@@ -148,7 +148,7 @@ def find_recalculated_papers(subject: Subject) -> Iterator[Doubt]:
     in_force = subject.binding.in_force
     own = [paper for paper in subject.new if paper.key not in in_force and paper.key.id not in SHIPPED.fields.papers]
     names = tuple(paper.name for paper in own)
-    for finding in subject.binding.recalculated if names else ():
+    for finding in subject.binding.recalculated.values() if names else ():
         yield Doubt(REVERSED, Level.CONFIRM, finding.pesan.removesuffix("."), names, spares_programs=True)
 
 
