@@ -76,6 +76,8 @@ class Screen:
                 typed[one.name] = pasted.get(one.name, "")
             elif (text := find_value(VALUES, one.name)) is not None:
                 typed[one.name] = text
+            elif one.get("type") == "radio":
+                typed.setdefault(one.name, one.get("value"))
             else:
                 typed[one.name] = (
                     one.value_options[1] if one.tag == "select" else BY_KIND.get(one.get("placeholder"), "10")
