@@ -56,7 +56,8 @@ def list_blank_problems(bound: BoundTemplate) -> Iterator[Problem]:
             remedy = _RECORD_FAILURE
         if isinstance(blank, Undecided):
             remedy = (
-                "lanjutkan kasusnya bila belum sampai pada langkah itu; bila sudah, beri `| default(…)` dalam templat"
+                "kasus belum sampai pada langkah itu, atau keputusannya tidak menghasilkan nilai ini; "
+                "lanjutkan kasusnya, atau beri `| default(…)` dalam templat"
             )
         where = f" pada “{quotes[path]}”" if path in quotes else ""
         source = _whereabouts(path) + (_describe_unknown_names(bound.values) if path.startswith("pejabat.") else "")
