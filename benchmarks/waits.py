@@ -16,11 +16,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final, NamedTuple
 
+import yaml
+
 from benchmarks.measuring import Measurement, Turn, time_alone
 from benchmarks.packages import TENDER, CaseFile, make_items, make_tender
 from benchmarks.release import IN_RELEASE, compare_with_release, find_checkouts, start_worker
 from benchmarks.saving import FIELD, WHO, Editor
-from pbj_rules import Office
+from pbj_rules import Desk, Office, with_values
+from pbj_rules.cli.init import write_office
 
 ITEMS: Final = 300
 CORRECTED_BEFORE: Final = 15
@@ -43,6 +46,9 @@ JOBS: Final = {
         "Issuing one correction",
         11,
         "The package was renamed after all its papers were issued. Each round corrects the next one, from halfway.",
+    ),
+    "one book": Job(
+        "Issuing a whole tender from one book", 7, "All its papers in one call, under the pattern `{urut}/{tahun}`."
     ),
     "patch": Job("A PATCH", 41, "Each round changes one entry of a complete package over HTTP."),
     "save": Job("A save on the page", 41, "Each round types another text in a tender that has a schedule."),
@@ -101,6 +107,18 @@ def _correct(folder: Path) -> Calls:
         yield partial(issue, paper)
 
 
+def _issue_from_one_book(folder: Path) -> Calls:
+    write_office(folder)
+    file = folder / "profil.yaml"
+    profile = yaml.safe_load(file.read_bytes()) | {"nomor": {"pola": "{urut}/{tahun}"}}
+    file.write_text(yaml.safe_dump(profile), encoding="utf-8")
+    desk = Desk.open(folder)
+    for number in count(1):
+        names = {"kasus": f"tender-{number}", "paket.kode_rup": str(10_000_000 + number)}
+        package = desk.begin(with_values(yaml.safe_load(TENDER.read_bytes()), names), WHO)
+        yield partial(desk.paper_sets.issue, package.id, WHO, [paper.id for paper in package.papers])
+
+
 def _save(folder: Path) -> Calls:
     editor = Editor(folder, TENDER)
     while True:
@@ -121,6 +139,7 @@ def _serve_jobs(home: Path) -> None:
         "items": _draft(map(partial(make_items, ITEMS), numbers)),
         "stage screen": _open_stage(home / "stage"),
         "correction": _correct(home / "correction"),
+        "one book": _issue_from_one_book(home / "book"),
         "patch": _patch(home / "patch"),
         "save": _save(home / "save"),
     }

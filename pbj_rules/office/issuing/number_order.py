@@ -12,7 +12,7 @@ from attrs import frozen
 from pbj_rules.documents.finals.batch import build_numbers
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.issuing import Issuing
-from pbj_rules.documents.papers.letters import NumberSource
+from pbj_rules.documents.papers.letters import Letter, NumberSource
 from pbj_rules.documents.papers.numbering import NumberForm, find_form
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.errors import InputError, reraise_outage
@@ -34,8 +34,8 @@ class _Turn:
         self.graph.compute(node.read, "nomor")
 
 
-def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: NumberSource) -> None:
-    """Number papers by date, and within a day the cited one first. Rendering then finds these numbers.
+def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: NumberSource) -> dict[Letter, str | None]:
+    """Number papers by date, and within a day the cited one first, and return the running numbers.
 
     Args:
         parts: The names of the papers that are issued together, each with the view that prints them.
@@ -43,9 +43,15 @@ def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: Numb
     """
     parts = [(view, names) for view, names in parts if names]
     shared = _list_shared_forms(parts)
+    drawn: dict[Letter, str | None] = {}
     if not shared:
-        return
-    with register.issue() as give:
+        return drawn
+    with register.issue() as ask_register:
+
+        def give(letter: Letter) -> str | None:
+            drawn[letter] = ask_register(letter)
+            return drawn[letter]
+
         by_form: dict[NumberForm | None, list[_Turn]] = defaultdict(list)
         for view, names in parts:
             selected = view.papers.select(names)
@@ -61,6 +67,7 @@ def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: Numb
                     by_form[form].append(_Turn(view, graph, paper, day))
         for turns in by_form.values():
             _draw_series(turns)
+    return drawn
 
 
 def _list_shared_forms(parts: Sequence[tuple[CaseView, Sequence[str]]]) -> set[NumberForm]:
@@ -117,7 +124,7 @@ def _put_cited_first(turns: Sequence[_Turn]) -> list[_Turn]:
 
     def place(turn: _Turn) -> None:
         del waiting[turn.paper.key]
-        cited = _list_cited(turn)
+        cited = _list_cited(turn) if waiting else set()
         for other in turns:
             if other.paper.key in cited and other.paper.key in waiting:
                 place(other)
