@@ -7,10 +7,12 @@ import pytest
 
 from pbj_rules import Office, with_values
 from pbj_rules.documents.fields.decision_table import TableRow
+from pbj_rules.runtime.resources import templates_directory
 from tests.office.guesses.cases import KIND, load_sample, order, purchase, works
 from tests.office.guesses.exemptions import EXEMPTIONS, is_exempted
 from tests.office.guesses.questions import PLAIN, QUESTIONS
 from tests.office.guesses.word_lists import collect_word_lists, describe_harm, draft
+from tests.yaml_files import load_yaml
 
 NAMES = collect_word_lists()
 # Every payment reads these dozens of lists, so each is flipped only in the first case that reads it.
@@ -42,6 +44,7 @@ def list_cases():
         (PLAIN["regular months of two services"][0], ["ba-pembayaran.2"]),
         (load_sample("tender-yang-diketik"), ["penetapan-metode", "ba-evaluasi", "sppbj"]),
         (load_sample("tender-yang-diketik"), ["permohonan-pemilihan"]),
+        (with_values(purchase(), {"isian.daftar-hadir": {"acara": "Rapat"}}), ["daftar-hadir"]),
         (with_values(load_sample("tender-yang-diketik"), EXCUSED), ["sppbj"]),
         (load_sample("kontrak-sampai-pembayaran"), ["surat-jaminan"]),
         (with_values(load_sample("pengadaan-lengkap-barang"), {"isian.cek-anggaran": {}}), ["cek-anggaran"]),
@@ -90,6 +93,11 @@ def test_each_exempted_word_list_needs_its_exemption(harms):
     harmful = [NAMES[words] for words, harm in harms.items() if harm]
     for pattern in EXEMPTIONS:
         assert ":" not in pattern or any(fnmatchcase(name, pattern) for name in harmful), pattern
+
+
+def test_the_attendance_list_knows_the_ppk_by_the_names_that_signatures_use():
+    roles = load_yaml((templates_directory() / "definisi.yaml").read_text("utf-8"))["pejabat"]
+    assert NAMES[tuple(roles["selaku"]["ppk"])].startswith("ppk.jabatan:")
 
 
 def test_it_notices_a_row_that_does_not_say_what_it_guesses():
