@@ -40,7 +40,7 @@ from pbj_rules.runtime.collector import pause_collector
 from pbj_rules.runtime.file_views import View, get_views, open_views, read_bytes
 from pbj_rules.runtime.resources import PACKAGE
 
-__all__ = ["Key", "get", "get_or_build", "make_key", "pin", "put"]
+__all__ = ["Key", "discard", "get", "get_or_build", "make_key", "pin", "put"]
 
 MAX_ENTRIES: Final = 3000  # the shipped files take about 500, and each look of an office 150
 _DIGEST: Final = 32
@@ -172,6 +172,14 @@ def put(key: str, entry: Any) -> None:
                 os.unlink(temporary)
             raise
         _evict_oldest(folder)
+
+
+def discard(key: str) -> None:
+    """Remove an entry, if there is one. Failure is no error."""
+    folder = _folder()
+    if folder is not None and key:
+        with suppress(OSError):
+            (folder / (key + _SUFFIX)).unlink()
 
 
 def _evict_oldest(folder: Path) -> None:

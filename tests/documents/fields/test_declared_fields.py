@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.documents.fields.loading import read_fields
+from pbj_rules.documents.fields.names import known_names
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.errors import InputError
 
@@ -15,6 +16,7 @@ from pbj_rules.errors import InputError
 @pytest.fixture
 def common(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """The common file of a copy of the shipped fields, with a cache of its own."""
+    known_names(SHIPPED.fields, "hps")  # reads the shipped rules, whose entries do not belong in this cache
     monkeypatch.setenv("PBJ_CACHE", str(tmp_path / "tembolok"))
     shutil.copytree(SHIPPED.place, tmp_path / "kantor")
     return tmp_path / "kantor" / "isian.yaml"
