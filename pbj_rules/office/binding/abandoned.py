@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.fields.template_folder import is_office_paper
 from pbj_rules.engine.result import FALSE_PREMISE, Bunyi, Pemeriksaan
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.case_view import CaseView
@@ -18,7 +17,7 @@ def list_abandoned(case: CaseView, issued: Iterable[PaperKey]) -> dict[PaperKey,
 
     Such a paper needs no premises, as the condition at its row says when it is true.
     """
-    own_keys = [key for key in issued if key.id not in SHIPPED.fields.papers]
+    own_keys = [key for key in issued if is_office_paper(key.id)]
     if not own_keys:
         return {}
     made = {paper.key for paper in case.productions}
@@ -26,9 +25,9 @@ def list_abandoned(case: CaseView, issued: Iterable[PaperKey]) -> dict[PaperKey,
     return {key: conditional[key.id] for key in own_keys if key not in made and key.id in conditional}
 
 
-def find_abandoned(case: CaseView, in_force: Mapping[PaperKey, IssuedPaper]) -> Iterator[Pemeriksaan]:
+def find_abandoned(case: CaseView, abandoned: Mapping[PaperKey, str]) -> Iterator[Pemeriksaan]:
     """Yield a `periksa` finding for each paper of `list_abandoned`."""
-    for key, row in list_abandoned(case, in_force).items():
+    for key, row in abandoned.items():
         title = case.regulation.dokumen[key.id].judul
         message = (
             f"{title} sudah terbit, tetapi menurut jawaban yang sekarang naskah itu tidak dibuat. "

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from pbj_rules.documents.fields.names import list_rule_names
-from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.fields.template_folder import is_office_paper
 from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.production import Production
@@ -37,7 +37,7 @@ class Recalculated(NamedTuple):
 def list_recalculated(issued: IssuedPaper, view: CaseView) -> list[Recalculated]:
     """Return the results and calculated facts that an own paper prints, and that differ in a view of its case."""
     key, grounds = issued.letter.key, issued.values.grounds if issued.values else None
-    if not grounds or key.id in SHIPPED.fields.papers:
+    if not grounds or not is_office_paper(key.id):
         return []
     paper = next((made for made in view.productions if made.key == key), None)
     if paper is None:

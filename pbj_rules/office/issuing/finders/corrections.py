@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
-from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.fields.template_folder import is_office_paper
 from pbj_rules.documents.papers.issuing import REVERSED
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import collect_printed, index_place
@@ -146,7 +146,7 @@ def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
 def find_recalculated_papers(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for an office's own new papers, if an issued one printed what the rules now calculate otherwise."""
     in_force = subject.binding.in_force
-    own = [paper for paper in subject.new if paper.key not in in_force and paper.key.id not in SHIPPED.fields.papers]
+    own = [paper for paper in subject.new if paper.key not in in_force and is_office_paper(paper.key.id)]
     names = tuple(paper.name for paper in own)
     for finding in subject.binding.recalculated.values() if names else ():
         yield Doubt(REVERSED, Level.CONFIRM, finding.pesan.removesuffix("."), names, spares_programs=True)
