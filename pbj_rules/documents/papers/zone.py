@@ -41,7 +41,7 @@ def read_zone_and_law(profile: Path) -> tuple[str | None, str | None, bool]:
         except InputError as error:
             if error.problems[0].kode in ("berkas-tidak-ditemukan", "berkas-tidak-terbaca"):
                 raise OfficeError(error.problems) from None
-            return None, None, FOR_PROGRAMS.encode() in read_whole(profile)  # reading the profile itself reports it
+            return None, None, _may_bind_programs(profile)  # reading the profile itself reports it
         keys = node.value if isinstance(node.value, dict) else {}
         law = keys.get("regulasi", Node(None)).value
         is_for_programs = Flag.meant(keys.get(FOR_PROGRAMS, Node(None)).value)
@@ -56,6 +56,12 @@ def complete_zone(profile: Node, *, is_printed: bool) -> Node:
         return profile
     profile = _set_default(profile, (ZONE,), zone)
     return _set_default(profile, locate_printed_zone(), zone) if is_printed else profile
+
+
+def _may_bind_programs(profile: Path) -> bool:
+    """Return whether a profile that cannot be parsed has the key for programs outside its comments."""
+    lines = read_whole(profile).splitlines()
+    return any(FOR_PROGRAMS.encode() in line.partition(b"#")[0] for line in lines)
 
 
 def _find_zone(profile: Node) -> str | None:

@@ -248,3 +248,12 @@ def test_a_broken_profile_never_leaves_its_cases_to_the_default_law(tmp_path, ca
     assert "profil.yaml" in capsys.readouterr().err
     assert {client.get(path).status_code for path in ("/", "/paket/1", "/api/sehat")} == {503}
     assert main(["backup", str(tmp_path / "cadangan.sqlite"), "--kantor", str(folder)]) == 0
+
+
+def test_a_comment_in_a_broken_profile_chooses_no_law(tmp_path):
+    folder = tmp_path / "kantor"
+    create_office(folder)
+    with (folder / "profil.yaml").open("a", encoding="utf-8") as profile:
+        profile.write(f"\n# {KEY}: ya\nkalender: {{libur: [rusak\n")
+    decision = Office.open(folder).decide(QUORUM, {"tanggal": "2027-03-01", "fakta": {"jumlah_penawaran": 2}})
+    assert decision.nilai == "kurang"
