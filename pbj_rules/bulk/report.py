@@ -17,6 +17,12 @@ __all__ = ["Finding", "Report", "report_of", "share"]
 
 # Statuses of results that say more to whoever reads them alone.
 _STATUSES: Final = {"menunggu": "menunggu jawaban", "kembali": "dikembalikan"}
+# These codes also stand for a value that is negative or has two meanings, of which their own words would be false.
+_FAULTS: Final = {
+    "bukan-bilangan": "angka tidak sah",
+    "bukan-bilangan-bulat": "angka tidak sah",
+    "bukan-tanggal": "tanggal tidak sah",
+}
 
 
 @frozen
@@ -62,7 +68,8 @@ def report_of(counts: Counts, task: Task) -> Report:
         return f"{facts[fact].judul if fact in facts else _words(fact)}?"
 
     def wrong(kind: str, place: str) -> str:
-        return f"{place}: {_words(kind)}" if place else _words(kind)
+        fault = _FAULTS.get(kind) or _words(kind)
+        return f"{place}: {fault}" if place else fault
 
     ends = [*_within(counts, ("status",), _ended), ("tidak terbaca", counts["kesalahan",])]
     decided = [one[1] for one in counts if one[0] == "keputusan" and len(one) == 2]

@@ -241,6 +241,18 @@ def test_the_summary_tells_how_packages_ended_and_what_is_wrong_with_them(
     assert "hps melebihi pagu" in picture
 
 
+@pytest.mark.parametrize(("suffix", "amount"), [("csv", "-5000000"), ("csv", "banyak"), ("jsonl", "850,000")])
+def test_the_summary_says_nothing_false_of_a_refused_amount(tmp_path, capsys, suffix, amount):
+    source = tmp_path / f"kasus.{suffix}"
+    texts = {
+        "jsonl": lines_of([QUALIFICATION, {**QUALIFICATION, "kasus": "ditolak", "paket": {"pagu": amount}}]),
+        "csv": f"kasus,sop,tanggal,paket.pagu\na,prakualifikasi,2020-04-01,5\nb,prakualifikasi,2020-04-01,{amount}\n",
+    }
+    source.write_text(texts[suffix])
+    batch(source)
+    assert "1 paket.pagu: angka tidak sah" in " ".join(capsys.readouterr().out.split())
+
+
 def written(folder: Path) -> int:
     return sum(file.stat().st_size for file in folder.glob("*.sebagian"))
 
