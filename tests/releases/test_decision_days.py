@@ -2,7 +2,11 @@
 
 import pytest
 
-from tests.office.old_folders import restore_desk
+from pbj_rules import Office, with_values
+from pbj_rules.cli.main import main
+from pbj_rules.runtime.resources import samples_directory
+from tests.office.old_folders import edit, load, restore_desk
+from tests.releases.fixtures import PERBUP, unpack
 from tests.releases.full_office import WHO
 
 WARNING = "hari-keputusan-berbeda"
@@ -49,3 +53,19 @@ def test_the_upgrade_alone_asks_for_no_correction(archive, tmp_path):
     pending = [f"{package.case.kasus}: {one.pesan}" for package in packages for one in package.pending]
     assert packages
     assert not pending, "\n".join(pending)
+
+
+def test_a_schedule_dates_a_letter_on_the_day_that_the_first_rules_decide(tmp_path):
+    rules = unpack("ca2de4e/files.tar.xz", tmp_path) / "rules" / PERBUP
+    (tmp_path / "kantor").mkdir()
+    rules = rules.rename(tmp_path / "kantor" / "aturan")
+    edit(rules / "regulasi.yaml", f"id: {PERBUP}", "id: lama")
+    assert main(["upgrade", str(rules)]) == 0
+    sample = load(samples_directory() / "registrasi-auditor/akun-auditor-dengan-surat-lengkap.yaml")
+    undated = with_values(sample, {"regulasi": "lama", "isian.surat-info-akun.tanggal": None})
+    for checked_on in (None, "2020-09-17"):
+        values = {"isian.jadwal.pengumuman": "2020-09-14", "isian.checklist-berkas-auditor.tanggal": checked_on}
+        prepared = Office.open(tmp_path / "kantor").prepare(with_values(undated, values))
+        (letter,) = prepared.render(only=["surat-info-akun"], final=True)
+        assert letter.tanggal == sample["tanggal"]
+        assert not list_levels(prepared)

@@ -17,7 +17,7 @@ from pbj_rules.documents.timeline.fitting import Key
 from pbj_rules.documents.timeline.statements import EDGES, END, SCHEDULE, START, Statements
 from pbj_rules.engine.case.exits import EXIT, get_exit_day
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions, find_decision_day
+from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions, dates_a_decision, find_decision_day
 from pbj_rules.engine.regulation.calendar import Calendar
 from pbj_rules.engine.regulation.deadlines import Edge, Moment
 from pbj_rules.engine.regulation.model import Regulation
@@ -115,10 +115,7 @@ class Dates:
         self._keys: dict[str, dict[Key, None]] = {}
         self._interim: set[Key] = set()
         self._read_case()
-        for key, day in list_decision_days(case, result, regulation):
-            # Any other may stand late in a long procedure, where the case's date would pull the earlier papers back.
-            if key.owner in self.definitions.papers.dated_by_case and key.owner in case.isian:
-                self._state(key, day)
+        self._read_decision_days(result)
         self._wish_for_papers()
         self._wish_for_triggered(list_triggered(result, templates))
         self._wish_for_followers()
@@ -178,6 +175,18 @@ class Dates:
         if key not in self.wishes and key not in self._interim and (wish.day is not None or key in self.stated):
             self.wishes[key] = wish
             self._keys.setdefault(f"{key.owner}.{name or key.entry}", {})[key] = None
+
+    def _read_decision_days(self, result: Result) -> None:
+        """State the day of each paper that bears its decision's day. Older rules decide on the day of the case."""
+        # Any other may stand late in a long procedure, where the case's date would pull the earlier papers back.
+        papers = [paper for paper in self.definitions.papers.dated_by_case if paper in self.case.isian]
+        for key, day in list_decision_days(self.case, result, self.regulation):
+            if key.owner in papers:
+                self._state(key, day)
+        for paper, number in sorted(self.reached):
+            key = Key(paper, number, DATE)
+            if paper in papers and key not in self.stated and not dates_a_decision(paper, self.regulation):
+                self._state(key, self.case.tanggal)
 
     def _read_case(self) -> None:
         interim = list_interim_payments(self.case, self.statements.terms.execution)
