@@ -74,7 +74,7 @@ def _compare_routes(home: Path) -> Measurement:
         turns,
         [compare_with_release(route, MOST_SLOWDOWN) for route in routes],
         unit="ms",
-        rounds=5,
+        rounds=11,
         note=f"{FEW:,} cases as structs, each route as a new process.",
     )
 
