@@ -37,7 +37,7 @@ so it can differ from the ratio of two times in a table.
 A job counts as slower than that release if it was so in three quarters of the rounds; less is noise.
 A busy machine can triple the times but changes their ratios little, so compare releases only within one run.
 Percentiles, the gain from a second process and the number of clerks need two cores that nothing else uses, not even
-another virtual machine. A run with few clerks has only some dozens of answers, so their number is rough on slow cores."""
+another virtual machine. A run with few clerks has few answers, so their number is rough on slow cores."""
 CAPACITY: Final = ("Memory of one server process", "Under load: 95th percentile", "Under load: peak memory")
 DETAILS_HEAD: Final = """# Other measurements
 
