@@ -59,9 +59,10 @@ def complete_zone(profile: Node, *, is_printed: bool) -> Node:
 
 
 def _may_bind_programs(profile: Path) -> bool:
-    """Return whether a profile that cannot be parsed has the key for programs outside its comments."""
-    lines = read_whole(profile).splitlines()
-    return any(FOR_PROGRAMS.encode() in line.partition(b"#")[0] for line in lines)
+    """Return whether a profile that cannot be parsed has the key for programs outside its comment lines."""
+    # Later in a line, a `#` may be part of a value. An error is then safer than another law.
+    lines = [line for line in read_whole(profile).splitlines() if not line.lstrip().startswith(b"#")]
+    return any(FOR_PROGRAMS.encode() in line for line in lines)
 
 
 def _find_zone(profile: Node) -> str | None:

@@ -257,3 +257,13 @@ def test_a_comment_in_a_broken_profile_chooses_no_law(tmp_path):
         profile.write(f"\n# {KEY}: ya\nkalender: {{libur: [rusak\n")
     decision = Office.open(folder).decide(QUORUM, {"tanggal": "2027-03-01", "fakta": {"jumlah_penawaran": 2}})
     assert decision.nilai == "kurang"
+
+
+@pytest.mark.parametrize("address", ["Jalan Contoh 5", "Jalan Contoh #5"])
+def test_a_value_in_a_broken_profile_hides_no_key_on_its_line(tmp_path, address):
+    folder = tmp_path / "kantor"
+    create_office(folder)
+    profile = json.dumps({"alamat": address, "regulasi": "perpres-12-2021", KEY: True})
+    (folder / "profil.yaml").write_text(profile.removesuffix("}"), "utf-8")
+    with pytest.raises(OfficeError, match=r"profil\.yaml"):
+        Office.open(folder).decide(QUORUM, {"tanggal": "2027-03-01", "fakta": {"jumlah_penawaran": 2}})
