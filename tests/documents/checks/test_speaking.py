@@ -159,6 +159,14 @@ def test_a_condition_without_meaning_is_refused(words: str, why: str) -> None:
         parse_statement(words, NAMES)
 
 
+@pytest.mark.parametrize(("name", "may_be_own"), [("harga", True), ("selisih", False), ("p.harga", False)])
+def test_a_taken_element_name_points_to_the_office_only_if_it_may_be_its_own(name, may_be_own):
+    names = NAMES | {"daftar": Subject("daftar", parts=NAMES, many=True)}
+    with pytest.raises(ConditionError, match="sudah terpakai") as refused:
+        parse_statement(f"ada {name} dalam daftar dengan harga > 5", names)
+    assert ("berkas kantor" in refused.value.remedy) is may_be_own
+
+
 @pytest.mark.parametrize(
     "words", ['nama memuat "x"', "selisih harga dan harga > 5", "hari_ini hari libur", "harga > 5% dari harga"]
 )
