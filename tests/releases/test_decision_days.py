@@ -1,5 +1,8 @@
 """Packages stored by 0.4.0, whose rules take every decision on the case's date, keep their decisions and papers."""
 
+from datetime import timedelta
+from itertools import product
+
 import pytest
 
 from pbj_rules import Office, with_values
@@ -55,17 +58,28 @@ def test_the_upgrade_alone_asks_for_no_correction(archive, tmp_path):
     assert not pending, "\n".join(pending)
 
 
-def test_a_schedule_dates_a_letter_on_the_day_that_the_first_rules_decide(tmp_path):
+@pytest.mark.parametrize(
+    ("name", "letter", "checklist"),
+    [
+        ("registrasi-auditor/akun-auditor-dengan-surat-lengkap", "surat-info-akun", "checklist-berkas-auditor"),
+        ("registrasi-penyedia/pendaftaran-dengan-naskah-lengkap", "hasil-daftar-hitam", "checklist-penyedia"),
+    ],
+)
+def test_the_first_rules_date_a_letter_on_their_day_with_or_without_a_schedule(tmp_path, name, letter, checklist):
     rules = unpack("ca2de4e/files.tar.xz", tmp_path) / "rules" / PERBUP
     (tmp_path / "kantor").mkdir()
     rules = rules.rename(tmp_path / "kantor" / "aturan")
     edit(rules / "regulasi.yaml", f"id: {PERBUP}", "id: lama")
     assert main(["upgrade", str(rules)]) == 0
-    sample = load(samples_directory() / "registrasi-auditor/akun-auditor-dengan-surat-lengkap.yaml")
-    undated = with_values(sample, {"regulasi": "lama", "isian.surat-info-akun.tanggal": None})
-    for checked_on in (None, "2020-09-17"):
-        values = {"isian.jadwal.pengumuman": "2020-09-14", "isian.checklist-berkas-auditor.tanggal": checked_on}
-        prepared = Office.open(tmp_path / "kantor").prepare(with_values(undated, values))
-        (letter,) = prepared.render(only=["surat-info-akun"], final=True)
-        assert letter.tanggal == sample["tanggal"]
+    office = Office.open(tmp_path / "kantor")
+    sample = load(samples_directory() / f"{name}.yaml")
+    began = sample["tanggal"]
+    undated = with_values(sample, {"regulasi": "lama", f"isian.{letter}.tanggal": None})
+    for announced, checked_on in product((None, began), (None, began + timedelta(days=3))):
+        values = {f"isian.{checklist}.tanggal": checked_on}
+        if announced:
+            values["isian.jadwal.pengumuman"] = announced
+        prepared = office.prepare(with_values(undated, values))
+        (paper,) = prepared.render(only=[letter], final=True)
+        assert paper.tanggal == began
         assert not list_levels(prepared)
