@@ -1,5 +1,9 @@
 """A January date that is typed with the old year lies far behind its series."""
 
+import pytest
+import yaml
+
+from pbj_rules import with_values
 from tests.app.direct_contracts import build_purchase
 from tests.app.packages_in_work import WHO
 from tests.app.web.workflow.purchases import FIRST, Screen, list_issued, row
@@ -36,6 +40,25 @@ def test_late_december_stays_quiet_after_januarys_first_paper(desk):
 def test_the_new_years_series_counts_too(desk):
     issue_order(desk, "2027-01-05")
     assert DOUBT in issue_order(desk, "2026-01-06")
+
+
+@pytest.mark.parametrize(
+    ("pattern", "is_one_book"), [("{urut}/{unit}", True), ("{urut}/{kode}/{unit}", False)], ids=["book", "kinds"]
+)
+def test_each_paper_of_a_set_is_held_against_its_own_series(own_folder, request, pattern, is_one_book):
+    file = own_folder / "profil.yaml"
+    patterns = {"nota-pesanan": pattern, "bast-pembelian": pattern}
+    profile = yaml.safe_load(file.read_bytes()) | {"nomor": {"pola": pattern, "pola_naskah": patterns}}
+    file.write_text(yaml.safe_dump(profile), encoding="utf-8")
+    desk = request.getfixturevalue("desk")
+    issue_order(desk, "2026-12-28")
+    received = {"isian.bast-pembelian.tanggal": "2026-01-06"}
+    package = desk.begin(with_values(build_purchase("2026-01-06"), received), WHO)
+
+    papers = desk.paper_sets.issue(package.id, WHO, list(patterns))
+
+    is_warned = [any(DOUBT in warning.pesan for warning in paper.peringatan) for paper in papers]
+    assert is_warned == [True, is_one_book]
 
 
 def test_a_clerk_confirms_it_first(desk, program):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from datetime import date, timedelta
 from functools import partial
 from typing import Final
@@ -46,6 +46,7 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
     purchase_order = load_definition()["butir"]["naskah"]
     is_purchase = any(production.id == purchase_order for production in view.productions)
     new_names = subject.new_names
+    later_days = _find_far_later_days(subject)
     for paper in subject.papers:
         if paper.day is None:
             continue
@@ -57,7 +58,7 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
             oddities.append(_UNSTATED_DAY)
             places = (f"{paper.key.place}.tanggal",)
         is_only_overtaken = not oddities
-        if latest := _find_far_later_day(subject, paper):
+        if latest := later_days.get(paper.name):
             oddities.append(f"jauh sebelum naskah terakhir dalam deretnya ({tanggal_panjang(latest)})")
         if oddities:
             text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
@@ -67,22 +68,33 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
             )
 
 
-def _find_far_later_day(subject: Subject, paper: Candidate) -> date | None:
-    """Return the latest date in a new paper's series, if it lies so far behind that its year may be mistyped."""
-    if subject.kept is None or paper.day is None or paper.key in subject.binding.in_force:
-        return None
-    if paper.day >= subject.today - _MANY_MONTHS:
-        return None
+def _find_far_later_days(subject: Subject) -> dict[str, date]:
+    """Return the latest date in the series of each new paper that lies so far behind that its year may be mistyped."""
+    old_days = []
+    for paper in subject.papers:
+        is_new = paper.key not in subject.binding.in_force
+        if is_new and paper.day is not None and paper.day < subject.today - _MANY_MONTHS:
+            old_days.append((paper, paper.day))
+    if subject.kept is None or not old_days:
+        return {}
     from pbj_rules.office.store.counting.counters import find_counter  # a host's own register needs no store
     from pbj_rules.office.store.series import find_latest_day
     from pbj_rules.office.store.units import Roster
 
-    graph = subject.get_view(paper).papers.build_graph()
-    letter = graph.register.letter(graph.produced[paper.key], paper.day)
     connection = subject.kept.connection
-    counter = find_counter(Roster.load(connection), graph.profile, letter.office, letter.paper, paper.day.year)
-    latest = find_latest_day(connection, counter, subject.today)
-    return latest if latest is not None and paper.day < latest - _MANY_MONTHS else None
+    roster = Roster.load(connection)
+    latest_by_series: dict[Hashable, date | None] = {}  # under one book, a whole set has the same series
+    later_days = {}
+    for paper, day in old_days:
+        graph = subject.get_view(paper).papers.build_graph()
+        letter = graph.register.letter(graph.produced[paper.key], day)
+        counter = find_counter(roster, graph.profile, letter.office, letter.paper, day.year)
+        if counter.key not in latest_by_series:
+            latest_by_series[counter.key] = find_latest_day(connection, counter, subject.today)
+        latest = latest_by_series[counter.key]
+        if latest is not None and day < latest - _MANY_MONTHS:
+            later_days[paper.name] = latest
+    return later_days
 
 
 def _is_backdated_by_default(subject: Subject, paper: Candidate) -> bool:
