@@ -6,7 +6,7 @@ from collections.abc import Hashable, Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from attrs import frozen
-from sqlalchemy import ColumnElement, Connection, Row, and_, false, or_, select
+from sqlalchemy import ColumnElement, Connection, Row, and_, bindparam, false, or_, select
 
 from pbj_rules.documents.papers.numbering import NumberForm, find_form, group_by_form
 from pbj_rules.office.store.tables import NUMBERS, STARTS
@@ -46,7 +46,9 @@ class SharedCounter:
             units_by_kinds.setdefault(kinds, []).append(unit)
         parts = []
         for kinds, units in units_by_kinds.items():
-            parts.append(and_(NUMBERS.c.unit.in_(units), NUMBERS.c.naskah.in_(sorted(kinds))))
+            # One book holds every kind of paper, and SQLAlchemy would inspect each item of a plain list.
+            listed = bindparam(None, sorted(kinds), type_=NUMBERS.c.naskah.type, expanding=True)
+            parts.append(and_(NUMBERS.c.unit.in_(units), NUMBERS.c.naskah.in_(listed)))
         condition = or_(false(), *parts)
         return condition if self.year is None else and_(condition, NUMBERS.c.tahun == self.year)
 
