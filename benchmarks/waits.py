@@ -48,7 +48,7 @@ JOBS: Final = {
         "The package was renamed after all its papers were issued. Each round corrects the next one, from halfway.",
     ),
     "one book": Job(
-        "Issuing a whole tender from one book", 7, "All its papers in one call, under the pattern `{urut}/{tahun}`."
+        "Issuing a whole tender from one book", 41, "All its papers in one call, under the pattern `{urut}/{tahun}`."
     ),
     "patch": Job("A PATCH", 41, "Each round changes one entry of a complete package over HTTP."),
     "save": Job("A save on the page", 41, "Each round types another text in a tender that has a schedule."),
