@@ -105,14 +105,14 @@ STARTS: Final = {
     "warm cache": Start(
         Program.time_warm,
         "A prequalification with a warm cache",
-        21,
+        41,
         MOST_SLOWDOWN,
         "The same, with the cache that the same job left.",
     ),
     "new amendment": Start(
         Program.time_amended,
         "A prequalification after an amendment",
-        13,
+        41,
         MOST_SLOWDOWN,
         "The same, in an office whose cache is warm. Each round amends the bid quorum anew.",
     ),
