@@ -14,7 +14,7 @@ from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.issuing.consent import Caller, Consent, Demand
 from pbj_rules.office.store.counting.listing import SeriesListing
 from pbj_rules.office.store.units import Roster
-from tests.releases.fixtures import unpack
+from tests.releases.fixtures import HERE, RELEASES, unpack
 from tests.releases.full_office import (
     LATER,
     LOGIN,
@@ -29,7 +29,6 @@ from tests.releases.full_office import (
 from tests.together.office import read_profile, write_profile
 from tests.trials import subset
 
-RELEASES = ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
 EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES)
 # The ids of the packages that `build_office` adds since 0.3.0.
 WAITING, FAILED, PAID_ORDER, OWN_RULES, PLAN_LINE = 4, 5, 6, 7, 8
@@ -51,6 +50,10 @@ def folder(request, home):
     if request.param == "dipulihkan":
         restore(home / "cadangan.sqlite", home / request.param)
     return home / request.param
+
+
+def test_every_frozen_office_is_listed():
+    assert sorted(RELEASES) == sorted(archive.parent.name for archive in HERE.glob("*/office.tar.xz"))
 
 
 # The oldest store takes every step of the upgrade, and the newest holds the most. Every run of the trials has all.

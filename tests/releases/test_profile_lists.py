@@ -9,7 +9,7 @@ from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.setup import create_blank_office
-from tests.releases.fixtures import unpack
+from tests.releases.fixtures import RELEASES, unpack
 from tests.together.office import read_profile, write_profile
 
 DAY = date(2026, 12, 14)
@@ -90,9 +90,7 @@ def test_an_edited_list_stays_the_offices_own(tmp_path):
     assert not any(law.startswith("Undang-Undang") for law in laws)
 
 
-@pytest.mark.parametrize(
-    "release", ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
-)
+@pytest.mark.parametrize("release", RELEASES)
 def test_every_frozen_office_has_the_new_codes_and_laws(release, tmp_path):
     profile = Office.open(unpack(f"{release}/office.tar.xz", tmp_path) / "kantor").profile
     numbers, laws = describe_new_papers(profile)

@@ -23,7 +23,7 @@ from tests.office.decision_papers.cases import (
 )
 from tests.office.one_answer.cases import AUDITOR, LISTED_APPLICANT
 from tests.office.one_answer.older_records import LACKED_KEYS, list_records
-from tests.releases.fixtures import unpack
+from tests.releases.fixtures import RELEASES, unpack
 from tests.releases.full_office import LATER, open_desk
 from tests.trials import subset
 
@@ -53,8 +53,7 @@ EDITS = [
     ("failed", {"fakta.jumlah_penawaran": 1}),
     ("awarded", {"penyedia[1].penawaran.harga": 700_000_000}),
 ]
-RELEASES = ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99"]
-PACKAGES = [(RELEASES[-1], 1), ("194497f", 5)]  # a whole tender, and minutes of failure that were reworded since
+PACKAGES = [("dff8f99", 1), ("194497f", 5)]  # a whole tender, and minutes of failure that were reworded since
 
 
 @pytest.fixture(scope="module")
