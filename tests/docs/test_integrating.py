@@ -35,6 +35,12 @@ def data(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
         yield folder
 
 
+@pytest.fixture(autouse=True)
+def empty_register(data: Path) -> None:
+    """Workers take tests in any order, so none may meet the numbers of another. Django's tests count from the last."""
+    (data / "aplikasi.sqlite").unlink(missing_ok=True)
+
+
 @pytest.fixture(scope="module")
 def fastapi() -> Iterator[Any]:
     from fastapi.testclient import TestClient
