@@ -12,6 +12,7 @@ from pbj_rules import Paper
 from pbj_rules.documents import Letter, NumberFunction
 
 DATA = Path(os.environ.get("DATA", "."))
+WAIT_SECONDS = 30  # another request holds the lock while it renders
 TABLES = (
     "CREATE TABLE IF NOT EXISTS kasus (kantor, nama, isi, PRIMARY KEY (kantor, nama))",
     """CREATE TABLE IF NOT EXISTS surat (kop, naskah, tahun, nomor, kantor, kasus, ke, koreksi,
@@ -28,7 +29,7 @@ class NotStoredError(Exception):
 @contextmanager
 def transaction() -> Iterator[sqlite3.Connection]:
     """Lock the database, and so the case. An exception rolls back numbers and records together."""
-    with closing(sqlite3.connect(DATA / "aplikasi.sqlite")) as database, database:
+    with closing(sqlite3.connect(DATA / "aplikasi.sqlite", timeout=WAIT_SECONDS)) as database, database:
         for table in TABLES:
             database.execute(table)
         database.execute("BEGIN IMMEDIATE")

@@ -11,8 +11,9 @@ from django.db import connection, models
 
 DATA = Path(os.environ.get("DATA", "."))
 SQLITE = {"ENGINE": "django.db.backends.sqlite3", "NAME": DATA / "django.sqlite"}  # PostgreSQL needs no options
+OPTIONS = {"transaction_mode": "IMMEDIATE", "timeout": 30}  # another request holds the lock while it renders
 settings.configure(
-    DATABASES={"default": {**SQLITE, "OPTIONS": {"transaction_mode": "IMMEDIATE"}}},
+    DATABASES={"default": {**SQLITE, "OPTIONS": OPTIONS}},
     MIDDLEWARE=["django_app.Refusals"],
     ROOT_URLCONF="django_app",
     ALLOWED_HOSTS=["localhost"],

@@ -166,3 +166,13 @@ def test_two_requests_at_once_keep_one_record(fastapi):
     storage = import_module("basis_data")
     with storage.transaction() as database:
         assert len(storage.load_records(database, "kecamatan-misal", "serentak")) == 1
+
+
+@pytest.mark.usefixtures("django")
+def test_both_applications_wait_for_a_slow_paper():
+    """A request holds the lock while it renders. On a busy server that takes longer than SQLite's own five seconds."""
+    from django.db import connection
+
+    with import_module("basis_data").transaction() as plain, connection.cursor() as orm:
+        for database in plain, orm:
+            assert database.execute("PRAGMA busy_timeout").fetchone() == (30_000,)
