@@ -27,7 +27,7 @@ from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import refusal_of
 from pbj_rules.office.importing.exports import Spellings, adjust_package, is_too_small, list_method_spellings
 from pbj_rules.values.budget_years import find_budget_year
-from pbj_rules.values.spellings import match_spelling
+from pbj_rules.values.spellings import describe_uncovered, match_spelling
 
 __all__ = ["NO_KIND", "PlanJudge", "PlanRow", "Reading", "Verdict"]
 
@@ -116,6 +116,8 @@ class PlanJudge:
                     values.setdefault(fact.place, answer)
                 else:
                     notes.append(f"{fact.judul} “{cell:.60}” tidak dikenal")
+        if describe_uncovered(str(record.cells.get(_KIND))):
+            notes.append(f"Jenis “{record.cells[_KIND]!s:.60}” tidak dicakup, dan dinilai seperti jenis yang biasa")
         problems = tuple(one for one in record.problems if one.path != _KIND)
         prepared = evolve(record, values=values, problems=problems)
         return Reading(prepared, tuple(notes), () if "" in kinds else tuple(sorted(kinds)))

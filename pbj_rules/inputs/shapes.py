@@ -31,7 +31,7 @@ from pbj_rules.values.money import parse_money
 from pbj_rules.values.numbers import format_number, parse_count, parse_number
 from pbj_rules.values.parse import parse_choice, parse_flag, parse_text
 from pbj_rules.values.quantities import describe_ambiguity
-from pbj_rules.values.spellings import find_mistyped, list_spellings, match_spelling
+from pbj_rules.values.spellings import describe_uncovered, find_mistyped, list_spellings, match_spelling
 
 __all__ = [
     "INVALID",
@@ -482,7 +482,10 @@ class Choice:
         if node.value not in self.values or not isinstance(node.value, str):
             if self.any_case and (isinstance(node.value, str) or _is_number(node.value)):
                 with suppress(ParseError):
-                    return self.give(parse_choice(_raw(node), self.values))
+                    choice = parse_choice(_raw(node), self.values)
+                    if place.host and (doubt := describe_uncovered(str(node.value))):
+                        place.host.doubts.append(f"{place.path}: {doubt}")
+                    return self.give(choice)
                 if meant := match_spelling(str(node.value), self.spellings):
                     return self.give(meant)
             remedy = self._suggest(node.value) if isinstance(node.value, str) else ""

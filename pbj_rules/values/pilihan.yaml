@@ -1,6 +1,12 @@
 # Nama resmi dan sebutan lain bagi suatu pilihan, untuk berkas kasus, halaman, API, dan tabel.
 # Huruf besar, spasi, dan tanda baca tidak berpengaruh. Nama metode ada pada `ejaan` dalam fakta.yaml.
 
+# Sebutan yang lebih khusus daripada pilihannya, dan tidak dicakup program. Ia tetap dibaca, dengan peringatan ini.
+_tidak_dicakup:
+  Pekerjaan Konstruksi Terintegrasi: >-
+    pekerjaan terintegrasi, seperti rancang dan bangun, tidak dicakup program. Paket ini diputus dan dicetak sebagai pekerjaan
+    konstruksi biasa; periksa sendiri aturannya
+
 barang: [Pengadaan Barang]
 konstruksi:
   - Pekerjaan Konstruksi

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
+from typing import Any
 
-__all__ = ["find_mention", "find_mistyped", "list_spellings", "match_spelling"]
+__all__ = ["describe_uncovered", "find_mention", "find_mistyped", "list_spellings", "match_spelling"]
 
 _WORD = re.compile(r"[^\W_]+")
 _SIMILAR = 0.75  # one letter in four may differ
@@ -18,6 +19,16 @@ def list_spellings(choices: Iterable[str]) -> list[tuple[str, str]]:
     """Return the official names and synonyms of choices, each with its choice."""
     synonyms = _load_synonyms()
     return [(spelling, choice) for choice in choices for spelling in synonyms.get(choice, ())]
+
+
+@lru_cache(maxsize=256)  # a table repeats its few choices in every row
+def describe_uncovered(text: str) -> str:
+    """Return the warning about a spelling that says more than its choice, such as integrated works; else empty."""
+    warnings = _load_synonyms()["_tidak_dicakup"].items()
+    for part in re.split("[;,]", text[:200]):  # SIRUP repeats a choice for each budget line
+        if warning := match_spelling(part, warnings):
+            return warning
+    return ""
 
 
 def find_mistyped(text: str, spellings: Iterable[tuple[str, str]]) -> str | None:
@@ -59,7 +70,7 @@ def _split_words(text: str) -> list[str]:
 
 
 @cache
-def _load_synonyms() -> Mapping[str, list[str]]:
+def _load_synonyms() -> Mapping[str, Any]:
     import yaml  # most inputs use the program's own words
 
     return dict(yaml.safe_load(Path(__file__).with_name("pilihan.yaml").read_bytes()))

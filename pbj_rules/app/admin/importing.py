@@ -16,6 +16,7 @@ from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.app.workflow.tables import DISCOUNT_DROPPED, locate_discount, replace_table
 from pbj_rules.documents.tables.account import Account
+from pbj_rules.documents.tables.currencies import FOREIGN_CURRENCY
 from pbj_rules.documents.tables.reader import ABOVE_HEADINGS
 from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError
@@ -196,6 +197,8 @@ def settle_account(account: Account, records: Sequence[Record], faults: Sequence
             account.take(record.sheet)
         elif fault.problem.kode == "baris-ganda":
             account.refuse(record.row, "sama dengan baris lain", record.sheet)
+        elif fault.problem.kode == FOREIGN_CURRENCY:
+            account.refuse(record.row, fault.problem.message, record.sheet)
         else:
             reason = f"isi kolom {fault.heading} tidak dapat dipakai" if fault.heading else fault.problem.message
             account.refuse(record.row, reason, record.sheet)

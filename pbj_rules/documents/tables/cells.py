@@ -71,6 +71,7 @@ class Row(NamedTuple):
     ``added``: values by place that other rows give it, such as the agency of its section.
     ``struck``: the columns that are struck through. ``scaled``: those whose format shows thousands or millions.
     ``hides_formats``: its file has cell formats that cannot be read.
+    ``currencies``: each column whose format shows a foreign currency, with that currency.
     """
 
     line: int
@@ -83,6 +84,7 @@ class Row(NamedTuple):
     scaled: tuple[int, ...] = ()
     doubt: Doubt | None = None
     hides_formats: bool = False
+    currencies: tuple[tuple[int, str], ...] = ()
 
 
 class Merge(NamedTuple):

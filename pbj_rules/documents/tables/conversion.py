@@ -3,20 +3,22 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.tables.cells import BadCell, Cell, Row
+from pbj_rules.documents.tables.currencies import find_currency, is_currency_column, read_currency, refuse_currency
 from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
 from pbj_rules.documents.tables.scales import select_unit
-from pbj_rules.documents.tables.vocabulary import is_blank
+from pbj_rules.documents.tables.vocabulary import is_blank, mentions
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, describe_guess, find_scale
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.parse import parse_value
+from pbj_rules.values.spellings import describe_uncovered
 
 __all__ = ["Converter", "Record", "restore_code"]
 
@@ -39,10 +41,14 @@ class Record:
 
 @frozen
 class _Column:
+    """``currency``: the foreign one that its heading names. ``doubt``: what to check about its cells."""
+
     index: int
     heading: str
     field: Field
     convention: Convention
+    currency: str = ""
+    doubt: str = ""
     cache: dict[str, Any] = Factory(dict)
 
     def parse(self, cell: Cell) -> Any:
@@ -80,6 +86,7 @@ class Converter:
 
     ``scaled``: the headings that name a unit although their cells' format already scales them.
     ``unsure``: those that name one in a file whose formats cannot be read.
+    ``currency_column``: the column that names each row's currency, if there is one.
     """
 
     columns: tuple[_Column, ...]
@@ -88,6 +95,7 @@ class Converter:
     scaled: tuple[str, ...] = ()
     multiplies: bool | None = None
     unsure: tuple[str, ...] = ()
+    currency_column: int | None = None
 
     @classmethod
     def from_rows(cls, header: Header, rows: Iterable[Row], sheet: str = "", file: str | None = None) -> Converter:
@@ -105,7 +113,10 @@ class Converter:
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
         multiplied, scaled = {at for at, scanner in scanned if scanner.scale > 1}, set[int]()
         plain, unsure = set[int](), set[int]()
-        for row in rows if scanned else ():
+        choices = [at for at, _, field in used if field.choices]
+        doubts: dict[int, str] = {}
+        for row in rows if scanned or choices else ():
+            doubts |= _doubt_cells(row, names, choices)
             for at in multiplied:
                 if at in row.scaled:
                     scaled.add(at)
@@ -119,14 +130,19 @@ class Converter:
         for at in unsure if header.multiplies is False else ():
             scanners[at].scale = 1
         conventions = [scanner.convention(scanners.values(), header.stated) for scanner in scanners.values()]
-        columns = tuple(_Column(*one, how) for one, how in zip(used, conventions, strict=True))
+        columns = []
+        for (at, heading, field), convention in zip(used, conventions, strict=True):
+            currency = _find_column_currency(heading, header.units) if at in names else ""
+            columns.append(_Column(at, heading, field, convention, currency, doubts.get(at, "")))
+        currency_column = next((at for at, heading in enumerate(header.headings) if is_currency_column(heading)), None)
         shown, hidden = (tuple(header.headings[at] for at in sorted(some)) for some in (scaled, unsure))
-        return cls(columns, sheet, file, shown, header.multiplies, hidden)
+        return cls(tuple(columns), sheet, file, shown, header.multiplies, hidden, currency_column)
 
     @property
     def notes(self) -> list[str]:
         """What was assumed or changed, for the account."""
         notes = [f"Kolom {column.heading}: {note}." for column in self.columns for note in column.convention.notes]
+        notes += [f"Kolom {column.heading}: {column.doubt}." for column in self.columns if column.doubt]
         doubt = "format selnya tidak terbaca, jadi isinya mungkin sudah dalam rupiah; periksa jumlahnya"
         notes += [f"Kolom {heading}: {doubt}." for heading in self.unsure if self.multiplies is None]
         doubt = "sel yang formatnya sudah menampilkan satuan itu tidak dikalikan lagi; periksa jumlahnya"
@@ -140,6 +156,13 @@ class Converter:
                 continue
             if guess := describe_guess(column.field.kind, cell, column.convention):
                 yield column.field, f"kolom `{column.heading:.80}`: {guess}"
+
+    def list_doubts(self, record: Record) -> Iterator[str]:
+        """Yield what `notes` doubts about the cells of one row."""
+        for column in self.columns:
+            cell = record.cells.get(column.field.place) if column.doubt else None
+            if cell is not None and (not column.field.choices or describe_uncovered(str(cell))):
+                yield f"kolom `{column.heading:.80}`: {column.doubt}"
 
     def convert(self, row: Row) -> Record:
         values: dict[str, Any] = {}
@@ -156,6 +179,9 @@ class Converter:
             if isinstance(cell, BadCell):
                 problems.append(cell.problem(place))
                 continue
+            if column.field.kind == "rupiah" and (currency := self._find_currency(column, row)):
+                problems.append(refuse_currency(column.heading, currency, place))
+                continue
             read = column.parse_unscaled if column.index in row.scaled and not self.multiplies else column.parse
             try:
                 if (value := parse(cell, read) if parse else read(cell)) is not None:
@@ -166,6 +192,34 @@ class Converter:
             values |= row.added
         located = tuple(evolve(one, file=self.file, line=row.line) for one in problems)
         return Record(self.sheet, row.line, values, located, cells)
+
+    def _find_currency(self, column: _Column, row: Row) -> str:
+        """Return the foreign currency of an amount. A heading that says rupiah counts before the row's currency."""
+        at = self.currency_column
+        if column.currency or at is None or at >= len(row.cells) or mentions("rupiah", column.heading):
+            return column.currency
+        return read_currency(row.cells[at])
+
+
+def _find_column_currency(heading: str, units: Iterable[str]) -> str:
+    if mentions("rupiah", heading):
+        return ""
+    return next(filter(None, map(find_currency, (heading, *units))), "")
+
+
+def _doubt_cells(row: Row, amounts: Container[int], choices: Iterable[int]) -> dict[int, str]:
+    """Return, by column, the doubts about a row's amounts in a foreign format, and its choices that are not covered."""
+    doubts = {}
+    for at, currency in row.currencies:
+        if at in amounts:
+            doubts[at] = (
+                f"format selnya menampilkan {currency}, tetapi angkanya dibaca sebagai rupiah; periksa mata uangnya"
+            )
+    for at in choices:
+        cell = row.cells[at] if at < len(row.cells) else None
+        if isinstance(cell, str) and (doubt := describe_uncovered(cell)):
+            doubts[at] = doubt
+    return doubts
 
 
 def restore_code(code: object) -> str:

@@ -10,6 +10,7 @@ from typing import Final
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.tables.cells import Row, cell_text
+from pbj_rules.documents.tables.currencies import states_currency
 from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit, normalize_heading
 from pbj_rules.documents.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
@@ -26,7 +27,7 @@ _MAX_LENGTH: Final = 200
 class Header:
     """The heading ``rows`` of a table, and each column's heading and field.
 
-    ``units``: the titles and footnotes that state the scale of amounts, as `(dalam juta rupiah)` does.
+    ``units``: the titles and footnotes that state the scale or currency of amounts, as `(dalam juta rupiah)` does.
     ``doubts``: the places that several columns claim, with those columns. None of them has the field.
     ``shared``: for a column that adds to an earlier one's value, that column.
     ``multiplies``: whether the unit applies to amounts that their format already scales; None if nobody said.
@@ -60,7 +61,7 @@ def find_header(rows: Sequence[Row], layout: Layout) -> Header | None:
     if header is None or not (header.places or _count_words(header.rows[0]) > 1):
         return None
     titles = (text for row in rows if row.line < header.rows[0].line for text in _texts(row))
-    return evolve(header, units=tuple(title for title in titles if find_unit(title)))
+    return evolve(header, units=tuple(title for title in titles if find_unit(title) or states_currency(title)))
 
 
 def list_headers(rows: Sequence[Row], layout: Layout) -> Iterator[Header]:

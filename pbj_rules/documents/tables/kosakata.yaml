@@ -8,6 +8,10 @@ metode_tersirat: {_swakelola: Swakelola}
 
 # Pola (regex) bagi seluruh isi sel, dalam huruf kecil, tanpa tanda baca dan tanpa yang di antara kurung.
 pola:
+  rupiah: ["(rp|idr|rupiah)[0-9]*"]
+  mata_uang_asing: [usd, eur, euro, sgd, jpy, yen, gbp, aud, cny, rmb, yuan, myr, ringgit, krw, hkd, chf, sar, riyal, thb, inr, cad, nzd, aed,
+                    dolar, dollar, valas]
+  kolom_mata_uang: ["(kode |jenis )?(mata ?uang|valuta)", "currency( code)?", curr, ccy]
   nomor_urut: ["no", nomor, (no|nomor) urut]
   # Judul yang berarti volume bila tidak ada kolom volume dan letaknya sebelum harga satuan.
   volume: [jumlah, jml, jlh]

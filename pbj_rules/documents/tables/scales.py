@@ -49,7 +49,7 @@ def select_unit(notes: Iterable[str], name: str, names: Iterable[str]) -> str:
     """
     units = {}
     others = set(names)
-    for note in notes:
+    for note in filter(find_unit, notes):
         named = others.intersection(re.findall(r"\w+", note.casefold()))
         # A title names its document, as `HPS (Rp juta)` does; `dalam` makes it a statement about a column.
         if name in named or not named or not re.search(r"\b(?:pagu|hps) (?:\w+ )?dalam\b", note.casefold()):

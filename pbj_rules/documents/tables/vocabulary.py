@@ -20,6 +20,7 @@ __all__ = [
     "ALIAS_FILE",
     "UNUSED",
     "choice_spellings",
+    "find_phrase",
     "get_implied_methods",
     "is_blank",
     "load_aliases",
@@ -80,6 +81,12 @@ def matches(pattern: str, text: str) -> bool:
 def mentions(pattern: str, text: str) -> bool:
     """Whether some words of a text, also those in brackets, fit one of the vocabulary's patterns."""
     return _phrases((pattern,)).search(_join_words(text)) is not None
+
+
+def find_phrase(pattern: str, text: str) -> str:
+    """Return the words by which a text `mentions` a pattern, in lower case; empty if it does not."""
+    found = _phrases((pattern,)).search(_join_words(text))
+    return found[0] if found else ""
 
 
 def remove_mentions(patterns: tuple[str, ...], text: str) -> str:

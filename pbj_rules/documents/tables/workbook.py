@@ -33,6 +33,7 @@ from pbj_rules.documents.tables.cells import (
     clean_text,
     trim_cells,
 )
+from pbj_rules.documents.tables.currencies import find_format_currency
 from pbj_rules.errors import InputError
 
 __all__ = ["read_number", "read_sheets", "simplify_date"]
@@ -65,14 +66,14 @@ def read_sheets(open_file: Callable[[], BinaryIO], limits: Limits) -> list[Sheet
         by_type.pop("sharedStrings", None)
     strings = parts.elements(by_type["sharedStrings"], "si") if "sharedStrings" in by_type else ()
     mac = any(one.get("date1904") in _TRUE for one in parts.elements(main, "workbookPr", until="sheets"))
-    formats = _read_formats(parts, by_type["styles"]) if "styles" in by_type else {}
+    formats, currencies = _read_formats(parts, by_type["styles"]) if "styles" in by_type else ({}, {})
     texts, struck_texts = [], set()
     for at, string in enumerate(strings):
         texts.append(_join_text(string))
         if len(string) and len(string[0]) and _has_strike(string):  # only a text with runs has a font
             struck_texts.add(str(at))
     struck = _Strikes(_read_struck_styles(parts, by_type["styles"]) if "styles" in by_type else set(), struck_texts)
-    book = _Workbook(parts, texts, formats, MAC_EPOCH if mac else WINDOWS_EPOCH, limits, struck)
+    book = _Workbook(parts, texts, formats, currencies, MAC_EPOCH if mac else WINDOWS_EPOCH, limits, struck)
     sheets = []
     for sheet in parts.elements(main, "sheet", until="sheets"):
         kind, part = links.get(next(value for key, value in sheet.items() if key.endswith("}id")), ("", ""))
@@ -136,11 +137,15 @@ class _Strikes:
 
 @frozen
 class _Workbook:
-    """``formats``: by style number, ``date``, ``%``, ``,`` or a run of zeros, where the format changes a number."""
+    """``formats``: by style number, ``date``, ``%``, ``,`` or a run of zeros, where the format changes a number.
+
+    ``currencies``: by style number, the foreign currency that a format shows.
+    """
 
     parts: _Parts
     strings: Sequence[str]
     formats: Mapping[str, str]
+    currencies: Mapping[str, str]
     epoch: datetime
     limits: Limits
     strikes: _Strikes
@@ -150,19 +155,29 @@ class _Workbook:
         for row in self.parts.elements(part, "row"):
             line = int(float(row.get("r", line + 1)))
             cells: list[Cell] = []
-            column, scaled, struck = -1, [], []
+            column, scaled, struck, foreign = -1, [], [], []
             for element in row:
                 reference = element.get("r")
                 column = column_index_from_string(reference.rstrip("0123456789")) - 1 if reference else column + 1
                 if len(element):
                     cells += [None] * (column + 1 - len(cells))
                     cells[column] = self._read_cell(element, line, column)
-                    if self.formats.get(element.get("s", "0")) == _SCALED:
+                    style = element.get("s", "0")
+                    if self.formats.get(style) == _SCALED:
                         scaled.append(column)
+                    if style in self.currencies:
+                        foreign.append((column, self.currencies[style]))
                     if has_strikes and self.strikes.is_struck(element):
                         struck.append(column)
             is_hidden = row.get("hidden") in _TRUE
-            yield Row(line, trim_cells(cells), hidden=is_hidden, struck=tuple(struck), scaled=tuple(scaled))
+            yield Row(
+                line,
+                trim_cells(cells),
+                hidden=is_hidden,
+                struck=tuple(struck),
+                scaled=tuple(scaled),
+                currencies=tuple(foreign),
+            )
 
     def _read_cell(self, element: Any, line: int, column: int) -> Cell:
         kind, text, formula = element.get("t", "n"), None, None
@@ -249,7 +264,8 @@ def _join_text(element: Any) -> str:
     return _ESCAPE.sub(lambda found: chr(int(found[1], 16)), text) if "_x" in text else text
 
 
-def _read_formats(parts: _Parts, part: str) -> dict[str, str]:
+def _read_formats(parts: _Parts, part: str) -> tuple[dict[str, str], dict[str, str]]:
+    """Return `_Workbook.formats` and `_Workbook.currencies`."""
     codes = dict(BUILTIN_FORMATS)
     styles = []
     for element in parts.elements(part, "numFmt", "xf", until="cellXfs"):
@@ -258,7 +274,14 @@ def _read_formats(parts: _Parts, part: str) -> dict[str, str]:
         elif element.getparent().tag.endswith("cellXfs"):
             styles.append(int(element.get("numFmtId", 0)))
     kinds = {number: _classify_format(code[:255]) for number, code in codes.items()}
-    return {str(at): kinds[number] for at, number in enumerate(styles) if kinds.get(number)}
+    formats, currencies = {}, {}
+    for at, number in enumerate(styles):
+        if kinds.get(number):
+            formats[str(at)] = kinds[number]
+        # The `$` of a built-in format stands for the reader's own currency.
+        if number not in BUILTIN_FORMATS and (currency := find_format_currency(codes.get(number, "")[:255])):
+            currencies[str(at)] = currency
+    return formats, currencies
 
 
 def _read_struck_styles(parts: _Parts, part: str) -> set[str]:
