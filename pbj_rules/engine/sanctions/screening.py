@@ -147,12 +147,14 @@ def entries_for_rules(case: Case, *, asks_conflicts: bool = True) -> tuple[Entry
     unreadable = npwp and has_entries and not identify(case.penyedia[0]).whole
     if (today or unreadable) and all(match.doubt for match in today):
         return None
-    own, certain = canonical_npwp(npwp or ""), {match.number for match in matches if not match.doubt}
+    own, certain = canonical_npwp(npwp or ""), {match.number: match for match in matches if not match.doubt}
     entries = []
     for number, entry in enumerate(case.daftar_hitam, 1):
         listed = identify(entry).number
         key = listed if listed and (listed != own or number in certain) else "-"
         entries.append({"mulai": case.tanggal, "selesai": case.tanggal, **entry, "npwp": key})
+        if number in certain:  # a revocation may end it before its `selesai`
+            entries[-1]["selesai"] = certain[number].last
     return tuple(entries)
 
 
@@ -187,6 +189,8 @@ def _list_matches(
     match = _match(case, bidder, number, identity_doubt)
     if match is None:
         return []
+    if parse_status(match.entry.get("status")) == "dibatalkan":  # its status says exactly how long it counted
+        return [match]
     if lifting and not match.doubt:
         match = evolve(match, doubt=_describe_revocation(match.entry, lifting))
     first, last = match.first, match.last
@@ -241,10 +245,11 @@ def _outlasts_its_days(entry: Entry, listed_on: date) -> bool:
 
 
 def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match | None:
-    """Adds what the status and the days of an entry say; None for a cancelled sanction."""
+    """Adds what the status and the days of an entry say; None for a sanction that was never in force."""
     entry, source = (case.daftar_hitam or ())[number - 1], case.sumber_daftar_hitam
     status = parse_status(entry.get("status"))
-    if status == "dibatalkan":
+    revoked_on = entry.get("tanggal_status", date.min) if status == "dibatalkan" else date.max
+    if revoked_on <= entry.get("mulai", date.min):
         return None
     first, last, doubt = entry.get("mulai", date.min), entry.get("selesai", date.max), ""
     if last < first:
@@ -258,6 +263,8 @@ def _match(case: Case, bidder: int, number: int, identity_doubt: str) -> Match |
             last = min(last, ended_by or last)
         elif ended_by is None or ended_by < last:
             doubt = "menurut statusnya sanksi sudah berakhir, menurut tanggalnya belum"
+    elif status == "dibatalkan":
+        last = min(last, revoked_on - _DAY)
     elif status == "ditunda":
         doubt = "sanksinya ditunda"
     elif status is None:
