@@ -179,13 +179,15 @@ def _list_further(
 def check_way(
     name: str, answer: LoneDecision, case: Case, program: Program, walker: Walker, compile_sop: _Compiler
 ) -> list[str]:
-    """Return a warning if the SOP that a case names never takes a decision. ``program``: that of the whole case.
+    """Return a warning if the SOP that a case names never takes a decision, and one for answers that are left over.
+
+    ``program``: that of the whole case.
 
     Raises:
         InputError: A given value leads the case past the decision, or past the visit that is asked.
     """
     regulation = program.regulation
-    row, decision, _, _ = _list_needs(name, regulation)[-1]
+    row, decision, answers, _ = _list_needs(name, regulation)[-1]
     warnings = []
     if decision not in program.stage_of:
         elsewhere = f"kasus ini menjalani SOP `{program.start.id}`, yang tidak memutus `{name}`"
@@ -198,11 +200,24 @@ def check_way(
     if bypass := way.find_bypass(decision):
         raise _refuse_bypass(bypass, f"kasus ini tidak sampai pada keputusan `{name}`", regulation)
     if answer.taken is not None and answer.decided[-1][1] > 1:
-        for last in way.follow(program.stage_of[decision])[-1:]:
+        firings = way.follow(program.stage_of[decision])
+        for last in firings[-1:]:
             stands = describe_decision(case, regulation, answer.memory, last)
             if (stands.nilai, stands.hasil) != (answer.taken.nilai, answer.taken.hasil):
                 raise _refuse_bypass(last, f"kasus ini tidak kembali lagi pada keputusan `{name}`", regulation)
+            warnings += _warn_passed_over(answers, case, len(firings))
     return warnings
+
+
+def _warn_passed_over(answers: tuple[str, ...], case: Case, visits: int) -> Iterator[str]:
+    """Yield a warning for each fact with more answers than the case has visits, such as two ids for one count."""
+    for name in answers:
+        given = len(case.fakta.get(name, ()))
+        if given > visits:
+            yield (
+                f"`fakta.{name}` memuat {given} jawaban, padahal hanya ditanyakan {visits} kali; "
+                "sisanya tidak dipakai. Daftar di situ berarti satu jawaban untuk setiap kunjungan"
+            )
 
 
 def _refuse_bypass(firing: Firing, effect: str, regulation: Regulation) -> InputError:
