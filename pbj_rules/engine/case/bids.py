@@ -13,9 +13,11 @@ __all__ = [
     "ORIGIN",
     "PASSED_OVER",
     "QUALIFICATION",
+    "UNAGREED",
     "Failure",
     "ScreenedBidder",
     "choose_price",
+    "find_failed_invitation",
     "find_failure",
     "find_screened",
     "find_winner",
@@ -26,6 +28,7 @@ AGREED: Final = "disepakati"  # in one of several scored firms that were invited
 ORIGIN: Final = "asal_gugur"  # in a scored bid whose `gugur` nobody typed: the place of the record that fails it
 PASSED_OVER: Final = "dilewati"  # in a scored bid that is only proposed to be "tidak dievaluasi"
 QUALIFICATION: Final = "kualifikasi"
+UNAGREED: Final = "undangan_gagal"  # in a scored firm without a typed rank whose invitation led to no agreement
 
 
 @frozen
@@ -82,6 +85,16 @@ def find_failure(bidder: Mapping[str, Any], path: str = "penyedia") -> Failure |
     if bid.get("memenuhi") is False:
         return Failure(bid.get("tahap_gugur"), "Tidak lulus evaluasi penawaran", f"{path}.penawaran.memenuhi")
     return None
+
+
+def find_failed_invitation(bidder: Mapping[str, Any], path: str = "penyedia") -> Failure | None:
+    """Return the failure of a firm that no record fails, but with which nothing was agreed.
+
+    It is no part of `find_failure`, since the evaluation that passed the firm stays true.
+    """
+    if not bidder.get(UNAGREED) or find_failure(bidder) is not None:
+        return None
+    return Failure(None, "Pemilihan dengannya gagal", f"{path}.penawaran.gugur")
 
 
 def rank_bidders(bidders: Sequence[Mapping[str, Any]]) -> list[tuple[int, int]]:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Final
 
+from pbj_rules.engine.case.bids import UNAGREED
 from pbj_rules.engine.case.parts import AMOUNT, BIDDER, NIP, NPWP, SCORE
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Type
@@ -28,6 +29,7 @@ def declare_bidders() -> Subject:
         "wakil": Subject("wakil", parts=representative),
         "harga_akhir": Subject("harga akhir", Type(Kind.RUPIAH)),
         "lulus_kualifikasi": Subject("lulus kualifikasi", Type(Kind.FLAG)),
+        UNAGREED: Subject("gugur hanya karena undangannya gagal", Type(Kind.FLAG)),
         LISTED: Subject("tercantum dalam daftar hitam", Type(Kind.FLAG)),
     }
     return Subject(BIDS, parts=columns, many=True)

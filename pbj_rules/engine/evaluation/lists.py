@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from pbj_rules.engine.case.bids import ORIGIN, choose_price, find_failure
+from pbj_rules.engine.case.bids import ORIGIN, UNAGREED, choose_price, find_failed_invitation, find_failure
 from pbj_rules.engine.case.columns import BIDS, LISTED, list_offered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.conventions import BidTerms, Conventions
@@ -83,6 +83,9 @@ class Bidders:
         places["lulus_kualifikasi"] = f"{here}.pembuktian.sesuai" if is_refuted else f"{here}.kualifikasi.lulus"
         if (failure := find_failure(firm, here)) is not None:
             values["gugur"], places["gugur"] = failure.reason, failure.place
+        values[UNAGREED], places[UNAGREED] = False, ""
+        if (failure := find_failed_invitation(firm, here)) is not None:
+            values |= {"gugur": failure.reason, UNAGREED: True, "memenuhi": None, "peringkat": None}
         if ORIGIN in bid:
             values["tahap_gugur"] = None  # checks compare what was typed; this one only follows
         return _BidderRow(values, here, places, self, index + 1)
