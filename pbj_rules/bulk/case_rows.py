@@ -11,15 +11,16 @@ from attrs import evolve, frozen
 
 from pbj_rules.bulk.case_headings import CODES, FIRM_NAME, CaseHeadings
 from pbj_rules.bulk.columns import WHOLE_CASE
+from pbj_rules.documents.guards.amounts import question_unit
 from pbj_rules.documents.tables.conversion import Converter, Record
 from pbj_rules.documents.tables.reader import Table
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.budgets import SMALL_BUDGET_WARNING
 from pbj_rules.office.importing.exports import (
     Spellings,
     adjust_package,
     excuse_mixed_kind,
+    get_smallest_budget,
     is_too_small,
     list_method_spellings,
 )
@@ -84,7 +85,7 @@ class RowReader:
             for place, given in overruled.items()
             if str(given) != str(record.values.get(place))
         ]
-        return case, [*notes, *self._list_guesses(record), *self.notes]
+        return case, [*notes, *self._list_guesses(record), *self.converter.list_doubts(record), *self.notes]
 
     def _list_overruled(self, record: Record) -> dict[str, Any]:
         """Return, by place, what a column that holds a whole case or part says where another column says it too."""
@@ -112,7 +113,8 @@ def _question_budget(case: Mapping[str, Any], record: Record) -> list[str]:
     budget = int(written) if isinstance(written, str) and re.fullmatch("[0-9]{1,5}", written) else written
     if not isinstance(budget, int | float | Decimal) or not is_too_small(budget, record.cells.get(_BUDGET)):
         return []
-    return [f"{SMALL_BUDGET_WARNING}, atau satuannya di judul kolom: “Pagu (Rp juta)”"]
+    question = question_unit("pagu", get_smallest_budget())
+    return [f"{_BUDGET}: {question}, atau satuannya di judul kolom: “Pagu (Rp juta)”"]
 
 
 def name_case(record: Record) -> Any:

@@ -9,7 +9,7 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.result import Result
+from pbj_rules.engine.result import ODD_AMOUNT, Result
 from pbj_rules.office.model import Office
 
 
@@ -26,6 +26,8 @@ def evaluate_case(office: Office, case: Case, perbedaan: bool, pemeriksaan: bool
     """
     if pemeriksaan:
         result = office.evaluate(case, perbedaan=perbedaan, issued=())
+        doubted = tuple(f"{finding.tempat[0]}: " for finding in result.pemeriksaan or () if finding.id == ODD_AMOUNT)
+        notes = [note for note in notes if not note.startswith(doubted)]  # one slip, one message
     else:
         result = office.engine.evaluate(case, perbedaan=perbedaan)
     return evolve(result, peringatan=(*result.peringatan, *notes)) if notes else result

@@ -21,7 +21,7 @@ from pbj_rules.cli.screen import (
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.rules import short_title
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Dokumen, NaskahTambahan, Result
+from pbj_rules.engine.result import ODD_ID, Dokumen, NaskahTambahan, Result
 
 __all__ = ["show"]
 
@@ -110,7 +110,9 @@ def _print_written(console: Console, result: Result, folder: str) -> None:
     papers: list[Dokumen | NaskahTambahan] = [*result.dokumen, *result.naskah_tambahan]
     written = len({paper.berkas for paper in papers if paper.berkas})
     blanks = sum({paper.berkas: len(paper.kosong) for paper in papers}.values())  # rows may share one sheet
-    marked = f"; {blanks} isian masih kosong dan ditandai kuning" if blanks else ""
+    has_invalid = any(finding.id == ODD_ID for finding in result.pemeriksaan or ())
+    state = "kosong atau tidak sah" if has_invalid else "kosong"
+    marked = f"; {blanks} isian masih {state} dan ditandai kuning" if blanks else ""
     console.print(f"\n{written} naskah Word di {folder}{marked}", style="bold", soft_wrap=True)
 
 

@@ -55,6 +55,8 @@ __all__ = [
 
 LARGEST: Final = 1_000_000_000_000_000
 NIP_DIGITS: Final = 18
+NIK_DIGITS: Final = 16
+NO_NIP: Final = "-"  # of an official who has none, such as a regent
 
 ONES: Final = (
     "nol", "satu", "dua", "tiga", "empat", "lima", "enam", "tujuh", "delapan", "sembilan", "sepuluh", "sebelas",
@@ -245,13 +247,14 @@ def hari_tanggal_terbilang(day: date) -> str:
     return f"{hari(day)} tanggal {terbilang(day.day)} bulan {bulan(day)} tahun {terbilang(day.year)}"
 
 
-def _digits(text: str) -> str:
+def keep_digits(text: str) -> str:
+    """Return the digits of a text."""
     return "".join(sign for sign in text if sign in "0123456789")
 
 
 def nip(text: str) -> str:
     """A civil servant's number in its printed groups 8 6 1 3."""
-    digits = _digits(text)
+    digits = keep_digits(text)
     if len(digits) != NIP_DIGITS:
         raise ValueError(f"NIP harus {NIP_DIGITS} angka, bukan {len(digits)}: {text}")
     return f"{digits[:8]} {digits[8:14]} {digits[14]} {digits[15:]}"
@@ -259,7 +262,7 @@ def nip(text: str) -> str:
 
 def npwp(text: str) -> str:
     """A taxpayer's number: 15 digits ``00.000.000.0-000.000``, 16 digits in fours."""
-    digits = _digits(restore_npwp(text))
+    digits = keep_digits(restore_npwp(text))
     if len(digits) == 15:
         head = f"{digits[:2]}.{digits[2:5]}.{digits[5:8]}.{digits[8]}"
         return f"{head}-{digits[9:12]}.{digits[12:]}"

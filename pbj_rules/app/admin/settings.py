@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Mapping
 from hashlib import sha256
 from pathlib import Path
@@ -18,6 +17,7 @@ from pbj_rules.documents.ooxml.pictures import picture_fault
 from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.parties import describe_vacancy
 from pbj_rules.documents.papers.profile import RUNNING, Profile
+from pbj_rules.documents.papers.profile_guards import has_stray_brace, list_patterns, list_profile_doubts
 from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.engine.case.terms import TEAM, Post
@@ -39,7 +39,9 @@ from pbj_rules.runtime.differences import differing
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
 
-__all__ = ["SETUP", "Settings"]
+__all__ = ["SETUP", "Settings", "ask_about_doubts"]
+
+UNCONFIRMED: Final = "belum-dipastikan"
 
 SETUP: Final = Record(
     {
@@ -70,12 +72,20 @@ class Settings:
     """
 
     _session: Session
+    _asks: bool = False
 
     def read(self) -> dict[str, Any]:
-        """Return ``profil`` (the file as JSON values), its ``revisi``, and ``nilai_contoh`` by path."""
+        """Return ``profil`` (the file as JSON values), its ``revisi``, and ``nilai_contoh`` by path.
+
+        A profile with doubtful values, such as a NIP that lacks a digit, also has ``peringatan``.
+        """
         with self._session.open_access(right="mengelola") as access:
-            content, examples = _read(access.office), dict(access.office.profile.examples.places)
-        return {"profil": parse_profile(content), "revisi": _digest(content), "nilai_contoh": examples}
+            content, profile = _read(access.office), access.office.profile
+        state = {"profil": parse_profile(content), "revisi": _digest(content)}
+        state["nilai_contoh"] = dict(profile.examples.places)
+        if doubts := list_profile_doubts(profile):
+            state["peringatan"] = [str(doubt) for doubt in doubts]
+        return state
 
     def set_up(self, who: str, answers: Mapping[str, Any], *, logo: bytes | None = None) -> None:
         """Make a new or example office a real one. ``answers``: as for ``POST /api/kantor/mulai``."""
@@ -150,6 +160,8 @@ class Settings:
                 apply_patch(values, {"logo": name if logo else None})
             files = ({name: logo} if logo else {}) | {file.name: rewrite_profile(base or content, values)}
             profile = _validate(office, file.name, {name: office.profile.logo or b""} | files)
+            if self._asks:
+                _refuse_new_doubts(office.profile, profile)
             if not base:  # so that the store recognises a renamed unit
                 sync_profile(access.kept.connection, office.profile)
             sync_profile(access.kept.connection, profile)
@@ -157,6 +169,17 @@ class Settings:
                 by = evolve(access, who=access.who or who).act(self._session.now())
                 by.log(access.kept.connection, "kantor-disiapkan" if base else "profil-diubah", details)
             publish_with_commit(office, access.kept, {file.with_name(one): data for one, data in files.items()})
+
+
+def ask_about_doubts(settings: Settings) -> Settings:
+    """Return the settings for a person at a form. They refuse a new doubt, of which a program is only warned."""
+    return evolve(settings, asks=True)
+
+
+def _refuse_new_doubts(before: Profile, after: Profile) -> None:
+    known = list_profile_doubts(before)
+    if doubts := [doubt for doubt in list_profile_doubts(after) if doubt not in known]:
+        raise InputError(evolve(doubt, kode=UNCONFIRMED) for doubt in doubts)
 
 
 def _describe_change(
@@ -216,11 +239,8 @@ def _find_mistakes(office: Office, profile: Profile) -> list[Problem]:
         fault := picture_fault("png", profile.logo) or (b"IEND" not in profile.logo and "gambar terpotong")
     ):
         found.append(Problem(fault, path="logo", kode="gambar-tidak-sah"))
-    patterns = {f"nomor.pola_naskah.{key}": one for key, one in profile.nomor.pola_naskah.items()}
-    patterns |= {f"perangkat_daerah.{key}.pola_nomor": one.pola_nomor for key, one in profile.perangkat_daerah.items()}
-    patterns["nomor.pola"] = profile.nomor.pola
-    for place, pattern in patterns.items():
-        if pattern and (not RUNNING.search(pattern) or re.search("[{}]", re.sub(r"\{[\w:]+\}", "", pattern))):
+    for place, pattern in list_patterns(profile).items():
+        if not RUNNING.search(pattern) or has_stray_brace(pattern):
             expected = "pola dengan {urut} di tempat nomor urutnya, mis. 000.3/{urut}/{kode}/{tahun}"
             found.append(Problem(f"“{pattern}” bukan pola nomor", path=place, expected=expected))
     for place, given in profile.defaults.officials.items():

@@ -214,7 +214,7 @@ class StageBlanks:
         for place in self.places if self.preview.blanks else ():
             is_typed_for_bidder = place.startswith("penyedia[") and value_at(self.preview.package.stored.file, place)
             if place not in optional and not is_typed_for_bidder:
-                messages[place] = "Masih kosong."
+                messages[place] = self.preview.invalid.get(place, "Masih kosong.")
         for place in self.unchosen:
             if self.preview.blanks and place not in self.places:  # it waits for a table
                 continue

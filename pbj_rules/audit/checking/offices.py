@@ -18,6 +18,7 @@ from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.lint.linting import list_unused_fields, read_template
 from pbj_rules.documents.lint.outcome_checks import check_premises, check_triggers, find_added_outcomes, find_undeclared
+from pbj_rules.documents.papers.profile_guards import list_profile_doubts
 from pbj_rules.engine.regulation.in_force import IN_FORCE, describe_discarded
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
@@ -132,6 +133,7 @@ def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None
         own_files = [*office.templates.own_files.values(), office.folder / BLOCKS]
         report.adjustments += list_adjustments(own_files)
     report.warnings += _check_chosen_law(office)
+    report.warnings += (f"profil.yaml: {doubt}" for doubt in list_profile_doubts(office.profile))
     with collect_problems(report.problems):
         report.problems += list_mapping_problems(office)
 

@@ -11,7 +11,7 @@ from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.contradicting import Weigh, is_touched
 from pbj_rules.documents.papers.lateness import find_late_paper
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.engine.result import EVERY_PAPER, SLIPS, Pemeriksaan
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
@@ -31,7 +31,8 @@ def select_findings(
     """Return the findings that a paper's signer can act on, each with its level for that paper.
 
     An error holds back every paper that prints one of its values. A warning stays at home, and a missed deadline
-    with the late paper. An error about the bidders also warns whoever chooses among them.
+    with the late paper. An error about the bidders also warns whoever chooses among them. A slip warns every paper
+    that prints it.
 
     Args:
         findings: Those of the case.
@@ -42,27 +43,36 @@ def select_findings(
     """
     selected = []
     for finding in findings:
-        is_first_owner = paper.key in map(find_paper, finding.conflicting[:1])
-        if late_paper := find_late_paper(finding, papers.profile.templates, papers.case):
-            if late_paper == paper.key:
-                selected.append(finding)
-        elif is_first_owner or is_touched(finding, paper, prints):
-            weighed = weigh(finding, paper, prints) if weigh else finding
-            is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
-            if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers):
-                selected.append(weighed)
-        elif (
-            finding.tingkat == "salah" and is_about_bidders(finding.conflicting) and chooses_firm(paper, prints, papers)
-        ):
-            selected.append(evolve(finding, tingkat="periksa"))
+        shown = _select_finding(finding, paper, prints, papers, weigh)
+        if shown is None and finding.slip and (finding.slip == EVERY_PAPER or prints(finding.slip)):
+            shown = evolve(finding, tingkat="periksa")
+        if shown is not None:
+            selected.append(shown)
     return tuple(selected)
+
+
+def _select_finding(
+    finding: Pemeriksaan, paper: Production, prints: Prints, papers: CasePapers, weigh: Weigh | None
+) -> Pemeriksaan | None:
+    is_first_owner = paper.key in map(find_paper, finding.conflicting[:1])
+    if finding.id in SLIPS:  # its other places are only what the slip was compared with
+        return finding if is_first_owner else None
+    if late_paper := find_late_paper(finding, papers.profile.templates, papers.case):
+        return finding if late_paper == paper.key else None
+    if is_first_owner or is_touched(finding, paper, prints):
+        weighed = weigh(finding, paper, prints) if weigh else finding
+        is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
+        return weighed if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers) else None
+    if finding.tingkat == "salah" and is_about_bidders(finding.conflicting) and chooses_firm(paper, prints, papers):
+        return evolve(finding, tingkat="periksa")
+    return None
 
 
 def _is_at_home(finding: Pemeriksaan, paper: Production, prints: Prints, papers: CasePapers) -> bool:
     """Return whether a paper can cure a finding that touches it, or repeats the substance that it doubts."""
     templates = papers.profile.templates
     terms = templates.definitions.findings
-    if not finding.takes_reason or finding.id in terms.sanctions:
+    if not finding.takes_reason or finding.id in terms.sanctions or finding.holds_all:
         return True
     places = finding.conflicting[:1] if finding.id in terms.upkeep else finding.conflicting
     positions = {made.key: position for position, made in enumerate(papers.productions)}

@@ -9,7 +9,7 @@ from itertools import product
 from typing import Any, Final, NamedTuple
 
 from pbj_rules.documents.fields.blanks import Blank, Blanks, PartlyBlank
-from pbj_rules.documents.papers.profile import RUNNING, Profile
+from pbj_rules.documents.papers.profile import RUNNING, Profile, Unit
 from pbj_rules.values.formatting import bulan_romawi
 from pbj_rules.values.names import fold_number
 
@@ -17,6 +17,7 @@ __all__ = [
     "NumberForm",
     "describe_form",
     "find_form",
+    "find_pattern",
     "group_by_form",
     "has_running_number",
     "paper_number",
@@ -147,10 +148,20 @@ def has_running_number(profile: Profile, paper: str, unit: str = "") -> bool:
     return any(map(RUNNING.fullmatch, _pieces(profile, paper, unit)))
 
 
+def find_pattern(profile: Profile, paper: str, unit: str) -> str:
+    """Return the pattern that numbers a paper under the letterhead of the office or a unit."""
+    owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
+    return _choose_pattern(profile, paper, owner)
+
+
+def _choose_pattern(profile: Profile, paper: str, owner: Unit | None) -> str:
+    return (owner.pola_nomor if owner else None) or profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
+
+
 def _pieces(profile: Profile, paper: str, unit: str, *, marked: bool = True, group: str = "") -> list[str]:
     """The pattern of a paper's numbers, cut into placeholders and what stands between them."""
     owner = profile.perangkat_daerah.get(profile.defaults.find_unit({"perangkat_daerah": unit}))
-    pattern = (owner.pola_nomor if owner else None) or profile.nomor.pola_naskah.get(paper) or profile.nomor.pola
+    pattern = _choose_pattern(profile, paper, owner)
     is_own = unit in ("", profile.kantor.nama)
     names = (profile.nomor.unit or profile.kantor.nama,) if is_own else (owner.nama, *owner.alias) if owner else (unit,)
     is_borrowed = not is_own and not (owner and owner.pola_nomor) and "{unit}" not in pattern

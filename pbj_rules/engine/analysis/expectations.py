@@ -17,7 +17,7 @@ from pbj_rules.engine.language.tree import Kind, Type
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.decisions import STATUSES, Branch
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.engine.result import Result, restore_day
+from pbj_rules.engine.result import SLIPS, Result, restore_day
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import Node, one_line
 from pbj_rules.inputs.formats import read_versioned
@@ -139,6 +139,7 @@ def expectation_shape(regulations: Iterable[Regulation], sop: str) -> Record:
         for name, calculation, _ in branch.list_results()
     }
     checks = dict.fromkeys((name for regulation in regulations for name in regulation.pemeriksaan), _LEVELS)
+    checks |= dict.fromkeys(SLIPS, _LEVELS)
     papers = dict.fromkeys((name for regulation in regulations for name in regulation.dokumen), Integer(0, 1000))
     facts = tuple(dict.fromkeys(name for regulation in regulations for name in regulation.fakta))
     return Record(

@@ -8,6 +8,7 @@ from pbj_rules.documents.fields.conclusions import Conclusions
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import RUNNING, Profile
+from pbj_rules.documents.papers.profile_guards import list_patterns
 from pbj_rules.documents.papers.profile_lists import ALL_LAWS, list_shipped_laws
 from pbj_rules.documents.papers.rendering import make_loader
 
@@ -26,9 +27,7 @@ def list_idle_settings(profile: Profile) -> Iterator[str]:
 
 def list_uncounted_patterns(profile: Profile) -> Iterator[str]:
     """Yield a warning for each number pattern that prints no running number."""
-    patterns = [profile.nomor.pola, *filter(None, profile.nomor.pola_naskah.values())]
-    patterns += [unit.pola_nomor for unit in profile.perangkat_daerah.values() if unit.pola_nomor]
-    for pattern in dict.fromkeys(patterns):
+    for pattern in dict.fromkeys(list_patterns(profile).values()):
         if not RUNNING.search(pattern):
             yield (
                 f"profil.yaml: pola nomor “{pattern}” tidak memuat {{urut}}, jadi banyak naskah mendapat nomor yang "

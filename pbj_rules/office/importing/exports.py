@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from attrs import evolve
 
+from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.tables.account import Account
 from pbj_rules.documents.tables.cells import Cell, cell_text
 from pbj_rules.documents.tables.layout import Field, find_alias, normalize_heading
@@ -16,7 +17,6 @@ from pbj_rules.documents.tables.reader import Record, Table
 from pbj_rules.documents.tables.vocabulary import get_implied_methods, matches
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError
-from pbj_rules.office.budgets import SMALLEST_BUDGET
 from pbj_rules.values.npwp import parse_npwp, restore_npwp
 from pbj_rules.values.spellings import match_spelling
 
@@ -31,6 +31,7 @@ __all__ = [
     "adjust_package",
     "complete_portal_columns",
     "excuse_mixed_kind",
+    "get_smallest_budget",
     "is_cancelled",
     "is_too_small",
     "list_method_spellings",
@@ -157,9 +158,14 @@ def _names_only_known(text: str, kinds: Container[str]) -> bool:
     return bool(names) and all(name in kinds or name.startswith(methods) for name in names)
 
 
+def get_smallest_budget() -> int:
+    """Return the amount below which a pagu is more likely in thousands or millions."""
+    return SHIPPED.definitions.guards.amounts.smallest_total
+
+
 def is_too_small(budget: Any, cell: object) -> bool:
     """Whether a pagu probably lacks its unit. A cell that says `Rp` means what it says."""
-    return bool(budget) and 0 < budget < SMALLEST_BUDGET and "rp" not in str(cell).casefold()
+    return bool(budget) and 0 < budget < get_smallest_budget() and "rp" not in str(cell).casefold()
 
 
 def is_cancelled(values: Mapping[str, Any]) -> bool:

@@ -14,6 +14,8 @@ from pbj_rules.app.web.api import sent
 from pbj_rules.app.web.describing import READING, WRITING, gives, takes
 from pbj_rules.app.web.schema_parts import (
     TEXT,
+    add_optional,
+    describe_array,
     describe_map,
     describe_object,
 )
@@ -25,7 +27,8 @@ __all__ = ["ROUTES"]
 
 ROUTES: Final = APIRouter()
 _PROFILE: Final = describe_map({}) | {"description": "isi profil.yaml, sebagaimana tertulis"}
-_STATE: Final = gives(describe_object("revisi", profil=_PROFILE, nilai_contoh=describe_map(TEXT)))
+_ALWAYS: Final = describe_object("revisi", profil=_PROFILE, nilai_contoh=describe_map(TEXT))
+_STATE: Final = gives(add_optional(_ALWAYS, peringatan=describe_array(TEXT)))
 _LOGO: Final = Record({"png": Field(Text(longest=2 * MAX_LOGO_BYTES), True, "berkas PNG dalam base64")})
 
 

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Depends, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.app.admin.settings import SETUP
+from pbj_rules.app.admin.settings import SETUP, Settings, ask_about_doubts
 from pbj_rules.app.admin.upkeep import list_upkeep
 from pbj_rules.app.records.numbers import name_papers
 from pbj_rules.app.web.access import Asking, Managing, desk_of
@@ -129,7 +129,7 @@ def show_setup(request: Request, _: Managing) -> Response:
 @ROUTES.post("/kantor/mulai")
 def submit_setup(request: Request, who: Managing, form: Sent) -> Response:
     answers = {key: form.list_lines(key) if key == "alamat" else form[key] for key in SETUP.fields if form[key]}
-    settings = desk_of(request).settings
+    settings = _open_settings(request, form)
     return _submit(request, "kantor_mulai", form, lambda: settings.set_up(who.name, answers, logo=form.logo))
 
 
@@ -145,7 +145,7 @@ def submit_letterhead(request: Request, form: Sent) -> Response:
         values = {f"kantor.{key}": form.require(f"kantor.{key}") for key in ("nama", "tempat", "laman_spse")}
         zone = {ZONE: form[ZONE]} if form[ZONE] else {}
         patch = with_values({"kop": form.read_letterhead()}, values | zone)
-        desk_of(request).settings.change(patch, form["revisi"], logo=b"" if form["tanpa_logo"] else form.logo)
+        _open_settings(request, form).change(patch, form["revisi"], logo=b"" if form["tanpa_logo"] else form.logo)
 
     return _submit(request, "kantor_kop", form, save)
 
@@ -250,7 +250,13 @@ def _fill_form(state: Mapping[str, Any], values: Mapping[str, Any]) -> _Form:
 
 
 def _edit(request: Request, name: str, form: _Form, change: Callable[[dict[str, Any]], None], **shown: Any) -> Response:
-    return _submit(request, name, form, lambda: desk_of(request).settings.edit(change, form["revisi"]), **shown)
+    return _submit(request, name, form, lambda: _open_settings(request, form).edit(change, form["revisi"]), **shown)
+
+
+def _open_settings(request: Request, form: _Form) -> Settings:
+    """Return settings that ask about a doubtful value, until the form confirms it."""
+    settings = desk_of(request).settings
+    return settings if form["pasti"] else ask_about_doubts(settings)
 
 
 def _submit(request: Request, name: str, form: _Form, save: Callable[[], None], **shown: Any) -> Response:

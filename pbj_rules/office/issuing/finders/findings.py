@@ -13,6 +13,7 @@ from pbj_rules.engine.result import (
     COUNTED_REWORDING,
     LOST_REWORDING,
     MISDATED_DECISION,
+    SLIPS,
     UNCERTAIN_TEMPLATE,
     Pemeriksaan,
 )
@@ -40,11 +41,29 @@ def find_open_findings(subject: Subject) -> Iterator[Doubt]:
             if finding.id == AWAITED_ANSWER:
                 level = Level.FIX if paper.key.id in definitions.papers.awaits else Level.EXPLAIN
                 yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
+            elif finding.id in definitions.findings.need_tick:
+                yield Doubt(FINDING, _ask_unless_explained(finding), subject.quote(finding), (paper.name,))
             elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, CHANGED_CLAUSE):
                 yield Doubt(FINDING, Level.CONFIRM, subject.quote(finding), (paper.name,))
             elif finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
                 level = Level.NOTE if finding.alasan else Level.EXPLAIN
                 yield Doubt(FINDING, level, subject.quote(finding), (paper.name,))
+
+
+def find_slips(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each value that a guard doubts, on the papers that show its finding."""
+    for paper in subject.new:
+        view = subject.get_view(paper)
+        slips = [finding for finding in view.findings if finding.id in SLIPS]
+        production = next((made for made in view.productions if made.key == paper.key), None)
+        if not slips or production is None:
+            continue
+        for slip in select_findings(slips, production, view.papers.match_printed(production), view.papers):
+            yield Doubt(FINDING, _ask_unless_explained(slip), subject.quote(slip), (paper.name,), spares_programs=True)
+
+
+def _ask_unless_explained(finding: Pemeriksaan) -> Level:
+    return Level.NOTE if finding.alasan else Level.CONFIRM
 
 
 def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:

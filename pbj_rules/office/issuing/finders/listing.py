@@ -14,10 +14,20 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.office.issuing.doubts import Doubt, Subject
-from pbj_rules.office.issuing.finders import corrections, dates, findings, other_packages, payments, reviews, unstated
+from pbj_rules.office.issuing.finders import (
+    corrections,
+    dates,
+    findings,
+    other_packages,
+    patterns,
+    payments,
+    reviews,
+    unstated,
+)
 
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     dates.find_odd_numbers,
+    patterns.find_spoilt_numbers,
     dates.find_odd_dates,
     unstated.find_unstated_results,
     unstated.find_unchosen_values,
@@ -27,6 +37,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     corrections.find_departures_from_draft,
     corrections.find_corrected_terms,
     findings.find_open_findings,
+    findings.find_slips,
     findings.find_blocked_steps,
     findings.find_lifted_blocks,
     corrections.find_changed_values,

@@ -1,0 +1,1 @@
+"""Doubts a value by its type, whichever field holds it. Begin with `guarding.py`."""

@@ -1,0 +1,153 @@
+"""Runs the guard of each value's type over a case, and leaves one message for one slip."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from typing import Any, Final
+
+from attrs import evolve, frozen
+
+from pbj_rules.documents.fields.declared import Entry
+from pbj_rules.documents.fields.guard_terms import GuardTerms, is_named
+from pbj_rules.documents.guards.amounts import doubt_amounts
+from pbj_rules.documents.guards.declared_values import DeclaredValue, Slip, StatedValues
+from pbj_rules.documents.guards.distances import Course
+from pbj_rules.documents.guards.order import doubt_before_case, doubt_precedence, doubt_steps
+from pbj_rules.documents.guards.periods import doubt_periods, pair_periods
+from pbj_rules.documents.guards.rows import doubt_rows
+from pbj_rules.documents.guards.texts import TEXT_KINDS, doubt_text
+from pbj_rules.documents.guards.unit_prices import doubt_unit_prices
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
+
+__all__ = ["CasePath", "add_slips", "find_slips", "list_plain_slips"]
+
+_CASE_DAY: Final = Entry(name="tanggal", title="tanggal kasus", kind="tanggal")
+_GROUND: Final = Bunyi("Kewajaran nilai menurut jenisnya; bukan ketentuan hukum", "")
+
+
+@frozen
+class CasePath:
+    """What the guards of dates need to know of the way that a case took. A lone decision has none of it.
+
+    Attributes:
+        made: The kinds of paper that it makes.
+        steps: Its papers, step by step, if no check of its rules compares those.
+        closing: The papers that end it.
+        changes_decision: Tests whether a decision would fall otherwise if a paper bore the day of the case.
+        read: Gives what a paper prints for a name such as ``kontrak.selesai``.
+    """
+
+    made: Collection[str] = ()
+    steps: Sequence[Sequence[PaperKey]] = ()
+    closing: Collection[PaperKey] = ()
+    changes_decision: Callable[[str], bool] = lambda _: False
+    read: Callable[[str], Any] = lambda _: None
+
+
+def find_slips(stated: StatedValues, case: Case, terms: GuardTerms, path: CasePath) -> list[Slip]:
+    """Return the doubts about the values that a case states."""
+    slips = list_plain_slips(stated, terms, case.paket.get("metode"), path.read)
+    days = [day for day in stated.values if day.entry.kind == "tanggal" and not is_named(day.name, terms.exempt)]
+    if days:
+        slips += _keep_first(_doubt_days(days, case, terms, path))
+    return slips
+
+
+def list_plain_slips(
+    stated: StatedValues, terms: GuardTerms, method: str | None = None, read: Callable[[str], Any] = lambda _: None
+) -> list[Slip]:
+    """Return the doubts about texts, ids, amounts and rows. ``method``: the package's. ``read``: as in `CasePath`."""
+    slips, amounts = [], []
+    for value in stated.values:
+        if terms.exempt and is_named(value.name, terms.exempt):
+            continue
+        if value.entry.kind == "rupiah":
+            amounts.append(value)
+        elif value.entry.kind in TEXT_KINDS and (slip := doubt_text(value, terms)):
+            slips.append(slip)
+    if amounts:
+        slips += doubt_amounts(amounts, terms.amounts, method)
+        if stated.lists:
+            slips += doubt_unit_prices(amounts, stated.lists, terms.amounts)
+    for listed in stated.lists:
+        if not is_named(listed.name, terms.exempt):
+            slips += doubt_rows(listed, terms, read)
+    return slips
+
+
+def _doubt_days(days: Sequence[DeclaredValue], case: Case, terms: GuardTerms, path: CasePath) -> Iterator[Slip]:
+    """The distance comes first, since it alone tells which of two dates is the wrong one."""
+    start = DeclaredValue("", "tanggal", "tanggal", _CASE_DAY, case.tanggal, "")
+    periods = pair_periods(days, terms.dates)
+    yield from Course(start, days, periods, path.made, path.read, terms.dates).doubt_days()
+    yield from doubt_periods(periods)
+    yield from doubt_precedence(days, terms.dates.order)
+
+    papers = {}
+    for day in days:
+        if day.key == "tanggal" and day.name.count(".") == 1 and (key := find_paper(day.place)):
+            papers[key] = day
+    for key, day in papers.items():
+        if day.value >= case.tanggal:
+            continue
+        if key in path.closing:
+            yield doubt_before_case(day, start, "naskah itu mengakhirinya")
+        elif path.changes_decision(key.id):
+            yield doubt_before_case(day, start, "pada hari kasus mulai keputusannya lain")
+    yield from doubt_steps([[papers[key] for key in step if key in papers] for step in path.steps])
+
+
+def _keep_first(slips: Iterable[Slip]) -> list[Slip]:
+    """A wrong date breaks several rules, and only the first is told."""
+    kept: list[Slip] = []
+    doubted: set[str] = set()
+    for slip in slips:
+        if doubted.isdisjoint(slip.places):
+            kept.append(slip)
+            doubted.add(slip.places[0])
+    return kept
+
+
+def add_slips(
+    findings: Sequence[Pemeriksaan], slips: Sequence[Slip], case: Case, terms: GuardTerms
+) -> tuple[Pemeriksaan, ...]:
+    """Return the findings of the checks, then those of the guards about which no check has spoken.
+
+    A check that only sees a side effect of a slip, such as a date on a Sunday, gives way to its guard.
+    """
+    if not slips:
+        return tuple(findings)
+    kept = list(findings)
+    untold = []
+    for slip in slips:
+        teller = next((at for at, finding in enumerate(kept) if _tells(finding, slip, terms)), None)
+        if teller is None:
+            untold.append(slip)
+        else:
+            kept[teller] = evolve(kept[teller], slip=slip.places[0])
+    for slip in untold:
+        kept = [finding for finding in kept if not (_yields(finding, terms) and _names(finding, slip.places[0]))]
+        reason = case.alasan.get(slip.id)
+        kept.append(Pemeriksaan(slip.id, "periksa", slip.message, slip.places, (_GROUND,), reason, slip=slip.places[0]))
+    return tuple(kept)
+
+
+def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:
+    return finding.tingkat == "periksa" and finding.id in terms.yielding_checks
+
+
+def _tells(finding: Pemeriksaan, slip: Slip, terms: GuardTerms) -> bool:
+    """Many checks name a firm or a NIP only to say whom they mean, so none speaks for the guards of texts."""
+    if slip.id in (EMPTY_TEXT, ODD_ID) or finding.alasan is not None or _yields(finding, terms):
+        return False
+    if slip.id == REPEATED_ROW:
+        is_miscounted = finding.tingkat == "salah" and slip.places[0].rpartition("[")[0] in finding.conflicting
+        return is_miscounted or all(_names(finding, row) for row in slip.places)
+    return _names(finding, slip.places[0])
+
+
+def _names(finding: Pemeriksaan, place: str) -> bool:
+    """Return whether a finding compares the value at a place, or one beneath it."""
+    return any(named == place or named.startswith(f"{place}.") for named in finding.conflicting)

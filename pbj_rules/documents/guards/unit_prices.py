@@ -1,0 +1,51 @@
+"""Doubts the price of an item that is a digit off from the other prices of the same item."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from pbj_rules.documents.fields.guard_terms import AmountLimits
+from pbj_rules.documents.guards.amounts import compare_amounts
+from pbj_rules.documents.guards.declared_values import DeclaredList, DeclaredValue, Slip
+
+__all__ = ["doubt_unit_prices"]
+
+
+def doubt_unit_prices(
+    amounts: Sequence[DeclaredValue], lists: Sequence[DeclaredList], limits: AmountLimits
+) -> Iterator[Slip]:
+    """Yield a doubt for each price that does not fit the others of its item."""
+    for names in limits.comparable:
+        tables = [listed for listed in lists if any(name.startswith(f"{listed.name}.") for name in names)]
+        if len(tables) == 1 and _is_bill(tables[0]):
+            continue
+        items = _name_items(tables)
+        by_item: dict[str, list[DeclaredValue]] = {}
+        for amount in amounts:
+            if amount.name in names and amount.value and amount.record in items:
+                by_item.setdefault(items[amount.record], []).append(amount)
+        for prices in by_item.values():
+            if len(prices) > 1:
+                yield from compare_amounts(prices, names, limits)
+
+
+def _name_items(tables: Sequence[DeclaredList]) -> dict[str, str]:
+    """Return the item of each row, by the row's place. Where only one thing is bought, every row is about that."""
+    has_one_item = {len(table.rows) for table in tables if _is_bill(table)} == {1}
+    items = {}
+    for table in tables:
+        label_column, is_bill = table.label, _is_bill(table)
+        labels = [" ".join((row.get(label_column) or "").casefold().split()) for row in table.rows]
+        counts = Counter(labels)
+        for number, label in enumerate(labels, 1):
+            if has_one_item:
+                items[f"{table.place}[{number}]"] = ""
+            elif not is_bill or (label and counts[label] == 1):  # a bill may repeat a description in another unit
+                items[f"{table.place}[{number}]"] = label
+    return items
+
+
+def _is_bill(table: DeclaredList) -> bool:
+    """A bill has quantities. A list of offers has none, and may price one item several times."""
+    return any(column.kind in ("ukuran", "bilangan") for column in table.columns)

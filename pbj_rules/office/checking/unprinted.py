@@ -1,0 +1,48 @@
+"""Finds the findings that would reach no paper, although the papers rest on their values."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.engine.result import EVERY_PAPER, Pemeriksaan
+from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.office.case_drafting.model import CaseDrafting
+
+_SCHEDULE: Final = "jadwal"
+
+
+def widen_unprinted(drafting: CaseDrafting, findings: Sequence[Pemeriksaan]) -> tuple[Pemeriksaan, ...]:
+    """Return the findings, in which a slip or an own error that no paper prints concerns every paper."""
+    widened = []
+    for finding in findings:
+        if finding.slip and _steers_papers(drafting, finding.slip):
+            finding = evolve(finding, slip=EVERY_PAPER)
+        if _is_own_error(drafting, finding) and not _is_printed(drafting, finding.conflicting):
+            finding = evolve(finding, holds_all=True)
+        widened.append(finding)
+    return tuple(widened)
+
+
+def _steers_papers(drafting: CaseDrafting, place: str) -> bool:
+    """All papers take their proposed dates from the schedule. An entry of one paper concerns only its readers."""
+    templates, paper = drafting.office.templates, find_paper(place)
+    if paper is not None and paper.id in (_SCHEDULE, templates.definitions.stages.master):
+        return True
+    if paper is not None and paper.id not in templates.fields.shared:
+        return False
+    return not _is_printed(drafting, [place])
+
+
+def _is_own_error(drafting: CaseDrafting, finding: Pemeriksaan) -> bool:
+    regulation = drafting.regulation
+    if finding.tingkat != "salah" or finding.id not in regulation.pemeriksaan:
+        return False
+    return drafting.office.stands_alone or ("pemeriksaan", finding.id) in regulation.setelan
+
+
+def _is_printed(drafting: CaseDrafting, places: Sequence[str]) -> bool:
+    papers = [paper for paper in drafting.productions if not paper.is_on_request]
+    return any(any(map(drafting.papers.match_printed(paper), places)) for paper in papers)

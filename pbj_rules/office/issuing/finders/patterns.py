@@ -1,0 +1,38 @@
+"""Doubts about a number that the profile's pattern spoils."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+
+from pbj_rules.documents.papers.numbering import find_pattern
+from pbj_rules.documents.papers.printed_values import read_place
+from pbj_rules.documents.papers.profile_guards import find_written_year, has_stray_brace, list_patterns
+from pbj_rules.office.issuing.doubts import NUMBER, Doubt, Level, Subject
+
+
+def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each paper whose number prints another year than its own, or a stray brace."""
+    patterns = set(list_patterns(subject.binding.prepared.profile).values())
+    if not any(find_written_year(pattern) or has_stray_brace(pattern) for pattern in patterns):
+        return
+    for paper in subject.new:
+        view = subject.get_view(paper)
+        if paper.day is None or read_place(view.entered, f"{paper.key.place}.nomor") is not None:
+            continue
+        graph = view.papers.build_graph()
+        letter = graph.register.letter(graph.produced[paper.key], paper.day)
+        pattern = find_pattern(view.profile, letter.paper, letter.office)
+        if fault := _describe_fault(pattern, paper.day):
+            remedy = "Minta administrator membetulkannya dalam profil, atau ketik nomornya"
+            text = f"Pola nomornya, “{pattern}”, {fault}. {remedy}"
+            yield Doubt(NUMBER, Level.CONFIRM, text, (paper.name,), spares_programs=True)
+
+
+def _describe_fault(pattern: str, day: date) -> str:
+    if has_stray_brace(pattern):
+        return "memuat kurung kurawal tanpa pasangan"
+    year = find_written_year(pattern)
+    if year is None or year == day.year:
+        return ""
+    return f"memuat tahun {year} dan bukan {{tahun}}, padahal naskahnya bertahun {day.year}"
