@@ -293,6 +293,11 @@ daftar_hitam:
   Masa Berlaku Sanksi: masa
   Status Sanksi: status
   Status Tayang: status
+  Tgl Status: tanggal_status
+  Tanggal Pencabutan: tanggal_status
+  Tgl Pencabutan: tanggal_status
+  Tanggal Dicabut: tanggal_status
+  Tanggal Pembatalan: tanggal_status
   No SK: nomor_sk
   SK Penetapan: nomor_sk
   K/L/PD: penetap

@@ -126,12 +126,21 @@ def add_slips(
         if teller is None:
             untold.append(slip)
         else:
-            kept[teller] = evolve(kept[teller], slip=slip.places[0])
+            kept[teller] = _point_at(kept[teller], slip.places[0])
     for slip in untold:
         kept = [finding for finding in kept if not (_yields(finding, terms) and _names(finding, slip.places[0]))]
         reason = case.alasan.get(slip.id)
         kept.append(Pemeriksaan(slip.id, "periksa", slip.message, slip.places, (_GROUND,), reason, slip=slip.places[0]))
     return tuple(kept)
+
+
+def _point_at(finding: Pemeriksaan, place: str) -> Pemeriksaan:
+    """A warning that compares values does not know which is wrong, so the guard's place comes first."""
+    places = finding.tempat
+    knows_its_cure = finding.tingkat == "salah" or finding.perbaikan or finding.seharusnya
+    if place in places and not knows_its_cure:
+        places = (place, *(other for other in places if other != place))
+    return evolve(finding, tempat=places, slip=place)
 
 
 def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:

@@ -12,6 +12,7 @@ from attrs import evolve, frozen
 from pbj_rules.documents.tables.account import Account, FileTotal
 from pbj_rules.documents.tables.cells import Row, Sheet, cell_name, fill_merged
 from pbj_rules.documents.tables.conversion import Converter, Record
+from pbj_rules.documents.tables.currencies import is_currency_column
 from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.documents.tables.layout import Field, Layout
 from pbj_rules.documents.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
@@ -54,7 +55,8 @@ class Table:
     @property
     def unused(self) -> list[str]:
         columns = enumerate(zip(self.headings, self.fields, strict=True))
-        return [heading for at, (heading, field) in columns if field is None and at not in self.header.shared]
+        unmapped = [heading for at, (heading, field) in columns if field is None and at not in self.header.shared]
+        return [heading for heading in unmapped if not is_currency_column(heading)]
 
     def get_heading(self, place: str) -> str:
         """Return the heading of a field's column; empty if it has none."""

@@ -7,9 +7,11 @@ from typing import Final
 
 from attrs import evolve
 
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.result import EVERY_PAPER, Pemeriksaan
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.case_drafting.model import CaseDrafting
+from pbj_rules.runtime.resources import DEFAULT_REGULATION
 
 _SCHEDULE: Final = "jadwal"
 
@@ -37,10 +39,16 @@ def _steers_papers(drafting: CaseDrafting, place: str) -> bool:
 
 
 def _is_own_error(drafting: CaseDrafting, finding: Pemeriksaan) -> bool:
-    regulation = drafting.regulation
+    """Return whether the office wrote a blocking check, or made a shipped one block."""
+    office, regulation = drafting.office, drafting.regulation
     if finding.tingkat != "salah" or finding.id not in regulation.pemeriksaan:
         return False
-    return drafting.office.stands_alone or ("pemeriksaan", finding.id) in regulation.setelan
+    if office.stands_alone:  # it may be a copy of the shipped regulation, whose checks are still not the office's
+        shipped = shipped_regulations()[DEFAULT_REGULATION]
+    else:
+        shipped = office.library.national[regulation.id]
+    check = shipped.pemeriksaan.get(finding.id)
+    return check is None or check.tingkat != regulation.pemeriksaan[finding.id].tingkat
 
 
 def _is_printed(drafting: CaseDrafting, places: Sequence[str]) -> bool:
