@@ -32,11 +32,11 @@ def doubt_unit_prices(
 
 def _name_items(tables: Sequence[DeclaredList]) -> dict[str, str]:
     """Return the item of each row, by the row's place. Where only one thing is bought, every row is about that."""
-    has_one_item = {len(table.rows) for table in tables if _is_bill(table)} == {1}
+    has_one_item = _have_one_item([table for table in tables if _is_bill(table)])
     items = {}
     for table in tables:
-        label_column, is_bill = table.label, _is_bill(table)
-        labels = [" ".join((row.get(label_column) or "").casefold().split()) for row in table.rows]
+        is_bill = _is_bill(table)
+        labels = _list_labels(table)
         counts = Counter(labels)
         for number, label in enumerate(labels, 1):
             if has_one_item:
@@ -44,6 +44,17 @@ def _name_items(tables: Sequence[DeclaredList]) -> dict[str, str]:
             elif not is_bill or (label and counts[label] == 1):  # a bill may repeat a description in another unit
                 items[f"{table.place}[{number}]"] = label
     return items
+
+
+def _have_one_item(bills: Sequence[DeclaredList]) -> bool:
+    """A row under another description may be another thing, as where a contract prices a part of a lump sum."""
+    descriptions = {label for bill in bills for label in _list_labels(bill) if label}
+    return {len(bill.rows) for bill in bills} == {1} and len(descriptions) <= 1
+
+
+def _list_labels(table: DeclaredList) -> list[str]:
+    column = table.label
+    return [" ".join((row.get(column) or "").casefold().split()) for row in table.rows]
 
 
 def _is_bill(table: DeclaredList) -> bool:

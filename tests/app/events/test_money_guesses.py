@@ -123,18 +123,18 @@ def amended(items, row):
 
 
 @pytest.mark.parametrize(
-    ("items", "price"),
+    ("items", "price", "found"),
     [
-        ([TANK | {"kuantitas": 100}], 7_500_000),
-        (None, 7_500_000),
-        ([{"harga_satuan": 7_500_000}], 7_500_000),
-        (None, 8_325_000),
+        ([TANK | {"kuantitas": 100}], 7_500_000, []),
+        (None, 7_500_000, []),
+        ([{"harga_satuan": 7_500_000}], 7_500_000, ["jumlah-uang-tidak-wajar"]),  # the HPS has Rp400 juta in that row
+        (None, 8_325_000, []),
     ],
 )
-def test_an_addendum_to_the_whole_contract_shows_whether_prices_include_ppn(office, items, price):
+def test_an_addendum_to_the_whole_contract_shows_whether_prices_include_ppn(office, items, price, found):
     case = amended(items, TANK | {"harga_satuan": price, "semula": 100, "menjadi": 105})
     assert "menjadi Rp874.125.000,00" in read_draft(office, case, "adendum-kontrak")
-    assert list_checks(office, case) == []
+    assert list_checks(office, case) == found
 
 
 @pytest.mark.parametrize("items", [None, [{"harga_satuan": 760_000}]], ids=["no list", "only prices"])
