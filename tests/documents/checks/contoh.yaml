@@ -1016,3 +1016,125 @@
 - pemeriksaan: jenis-kontrak-bukan-untuk-jenis-ini
   salah: {kasus: barang, ubah: {isian.kontrak.jenis: waktu penugasan}}
   boleh: {kasus: konsultansi, ubah: {isian.kontrak.jenis: waktu penugasan}, karena: jasa konsultansi}
+# ======== Alasan yang tidak ada bukan alasan: `salah` tidak mengisi apa yang dapat membenarkannya.
+- pemeriksaan: harga-tidak-wajar-belum-diklarifikasi
+  pokok: harga rendah tanpa tabel klarifikasi
+  salah: {kasus: barang, ubah: &harga-rendah {'penyedia[2].penawaran.harga': 1800000000, 'penyedia[2].penawaran.harga_terkoreksi': 1800000000}, hapus: [isian.ba-klarifikasi-negosiasi.klarifikasi]}
+  boleh:
+    kasus: barang
+    ubah: *harga-rendah
+    hapus: [isian.ba-klarifikasi-negosiasi, isian.bahp, isian.ba-penetapan-pemenang, isian.sppbj, isian.kontrak]
+    karena: klarifikasi masih akan dilakukan
+- pemeriksaan: harga-tidak-wajar-belum-diklarifikasi
+  pokok: harga rendah dengan klarifikasi setengah terisi
+  salah: {kasus: barang, ubah: *harga-rendah, hapus: ['isian.ba-klarifikasi-negosiasi.klarifikasi[1].penjelasan']}
+  boleh:
+    kasus: barang
+    ubah: {'penyedia[2].penawaran.harga_terkoreksi': 1800000000, isian.ba-klarifikasi-negosiasi.klarifikasi: [{hal: Kewajaran harga}]}
+    karena: halnya sudah menyebut kewajaran
+- pemeriksaan: tidak-lulus-tanpa-alasan
+  pokok: tidak lulus pembuktian tanpa data kualifikasi
+  salah: {kasus: barang, ubah: {'penyedia[3].pembuktian': {sesuai: false}}, hapus: ['penyedia[3].penawaran.peringkat']}
+  boleh: {kasus: barang, ubah: {'penyedia[3].pembuktian': {sesuai: false, alasan: Izin usahanya habis}}, hapus: ['penyedia[3].penawaran.peringkat'], karena: alasannya ditulis}
+- pemeriksaan: sppbj-sebelum-jawaban-sanggah
+  pokok: jawaban sanggah tanpa tanggal
+  salah: {kasus: barang, hapus: [isian.jawaban-sanggah.tanggal]}
+  boleh: {kasus: barang, hapus: [isian.jawaban-sanggah.tanggal, isian.sppbj.tanggal], karena: SPPBJ juga belum bertanggal}
+- pemeriksaan: sanggah-benar-tetapi-sppbj-terbit
+  pokok: sanggah benar tanpa berita acara evaluasi
+  salah: {kasus: barang, ubah: {isian.jawaban-sanggah.benar: true}, hapus: [isian.ba-evaluasi]}
+  boleh: {kasus: barang, hapus: [isian.ba-evaluasi], karena: sanggahnya tidak benar}
+- pemeriksaan: sanggah-benar-tetapi-sppbj-terbit
+  pokok: evaluasi ulang tanpa tanggal
+  salah: {kasus: barang, ubah: {isian.jawaban-sanggah.benar: true, isian.ba-evaluasi: [{tanggal: 2020-08-06}, {tempat: Ruang Pokja}]}}
+  boleh: {kasus: barang, ubah: {isian.jawaban-sanggah.benar: true, isian.ba-evaluasi: [{tempat: Ruang Pokja}, {tanggal: 2020-08-24}]}, karena: evaluasi ulangnya bertanggal}
+- pemeriksaan: hasil-pemilihan-dibantah-naskah-lain
+  pokok: sanggah banding benar tanpa berita acara evaluasi
+  salah: {kasus: sanggah-banding-dengan-naskah-lengkap, ubah: {isian.jawaban-sanggah-banding.benar: true}, hapus: [isian.ba-evaluasi]}
+  boleh: {kasus: sanggah-banding-dengan-naskah-lengkap, hapus: [isian.ba-evaluasi], karena: sanggah bandingnya tidak benar}
+- pemeriksaan: kontrak-melewati-tahun-anggaran
+  pokok: adendum melewati tahun tanpa sebab
+  salah: {kasus: jalan, ubah: {'isian.adendum-kontrak[2].selesai_baru': 2021-01-20}, hapus: ['isian.adendum-kontrak[2].sebab']}
+  boleh: {kasus: jalan, ubah: {'isian.adendum-kontrak[2].selesai_baru': 2021-01-20}, karena: sebabnya pemberian kesempatan}
+- pemeriksaan: waktu-dokumen-kualifikasi-kurang
+  pokok: waktu dokumen kualifikasi tanpa jadwal
+  salah: {kasus: konsultansi, ubah: {isian.pengumuman-prakualifikasi.unggah_selesai: 2020-06-30}, hapus: [isian.jadwal-pemilihan]}
+  boleh: {kasus: konsultansi, ubah: {isian.pengumuman-prakualifikasi.unggah_selesai: 2020-07-01}, hapus: [isian.jadwal-pemilihan], karena: cukup bila dihitung dari hari pengumuman}
+- pemeriksaan: adendum-berbeda-dari-usulan
+  pokok: adendum tanpa usulan
+  salah: {kasus: konsultansi, hapus: [isian.usulan-perubahan]}
+  boleh: {kasus: barang, hapus: [isian.usulan-perubahan], karena: perubahan lainnya tidak memerlukan usulan}
+- pemeriksaan: adendum-berbeda-dari-usulan
+  pokok: usulan tanpa tabel perubahan
+  salah: {kasus: konsultansi, hapus: [isian.usulan-perubahan.perubahan]}
+  boleh: {kasus: konsultansi, hapus: [isian.usulan-perubahan.perubahan, isian.adendum.tanggal], karena: adendumnya masih konsep}
+- pemeriksaan: jaminan-berakhir-sebelum-kontrak
+  pokok: jaminan lain tanpa awal
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.kontrak.jaminan[1].mulai': 2020-06-20, 'isian.kontrak.jaminan[3]': {jenis: pelaksanaan, nomor: JP-2}}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.kontrak.jaminan[1].mulai': 2020-06-20, 'isian.kontrak.jaminan[3]': {jenis: pelaksanaan, nomor: JP-2, mulai: 2020-06-02}}, karena: jaminan lainnya sudah berlaku}
+- pemeriksaan: nilai-jaminan-kurang
+  pokok: jaminan uang muka kurang tanpa berita acaranya
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.kontrak.jaminan[2].nilai': 7920000}, hapus: [isian.ba-uang-muka]}
+  boleh:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {'isian.kontrak.jaminan[2].nilai': 40000000, 'isian.kontrak.jaminan[3]': {jenis: uang muka, nomor: JUM-2, nilai: 39200000}}
+    hapus: [isian.ba-uang-muka]
+    karena: kedua jaminan bersama-sama cukup
+- pemeriksaan: nilai-jaminan-kurang
+  pokok: jaminan lain tanpa nilai
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.kontrak.jaminan[1].nilai': 1000000, 'isian.kontrak.jaminan[3]': {jenis: pelaksanaan, nomor: JP-2}}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.kontrak.jaminan[1].nilai': 1000000, 'isian.kontrak.jaminan[3]': {jenis: pelaksanaan, nomor: JP-2, nilai: 19800000}}, karena: jaminan lainnya cukup}
+- pemeriksaan: jaminan-perlu-dipastikan
+  pokok: surat kedua kepada penerbit tanpa jawaban
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {'isian.surat-jaminan[2].jawaban_penerbit': belum dijawab, 'isian.surat-jaminan[3]': {tanggal: 2020-06-10, nomor_jaminan: JUM-0000202}}}
+  boleh:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {'isian.surat-jaminan[2].jawaban_penerbit': belum dijawab, 'isian.surat-jaminan[3]': {tanggal: 2020-06-10, nomor_jaminan: JUM-0000202, jawaban_penerbit: benar}}
+    karena: surat kedua dijawab benar
+- pemeriksaan: jaminan-tidak-benar
+  pokok: jaminan tidak benar tanpa tabel jaminan
+  salah:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {isian.surat-jaminan: &jaminan-palsu [{tanggal: 2020-05-28, jawaban_penerbit: tidak benar, jenis: pelaksanaan, nomor_jaminan: JP-0000202, nilai: 19800000}]}
+    hapus: [isian.kontrak.jaminan, isian.ba-uang-muka]
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.surat-jaminan: *jaminan-palsu}, hapus: [isian.kontrak.jaminan, isian.ba-uang-muka, isian.kontrak.tanggal], karena: kontraknya belum ditandatangani}
+- pemeriksaan: jaminan-tidak-benar
+  pokok: jaminan pengganti tanpa nilai
+  salah: {kasus: kontrak-sampai-pembayaran, ubah: {isian.surat-jaminan: *jaminan-palsu, 'isian.kontrak.jaminan[3]': {jenis: pelaksanaan, nomor: JP-2}}}
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.surat-jaminan: *jaminan-palsu, 'isian.kontrak.jaminan[3]': {jenis: pelaksanaan, nomor: JP-2, nilai: 19800000}}, karena: penggantinya cukup}
+- pemeriksaan: kontrak-kritis-tanpa-peringatan
+  pokok: surat peringatan tanpa tanggal
+  salah: {kasus: jalan, hapus: [isian.surat-peringatan.tanggal]}
+  boleh: {kasus: jalan, karena: peringatannya bertanggal}
+- pemeriksaan: adendum-belum-selaras
+  pokok: jaminan uang muka lain tanpa akhir
+  salah:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {isian.adendum-kontrak: &diperpanjang {tanggal: 2020-08-19, sebab: perubahan jadwal, selesai_baru: 2020-10-15}, 'isian.kontrak.jaminan[3]': {jenis: uang muka, nomor: JUM-2}}
+  boleh:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {isian.adendum-kontrak: *diperpanjang, 'isian.kontrak.jaminan[3]': {jenis: uang muka, nomor: JUM-2, selesai: 2020-10-29}}
+    karena: jaminannya diperpanjang
+- pemeriksaan: masa-pemeliharaan-kurang
+  pokok: masa pemeliharaan tanpa lingkup
+  salah: {kasus: jalan, ubah: {isian.kontrak.pemeliharaan_hari: 150}, hapus: [isian.kontrak.lingkup, isian.pengumuman-tender.uraian_singkat]}
+  boleh: {kasus: jalan, ubah: {isian.kontrak.pemeliharaan_hari: 180}, hapus: [isian.kontrak.lingkup, isian.pengumuman-tender.uraian_singkat], karena: cukup bagi pekerjaan apa pun}
+- pemeriksaan: pembayaran-melebihi-kemajuan
+  pokok: pembayaran tanpa kemajuan yang tercatat
+  salah:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {isian.ba-pembayaran: [{tanggal: 2020-07-22, persen: 60}]}
+    hapus: &tanpa-pemeriksaan [isian.bast, isian.ba-pemeriksaan-hasil, isian.perhitungan-denda, isian.penyerahan-ke-pa, isian.ba-pemeriksaan-termin, fakta.hasil_sesuai, fakta.administrasi_sesuai]
+  boleh: {kasus: kontrak-sampai-pembayaran, ubah: {isian.ba-pembayaran: [{persen: 60}]}, hapus: *tanpa-pemeriksaan, karena: pembayarannya masih konsep}
+- pemeriksaan: pembayaran-tidak-mengikuti-adendum
+  pokok: adendum pembetulan tanpa tanggal
+  salah:
+    kasus: kontrak-sampai-pembayaran
+    ubah:
+      isian.adendum-kontrak:
+        - &rekening-sebagai-teks {tanggal: 2020-08-14, sebab: administrasi, perubahan: [{hal: Nomor rekening, semula: '1', menjadi: '222', mengubah: rekening penyedia}]}
+        - {sebab: administrasi, rekening_baru: {bank: Bank Contoh, nomor: '222'}}
+  boleh:
+    kasus: kontrak-sampai-pembayaran
+    ubah: {isian.adendum-kontrak: [*rekening-sebagai-teks, {tanggal: 2020-08-18, sebab: administrasi, rekening_baru: {bank: Bank Contoh, nomor: '222'}}]}
+    karena: adendum kedua mengganti rekeningnya sebelum pembayaran

@@ -1,0 +1,58 @@
+"""A doubted value needs a tick on the page, and only warns a program."""
+
+from datetime import UTC, datetime
+
+import pytest
+from attrs import evolve
+
+from pbj_rules import with_values
+from pbj_rules.engine.result import EMPTY_TEXT
+from tests.app.issuing.stages import open_stage
+from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued
+
+PAPER = "penilaian-katalog"
+DOUBT = "hanya berisi “None”"
+
+
+@pytest.fixture
+def desk(desk):
+    return evolve(desk, now=lambda: datetime(2026, 10, 5, 3, tzinfo=UTC))
+
+
+def begin(desk, values=None):
+    desk.begin(with_values(load_unnumbered(PURCHASE), {f"isian.{PAPER}.kata_kunci": "None", **(values or {})}), WHO)
+
+
+def test_the_page_issues_only_with_a_tick(desk, client):
+    begin(desk)
+    asked = open_stage(client, f"?hanya={PAPER}").check()
+    assert DOUBT in asked.text
+
+    assert "Belum diterbitkan" in asked.send(typed={"pasti": []}).text
+    assert list_issued(desk, 1) == []
+
+    asked.send()
+    assert list_issued(desk, 1) == [PAPER]
+
+
+def test_a_reason_in_the_case_takes_the_place_of_the_tick(desk, client):
+    begin(desk, {"alasan": {EMPTY_TEXT: "Mereknya memang None"}})
+    open_stage(client, f"?hanya={PAPER}").send(typed={"pasti": []})
+    assert list_issued(desk, 1) == [PAPER]
+
+
+def test_the_api_issues_and_warns(desk, program):
+    begin(desk)
+    answer = program.post(f"/api/kasus/1/naskah/{PAPER}/terbit")
+    assert list_issued(desk, 1) == [PAPER]
+    assert [DOUBT in warning for warning in answer.json()["peringatan"]].count(True) == 1
+
+
+def test_the_screen_of_a_purchase_asks_once(desk, client):
+    screen = Screen(client).fill(FIRST | {"paket.nama": "None"})
+    assert screen.text.count(DOUBT) == 1
+    assert screen.send("terbit").answer.status_code == 422
+
+    number = screen.issue({"pasti.temuan": "Namanya memang demikian"})
+    assert list_issued(desk, number) == PAPERS
