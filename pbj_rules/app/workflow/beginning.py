@@ -46,7 +46,11 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
         case = evolve(case, regulasi_bawaan=False)
     with session.open_access(who, "mengisi", write=True, packages=()) as access:
         given = file if isinstance(file, Mapping) else case.to_dict()
-        return access.view(store_package(access, session.now(), rules, case, given))
+        package = store_package(access, session.now(), rules, case, given)
+        # The stored file has each value in its plain spelling, so some doubts can only be told now.
+        if passing := tuple(doubt for doubt in case.doubts if doubt not in package.doubts):
+            package = evolve(package, moved=passing)
+        return access.view(package)
 
 
 def store_package(

@@ -52,10 +52,11 @@ class WorkPeriod:
 
 @frozen(kw_only=True)
 class Precedence:
-    """A date that lies on or before those of some papers."""
+    """A date that lies on or before those of some ``papers``, and on or after those of others."""
 
     name: str = key(Text(), name="tanggal")
     papers: tuple[str, ...] = key(TupleOf(ID), name="sebelum")
+    earlier_papers: tuple[str, ...] = key(TupleOf(ID), name="sesudah", default=())
 
 
 @frozen(kw_only=True)

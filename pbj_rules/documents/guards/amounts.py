@@ -65,7 +65,7 @@ def compare_amounts(
             side = "di bawah" if is_low else "di atas"
             other = f"{usual.title} {say_value(usual.value, Kind.RUPIAH)}"
             message = f"{_describe(amount)}, jauh {side} {other}. Apakah ada angka yang kurang atau berlebih?"
-            yield Slip(ODD_AMOUNT, (amount.place, usual.place), message)
+            yield Slip(ODD_AMOUNT, (amount.place, usual.place), message, is_located=len(amounts) > 2)
 
 
 def _find_usual(amounts: Sequence[DeclaredValue], by_trust: Sequence[str], factor: int) -> DeclaredValue:

@@ -57,11 +57,15 @@ class DeclaredList(NamedTuple):
 
 
 class Slip(NamedTuple):
-    """A doubt of a guard. The first of its ``places`` is the one to correct."""
+    """A doubt of a guard. The first of its ``places`` is the one to correct.
+
+    ``is_located``: the guard can tell which value is wrong, and does not only see that two disagree.
+    """
 
     id: str
     places: tuple[str, ...]
     message: str
+    is_located: bool = True
 
 
 class Declarations(dict[str, Entry]):

@@ -35,6 +35,7 @@ class Course:
         days: All others.
         made: The kinds of paper that the case makes. Any other paper is only cited.
         read: Gives what a paper prints for a name such as ``kontrak.selesai``, stated or computed.
+        closing: The places of the dates of the papers that end the case.
     """
 
     start: DeclaredValue
@@ -43,6 +44,7 @@ class Course:
     made: Collection[str]
     read: Callable[[str], Any]
     limits: DateLimits
+    closing: Collection[str] = ()
     _neighbours: list[DeclaredValue] = Factory(list)
     _by_paper: dict[str, list[DeclaredValue]] = Factory(dict)
 
@@ -53,10 +55,15 @@ class Course:
         for day in self.days:
             self._by_paper.setdefault(_locate_paper(day), []).append(day)
         farthest_first = sorted(self.days, key=lambda day: abs(day.value - self.start.value), reverse=True)
+        farthest_first.sort(key=lambda day: any(end is day for _, end in self.periods))  # an end is read from its start
         if len(self._neighbours) > 2:  # else nothing tells that the case's own day is the wrong one
             farthest_first.insert(0, self.start)
+        doubted: set[str] = set()
         for day in farthest_first:
+            if any(end is day and start.place in doubted for start, end in self.periods):
+                continue
             if remark := self._explain(day):
+                doubted.add(day.place)
                 self._neighbours = [other for other in self._neighbours if other is not day]
                 if day is not self.start:
                     self._by_paper[_locate_paper(day)].remove(day)
@@ -80,7 +87,7 @@ class Course:
         far = f"berselisih {angka(distance)} hari dari tanggal lain dalam kasus ini."
         if meant := self._find_meant_day(day, distance, spans):
             return f"{far} Apakah maksudnya {tanggal_panjang(meant)}?"
-        is_lone_act = distance > limits.far_days and self._is_act(day) and self._has_other_act(day)
+        is_lone_act = distance > limits.far_days and self._is_act(day) and not self._may_be_first(day)
         may_be_old = day.value < self.start.value and not find_paper_id(day)  # as a birthday is
         if is_lone_act or (distance > limits.farthest_days and not may_be_old):
             return f"{far} Periksa bulan dan tahunnya."
@@ -163,9 +170,10 @@ class Course:
             return False
         return bool(find_paper_id(day)) or is_named(day.name, self.limits.acts)
 
-    def _has_other_act(self, day: DeclaredValue) -> bool:
-        """A package may be opened months before its first act."""
-        return any(other is not day and self._is_act(other) for other in self._neighbours)
+    def _may_be_first(self, day: DeclaredValue) -> bool:
+        """A package may be opened months before its first act. That is hardly the paper that ends it."""
+        has_other_act = any(other is not day and self._is_act(other) for other in self._neighbours)
+        return not has_other_act and day.place not in self.closing
 
     def _may_precede(self, day: DeclaredValue) -> bool:
         is_standing = day.value < self.start.value and is_named(day.name, self.limits.may_precede)

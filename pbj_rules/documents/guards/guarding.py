@@ -1,11 +1,11 @@
-"""Runs the guard of each value's type over a case, and leaves one message for one slip."""
+"""Runs the guard of each value's type over a case."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from typing import Any, Final
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from pbj_rules.documents.fields.declared import Entry
 from pbj_rules.documents.fields.guard_terms import GuardTerms, is_named
@@ -14,17 +14,16 @@ from pbj_rules.documents.guards.declared_values import DeclaredValue, Slip, Stat
 from pbj_rules.documents.guards.distances import Course
 from pbj_rules.documents.guards.order import doubt_before_case, doubt_precedence, doubt_steps
 from pbj_rules.documents.guards.periods import doubt_periods, pair_periods
+from pbj_rules.documents.guards.revocations import doubt_revocations
 from pbj_rules.documents.guards.rows import doubt_rows
 from pbj_rules.documents.guards.texts import TEXT_KINDS, doubt_text
 from pbj_rules.documents.guards.unit_prices import doubt_unit_prices
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
-__all__ = ["CasePath", "add_slips", "find_slips", "list_plain_slips"]
+__all__ = ["CasePath", "find_slips", "list_plain_slips"]
 
 _CASE_DAY: Final = Entry(name="tanggal", title="tanggal kasus", kind="tanggal")
-_GROUND: Final = Bunyi("Kewajaran nilai menurut jenisnya; bukan ketentuan hukum", "")
 
 
 @frozen
@@ -52,6 +51,8 @@ def find_slips(stated: StatedValues, case: Case, terms: GuardTerms, path: CasePa
     days = [day for day in stated.values if day.entry.kind == "tanggal" and not is_named(day.name, terms.exempt)]
     if days:
         slips += _keep_first(_doubt_days(days, case, terms, path))
+    if case.daftar_hitam:
+        slips += doubt_revocations(case)
     return slips
 
 
@@ -70,7 +71,7 @@ def list_plain_slips(
     if amounts:
         slips += doubt_amounts(amounts, terms.amounts, method)
         if stated.lists:
-            slips += doubt_unit_prices(amounts, stated.lists, terms.amounts)
+            slips += doubt_unit_prices(amounts, stated.lists, terms.amounts, read)
     for listed in stated.lists:
         if not is_named(listed.name, terms.exempt):
             slips += doubt_rows(listed, terms, read)
@@ -81,14 +82,15 @@ def _doubt_days(days: Sequence[DeclaredValue], case: Case, terms: GuardTerms, pa
     """The distance comes first, since it alone tells which of two dates is the wrong one."""
     start = DeclaredValue("", "tanggal", "tanggal", _CASE_DAY, case.tanggal, "")
     periods = pair_periods(days, terms.dates)
-    yield from Course(start, days, periods, path.made, path.read, terms.dates).doubt_days()
-    yield from doubt_periods(periods)
-    yield from doubt_precedence(days, terms.dates.order)
-
     papers = {}
     for day in days:
         if day.key == "tanggal" and day.name.count(".") == 1 and (key := find_paper(day.place)):
             papers[key] = day
+    closing = [day.place for key, day in papers.items() if key in path.closing]
+
+    yield from Course(start, days, periods, path.made, path.read, terms.dates, closing).doubt_days()
+    yield from doubt_periods(periods)
+    yield from doubt_precedence(days, terms.dates.order)
     for key, day in papers.items():
         if day.value >= case.tanggal:
             continue
@@ -108,55 +110,3 @@ def _keep_first(slips: Iterable[Slip]) -> list[Slip]:
             kept.append(slip)
             doubted.add(slip.places[0])
     return kept
-
-
-def add_slips(
-    findings: Sequence[Pemeriksaan], slips: Sequence[Slip], case: Case, terms: GuardTerms
-) -> tuple[Pemeriksaan, ...]:
-    """Return the findings of the checks, then those of the guards about which no check has spoken.
-
-    A check that only sees a side effect of a slip, such as a date on a Sunday, gives way to its guard.
-    """
-    if not slips:
-        return tuple(findings)
-    kept = list(findings)
-    untold = []
-    for slip in slips:
-        teller = next((at for at, finding in enumerate(kept) if _tells(finding, slip, terms)), None)
-        if teller is None:
-            untold.append(slip)
-        else:
-            kept[teller] = _point_at(kept[teller], slip.places[0])
-    for slip in untold:
-        kept = [finding for finding in kept if not (_yields(finding, terms) and _names(finding, slip.places[0]))]
-        reason = case.alasan.get(slip.id)
-        kept.append(Pemeriksaan(slip.id, "periksa", slip.message, slip.places, (_GROUND,), reason, slip=slip.places[0]))
-    return tuple(kept)
-
-
-def _point_at(finding: Pemeriksaan, place: str) -> Pemeriksaan:
-    """A warning that compares values does not know which is wrong, so the guard's place comes first."""
-    places = finding.tempat
-    knows_its_cure = finding.tingkat == "salah" or finding.perbaikan or finding.seharusnya
-    if place in places and not knows_its_cure:
-        places = (place, *(other for other in places if other != place))
-    return evolve(finding, tempat=places, slip=place)
-
-
-def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:
-    return finding.tingkat == "periksa" and finding.id in terms.yielding_checks
-
-
-def _tells(finding: Pemeriksaan, slip: Slip, terms: GuardTerms) -> bool:
-    """Many checks name a firm or a NIP only to say whom they mean, so none speaks for the guards of texts."""
-    if slip.id in (EMPTY_TEXT, ODD_ID) or finding.alasan is not None or _yields(finding, terms):
-        return False
-    if slip.id == REPEATED_ROW:
-        is_miscounted = finding.tingkat == "salah" and slip.places[0].rpartition("[")[0] in finding.conflicting
-        return is_miscounted or all(_names(finding, row) for row in slip.places)
-    return _names(finding, slip.places[0])
-
-
-def _names(finding: Pemeriksaan, place: str) -> bool:
-    """Return whether a finding compares the value at a place, or one beneath it."""
-    return any(named == place or named.startswith(f"{place}.") for named in finding.conflicting)

@@ -44,7 +44,7 @@ def doubt_periods(periods: Sequence[StatedPeriod]) -> Iterator[Slip]:
     for start, end in periods:
         if end.value < start.value:
             message = f"{describe_day(end)}, sebelum {start.entry.title} {tanggal_panjang(start.value)}."
-            yield Slip(ODD_DATE, (end.place, start.place), message)
+            yield Slip(ODD_DATE, (end.place, start.place), message, is_located=False)
 
 
 def describe_day(day: DeclaredValue) -> str:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any
 
 from pbj_rules.documents.fields.guard_terms import AmountLimits
 from pbj_rules.documents.guards.amounts import compare_amounts
@@ -13,14 +14,14 @@ __all__ = ["doubt_unit_prices"]
 
 
 def doubt_unit_prices(
-    amounts: Sequence[DeclaredValue], lists: Sequence[DeclaredList], limits: AmountLimits
+    amounts: Sequence[DeclaredValue], lists: Sequence[DeclaredList], limits: AmountLimits, read: Callable[[str], Any]
 ) -> Iterator[Slip]:
-    """Yield a doubt for each price that does not fit the others of its item."""
+    """Yield a doubt for each price that does not fit the others of its item. ``read``: gives a table as printed."""
     for names in limits.comparable:
         tables = [listed for listed in lists if any(name.startswith(f"{listed.name}.") for name in names)]
         if len(tables) == 1 and _is_bill(tables[0]):
             continue
-        items = _name_items(tables)
+        items = _name_items([_add_labels(table, read) for table in tables])
         by_item: dict[str, list[DeclaredValue]] = {}
         for amount in amounts:
             if amount.name in names and amount.value and amount.record in items:
@@ -28,6 +29,18 @@ def doubt_unit_prices(
         for prices in by_item.values():
             if len(prices) > 1:
                 yield from compare_amounts(prices, names, limits)
+
+
+def _add_labels(table: DeclaredList, read: Callable[[str], Any]) -> DeclaredList:
+    """A row without a description answers a proposed row by its position, and prints that row's."""
+    column = table.label
+    if all(row.get(column) for row in table.rows):
+        return table
+    printed = read(table.name) or ()
+    if len(printed) < len(table.rows):
+        return table
+    rows = [{column: row.get(column) or shown.get(column)} for row, shown in zip(table.rows, printed, strict=False)]
+    return table._replace(rows=rows)
 
 
 def _name_items(tables: Sequence[DeclaredList]) -> dict[str, str]:

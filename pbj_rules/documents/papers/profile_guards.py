@@ -6,16 +6,18 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from attrs import asdict, evolve
+
 from pbj_rules.documents.fields.declared import BIDDERS, Entry
 from pbj_rules.documents.guards.case_values import add_officials
-from pbj_rules.documents.guards.declared_values import Declarations, DeclaredValue, StatedValues
+from pbj_rules.documents.guards.declared_values import Declarations, DeclaredList, DeclaredValue, Slip, StatedValues
 from pbj_rules.documents.guards.guarding import list_plain_slips
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import values_at_places
 
-__all__ = ["find_written_year", "has_stray_brace", "list_patterns", "list_profile_doubts"]
+__all__ = ["doubt_letterheads", "find_written_year", "has_stray_brace", "list_patterns", "list_profile_doubts"]
 
 ODD_PATTERN: Final = "pola-nomor-diragukan"
 
@@ -38,6 +40,18 @@ def list_profile_doubts(profile: Profile) -> list[Problem]:
             message = f"pola nomor “{pattern}” memuat kurung kurawal tanpa pasangan, yang akan ikut tercetak"
             doubts.append(Problem(message, path=place, remedy="lengkapi, mis. {tahun}", kode=ODD_PATTERN))
     return doubts
+
+
+def doubt_letterheads(profile: Profile, package: Mapping[str, Any]) -> list[Slip]:
+    """Return the doubts about the office's name, place and letterhead, and the letterhead of a package's unit."""
+    parts: dict[str, Any] = {"kantor": asdict(profile.kantor), "kop": asdict(profile.kop)}
+    unit = profile.defaults.find_unit(package)
+    if unit in profile.perangkat_daerah:
+        parts[f"perangkat_daerah.{unit}.kop"] = asdict(profile.perangkat_daerah[unit].kop)
+    stated = StatedValues()
+    for text in _list_texts(parts, ""):
+        stated.values.append(text._replace(entry=evolve(_TEXT, title=f"isian `{text.place}` dalam profil kantor")))
+    return list_plain_slips(stated, profile.templates.definitions.guards)
 
 
 def list_patterns(profile: Profile) -> dict[str, str]:
@@ -70,6 +84,9 @@ def _collect_values(profile: Profile) -> StatedValues:
     for prefix, owner in owners.items():
         _add_wordings(stated, owner["lazim"], f"{prefix}lazim", profile)
         stated.values += _list_texts(owner, prefix)
+    for paper, lines in profile.tembusan.items():
+        rows = [{_TEXT.name: line} for line in lines or ()]
+        stated.lists.append(DeclaredList(f"tembusan.{paper}", "tembusan", "daftar tembusan", [_TEXT], rows))
     return stated
 
 

@@ -10,7 +10,7 @@ import pytest
 from pbj_rules import with_values
 from pbj_rules.documents.checks.checking import _Finder
 from pbj_rules.documents.templates.compiled import compile_template, stamps_of
-from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
+from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, SLIPS
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.checks.examples import EXAMPLES, case_of
 from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
@@ -18,7 +18,7 @@ from tests.trials import scale, sizes
 from tests.yaml_files import load_yaml
 
 ODD = load_yaml((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
-BUILT_IN = (FALSE_PREMISE, AWAITED_ANSWER, "ketentuan-kontrak-diubah")  # they have their own tests too
+BUILT_IN = (FALSE_PREMISE, AWAITED_ANSWER, "ketentuan-kontrak-diubah", *SLIPS)  # they have their own tests too
 CHECKS = OFFICE.engine.regulation.pemeriksaan
 
 

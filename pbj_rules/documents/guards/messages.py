@@ -1,0 +1,100 @@
+"""Joins the doubts of the guards with the findings of the checks, so that one slip gives one message."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.documents.fields.guard_terms import GuardTerms
+from pbj_rules.documents.guards.declared_values import Slip
+from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
+
+__all__ = ["add_slips"]
+
+_GROUND: Final = Bunyi("Kewajaran nilai menurut jenisnya; bukan ketentuan hukum", "")
+
+
+def add_slips(
+    findings: Sequence[Pemeriksaan], slips: Sequence[Slip], case: Case, terms: GuardTerms
+) -> tuple[Pemeriksaan, ...]:
+    """Return the findings of the checks, then those of the guards about which no check has spoken.
+
+    A check that only sees a side effect of a slip, such as a date on a Sunday, gives way to its guard, until the case
+    says why the value is right.
+    """
+    kept = list(findings)
+    untold = []
+    for slip in slips:
+        if slip.id not in case.alasan:
+            kept = [finding for finding in kept if not (_yields(finding, terms) and _names(finding, slip.places[0]))]
+        if any(_tells(finding, slip, terms) for finding in kept):
+            kept = _let_checks_tell(kept, slip, terms)
+        else:
+            untold.append(slip)
+    for slip in untold:
+        reason = case.alasan.get(slip.id)
+        kept.append(Pemeriksaan(slip.id, "periksa", slip.message, slip.places, (_GROUND,), reason, slip=slip.places[0]))
+    return tuple(kept)
+
+
+def _let_checks_tell(findings: Sequence[Pemeriksaan], slip: Slip, terms: GuardTerms) -> list[Pemeriksaan]:
+    """Return the findings, in which those about a slip name it.
+
+    A warning about it is left out if it repeats another, or while an error about it must be settled first.
+    """
+    is_blocked = any(finding.tingkat == "salah" and _tells(finding, slip, terms) for finding in findings)
+    kept = []
+    told: set[str] = set()
+    for finding in findings:
+        if not _tells(finding, slip, terms):
+            kept.append(finding)
+            continue
+        is_spare = slip.is_located and (is_blocked or finding.id in told) and _may_wait(finding)
+        if not is_spare:
+            told.add(finding.id)
+            kept.append(_point_at(finding, slip))
+    return kept
+
+
+def _may_wait(finding: Pemeriksaan) -> bool:
+    is_about_sanction = any(place.startswith("daftar_hitam") for place in finding.tempat)
+    return finding.tingkat == "periksa" and not is_about_sanction
+
+
+def _point_at(finding: Pemeriksaan, slip: Slip) -> Pemeriksaan:
+    """A check takes its values to be true. With an estimate that lacks a digit, it would have every bid failed."""
+    place = slip.places[0]
+    is_elsewhere = not _is_within(finding.tempat[0], place)
+    if slip.is_located and is_elsewhere and place in finding.conflicting:
+        others = [other for other in finding.conflicting if other != place]
+        finding = evolve(finding, tempat=(place, *others), perbaikan="", seharusnya={})
+    if slip.is_located and is_elsewhere:
+        finding = evolve(finding, pesan=f"{finding.pesan} {slip.message}")
+    return evolve(finding, slip=place)
+
+
+def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:
+    return finding.tingkat == "periksa" and finding.id in terms.yielding_checks
+
+
+def _tells(finding: Pemeriksaan, slip: Slip, terms: GuardTerms) -> bool:
+    """Many checks name a firm or a NIP only to say whom they mean, so none speaks for the guards of texts."""
+    if slip.id in (EMPTY_TEXT, ODD_ID) or finding.alasan is not None or _yields(finding, terms):
+        return False
+    if slip.id == REPEATED_ROW:
+        is_miscounted = finding.tingkat == "salah" and slip.places[0].rpartition("[")[0] in finding.conflicting
+        return is_miscounted or all(_names(finding, row) for row in slip.places)
+    points_at_other = not slip.is_located and finding.tempat[:1] == slip.places[1:]
+    return points_at_other or _names(finding, slip.places[0])
+
+
+def _names(finding: Pemeriksaan, place: str) -> bool:
+    """Return whether a finding compares the value at a place, or one beneath it."""
+    return any(_is_within(named, place) for named in finding.conflicting)
+
+
+def _is_within(named: str, place: str) -> bool:
+    return named == place or named.startswith(f"{place}.")
