@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Container, Iterable
 from datetime import date
 from pathlib import Path
 from typing import Final
@@ -14,10 +14,10 @@ from pbj_rules.audit.checking.templates import find_unused_templates, list_adjus
 from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.audit.proofs.rule_effects import find_rule_effects
 from pbj_rules.bulk.mapping_checks import list_mapping_problems
-from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.documents.lint.linting import list_unused_fields, read_template
+from pbj_rules.documents.lint.linting import check_some, list_unused_fields, read_template
 from pbj_rules.documents.lint.outcome_checks import check_premises, check_triggers, find_added_outcomes, find_undeclared
+from pbj_rules.documents.lint.touched import list_touched_papers
 from pbj_rules.documents.papers.profile_guards import list_profile_doubts
 from pbj_rules.engine.regulation.in_force import IN_FORCE, describe_discarded
 from pbj_rules.engine.regulation.loading import load_regulation
@@ -40,14 +40,21 @@ _MISSAVED: Final = re.compile(r"\.ya?ml\.(txt|rtf|docx?|odt)$", re.IGNORECASE)
 _LAW: Final = re.compile(r"^menurut `[^`]+`, ")
 
 
-def check_office(office: Office) -> Report:
-    """Check an office's rules, templates and profile, with the shipped ones beneath."""
+def check_office(office: Office, laws: Container[str] | None = None) -> Report:
+    """Check an office's rules, templates and profile, with the shipped ones beneath.
+
+    With ``laws``, only under those, and only the templates that the office's files touch.
+    """
     report = Report()
     folders = _list_rule_folders(office, report)
+    if laws is not None:
+        report.left_out = [name for name in folders if name not in laws]
+        folders = {name: sources for name, sources in folders.items() if name in laws}
     _check_rules(office, folders, report)
     _check_unread_files(office, report)
     try:
-        _check_papers(office, report, has_all_laws=len(report.regulations) == len(folders))
+        papers = office.templates.files.keys() if laws is None else list_touched_papers(office.templates)
+        _check_papers(office, papers, report, has_all_laws=len(report.regulations) == len(folders))
     except RuleError:  # reported with the rules; without them, only the form of the field files can be checked
         report.problems += _check_bare_fields(office)
     except InputError as error:
@@ -96,8 +103,8 @@ def _check_rules(office: Office, folders: rules.Folders, report: Report) -> None
     if not report.problems:
         with collect_problems(report.problems):
             report.problems += rules.check_dated_versions(office, folders)
-            report.warnings += rules.list_conflicts(office)
-            report.warnings += rules.list_doubts(office)
+            report.warnings += rules.list_conflicts(office, folders)
+            report.warnings += rules.list_doubts(office, folders)
     if office.rules is not None:
         report.warnings += rules.list_namesakes(report.regulations)
 
@@ -122,13 +129,14 @@ def _check_unread_files(office: Office, report: Report) -> None:
             report.warnings.append(str(unread))
 
 
-def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None:
+def _check_papers(office: Office, papers: Collection[str], report: Report, *, has_all_laws: bool) -> None:
     """Check templates and profile, then both against the newest rules, which replace `report.regulations`.
 
+    ``papers``: those whose templates are read.
     ``has_all_laws``: every regulation loaded. If not, the checks that would miss a broken one's papers are skipped.
     Raises InputError where a file cannot be read.
     """
-    report.problems += check_templates(office.templates)
+    report.problems += check_some(office.templates, papers)
     if office.folder is not None:
         own_files = [*office.templates.own_files.values(), office.folder / BLOCKS]
         report.adjustments += list_adjustments(own_files)
@@ -146,7 +154,7 @@ def _check_papers(office: Office, report: Report, *, has_all_laws: bool) -> None
     if not report.problems:
         _check_effects(office, report)
     if has_all_laws:
-        _check_outcomes(office, report)
+        _check_outcomes(office, papers, report)
 
 
 def _check_bare_fields(office: Office) -> list[Problem]:
@@ -180,7 +188,8 @@ def _check_chosen_law(office: Office) -> list[str]:
 
 def _check_effects(office: Office, report: Report) -> None:
     """Report what the office's rules change, and warn of unused fields, idle settings and doubtful own templates."""
-    effects = find_rule_effects(office.library, office.profile)
+    laws = [regulation.id for regulation in report.regulations]
+    effects = find_rule_effects(office.library, office.profile, laws)
     report.effects += effects.changes
     report.warnings += map(str, effects.doubts)
     report.warnings += list_unused_fields(office.templates)
@@ -191,7 +200,7 @@ def _check_effects(office: Office, report: Report) -> None:
         report.warnings += list_template_warnings(office.profile)
 
 
-def _check_outcomes(office: Office, report: Report) -> None:
+def _check_outcomes(office: Office, papers: Collection[str], report: Report) -> None:
     """Report decision outcomes that no paper records, and outcomes that papers declare but laws or templates lack.
 
     Without an office folder these are problems. For an office they are warnings, and its own decisions need no paper.
@@ -204,7 +213,7 @@ def _check_outcomes(office: Office, report: Report) -> None:
         report.problems += [*undeclared, *check_premises(regulations, office.templates)]
     else:
         added = find_added_outcomes(regulations, office.templates.fields)
-        report.warnings += map(str, [*added, *check_premises(regulations, office.templates)])
+        report.warnings += map(str, [*added, *check_premises(regulations, office.templates, papers)])
 
 
 def _excuse_replaced_papers(office: Office, report: Report) -> None:

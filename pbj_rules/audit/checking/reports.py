@@ -30,6 +30,7 @@ class Report:
         adjustments: What loading changes in Word files.
         effects: What the office's rules change, in sentences.
         regulations: Those that could be loaded.
+        left_out: The ids of the laws that were not checked.
     """
 
     problems: list[Problem] = Factory(list)
@@ -37,3 +38,4 @@ class Report:
     adjustments: list[Adjustment] = Factory(list)
     effects: list[str] = Factory(list)
     regulations: list[Regulation] = Factory(list)
+    left_out: list[str] = Factory(list)

@@ -10,6 +10,7 @@ from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import name_of
 from pbj_rules.documents.lint.linting import check_instead
 from pbj_rules.documents.templates.opening import list_changes
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.shapes import nearest
@@ -55,7 +56,7 @@ def list_adjustments(places: Iterable[Path]) -> Iterator[Adjustment]:
 def find_unused_templates(office: Office, regulations: Sequence[Regulation]) -> Iterator[Problem]:
     """Yield a problem for each of the office's templates that no case would ever make a paper of."""
     made = {name for name, paper in office.templates.fields.papers.items() if paper.extra is not None}
-    for regulation in regulations:
+    for regulation in (*regulations, *shipped_regulations().values()):  # also those that the check left out
         made.update(regulation.dokumen)
     for name, file in office.templates.own_files.items():
         if name not in made:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Container, Iterator
 from contextlib import suppress
 from typing import Final
 
@@ -37,11 +37,14 @@ class RuleEffects:
     doubts: list[Problem] = Factory(list)
 
 
-def find_rule_effects(library: Library, profile: Profile) -> RuleEffects:
-    """Compare an office's rules with the shipped ones. What holds under several laws or periods is told once."""
+def find_rule_effects(library: Library, profile: Profile, among: Container[str] | None = None) -> RuleEffects:
+    """Compare an office's rules with the shipped ones. What holds under several laws or periods is told once.
+
+    ``among``: as for `Library.list_versions`.
+    """
     changes: dict[tuple[str, str], str] = {}
     doubts: dict[tuple[str, str], Problem] = {}
-    for start, name in library.list_versions() if library.national is not library else ():
+    for start, name in library.list_versions(among=among) if library.national is not library else ():
         shipped, own = library.national.on(start)[name], library.on(start)[name]
         for subject, change, doubt in _compare(shipped, own, profile):
             changes.setdefault(subject, change)

@@ -49,8 +49,13 @@ def find_added_outcomes(regulations: Iterable[Regulation], fields: Fields) -> li
     return find_undeclared(regulations, fields, shipped)
 
 
-def check_premises(regulations: Sequence[Regulation], templates: TemplateFolder) -> list[Problem]:
-    """Return the declared outcomes that no law has, and the templates that lack a declared branch."""
+def check_premises(
+    regulations: Sequence[Regulation], templates: TemplateFolder, only: Container[str] | None = None
+) -> list[Problem]:
+    """Return the declared outcomes that no law has, and the templates that lack a declared branch.
+
+    ``only``: the papers whose templates are read; None for all.
+    """
     known: dict[str, set[str]] = {}
     for regulation in (*regulations, *templates.regulations):
         for row in regulation.rows():
@@ -69,7 +74,8 @@ def check_premises(regulations: Sequence[Regulation], templates: TemplateFolder)
             problems += _find_unknown(paper.extra.triggers, known, paper.file, "pelengkap.dipicu")
         if paper.off_row is not None:
             problems += _find_unknown(paper.off_row.after, known, paper.file, "di_luar_baris.sesudah")
-        problems += _find_missing_branches(paper, templates)
+        if only is None or paper.id in only:
+            problems += _find_missing_branches(paper, templates)
     return problems
 
 

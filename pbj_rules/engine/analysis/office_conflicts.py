@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from datetime import date
 from typing import Any, Final
 
@@ -48,16 +48,18 @@ class OfficeConflict:
         return {"jenis": setting.jenis, "id": setting.id, "sejak": since, "dasar_hukum": setting.dasar_hukum, **said}
 
 
-def find_office_conflicts(library: Library, since: date = date.min) -> tuple[OfficeConflict, ...]:
+def find_office_conflicts(
+    library: Library, since: date = date.min, among: Container[str] | None = None
+) -> tuple[OfficeConflict, ...]:
     """Compare each setting with every law in force during it, from ``since`` on. Raises RuleError.
 
     A stricter number counts too. Where several laws say the same, the newest is cited, a Perpres before its
-    guideline.
+    guideline. ``among``: as for `Library.list_versions`.
     """
     if library.national is library.on(date.min):
         return ()
     found: dict[tuple[Setting, str], OfficeConflict] = {}
-    for start, name in library.list_versions(since):
+    for start, name in library.list_versions(since, among):
         if not next(iter(library.on(start).values())).setelan:
             continue
         own, law = library.on(start)[name], library.national[name]

@@ -5,7 +5,7 @@ Only ``pbj check`` asks: a rule folder that a package is pinned to must keep loa
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from pbj_rules.engine.regulation.citations import Passage
@@ -16,7 +16,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
 from pbj_rules.runtime.resources import rules_directory
 
-__all__ = ["find_missing_texts"]
+__all__ = ["find_missing_ground_texts", "find_missing_texts"]
 
 
 def find_missing_texts(regulation: Regulation, directory: Path) -> Iterator[Problem]:
@@ -27,8 +27,13 @@ def find_missing_texts(regulation: Regulation, directory: Path) -> Iterator[Prob
         for article in point.override.menurut:
             laws = layers.laws[positions[article.regulasi] :]
             yield from _check_passage(article, laws, point.place.file, point.place.line, f"pengecualian {name}")
+    yield from find_missing_ground_texts(regulation, layers.laws)
+
+
+def find_missing_ground_texts(regulation: Regulation, own_laws: Iterable[Law] = ()) -> Iterator[Problem]:
+    """Check only the grounds of the checks. ``own_laws``: those of its layers, unless they are the shipped ones."""
     # Checks apply by the date of the case, whichever layer it chose.
-    dated = {law.id: law for _, law in read_national_laws(rules_directory())} | {law.id: law for law in layers.laws}
+    dated = {law.id: law for _, law in read_national_laws(rules_directory())} | {law.id: law for law in own_laws}
     for name, ground in regulation.dasar_pemeriksaan.items():
         for passage in ground.menurut:
             yield from _check_passage(passage, [*dated.values()], ground.file, ground.line, f"dasar_pemeriksaan {name}")

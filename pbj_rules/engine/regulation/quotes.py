@@ -13,10 +13,11 @@ from pbj_rules.engine.regulation.files import TEXT_NAME
 from pbj_rules.engine.regulation.grounds import ground_problems
 from pbj_rules.engine.regulation.laws import text_in
 from pbj_rules.engine.regulation.layers import base_of
-from pbj_rules.engine.regulation.missing_texts import find_missing_texts
+from pbj_rules.engine.regulation.missing_texts import find_missing_ground_texts, find_missing_texts
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.errors import Problem
+from pbj_rules.runtime.resources import rules_directory
 
 __all__ = ["law_of", "list_cells", "normal_text", "printed_lines", "quote_problems"]
 
@@ -46,7 +47,10 @@ def quote_problems(regulation: Regulation, directory: Path, *over: Path) -> list
         if quote != name_own_file(Path(file or "").name)
         and not any(normal_text(quote) in there for there in (text, *law))
     ]
-    return [*unfounded, *ground_problems(regulation), *find_missing_texts(regulation, directory)]
+    # An overlay cannot change the shipped layers, and to read those again would be a sixth of an office's check.
+    is_on_shipped = bool(over) and directory.parent == rules_directory()
+    missing = find_missing_ground_texts(regulation) if is_on_shipped else find_missing_texts(regulation, directory)
+    return [*unfounded, *ground_problems(regulation), *missing]
 
 
 def _name_source(file: str | None, folders: Sequence[Path]) -> str:

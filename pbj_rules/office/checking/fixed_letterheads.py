@@ -82,7 +82,7 @@ def _find_block_owner(profile: Profile) -> Letterhead | None:
 
 def _lacks_parts(templates: TemplateFolder, file: Path, letterhead: dict[str, Any], fixed: dict[str, Any]) -> bool:
     """Return whether a template calls the block, and that drops a part in which the two letterheads differ."""
-    from pbj_rules.documents.lint.linting import mentions_block
+    from pbj_rules.documents.lint.block_reading import mentions_block
     from pbj_rules.documents.lint.replaced_blocks import find_dropped_names
 
     dropped = find_dropped_names(templates).get(LETTERHEAD, ())
