@@ -10,11 +10,12 @@ import gc
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 
+from benchmarks.authoring import authoring
 from benchmarks.blacklist import blacklist
 from benchmarks.bulk import batch
 from benchmarks.calls import calls
 from benchmarks.decisions import decisions
-from benchmarks.evaluation import asking, evaluation, mapping
+from benchmarks.evaluation import asking, evaluation, mapping, single_decision
 from benchmarks.fee import fee
 from benchmarks.first_call import example, first_call
 from benchmarks.forms import forms
@@ -44,7 +45,9 @@ def main() -> None:
         example,
         first_call,
         waits,
+        authoring,
         sizes,
+        single_decision,
         evaluation,
         mapping,
         asking,

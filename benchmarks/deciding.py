@@ -13,6 +13,7 @@ from time import process_time
 from typing import Any, Final, Literal
 
 MILIAR: Final = 1_000_000_000
+WINNER: Final = "penetap-pemenang"
 # What Perbup Balangan 21/2020 has decided next, by SOP, decision and value, in the order of its rows.
 FLOWS: Final[Mapping[str, Mapping[str, Mapping[str, str]]]] = {
     "prakualifikasi": {
@@ -178,14 +179,40 @@ class Zen(Way):
             }
             for name in FLOWS[sop]
         ]
-        kinds = {"masuk": "inputNode", sop: "expressionNode", "keluar": "outputNode"}
-        nodes = [{"id": name, "name": name, "type": kind, "content": {}} for name, kind in kinds.items()]
-        nodes[1]["content"] = {"expressions": expressions}
-        ways = [("masuk", sop), (sop, "keluar")]
-        return {"nodes": nodes, "edges": [{"id": one, "sourceId": one, "targetId": other} for one, other in ways]}
+        return build_zen_model(sop, expressions)
 
     def decide(self, given: dict[str, Any]) -> Any:
         return self.models[given["sop"]].evaluate(given)["result"]
+
+
+class ZenCall(Way):
+    """zen-engine: one call for one decision, who names the winner."""
+
+    def __init__(self) -> None:
+        from zen import ZenEngine
+
+        expression = {"id": WINNER, "key": WINNER, "value": EXPRESSIONS[WINNER]}
+        model = build_zen_model(WINNER, [expression])
+        self.decision = ZenEngine().create_decision(json.dumps(model))
+
+    def given(self, case: Mapping[str, Any]) -> Any:
+        return case["paket"]
+
+    def decide(self, given: dict[str, Any]) -> Any:
+        return self.decision.evaluate(given)["result"]
+
+
+def build_zen_model(node_id: str, expressions: list[dict[str, str]]) -> dict[str, Any]:
+    """Return a decision model with all expressions in one node."""
+    kinds = {"masuk": "inputNode", node_id: "expressionNode", "keluar": "outputNode"}
+    nodes: list[dict[str, Any]] = []
+    for name, kind in kinds.items():
+        nodes.append({"id": name, "name": name, "type": kind, "content": {}})
+    nodes[1]["content"] = {"expressions": expressions}
+    edges = []
+    for source, target in (("masuk", node_id), (node_id, "keluar")):
+        edges.append({"id": source, "sourceId": source, "targetId": target})
+    return {"nodes": nodes, "edges": edges}
 
 
 class Clips(Way):
@@ -363,6 +390,13 @@ class Calls(Way):
         return made
 
 
+class SingleCall(Calls):
+    """Ours, one `decide` for one decision, who names the winner."""
+
+    def decide(self, given: Mapping[str, Any]) -> dict[str, str]:
+        return {WINNER: self.engine.decide(WINNER, given).nilai}
+
+
 WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "hand-written ifs": Ifs,
     "rule-engine": RuleEngine,
@@ -374,6 +408,8 @@ WAYS: Final[Mapping[str, Callable[[], Way]]] = {
     "plain without reuse": lambda: Evaluator("plain", reuse=False),
     "durable without reuse": lambda: Evaluator("durable", reuse=False),
     "decide, call by call": Calls,
+    "one call of zen-engine": ZenCall,
+    "one Engine.decide": SingleCall,
     "plain, to JSON text": lambda: Json("plain"),
     "durable, to JSON text": lambda: Json("durable"),
 }

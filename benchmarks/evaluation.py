@@ -8,10 +8,11 @@ from copy import copy
 from functools import cache
 from importlib.util import find_spec
 from itertools import islice, tee
+from random import Random
 from typing import Any, Final
 
 from benchmarks.cases import cases
-from benchmarks.deciding import Ifs
+from benchmarks.deciding import MILIAR, WINNER, Ifs
 from benchmarks.measuring import ROOT, Measurement, Turn, Worker, costs, faster, here, list_versions
 from pbj_rules import Engine
 
@@ -54,6 +55,43 @@ def evaluation() -> Iterator[Measurement]:
     )
 
 
+def single_decision() -> Iterator[Measurement]:
+    ours = "one Engine.decide"
+    turns = {}
+    for way in ("one call of zen-engine", ours):
+        turns[way] = prepare_turn(way, draw_packages())
+        turns[way]()  # loads the rules
+    yield Measurement(
+        "Taking one decision",
+        turns,
+        ours=[ours],
+        rounds=_ROUNDS,
+        note="Who names the winner, by a package's kind and budget. Both engines are already loaded, get the same "
+        "1,000 new packages in each round, and must answer as hand-written Python does. Every budget is new, so "
+        "no outcome is reused. zen-engine evaluates one expression in one node, and returns its value. "
+        "`decide` also takes a date, validates the values and returns a cited decision. "
+        f"Version: {list_versions('zen-engine')}.",
+    )
+
+
+def draw_packages() -> Iterator[Thousand]:
+    """Yield a thousand new packages and who names their winners, again and again. Every caller gets the same."""
+    random = Random(0)
+    limits = {"barang": 100 * MILIAR, "konstruksi": 100 * MILIAR, "konsultansi": 10 * MILIAR}
+    while True:
+        calls: list[Case] = []
+        expected: list[Mapping[str, str]] = []
+        for _ in range(1000):
+            kind = random.choice(list(limits))
+            budget = random.randrange(MILIAR, 2 * limits[kind])
+            calls.append({"tanggal": "2027-03-01", "paket": {"jenis": kind, "pagu": budget}})
+            if budget > limits[kind]:
+                expected.append({WINNER: "pa-kpa"})
+            else:
+                expected.append({WINNER: "pokja"})
+        yield calls, expected
+
+
 def asking() -> Iterator[Measurement]:
     engine, waiting = Engine.default(), []
     for case in islice(cases(), 1000):
@@ -80,8 +118,12 @@ def mapping() -> Iterator[Measurement]:
 
 def asked(way: str) -> Turn:
     """Decides another thousand cases each time, as everybody else does, and says what one took."""
+    return prepare_turn(way, copy(thousands()))
+
+
+def prepare_turn(way: str, unseen: Iterator[Thousand]) -> Turn:
+    """Start a way's process. Its turn takes the next thousand, compares the answers and returns the time of one."""
     worker = Worker(sys.executable, "-P", ROOT / "benchmarks" / "deciding.py", way, PYTHONPATH=str(ROOT))
-    unseen = copy(thousands())
 
     def turn() -> float:
         thousand, expected = next(unseen)

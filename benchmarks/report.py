@@ -13,8 +13,9 @@ from typing import Final, NamedTuple
 from benchmarks.measuring import ROOT, SCALES
 from benchmarks.readme import README
 from benchmarks.release import RELEASE
-from benchmarks.results import MET, Result, Results, Target, format_figure, load_results
+from benchmarks.results import AFTER_RELEASE, MET, Result, Results, Target, format_figure, load_results
 from pbj_rules.documents.charts.canvas import GREY, INK, Canvas
+from pbj_rules.version import VERSION
 
 PAGE: Final = ROOT / "docs" / "development" / "benchmarks.md"
 DETAILS: Final = ROOT / "benchmarks" / "README.md"
@@ -22,6 +23,7 @@ CHART: Final = ROOT / "docs" / "images" / "benchmarks.svg"
 WIDTH: Final = 700  # of a column of the chart
 LINE: Final = 24
 NOT_MEASURED: Final = "not measured"
+UNRELEASED_MARK: Final = "†"
 METHOD: Final = f"""## Method
 
 `python3 dev.py benchmark` generates this page, the README's figures, and the
@@ -74,6 +76,15 @@ HEADLINES: Final = (
     Headline("The answer to such a save while ten people type; median, wall-clock", "page", "median"),
     Headline("Opening the stage screen of a whole tender", "waits", "stage screen"),
     Headline("Issuing one correction among many", "waits", "correction"),
+    Headline(
+        "`pbj check` of an office with one rule file and one paper, after a rule edit",
+        "authoring",
+        "check after a rule edit",
+    ),
+    Headline("The same after a template edit", "authoring", "check after a template edit"),
+    Headline("`pbj test` of that office's three cases", "authoring", "test"),
+    Headline("`pbj run` of one of them, with the office's paper", "authoring", "run"),
+    Headline("`pbj check` of an office's own regulation, after a rule edit", "authoring", "check of an own regulation"),
     Headline("Clerks whom two cores serve, 95% of answers within 300 ms", "load", "clerks"),
 )
 
@@ -148,7 +159,9 @@ def describe_setting(results: Results) -> str:
         if machines:
             machine = f"for {' and '.join(sorted(parts[hardware]))}, on {machine}"
         machines.append(machine)
-    setting = f"What pbj-rules {measured[0].release} costs, on {'; '.join(machines)}."
+    setting = f"What pbj-rules {VERSION} costs, on {'; '.join(machines)}."
+    if any(result.release == AFTER_RELEASE for result in measured):
+        setting += f" {UNRELEASED_MARK} marks the figures of {AFTER_RELEASE}."
     return f"{setting} Times are CPU times unless they say wall-clock."
 
 
@@ -156,9 +169,17 @@ def format_headlines(results: Results) -> str:
     rows = ["| What users wait for | Figure |", "|---|--:|"]
     for job, part, candidate in HEADLINES:
         result = find_result(results, part, candidate)
-        figure = NOT_MEASURED if result is None else format_with_unit(result, candidate)
-        rows.append(f"| {job} | {figure} |")
+        if result is None:
+            rows.append(f"| {job} | {NOT_MEASURED} |")
+        else:
+            rows.append(f"| {mark_unreleased(job, result)} | {format_with_unit(result, candidate)} |")
     return "\n".join(rows)
+
+
+def mark_unreleased(label: str, result: Result) -> str:
+    if result.release == AFTER_RELEASE:
+        return f"{label} {UNRELEASED_MARK}"
+    return label
 
 
 def format_shortfalls(measured: Sequence[Result]) -> str:
@@ -185,6 +206,8 @@ def format_details(results: Results) -> str:
                 blocks.append(f"**{result.title}**")
             blocks.append(format_detailed_targets(result))
             method = f"Rounds: {result.rounds}; system load: {result.load}."
+            if result.release == AFTER_RELEASE:
+                method += f" Measured on {AFTER_RELEASE}."
             if is_whole_in_summary(result):
                 blocks.append(f"The summary has the table. {method}")
             else:
@@ -234,7 +257,7 @@ def format_target(target: Target) -> str:
 
 def format_table(result: Result, candidates: Sequence[str]) -> str:
     rows = [f"| {name} | {format_median(result, name)} |" for name in candidates]
-    return "\n".join([f"| {result.title} | {result.unit} |", "|---|--:|", *rows])
+    return "\n".join([f"| {mark_unreleased(result.title, result)} | {result.unit} |", "|---|--:|", *rows])
 
 
 def format_with_unit(result: Result, name: str) -> str:

@@ -14,10 +14,12 @@ from typing import Final
 
 from attrs import asdict, frozen
 
-from benchmarks.measuring import Measurement, Must
+from benchmarks.measuring import ROOT, Measurement, Must
 from pbj_rules.version import VERSION
 
 FILE: Final = Path(__file__).with_name("results.json")
+CHANGELOG: Final = ROOT / "CHANGELOG.md"
+AFTER_RELEASE: Final = f"{VERSION} with unreleased changes"
 MET: Final = "met"
 SLOWER: Final = "met, but **slower**"
 MISSED: Final = "**missed**"
@@ -59,7 +61,26 @@ def measure(one: Measurement, max_rounds: int) -> Result:
     medians = {name: float(f"{median(each[name] for each in rounds):.4g}") for name in one.turns}
     targets = [check_target(must, [*map(must.figure, rounds)]) for must in one.musts]
     load = round(os.getloadavg()[0], 1)
-    return Result(one.title, one.note, one.unit, [*one.ours], medians, targets, len(rounds), load, describe_machine())
+    return Result(
+        title=one.title,
+        note=one.note,
+        unit=one.unit,
+        ours=[*one.ours],
+        medians=medians,
+        targets=targets,
+        rounds=len(rounds),
+        load=load,
+        machine=describe_machine(),
+        release=describe_version(CHANGELOG.read_text(encoding="utf-8")),
+    )
+
+
+def describe_version(changelog: str) -> str:
+    """Return the version that is measured. A checkout keeps a release's number until the next is set."""
+    headings = changelog.splitlines()
+    if "## Unreleased" in headings and f"## {VERSION}" in headings:
+        return AFTER_RELEASE
+    return VERSION
 
 
 def check_target(must: Must, figures: Sequence[float]) -> Target:
@@ -107,7 +128,7 @@ def load_results() -> dict[str, list[Result]]:
     results: dict[str, list[Result]] = {}
     for part, entries in stored.items():
         for entry in entries:
-            if entry.get("release") != VERSION:
+            if entry.get("release") not in (VERSION, AFTER_RELEASE):
                 continue
             entry["targets"] = [Target(**target) for target in entry["targets"]]
             results.setdefault(part, []).append(Result(**entry))

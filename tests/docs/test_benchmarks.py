@@ -11,7 +11,8 @@ from benchmarks.decisions import list_targets
 from benchmarks.measuring import costs, faster, limit_figure
 from benchmarks.readme import read_example, read_expected_output
 from benchmarks.release import IN_RELEASE, compare_with_release
-from benchmarks.results import Result, check_target, load_results
+from benchmarks.results import AFTER_RELEASE, Result, check_target, describe_version, load_results
+from pbj_rules.version import VERSION
 
 PAGES = ("PAGE", "DETAILS", "README")
 
@@ -79,9 +80,9 @@ def test_page_leads_with_waits_and_peers():
     assert headings[:2] == ["Beside peers", "Missed targets and slowdowns"]
 
 
-def test_page_opens_with_at_most_twelve_figures():
+def test_page_opens_with_at_most_seventeen_figures():
     opening = report.PAGE.read_text(encoding="utf-8").partition("\n## ")[0]
-    assert opening.count("\n| ") - 1 == len(report.HEADLINES) <= 12
+    assert opening.count("\n| ") - 1 == len(report.HEADLINES) <= 17
 
 
 def test_pages_and_readme_match_the_stored_results(write_pages):
@@ -141,6 +142,31 @@ def test_results_of_another_release_are_left_out(tmp_path, monkeypatch):
     monkeypatch.setattr(results, "FILE", tmp_path / "results.json")
     results.save_results({"waits": [current], "load": [earlier]})
     assert load_results() == {"waits": [current]}
+
+
+@pytest.mark.parametrize(
+    ("changelog", "version"),
+    [
+        (f"## {VERSION}\n", VERSION),
+        (f"## Unreleased\n\n## {VERSION}\n", AFTER_RELEASE),
+        ("## Unreleased\n\n## 0.4.0\n", VERSION),  # the new version is set, and its section not yet named
+    ],
+)
+def test_changes_after_a_release_do_not_count_as_that_release(changelog, version):
+    assert describe_version(changelog) == version
+
+
+def test_figures_of_unreleased_changes_are_marked(write_pages):
+    released = {"waits": [make_wait("save", 0.05, 0.06)]}
+    summary, _, _ = write_pages(released)
+    assert "†" not in summary
+
+    later = make_result("Loop", {"run": 0.789}, release=AFTER_RELEASE)
+    summary, details, _ = write_pages({"authoring": [later], **released})
+    assert f"What pbj-rules {VERSION} costs" in summary
+    assert f"† marks the figures of {AFTER_RELEASE}." in summary
+    assert re.findall(r"† \| (.+) \|", summary) == ["789 ms"]
+    assert details.count(AFTER_RELEASE) == 1
 
 
 def test_readme_gets_the_figures_of_its_example(write_pages):
