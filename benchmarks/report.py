@@ -71,20 +71,15 @@ HEADLINES: Final = (
     ),
     Headline("Five Word files as a new process, after an amendment of the rules", "first_call", "new amendment"),
     Headline("A whole tender, scheduled and checked, with all its Word files", "waits", "tender"),
-    Headline("A tender of 300 items, checked and drafted", "waits", "items"),
     Headline("Saving one field on the page", "waits", "save"),
     Headline("The answer to such a save while ten people type; median, wall-clock", "page", "median"),
     Headline("Opening the stage screen of a whole tender", "waits", "stage screen"),
-    Headline("Issuing one correction among many", "waits", "correction"),
     Headline(
         "`pbj check` of an office with one rule file and one paper, after a rule edit",
         "authoring",
         "check after a rule edit",
     ),
     Headline("The same after a template edit", "authoring", "check after a template edit"),
-    Headline("`pbj test` of that office's three cases", "authoring", "test"),
-    Headline("`pbj run` of one of them, with the office's paper", "authoring", "run"),
-    Headline("`pbj check` of an office's own regulation, after a rule edit", "authoring", "check of an own regulation"),
     Headline("Clerks whom two cores serve, 95% of answers within 300 ms", "load", "clerks"),
 )
 

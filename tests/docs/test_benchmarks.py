@@ -80,9 +80,9 @@ def test_page_leads_with_waits_and_peers():
     assert headings[:2] == ["Beside peers", "Missed targets and slowdowns"]
 
 
-def test_page_opens_with_at_most_seventeen_figures():
+def test_page_opens_with_at_most_twelve_figures():
     opening = report.PAGE.read_text(encoding="utf-8").partition("\n## ")[0]
-    assert opening.count("\n| ") - 1 == len(report.HEADLINES) <= 17
+    assert opening.count("\n| ") - 1 == len(report.HEADLINES) <= 12
 
 
 def test_pages_and_readme_match_the_stored_results(write_pages):
@@ -161,7 +161,7 @@ def test_figures_of_unreleased_changes_are_marked(write_pages):
     summary, _, _ = write_pages(released)
     assert "†" not in summary
 
-    later = make_result("Loop", {"run": 0.789}, release=AFTER_RELEASE)
+    later = make_result("Loop", {"check after a rule edit": 0.789}, release=AFTER_RELEASE)
     summary, details, _ = write_pages({"authoring": [later], **released})
     assert f"What pbj-rules {VERSION} costs" in summary
     assert f"† marks the figures of {AFTER_RELEASE}." in summary

@@ -48,12 +48,13 @@ def check_office(office: Office, laws: Container[str] | None = None) -> Report:
     report = Report()
     folders = _list_rule_folders(office, report)
     if laws is not None:
-        report.left_out = [name for name in folders if name not in laws]
+        report.left_out_laws = [name for name in folders if name not in laws]
         folders = {name: sources for name, sources in folders.items() if name in laws}
     _check_rules(office, folders, report)
     _check_unread_files(office, report)
     try:
         papers = office.templates.files.keys() if laws is None else list_touched_papers(office.templates)
+        report.left_out_templates = len(office.templates.files) - len(papers)
         _check_papers(office, papers, report, has_all_laws=len(report.regulations) == len(folders))
     except RuleError:  # reported with the rules; without them, only the form of the field files can be checked
         report.problems += _check_bare_fields(office)

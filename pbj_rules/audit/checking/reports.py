@@ -30,7 +30,8 @@ class Report:
         adjustments: What loading changes in Word files.
         effects: What the office's rules change, in sentences.
         regulations: Those that could be loaded.
-        left_out: The ids of the laws that were not checked.
+        left_out_laws: The ids of the laws that were not checked.
+        left_out_templates: How many shipped templates were not read.
     """
 
     problems: list[Problem] = Factory(list)
@@ -38,4 +39,5 @@ class Report:
     adjustments: list[Adjustment] = Factory(list)
     effects: list[str] = Factory(list)
     regulations: list[Regulation] = Factory(list)
-    left_out: list[str] = Factory(list)
+    left_out_laws: list[str] = Factory(list)
+    left_out_templates: int = 0

@@ -24,7 +24,7 @@ from tests.office.calculating.offices import (
 
 PERBUP, NEWEST = "perbup-balangan-21-2020", "peraturan-lkpp-3-2026"
 OF_2018, OF_2021, OF_2025 = "perpres-16-2018", "perpres-12-2021", "perpres-46-2025"
-LEFT_OUT = "Tidak diperiksa karena tidak dipakai kantor ini: "
+LEFT_OUT = "Tidak diperiksa, karena tidak tersentuh kantor ini: "
 TENDER = {"kasus": "lama", "sop": "tender-seleksi", "tanggal": "2022-03-01"}
 OWN_ROLES = {"aturan/peran.yaml": "peran: [{id: atasan, nama: Atasan PPID}]"}  # with them its rules stand alone
 
@@ -40,13 +40,15 @@ def read_left_out(printed):
         return set()
     (line,) = lines
     assert "--semua" in line
-    return set(line.removeprefix(LEFT_OUT).partition(".")[0].split(", "))
+    parts = line.removeprefix(LEFT_OUT).partition(".")[0].split(", ")
+    return {part for part in parts if not part.endswith("templat bawaan")}
 
 
 def test_an_office_is_checked_under_the_regulation_and_the_newest_law(folder, capsys):
     assert main(["check", "--kantor", str(folder)]) == 0
     printed = capsys.readouterr().out
     assert read_left_out(printed) == {OF_2018, OF_2021, OF_2025}
+    assert f"{len(Office.open().templates.files)} templat bawaan" in printed
     assert f"{PERBUP}: 13 SOP" in printed
     assert f"{NEWEST}: 23 SOP" in printed
     assert f"{OF_2018}: 23 SOP" not in printed
