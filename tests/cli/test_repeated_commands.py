@@ -61,10 +61,10 @@ def list_built(commands, folder):
 
 
 def test_the_second_run_builds_nothing(tmp_path):
-    add_case(
-        write_files(write_low_bid_office(tmp_path / "pengadaan"), OWN_FIELDS), "low-bid", "harga-rendah: diklarifikasi"
-    )
-    add_case(write_fee_office(tmp_path / "salinan", OWN_ROLES), "fee", "pungutan: ditagih")
+    procurement = write_files(write_low_bid_office(tmp_path / "pengadaan"), OWN_FIELDS)
+    add_case(procurement, "low-bid", "harga-rendah: diklarifikasi")
+    copying = write_fee_office(tmp_path / "salinan", OWN_ROLES)
+    add_case(copying, "fee", "pungutan: ditagih")
     commands = [
         *list_commands("pengadaan", "pengadaan/kasus/low-bid.yaml", "harga-rendah=wajar", LETTER),
         *list_commands("salinan", "salinan/kasus/fee.yaml", "pungutan=ditagih", "tagihan"),

@@ -28,7 +28,8 @@ def find_used_laws(office: Office, case_files: Iterable[str] = ()) -> set[str] |
         packages = _pick_stored_packages(office)
         if packages is None:
             return None
-        for case in (*packages, *case_files):
+        cases: list[Mapping[str, Any] | str] = [*packages, *case_files]
+        for case in cases:
             ruling = office.engine.ruling(office.engine.read(case))
             laws.add(ruling.regulation.id)
     except PbjError:  # the check itself reports it
