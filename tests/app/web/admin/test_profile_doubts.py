@@ -91,10 +91,7 @@ def test_the_api_saves_and_warns(live_desk):
     assert "memuat tahun 2026" in about_year
 
 
-def test_the_check_warns_of_each_doubt_and_succeeds(tmp_path, capsys, monkeypatch):
-    # The shipped laws and templates have their own tests, and take many seconds.
-    monkeypatch.setattr("pbj_rules.audit.checking.offices._check_rules", lambda *_: None)
-    monkeypatch.setattr("pbj_rules.audit.checking.offices.check_templates", lambda _: [])
+def test_the_check_warns_of_each_doubt_and_succeeds(tmp_path, capsys):
     open_office(tmp_path, f"{STRAY_BRACE}/2026", HEAD)
 
     assert main(["check", "--kantor", str(tmp_path)]) == 0
