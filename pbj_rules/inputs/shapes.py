@@ -669,7 +669,8 @@ class Record:
         values = self.absent()
         if not nodes.keys() <= self.fields.keys():
             values |= {key: self._unknown(node, key, place) for key in nodes if key not in self.fields}
-        for key, shape in [(key, item.shape) for key, item in self.fields.items() if item.required or key in nodes]:
+        for key in sorted(self._required | (nodes.keys() & self._positions.keys()), key=self._positions.__getitem__):
+            shape = self.fields[key].shape
             if key in nodes:
                 child = nodes[key]
                 if place.host and child.is_blank() and not self.fields[key].required:
@@ -688,6 +689,14 @@ class Record:
         for key in self._mappings:
             values[key] = dict(values[key])  # each reader gets its own
         return values
+
+    @cached_property
+    def _positions(self) -> dict[str, int]:
+        return {key: position for position, key in enumerate(self.fields)}
+
+    @cached_property
+    def _required(self) -> set[str]:
+        return {key for key, item in self.fields.items() if item.required}
 
     @cached_property
     def _mappings(self) -> tuple[str, ...]:

@@ -25,7 +25,7 @@ from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS, IN_FORCE
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.files import clean_pasted, text_in
-from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
 from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleOf, parse_shape
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
@@ -177,9 +177,14 @@ def ask_about_doubts(settings: Settings) -> Settings:
 
 
 def _refuse_new_doubts(before: Profile, after: Profile) -> None:
-    known = list_profile_doubts(before)
-    if doubts := [doubt for doubt in list_profile_doubts(after) if doubt not in known]:
+    known = set(map(_identify_doubt, list_profile_doubts(before)))
+    if doubts := [doubt for doubt in list_profile_doubts(after) if _identify_doubt(doubt) not in known]:
         raise InputError(evolve(doubt, kode=UNCONFIRMED) for doubt in doubts)
+
+
+def _identify_doubt(doubt: Problem) -> tuple[str, str, str]:
+    """An official who gets a successor moves into a list, which changes a doubt's place and title but not its quote."""
+    return doubt.kode, strip_indexes(doubt.path), doubt.message.partition("“")[2]
 
 
 def _describe_change(

@@ -16,21 +16,22 @@ from pbj_rules.values.money import Money
 __all__ = ["compare_amounts", "doubt_amounts", "question_unit"]
 
 _DIGIT: Final = 10
+_FILL_IN: Final = "Isi jumlah yang sebenarnya."
+_ASK_UNIT: Final = "apakah angkanya dalam ribuan, jutaan, atau miliaran rupiah? Bila ya, tulis jumlah penuhnya"
 
 
 def doubt_amounts(amounts: Sequence[DeclaredValue], limits: AmountLimits, method: str | None) -> Iterator[Slip]:
     """Yield the doubts about the amounts of one case. ``method``: that of its package."""
     totals = []
     for amount in amounts:
-        if amount.value == 0:
-            if not is_named(amount.name, limits.may_be_zero):
-                yield Slip(ODD_AMOUNT, (amount.place,), f"{_describe(amount)}. Isi jumlah yang sebenarnya.")
-        elif amount.name not in limits.totals:
+        if amount.value == 0 and is_named(amount.name, limits.may_be_zero):
             continue
-        elif amount.value < limits.smallest_total:
-            question = question_unit(amount.title, limits.smallest_total)
-            yield Slip(ODD_AMOUNT, (amount.place,), f"{kapital_awal(question)}.")
-        else:
+        is_total = amount.name in limits.totals
+        if is_total and amount.value < limits.smallest_total:
+            yield _doubt_small_total(amount, limits.smallest_total)
+        elif amount.value == 0:
+            yield Slip(ODD_AMOUNT, (amount.place,), f"{_describe(amount)}. {_FILL_IN}")
+        elif is_total:
             totals.append(amount)
     if len(totals) > 1:
         yield from compare_amounts(totals, limits.totals, limits, shares_budget=method in limits.shared_budget_methods)
@@ -38,10 +39,13 @@ def doubt_amounts(amounts: Sequence[DeclaredValue], limits: AmountLimits, method
 
 def question_unit(title: str, smallest: Money) -> str:
     """Return the question about a package's sum that is too small to be in rupiah."""
-    return (
-        f"{title} di bawah {say_value(smallest, Kind.RUPIAH)}: apakah angkanya dalam ribuan, jutaan, atau miliaran "
-        "rupiah? Bila ya, tulis jumlah penuhnya"
-    )
+    return f"{title} di bawah {say_value(smallest, Kind.RUPIAH)}: {_ASK_UNIT}"
+
+
+def _doubt_small_total(amount: DeclaredValue, smallest: Money) -> Slip:
+    limit = f"{amount.key.replace('_', ' ')} di bawah {say_value(smallest, Kind.RUPIAH)}"
+    remedy = f"{kapital_awal(_ASK_UNIT)}." if amount.value else _FILL_IN
+    return Slip(ODD_AMOUNT, (amount.place,), f"{_describe(amount)}, padahal {limit} tidak lazim. {remedy}")
 
 
 def compare_amounts(

@@ -43,7 +43,8 @@ class CaseDeclarations:
         """Return all that a case states."""
         stated = StatedValues()
         for part, declared in self._parts.items():
-            stated.add_record(case.part(part), declared, part, part)
+            if record := case.part(part):
+                stated.add_record(record, declared, part, part)
         for name, answers in case.fakta.items():
             self._add_answers(stated, name, answers)
         for role, given in case.pejabat.items():

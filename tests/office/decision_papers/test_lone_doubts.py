@@ -44,7 +44,7 @@ def test_its_own_method_is_not():
     ("amounts", "words"),
     [
         ({"pagu": 0}, "tertulis Rp0"),
-        ({"pagu": 120}, "apakah angkanya dalam ribuan, jutaan, atau miliaran"),
+        ({"pagu": 120}, "Apakah angkanya dalam ribuan, jutaan, atau miliaran"),
         ({"pagu": 120_000_000_000, "hps": 11_000_000_000}, "jauh di atas HPS"),
     ],
 )
