@@ -69,6 +69,7 @@ class DateLimits:
     farthest_days: int = key(_DAYS, name="terjauh_hari")
     empty: tuple[date, ...] = key(TupleOf(Day()), name="kosong")
     acts: tuple[str, ...] = key(_NAMES, name="tindakan")
+    plans: tuple[str, ...] = key(_NAMES, name="rencana")
     may_precede: tuple[str, ...] = key(_NAMES, name="boleh_lama")
     may_follow: tuple[str, ...] = key(_NAMES, name="boleh_menyusul")
     start_words: tuple[str, ...] = key(_WORDS, name="kata_awal")

@@ -171,9 +171,10 @@ class Course:
         return bool(find_paper_id(day)) or is_named(day.name, self.limits.acts)
 
     def _may_be_first(self, day: DeclaredValue) -> bool:
-        """A package may be opened months before its first act. That is hardly the paper that ends it."""
-        has_other_act = any(other is not day and self._is_act(other) for other in self._neighbours)
-        return not has_other_act and day.place not in self.closing
+        """A package may be planned months before its first dated act. That is hardly the paper that ends it."""
+        others = [other for other in self._neighbours if other is not day and self._is_act(other)]
+        follows_only_plans = all(is_named(other.name, self.limits.plans) for other in others)
+        return follows_only_plans and day.place not in self.closing
 
     def _may_precede(self, day: DeclaredValue) -> bool:
         is_standing = day.value < self.start.value and is_named(day.name, self.limits.may_precede)

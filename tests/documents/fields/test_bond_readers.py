@@ -19,10 +19,10 @@ FORMULAS = {
 # These judge the list as it was typed. A paper's own list has the extensions that an addendum only demands.
 CHECKS = {
     "adendum-belum-selaras": 2,
-    "jaminan-berakhir-sebelum-kontrak": 3,
+    "jaminan-berakhir-sebelum-kontrak": 6,
     "jaminan-perlu-dipastikan": 4,
-    "jaminan-tidak-benar": 1,
-    "nilai-jaminan-kurang": 2,
+    "jaminan-tidak-benar": 4,
+    "nilai-jaminan-kurang": 5,
     "penerbit-jaminan-bukan-bank": 1,
 }
 

@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.blanks import Blank, Blanks
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.parties import bidders, holder_of
+from pbj_rules.engine.result import SLIPS
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.checks.deadlines import EARLY, build_case, find_ids
 from tests.documents.checks.packages import OFFICE
@@ -44,7 +45,8 @@ def test_papers_and_checks_share_winner_and_price(tmp_path, override, bid, other
     firms = [*others, {"nama": "CV Satu", "penawaran": {"harga": 900, **bid}}]
     case = office.engine.read(CASE | {"penyedia": firms, "isian": {"kontrak": {"nilai": 5000}}})
     printed = bidders(case, Filler(Blanks()), {}, office.templates.definitions)["pemenang"]["harga"]
-    checked = [one.pesan for one in office.check(case) if "isian.kontrak.nilai" in one.tempat]
+    findings = [finding for finding in office.check(case) if finding.id not in SLIPS]  # no package costs Rp900
+    checked = [finding.pesan for finding in findings if "isian.kontrak.nilai" in finding.tempat]
     assert (None if isinstance(printed, Blank) else printed) == price
     assert [f"Rp{price}" in message for message in checked] == ([True] if price else [])
 
