@@ -10,7 +10,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.guard_terms import GuardTerms
 from pbj_rules.documents.guards.declared_values import Slip
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
+from pbj_rules.engine.result import EMPTY_TEXT, MISSED_DEADLINE, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
 
 __all__ = ["add_slips"]
 
@@ -68,7 +68,8 @@ def _point_at(finding: Pemeriksaan, slip: Slip) -> Pemeriksaan:
     """A check takes its values to be true. With an estimate that lacks a digit, it would have every bid failed."""
     place = slip.places[0]
     is_elsewhere = not _is_within(finding.tempat[0], place)
-    if slip.is_located and is_elsewhere and place in finding.conflicting:
+    is_about_one_paper = not finding.takes_reason or finding.id == MISSED_DEADLINE  # its first place says which
+    if slip.is_located and is_elsewhere and place in finding.conflicting and not is_about_one_paper:
         others = [other for other in finding.conflicting if other != place]
         finding = evolve(finding, tempat=(place, *others), perbaikan="", seharusnya={})
     if slip.is_located and is_elsewhere:
