@@ -43,7 +43,7 @@ class RowMarks:
         remarks, unread = [], []
         for at, (heading, field) in enumerate(zip(table.headings, table.fields, strict=True)):
             if field is not None:
-                if field.place == PERIOD:
+                if field.place in (PERIOD, "tanggal_status"):  # a heading may say that the day is a revocation's
                     unread.append(at)
             elif mentions("kolom_keterangan", heading) and find_alias(aliases, heading) != UNUSED:
                 remarks.append(at)

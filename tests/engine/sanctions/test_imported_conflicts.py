@@ -66,6 +66,7 @@ PAGE = f"<table><tr><th>Penyedia<th>Mulai<th>Selesai<tr><td>{NAME}{{}}<td>14 Mar
 TABLES = {
     "second status": ([[*HEAD, "Status Daftar Hitam"], [*ROW, "Dicabut"]], "tanya"),
     "day of revocation": ([[*HEAD, "Tanggal Pencabutan"], [*ROW, "20/04/2026"]], "tanya"),
+    "later revocation": ([[*HEAD, "Status", "Tanggal Pencabutan"], [*ROW, "Dicabut", "13/03/2027"]], "masuk"),
     "no day of revocation": ([[*HEAD, "Tanggal Pencabutan"], [*ROW, "-"]], "masuk"),
     "not revoked": ([[*HEAD, "Dicabut?"], [*ROW, "tidak"]], "masuk"),
     "any column": ([[*HEAD, "Tindak lanjut"], [*ROW, "Sanksi ditunda oleh PTUN"]], "tanya"),
