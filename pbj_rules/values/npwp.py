@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import Final
 from unicodedata import normalize
 
-__all__ = ["HIDDEN", "canonical_npwp", "parse_mask", "parse_npwp", "restore_npwp"]
+__all__ = ["HIDDEN", "canonical_npwp", "has_assumed_zeros", "parse_mask", "parse_npwp", "restore_npwp"]
 
 HIDDEN: Final = "*"
 
@@ -56,6 +56,18 @@ def restore_npwp(written: str) -> str:
         return written
     digits = _positions(written)[:_LENGTH]
     return written if re.sub(r"[-. ]", "", written) == digits else digits
+
+
+def has_assumed_zeros(written: str) -> bool:
+    """Return whether an NPWP is whole only with zeros put before it. It may lack another digit instead.
+
+    >>> has_assumed_zeros("22223334735000"), has_assumed_zeros("022223334735000"), has_assumed_zeros("0222")
+    (True, False, False)
+    """
+    if parse_npwp(written) is None or not _positions(written).startswith("0"):
+        return False
+    digits = re.sub("[^0-9]", "", normalize("NFKC", written))
+    return not digits.startswith("0")
 
 
 def canonical_npwp(written: str) -> str:

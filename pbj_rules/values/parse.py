@@ -15,7 +15,7 @@ from pbj_rules.values.convention import FILE, FORM, Convention, ParseError
 from pbj_rules.values.dates import parse_date
 from pbj_rules.values.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
 from pbj_rules.values.money import parse_exact_amount, parse_money, round_money
-from pbj_rules.values.npwp import restore_npwp
+from pbj_rules.values.npwp import has_assumed_zeros, restore_npwp
 from pbj_rules.values.numbers import format_number, is_ambiguous, parse_count, parse_number, to_decimal
 from pbj_rules.values.quantities import normalize_quantity
 from pbj_rules.values.spellings import list_spellings, match_spelling
@@ -152,6 +152,8 @@ def _parse_textual(kind: str, raw: object, convention: Convention) -> str:
     text = " ".join(parse_text(raw).split())
     if kind == "ukuran" and isinstance(raw, str):
         return normalize_quantity(text, convention)
+    if kind == "npwp" and not convention.table and has_assumed_zeros(text):
+        return text  # as it was typed, so that its guard asks whether a zero or another digit is missing
     if kind in ("nip", "npwp"):
         text = restore_npwp(text) if kind == "npwp" else text.removeprefix("'")
         try:

@@ -9,8 +9,8 @@ from typing import Final
 from pbj_rules.documents.fields.guard_terms import GuardTerms, is_named
 from pbj_rules.documents.guards.declared_values import DeclaredValue, Slip
 from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID, Pemeriksaan
-from pbj_rules.values.formatting import NIK_DIGITS, NIP_DIGITS, NO_NIP, kapital_awal, keep_digits
-from pbj_rules.values.npwp import parse_mask
+from pbj_rules.values.formatting import NIK_DIGITS, NIP_DIGITS, NO_NIP, kapital_awal, keep_digits, npwp
+from pbj_rules.values.npwp import has_assumed_zeros, parse_mask
 
 __all__ = ["TEXT_KINDS", "doubt_text", "find_id_kind", "is_empty_text", "list_invalid"]
 
@@ -28,6 +28,12 @@ def doubt_text(stated: DeclaredValue, terms: GuardTerms) -> Slip | None:
         )
         return Slip(EMPTY_TEXT, (stated.place,), message)
     kind = find_id_kind(stated.name, stated.entry.kind, terms)
+    if kind == "NPWP" and has_assumed_zeros(text):
+        message = (
+            f"{kapital_awal(stated.title)} tertulis “{text}”, yang kurang angkanya, dan dibaca {npwp(text)}. "
+            "Apakah yang hilang memang nol di depannya? Tulis NPWP itu lengkap."
+        )
+        return Slip(ODD_ID, (stated.place,), message)
     if not kind or _is_whole(text, kind):
         return None
     count = len(keep_digits(text))

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from attrs import Factory, evolve, frozen
 
-from pbj_rules.documents.tables.cells import BadCell, Cell, Row
+from pbj_rules.documents.tables.cells import BadCell, Cell, Row, cell_text
 from pbj_rules.documents.tables.currencies import find_currency, is_currency_column, read_currency, refuse_currency
 from pbj_rules.documents.tables.headings import Header
 from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
@@ -17,6 +17,7 @@ from pbj_rules.documents.tables.vocabulary import is_blank, mentions
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, describe_guess, find_scale
 from pbj_rules.values.convention import Convention
+from pbj_rules.values.npwp import has_assumed_zeros
 from pbj_rules.values.parse import parse_value
 from pbj_rules.values.spellings import describe_uncovered
 
@@ -113,10 +114,10 @@ class Converter:
         scanned = [(at, scanner) for at, scanner in scanners.items() if scanner.kind in SCANNED_KINDS]
         multiplied, scaled = {at for at, scanner in scanned if scanner.scale > 1}, set[int]()
         plain, unsure = set[int](), set[int]()
-        choices = [at for at, _, field in used if field.choices]
+        texts = {at: field for at, _, field in used if field.choices or field.kind == "npwp"}
         doubts: dict[int, str] = {}
-        for row in rows if scanned or choices else ():
-            doubts |= _doubt_cells(row, names, choices)
+        for row in rows if scanned or texts else ():
+            doubts |= _doubt_cells(row, names, texts)
             for at in multiplied:
                 if at in row.scaled:
                     scaled.add(at)
@@ -161,7 +162,7 @@ class Converter:
         """Yield what `notes` doubts about the cells of one row."""
         for column in self.columns:
             cell = record.cells.get(column.field.place) if column.doubt else None
-            if cell is not None and (not column.field.choices or describe_uncovered(str(cell))):
+            if cell is not None and (column.field.kind == "rupiah" or _doubt_text(column.field, cell)):
                 yield f"kolom `{column.heading:.80}`: {column.doubt}"
 
     def convert(self, row: Row) -> Record:
@@ -207,19 +208,27 @@ def _find_column_currency(heading: str, units: Iterable[str]) -> str:
     return next(filter(None, map(find_currency, (heading, *units))), "")
 
 
-def _doubt_cells(row: Row, amounts: Container[int], choices: Iterable[int]) -> dict[int, str]:
-    """Return, by column, the doubts about a row's amounts in a foreign format, and its choices that are not covered."""
+def _doubt_cells(row: Row, amounts: Container[int], texts: Mapping[int, Field]) -> dict[int, str]:
+    """Return, by column, the doubts about a row's amounts in a foreign format, and about its texts."""
     doubts = {}
     for at, currency in row.currencies:
         if at in amounts:
             doubts[at] = (
                 f"format selnya menampilkan {currency}, tetapi angkanya dibaca sebagai rupiah; periksa mata uangnya"
             )
-    for at in choices:
-        cell = row.cells[at] if at < len(row.cells) else None
-        if isinstance(cell, str) and (doubt := describe_uncovered(cell)):
+    for at, field in texts.items():
+        if at < len(row.cells) and (doubt := _doubt_text(field, row.cells[at])):
             doubts[at] = doubt
     return doubts
+
+
+def _doubt_text(field: Field, cell: Cell) -> str:
+    """Return the doubt about an NPWP that gets leading zeros, or a choice that is not covered; else an empty text."""
+    if field.kind == "npwp" and has_assumed_zeros(cell_text(cell)):
+        return "NPWP yang kurang angkanya diberi nol di depannya; pastikan bukan angka lain yang hilang"
+    if field.choices and isinstance(cell, str):
+        return describe_uncovered(cell)
+    return ""
 
 
 def restore_code(code: object) -> str:
