@@ -294,10 +294,9 @@ daftar_hitam:
   Status Sanksi: status
   Status Tayang: status
   Tgl Status: tanggal_status
-  Tanggal Pencabutan: tanggal_status
-  Tgl Pencabutan: tanggal_status
-  Tanggal Dicabut: tanggal_status
-  Tanggal Pembatalan: tanggal_status
+  Tgl Pencabutan: tanggal_pencabutan
+  Tanggal Dicabut: tanggal_pencabutan
+  Tanggal Pembatalan: tanggal_pencabutan
   No SK: nomor_sk
   SK Penetapan: nomor_sk
   K/L/PD: penetap

@@ -14,7 +14,7 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.bulk.columns import case_of_json
-from pbj_rules.bulk.listed_marks import MARKS, RowMarks
+from pbj_rules.bulk.listed_marks import MARKS, REVOKED_ON, RowMarks
 from pbj_rules.bulk.listed_periods import PERIOD, Periods
 from pbj_rules.bulk.sources import Lines
 from pbj_rules.documents.tables.account import Account
@@ -51,6 +51,7 @@ _FIELDS: Final = (
         if key not in MARKS
     ),
     Field(PERIOD),
+    Field(REVOKED_ON, "tanggal"),
 )
 PLACES: Final = tuple(field.place for field in _FIELDS)
 
@@ -157,6 +158,8 @@ def _convert_record(record: Record) -> dict[str, Any]:
         entry["nama"] = re.sub(r"\s*\n\s*", "; ", entry["nama"])
     if "npwp" in entry:
         entry["npwp"] = str(entry["npwp"])
+    if REVOKED_ON in entry:
+        entry["tanggal_status"] = entry.pop(REVOKED_ON)
     if "status" in record.cells and "status" not in entry:
         entry["status"] = "tidak terbaca"
     return entry

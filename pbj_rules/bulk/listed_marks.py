@@ -18,9 +18,10 @@ from pbj_rules.engine.sanctions.revocations import mentions_revocation
 from pbj_rules.inputs.shapes import Flag
 from pbj_rules.values.dates import find_date
 
-__all__ = ["MARKS", "RowMarks"]
+__all__ = ["MARKS", "REVOKED_ON", "RowMarks"]
 
 MARKS: Final = ("keterangan", "dicoret", "tanggal_campur")  # the keys of an entry that no single column gives
+REVOKED_ON: Final = "tanggal_pencabutan"  # a column that gives the day of the status, and speaks of a revocation too
 _DAYS: Final = ("mulai", "selesai")
 _ISO: Final = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")  # how a converted date is saved as CSV
 
@@ -43,7 +44,7 @@ class RowMarks:
         remarks, unread = [], []
         for at, (heading, field) in enumerate(zip(table.headings, table.fields, strict=True)):
             if field is not None:
-                if field.place in (PERIOD, "tanggal_status"):  # a heading may say that the day is a revocation's
+                if field.place in (PERIOD, REVOKED_ON):
                     unread.append(at)
             elif mentions("kolom_keterangan", heading) and find_alias(aliases, heading) != UNUSED:
                 remarks.append(at)

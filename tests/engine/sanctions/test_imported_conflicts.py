@@ -67,6 +67,15 @@ TABLES = {
     "second status": ([[*HEAD, "Status Daftar Hitam"], [*ROW, "Dicabut"]], "tanya"),
     "day of revocation": ([[*HEAD, "Tanggal Pencabutan"], [*ROW, "20/04/2026"]], "tanya"),
     "later revocation": ([[*HEAD, "Status", "Tanggal Pencabutan"], [*ROW, "Dicabut", "13/03/2027"]], "masuk"),
+    "later revocation beside the day of the status": (
+        [[*HEAD, "Status", "Tanggal Status", "Tanggal Pencabutan"], [*ROW, "Dicabut", "14/03/2026", "13/03/2027"]],
+        "masuk",
+    ),
+    "two columns of revocation days": (
+        [[*HEAD, "Status", "Tanggal Pembatalan", "Tanggal Pencabutan"], [*ROW, "Tayang", "-", "20/04/2026"]],
+        "tanya",
+    ),
+    "a word for a day of revocation": ([[*HEAD, "Tanggal Pencabutan"], [*ROW, "tidak"]], "masuk"),
     "no day of revocation": ([[*HEAD, "Tanggal Pencabutan"], [*ROW, "-"]], "masuk"),
     "not revoked": ([[*HEAD, "Dicabut?"], [*ROW, "tidak"]], "masuk"),
     "any column": ([[*HEAD, "Tindak lanjut"], [*ROW, "Sanksi ditunda oleh PTUN"]], "tanya"),
