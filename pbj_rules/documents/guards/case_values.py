@@ -19,6 +19,7 @@ __all__ = ["CaseDeclarations", "add_officials"]
 _BIDDER: Final = Declarations(BIDDERS)
 _OFFICIAL: Final = Declarations(OFFICIALS)
 _MEMBER: Final = Declarations(MEMBERS)
+_FIGURES: Final = ("rupiah", "bilangan")
 _LISTED_NPWP: Final = Entry(name="npwp", title="NPWP", kind="npwp")
 
 
@@ -69,11 +70,15 @@ class CaseDeclarations:
         if paper not in self._papers:
             self._papers[paper] = Declarations(self._fields.entries_of(paper)), self._name_paper(paper)
         declared, title = self._papers[paper]
-        if isinstance(isian[paper], list | tuple):
-            copies = list_entries(isian[paper])
-            stated.lists.append(DeclaredList(f"isian.{paper}", paper, f"daftar {title}", self._fields.common, copies))
+        first = len(stated.values)
         for _, place, entries in list_copies(isian, paper):
             stated.add_record(entries, declared, place, paper, title)
+        if isinstance(isian[paper], list | tuple):
+            # Copies that differ only in their firm, such as invitations, share a day. They state no figures.
+            has_figures = any(value.entry.kind in _FIGURES for value in stated.values[first:])
+            day = "tanggal" if has_figures else ""
+            copies, columns = list_entries(isian[paper]), self._fields.common
+            stated.lists.append(DeclaredList(f"isian.{paper}", paper, f"daftar {title}", columns, copies, day))
 
     def _name_paper(self, paper: str) -> str:
         from pbj_rules.documents.checks.names import call_paper  # a lone decision has no papers

@@ -42,13 +42,14 @@ class DeclaredValue(NamedTuple):
 
 
 class DeclaredList(NamedTuple):
-    """One stated list. ``name``: as for a value."""
+    """One stated list. ``name``: as for a value. ``day``: the column whose date may stand in for a row's `label`."""
 
     place: str
     name: str
     title: str
     columns: Sequence[Entry]
     rows: Sequence[Mapping[str, Any]]
+    day: str = ""
 
     @property
     def label(self) -> str:

@@ -10,7 +10,7 @@ from pbj_rules.documents.fields.guard_terms import GuardTerms
 from pbj_rules.documents.guards.declared_values import DeclaredList, Slip
 from pbj_rules.documents.guards.texts import find_id_kind, is_empty_text
 from pbj_rules.engine.result import REPEATED_ROW
-from pbj_rules.values.formatting import keep_digits
+from pbj_rules.values.formatting import keep_digits, tanggal_panjang
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.npwp import parse_npwp
 
@@ -94,6 +94,8 @@ def _doubt_copies(listed: DeclaredList, read: Callable[[str], Any]) -> Iterator[
         if other == index:
             continue
         label = row.get(listed.label) or _find_shared_label(listed, read, index, other)
+        if not label and row.get(listed.day):
+            label = tanggal_panjang(row[listed.day])
         if label:
             message = (
                 f"Baris {index + 1} dalam {listed.title} sama dengan baris {other + 1}: “{_shorten(str(label))}”. "

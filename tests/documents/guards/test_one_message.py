@@ -35,6 +35,9 @@ SCREENED = with_values(AWARD, {"daftar_hitam": [OTHER_FIRM]})
 WINNER_AGAIN = with_values(AWARD["penyedia"][1], {"nama": "PT. Contoh Meratus", "npwp": "00.000.000.0-000.000"})
 BONDED = with_values(CONTRACT, {"isian.surat-jaminan[1].mulai": "2020-06-02"})
 BOND_LETTER = CONTRACT["isian"]["surat-jaminan"][0]
+PROGRESS = "ba-pemeriksaan-termin"
+INSPECTED = with_values(CONTRACT, {f"isian.{PROGRESS}[1].nomor": None, f"isian.{PROGRESS}[2].nomor": None})
+INSPECTION = INSPECTED["isian"][PROGRESS][0]
 
 # A case, the place of its slip, the value there, the finding, and a paper that warns of it.
 SLIPS = {
@@ -55,11 +58,14 @@ SLIPS = {
     "closing paper before the case": (QUORUM, f"isian.{FAILURE}.tanggal", "2026-02-26", ODD_DATE, FAILURE),
     "date that changes a decision": (LATER_APPLICANT, CHECKED_ON, "2026-03-03", ODD_DATE, CLEARANCE),
     "short NIP": (QUORUM, "pejabat.kepala_ukpbj.nip", "19750412199803100", ODD_ID, FAILURE),
+    "NPWP without its zero and another digit": (AWARD, "penyedia[1].npwp", "3456789141300", ODD_ID, NAMING),
+    "NPWP of bare digits that lacks one": (AWARD, "penyedia[1].npwp", "81234567890123", ODD_ID, NAMING),
     "short NPWP in the blacklist": (SCREENED, "daftar_hitam[1].npwp", "00.111.222.3-735.00", ODD_ID, "bahp"),
     "repeated person": (QUORUM, "pejabat.pokja[3]", MEMBER, REPEATED_ROW, FAILURE),
     "repeated firm": (AWARD, "penyedia[2]", WINNER_AGAIN, REPEATED_ROW, "bahp"),
     "repeated row": (TENDER, "isian.bapp.pokok_penjelasan[2]", {"uraian": "Lingkup  pekerjaan"}, REPEATED_ROW, "bapp"),
     "repeated copy": (CONTRACT, "isian.surat-jaminan[2]", BOND_LETTER, REPEATED_ROW, "surat-jaminan.2"),
+    "repeated copy without a number": (INSPECTED, f"isian.{PROGRESS}[2]", INSPECTION, REPEATED_ROW, f"{PROGRESS}.2"),
     "empty text": (AWARD, "penyedia[1].nama", "None", EMPTY_TEXT, NAMING),
 }
 LAWFUL = {
@@ -72,6 +78,7 @@ LAWFUL = {
     "package opened months before its first act": (QUORUM, {"tanggal": "2025-10-20"}),
     "budget of many purchases": (PURCHASE, {"paket.pagu": 600_000_000}),
     "short NPWP of a firm that the case never meets": (SCREENED, {"daftar_hitam[1].npwp": "77.181.292.3-735.00"}),
+    "NPWP of bare digits": (AWARD, {"penyedia[1].npwp": "001112223735000"}),
     "name that only begins like an empty value": (AWARD, {"penyedia[1].nama": "Nonesa Karya"}),
 }
 
@@ -120,6 +127,11 @@ def test_a_clarified_price_of_zero_is_still_doubted():
 def test_a_swapped_date_is_told_with_the_day_that_was_meant():
     (finding,) = EXAMPLE.evaluate(with_values(AWARD, {BID_DAY: "2026-12-03"})).pemeriksaan
     assert "Apakah maksudnya 12 Maret 2026?" in finding.pesan
+
+
+def test_a_short_npwp_is_told_with_the_number_that_is_printed():
+    (finding,) = EXAMPLE.evaluate(with_values(AWARD, {"penyedia[1].npwp": "3456789141300"})).pemeriksaan
+    assert "dibaca 00.345.678.9-141.300" in finding.pesan
 
 
 def test_members_without_a_nip_are_told_apart_by_name():
