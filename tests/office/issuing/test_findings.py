@@ -162,3 +162,14 @@ def test_older_rules_doubt_a_check_that_is_dated_within_a_sanction():
         case["tanggal"] = "2020-09-14"
         doubts = find_doubts(FINDING, case, "hasil-daftar-hitam", office=older)
         assert summarize(doubts) == [(Level.EXPLAIN, "hasil-daftar-hitam")] * count
+
+
+def test_a_slip_that_a_check_tells_asks_for_a_tick_too():
+    case = load(TENDER)
+    assert find_doubts(FINDING, case, AWARD) == []
+    case["penyedia"][0]["penawaran"]["harga"] = 700_000_000
+
+    (doubt,) = find_doubts(FINDING, case, AWARD)
+
+    assert (doubt.level, doubt.spares_programs) == (Level.CONFIRM, True)
+    assert "80%" in doubt.text

@@ -195,6 +195,8 @@ def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
+    if p.startswith(("kantor.", "kop.", "perangkat_daerah.")):  # in the profile
+        return RedirectResponse("/kantor", 303)
     if own_page := {"paket.metode": "/metode", "lampiran": "/lampiran", "tanggal": "/jadwal"}.get(p):
         return _to(package, own_page)
     post = re.fullmatch(r"pejabat\.(\w+)(?:\[.*)?", p)

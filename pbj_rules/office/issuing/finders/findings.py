@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.definitions import Definitions
 from pbj_rules.documents.papers.homes import select_findings
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import (
@@ -13,7 +14,6 @@ from pbj_rules.engine.result import (
     COUNTED_REWORDING,
     LOST_REWORDING,
     MISDATED_DECISION,
-    SLIPS,
     UNCERTAIN_TEMPLATE,
     Pemeriksaan,
 )
@@ -33,32 +33,40 @@ from pbj_rules.office.issuing.doubts import (
 
 def find_open_findings(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each warning about a paper's own entries that a person must answer. None stops a program."""
-    definitions = subject.templates.definitions
     for paper in subject.new:
         for finding in subject.get_view(paper).findings:
-            if finding.tingkat != "periksa" or not finding.tempat or find_paper(finding.tempat[0]) != paper.key:
-                continue
-            if finding.id == AWAITED_ANSWER:
-                level = Level.FIX if paper.key.id in definitions.papers.awaits else Level.EXPLAIN
-                yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
-            elif finding.id in definitions.findings.need_tick:
-                yield Doubt(FINDING, _ask_unless_explained(finding), subject.quote(finding), (paper.name,))
-            elif finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, CHANGED_CLAUSE):
-                yield Doubt(FINDING, Level.CONFIRM, subject.quote(finding), (paper.name,))
-            elif finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
-                level = Level.NOTE if finding.alasan else Level.EXPLAIN
-                yield Doubt(FINDING, level, subject.quote(finding), (paper.name,))
+            if level := _weigh_open_finding(finding, paper.key, subject.templates.definitions):
+                kind = UNANSWERED if finding.id == AWAITED_ANSWER else FINDING
+                yield Doubt(kind, level, subject.quote(finding), (paper.name,))
+
+
+def _weigh_open_finding(finding: Pemeriksaan, paper: PaperKey, definitions: Definitions) -> Level | None:
+    """Return what a warning about a paper's own entries asks of a person. None for any other finding."""
+    if finding.tingkat != "periksa" or not finding.tempat or find_paper(finding.tempat[0]) != paper:
+        return None
+    if finding.id == AWAITED_ANSWER:
+        return Level.FIX if paper.id in definitions.papers.awaits else Level.EXPLAIN
+    if finding.id in definitions.findings.need_tick:
+        return _ask_unless_explained(finding)
+    if finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, CHANGED_CLAUSE):
+        return Level.CONFIRM
+    if finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
+        return Level.NOTE if finding.alasan else Level.EXPLAIN
+    return None
 
 
 def find_slips(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each value that a guard doubts, on the papers that show its finding."""
+    """Yield a doubt for each value that a guard doubts, on the papers that warn of it. A check may speak for it."""
     for paper in subject.new:
         view = subject.get_view(paper)
-        slips = [finding for finding in view.findings if finding.id in SLIPS]
+        slips = [finding for finding in view.findings if finding.slip]
         production = next((made for made in view.productions if made.key == paper.key), None)
         if not slips or production is None:
             continue
-        for slip in select_findings(slips, production, view.papers.match_printed(production), view.papers):
+        is_printed = view.papers.match_printed(production)
+        for slip in select_findings(slips, production, is_printed, view.papers, view.weigh_finding):
+            if slip.tingkat == "salah" or _weigh_open_finding(slip, paper.key, subject.templates.definitions):
+                continue  # it blocks, or is asked about already
             yield Doubt(FINDING, _ask_unless_explained(slip), subject.quote(slip), (paper.name,), spares_programs=True)
 
 

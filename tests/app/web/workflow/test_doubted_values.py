@@ -27,7 +27,7 @@ def begin(desk, values=None):
 def test_the_page_issues_only_with_a_tick(desk, client):
     begin(desk)
     asked = open_stage(client, f"?hanya={PAPER}").check()
-    assert DOUBT in asked.text
+    assert asked.text.count(DOUBT) == 1
 
     assert "Belum diterbitkan" in asked.send(typed={"pasti": []}).text
     assert list_issued(desk, 1) == []
@@ -56,3 +56,9 @@ def test_the_screen_of_a_purchase_asks_once(desk, client):
 
     number = screen.issue({"pasti.temuan": "Namanya memang demikian"})
     assert list_issued(desk, number) == PAPERS
+
+
+def test_a_short_npwp_that_is_typed_is_asked_about(client):
+    screen = Screen(client).fill(FIRST | {"penyedia[1].npwp": "3456789141300"})
+    assert screen.text.count("dibaca 00.345.678.9-141.300") == 1
+    assert screen.send("terbit").answer.status_code == 422
