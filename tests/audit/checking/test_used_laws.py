@@ -11,6 +11,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.touched import list_touched_papers
 from tests.office.calculating.offices import (
     BILL,
+    INPUTS,
     LETTER,
     LOW_BID_RULES,
     RECEIPT,
@@ -68,6 +69,12 @@ def test_a_given_case_adds_its_law(folder, capsys):
     file.write_text(json.dumps(TENDER | {"regulasi": "berlaku"}), "utf-8")
     assert main(["check", str(folder), str(file)]) == 0
     assert read_left_out(capsys.readouterr().out) == {OF_2018, OF_2025}
+
+
+def test_a_case_beside_an_office_is_read_under_its_rules(tmp_path, capsys):
+    folder = write_fee_office(tmp_path / "kantor")
+    assert main(["check", str(folder), str(INPUTS / "fee.yaml")]) == 0
+    assert "dapat dievaluasi" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize(
