@@ -9,8 +9,11 @@ from decimal import Decimal
 from enum import Enum
 from typing import Any, Final
 
-from pbj_rules.errors import Problem
+from attrs import evolve
+
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.characters import UNPRINTABLE, one_line
+from pbj_rules.inputs.database_rows import unwrap_rows
 from pbj_rules.inputs.node_builder import Builder
 from pbj_rules.inputs.nodes import (
     LONGEST_INTEGER,
@@ -22,7 +25,7 @@ from pbj_rules.inputs.nodes import (
     unprintable_text,
 )
 
-__all__ = ["node_from_python", "unwrap_value"]
+__all__ = ["node_from_python", "unwrap_nested_rows", "unwrap_value"]
 
 _PLAIN: Final = frozenset({str, int, bool, dict, list, tuple, date, type(None), WrittenNumber})
 # By name, so that no framework is imported: Django's and Babel's lazy texts, and a primary key.
@@ -35,7 +38,7 @@ _LARGEST_INTEGER: Final = 10**LONGEST_INTEGER
 
 
 def node_from_python(value: Any) -> Node:
-    """The tree of plain Python values (mappings, sequences, scalars), without lines."""
+    """The tree of Python values (mappings, sequences, scalars, and the rows of a database), without lines."""
     reader = _Reader(None)
     return reader.finish(lambda: reader.place(reader.read(value)))
 
@@ -65,6 +68,29 @@ def unwrap_value(value: Any) -> Any:
     return str.__str__(str(value)) if is_text else value
 
 
+def unwrap_nested_rows(value: Any) -> Any:
+    """Do `unwrap_rows` at every depth, for a caller that edits the value or reads it twice. Raises InputError."""
+    return _unwrap_nested(value, {}, MAX_DEPTH)
+
+
+def _unwrap_nested(value: Any, seen: dict[int, tuple[Any, Any]], depth: int) -> Any:
+    """``seen``: each collection by its id, with what it became. A plain one that holds no rows stays itself."""
+    if id(value) in seen:
+        return seen[id(value)][1]
+    plain = value if type(value) in _PLAIN else unwrap_rows(unwrap_value(value))
+    if depth == 0 or not isinstance(plain, Mapping | list | tuple):
+        return value
+    if isinstance(plain, Mapping) and not isinstance(plain, dict):
+        plain = dict(plain)
+    seen[id(value)] = value, plain  # it may hold itself
+    parts = list(plain.values() if isinstance(plain, dict) else plain)
+    unwrapped = [_unwrap_nested(part, seen, depth - 1) for part in parts]
+    if any(new is not old for new, old in zip(unwrapped, parts, strict=True)):
+        plain = dict(zip(plain, unwrapped, strict=True)) if isinstance(plain, dict) else unwrapped
+        seen[id(value)] = value, plain
+    return plain
+
+
 class _Reader(Builder):
     """``keys``: those that lead to the value that is read now, an item's number among them; None before the first."""
 
@@ -74,7 +100,7 @@ class _Reader(Builder):
 
     def read(self, value: Any) -> Node:
         if type(value) not in _PLAIN:
-            value = unwrap_value(value)
+            value = self._unwrap(value)
         if isinstance(value, str):
             if not value.isprintable():
                 self._check(value)
@@ -88,6 +114,15 @@ class _Reader(Builder):
 
     def path(self, key: str | None = None) -> str:
         return format_path((*self.keys, key))
+
+    def _unwrap(self, value: Any) -> Any:
+        value = unwrap_value(value)
+        if isinstance(value, _SCALARS):
+            return value
+        try:
+            return unwrap_rows(value)
+        except InputError as error:
+            raise InputError(evolve(problem, path=self.path()) for problem in error.problems) from None
 
     def _mapping(self, mapping: Mapping[Any, Any]) -> dict[str, Node]:
         self._enter(2 * len(mapping))

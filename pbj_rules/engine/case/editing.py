@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from pbj_rules.errors import refuse_argument
 from pbj_rules.inputs import places
+from pbj_rules.inputs.python_values import unwrap_nested_rows
 
 if TYPE_CHECKING:
     from pbj_rules.engine.case.model import Case
@@ -26,6 +27,7 @@ def with_values(file: Mapping[str, Any] | Case, values: Mapping[str, Any]) -> di
     >>> with_values({"a": ["A", "B", "C"]}, {"a[1]": "a", "a[2]": None})
     {'a': ['a', 'C']}
     """
+    file, values = unwrap_nested_rows(file), unwrap_nested_rows(values)
     if not isinstance(file, Mapping) and not hasattr(file, "to_dict"):
         raise refuse_argument("file", file, "Case atau mapping, mis. `prepared.typed`")
     for warning in places.describe_shifted(values):

@@ -13,6 +13,7 @@ from pbj_rules.engine.case.blacklist_entries import ENTRY, Entry
 from pbj_rules.engine.sanctions.index import Index
 from pbj_rules.errors import InputError, Problem, collect_problems, refuse_argument
 from pbj_rules.inputs import node_from_python
+from pbj_rules.inputs.database_rows import read_rows
 from pbj_rules.inputs.nodes import MAX_PROBLEMS
 from pbj_rules.inputs.shapes import Host, parse_shape
 
@@ -63,7 +64,8 @@ def read_blacklist(entries: Iterable[Mapping[str, Any]], zone: str | None) -> Bl
         raise refuse_argument("blacklist", entries, "daftar entri, masing-masing dengan nama, npwp, mulai dan selesai")
     problems: list[Problem] = []
     read = []
-    for number, entry in enumerate(entries, 1):  # one by one, because a whole list may exceed the limits of a case
+    # One by one, because a whole list may exceed the limits of a case.
+    for number, entry in enumerate(read_rows(entries), 1):
         place = f"blacklist[{number}]"
         with collect_problems(problems):
             node = node_from_python({place: entry}).value[place]  # so that a refused value has its whole path

@@ -1,0 +1,67 @@
+"""Turns a database's rows into mappings, and its cursors and queries into lists. No driver is imported."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from io import IOBase
+from itertools import islice
+from types import GeneratorType
+from typing import Any, Final
+
+from pbj_rules.errors import InputError
+from pbj_rules.inputs.characters import one_line
+from pbj_rules.inputs.nodes import MAX_NODES, too_many
+
+__all__ = ["read_rows", "unwrap_rows"]
+
+_COMMON: Final = frozenset({str, int, bool, float, dict, list, tuple, type(None)})
+# A sequence is a list already. A set has no order, and the lines of a file are no values of a case.
+_LEFT_ALONE: Final = (Sequence, Set, IOBase)
+
+
+def unwrap_rows(value: Any) -> Any:
+    """Return a row as a mapping, a cursor, query or generator as a list, and any other value as it is.
+
+    Raises:
+        InputError: There are more rows than a case may hold, or as in `read_rows`.
+    """
+    if type(value) in _COMMON or isinstance(value, Mapping | type):
+        return value
+    if callable(getattr(value, "keys", None)) and hasattr(value, "__getitem__"):  # such as `sqlite3.Row`
+        columns = list(value.keys())
+        return _name_cells(columns, [value[column] for column in columns])
+    if isinstance(value, Sequence) and hasattr(value, "_fields"):  # a named tuple, or a row of SQLAlchemy
+        return _name_cells(value._fields, value)
+    if isinstance(value, _LEFT_ALONE) or not isinstance(value, Iterable):
+        return value
+    rows = list(islice(read_rows(value), MAX_NODES + 1))
+    if len(rows) > MAX_NODES:
+        raise too_many(None, None)
+    return rows
+
+
+def read_rows(rows: Iterable[Any]) -> Iterator[Any]:
+    """Yield the rows of a cursor, query or generator. A cursor's plain tuples get the names of its columns.
+
+    Raises:
+        InputError: A row names a column twice, or a generator was used up.
+    """
+    if isinstance(rows, GeneratorType) and rows.gi_frame is None:  # else it would say that there are no rows
+        remedy = "buat generator baru, atau simpan isinya dahulu dengan `list(…)`"
+        raise InputError.of("generator ini sudah habis dibaca", remedy=remedy, kode="jenis-tidak-dipakai")
+    for row in rows:
+        description = getattr(rows, "description", None)  # a server's cursor has it only after its first row
+        if type(row) is tuple and isinstance(description, Sequence):
+            yield _name_cells([column[0] for column in description], row)
+        else:
+            yield row
+
+
+def _name_cells(columns: Sequence[Any], cells: Iterable[Any]) -> dict[Any, Any]:
+    row = dict(zip(columns, cells, strict=False))
+    if len(row) < len(columns):  # as after a join of two tables
+        ((column, _),) = Counter(columns).most_common(1)
+        message = f"kolom `{one_line(str(column))}` ada dua kali dalam satu baris"
+        raise InputError.of(message, remedy="hapus salah satunya dari kueri, atau beri nama lain", kode="kolom-ganda")
+    return row

@@ -1,0 +1,142 @@
+"""The rows of a database go in as its driver gives them, on every route that takes Python values."""
+
+import sqlite3
+import subprocess
+import sys
+from collections import namedtuple
+from contextlib import closing
+from itertools import repeat
+
+import pytest
+from sqlalchemy import create_engine, text
+
+from pbj_rules import Desk, InputError, Office, with_values
+from pbj_rules.cli.init import write_office
+
+OFFICE = Office.open()
+FIRM = {"nama": "PT Contoh Meratus", "npwp": "00.111.222.3-735.000"}
+SANCTION = {**FIRM, "mulai": "2026-06-01", "selesai": "2027-05-31"}
+QUERY = "SELECT " + ", ".join(f"'{value}' AS {column}" for column, value in SANCTION.items())
+CASE = {"kasus": "pemohon", "sop": "registrasi-penyedia", "tanggal": "2027-03-01", "penyedia": [FIRM]}
+DJANGO_HOST = """
+import django
+from django.conf import settings
+from django.db import connection, models
+from pbj_rules import Office
+
+settings.configure(DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}})
+django.setup()
+
+class Sanction(models.Model):
+    nama = models.TextField()
+    npwp = models.TextField()
+    mulai = models.DateField()
+    selesai = models.DateField()
+
+    class Meta:
+        app_label = "host"
+
+with connection.schema_editor() as editor:
+    editor.create_model(Sanction)
+Sanction.objects.create(nama="PT Meratus", npwp="00.111.222.3-735.000", mulai="2026-06-01", selesai="2027-05-31")
+firms = Sanction.objects.values("nama", "npwp")
+sanctions = Sanction.objects.values("nama", "npwp", "mulai", "selesai")
+case = {"tanggal": "2027-03-01", "penyedia": firms, "daftar_hitam": sanctions}
+print(Office.open().decide("daftar-hitam", case).nilai)
+"""
+
+
+@pytest.fixture
+def database():
+    with closing(sqlite3.connect(":memory:")) as connection:
+        connection.row_factory = sqlite3.Row
+        yield connection
+
+
+@pytest.fixture(
+    params=["rows", "tuple of rows", "cursor", "plain cursor", "generator", "named tuples", "SQLAlchemy", "mappings"]
+)
+def sanctions(request, database):
+    plain = database.cursor()
+    plain.row_factory = None
+    engine = create_engine("sqlite://")
+    with engine.connect() as connection:
+        yield {
+            "rows": database.execute(QUERY).fetchall(),
+            "tuple of rows": tuple(database.execute(QUERY)),
+            "cursor": database.execute(QUERY),
+            "plain cursor": plain.execute(QUERY),
+            "generator": (entry for entry in [SANCTION]),
+            "named tuples": [namedtuple("Entry", SANCTION)(**SANCTION)],
+            "SQLAlchemy": connection.execute(text(QUERY)),
+            "mappings": connection.execute(text(QUERY)).mappings(),
+        }[request.param]
+    engine.dispose()
+
+
+def test_a_case_takes_them(sanctions):
+    assert OFFICE.read(CASE | {"daftar_hitam": sanctions}) == OFFICE.read(CASE | {"daftar_hitam": [SANCTION]})
+
+
+def test_a_lone_decision_takes_them(sanctions):
+    assert OFFICE.decide("daftar-hitam", CASE | {"daftar_hitam": sanctions}).nilai == "masuk"
+
+
+def test_an_offices_blacklist_takes_them(sanctions):
+    assert Office.open(blacklist=sanctions).decide("daftar-hitam", CASE).nilai == "masuk"
+
+
+def test_a_value_that_is_set_takes_them(sanctions):
+    case = with_values(CASE, {"daftar_hitam": sanctions})
+    assert list(case["daftar_hitam"]) == [SANCTION]
+
+
+def test_a_case_that_is_edited_takes_them(sanctions):
+    case = with_values(CASE | {"daftar_hitam": sanctions}, {"daftar_hitam[1].nomor_sk": "7/2026"})
+    assert case["daftar_hitam"] == [SANCTION | {"nomor_sk": "7/2026"}]
+
+
+def test_a_stored_package_takes_them(database, tmp_path):
+    write_office(tmp_path / "kantor")
+    desk = Desk.open(tmp_path / "kantor")
+    row = database.execute("SELECT 'pemohon' AS kasus, 'registrasi-penyedia' AS sop, '2027-03-01' AS tanggal")
+    package = desk.begin(row.fetchone(), "Staf")
+
+    filled = desk.fill(package.id, "Staf", {"penyedia": [FIRM], "daftar_hitam": database.execute(QUERY)}, key="isi-1")
+
+    assert filled.result.get_decision("daftar-hitam").nilai == "masuk"
+
+
+def test_a_row_may_be_a_part_of_a_case(database):
+    package = database.execute("SELECT 'barang' AS jenis, 120000000000 AS pagu, NULL AS hps").fetchone()
+    assert OFFICE.decide("penetap-pemenang", {"tanggal": "2027-03-01", "paket": package}).nilai == "pa-kpa"
+
+
+def test_a_query_of_django_is_a_list():
+    host = subprocess.run([sys.executable, "-c", DJANGO_HOST], capture_output=True, text=True, check=False)
+    assert (host.stdout.strip(), host.stderr) == ("masuk", "")
+
+
+def find_problem(sanctions):
+    with pytest.raises(InputError) as refusal:
+        OFFICE.read(CASE | {"daftar_hitam": sanctions})
+    (problem,) = refusal.value.problems
+    return problem.kode, problem.path
+
+
+def test_a_column_that_a_join_gives_twice_is_refused(database):
+    assert find_problem(database.execute(f"{QUERY}, 'CV Lain' AS nama")) == ("kolom-ganda", "daftar_hitam[1]")
+
+
+def test_an_endless_generator_is_refused():
+    assert find_problem(repeat(SANCTION)) == ("isi-terlalu-banyak", "daftar_hitam")
+
+
+def test_a_generator_that_was_used_up_clears_nobody():
+    sanctions = (entry for entry in [SANCTION])
+    OFFICE.read(CASE | {"daftar_hitam": sanctions})
+    assert find_problem(sanctions) == ("jenis-tidak-dipakai", "daftar_hitam")
+
+
+def test_a_set_is_still_refused_because_it_has_no_order():
+    assert find_problem({"PT Contoh Meratus"}) == ("jenis-tidak-dipakai", "daftar_hitam")
