@@ -31,6 +31,7 @@ _COMMANDS: Final = {
     "Untuk staf pengadaan": {
         "serve": "buka halaman kantor di peramban: paket, pertanyaan, naskah",
         "samples": "daftar kasus contoh, atau salin ke sebuah folder",
+        "decide": "jawab satu pertanyaan, mis. siapa yang menetapkan pemenang",
         "run": "evaluasi berkas kasus, dan tulis naskah Word-nya",
         "explain": "ceritakan jalannya kasus, baris demi baris",
         "missing": "fakta yang masih diperlukan kasus, dan hanya itu",
@@ -111,7 +112,12 @@ def parse(arguments: list[str]) -> tuple[Command, argparse.Namespace]:
     if not arguments:
         parser.print_help(sys.stdout)
         raise SystemExit(2)
-    options = parser.parse_args(arguments)
+    options, rest = parser.parse_known_args(arguments)
+    if hasattr(options, "values"):  # argparse takes no more of them after an option
+        options.values += [word for word in rest if not word.startswith("-")]
+        rest = [word for word in rest if word.startswith("-")]
+    if rest:
+        parser.error(f"unrecognized arguments: {' '.join(rest)}")
     if options.command is None:
         parser.error("the following arguments are required: PERINTAH")
     if getattr(options, "out", None) == "":

@@ -32,7 +32,7 @@ __all__ = ["main"]
 _VARIABLE: Final = "PBJ_KANTOR"
 _BAD_INPUT: Final = 2
 _FAILED: Final = 1
-_READ_ONLY: Final = ("check", "test")  # they never write, so they need not say that they have not
+_READ_ONLY: Final = ("check", "decide", "test")  # they never write, so they need not say that they have not
 _SHOWN: Final = 100  # problems; a file that is wrong everywhere need not fill the screen
 
 

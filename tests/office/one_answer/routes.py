@@ -33,7 +33,10 @@ class Routes:
         return status, printed.getvalue()
 
     def run_json(self, case):
-        status, printed = self.run("run", self.write(case), "--json")
+        return self.ask("run", self.write(case))
+
+    def ask(self, command, *arguments):
+        status, printed = self.run(command, *arguments, "--json")
         answer = json.loads(printed)
         return answer["kesalahan"][0]["kode"] if status else answer
 
@@ -63,8 +66,21 @@ class Routes:
         return {
             "Office.decide": attempt(lambda: self.office.decide(name, case)),
             "Engine.decide": attempt(lambda: self.office.engine.decide(name, case)),
+            "pbj decide": self.ask("decide", name, self.write(case)),
+            "pbj decide with values": self.ask("decide", name, *spell_values(case)),
             "HTTP decide": self.post(f"/evaluasi/keputusan/{name}", case),
         }
+
+
+def spell_values(case):
+    """Return a case as the words of a command: one for each value, or for each list."""
+    values = {}
+    for key, part in case.items():
+        if isinstance(part, dict):
+            values |= {f"{key}.{name}": value for name, value in part.items()}
+        else:
+            values[key] = part
+    return [f"{place}={value if isinstance(value, str) else json.dumps(value)}" for place, value in values.items()]
 
 
 def rename(case):

@@ -48,8 +48,9 @@ def list_faults(routes, case, name, results):
         outcomes = {route: summarize(answer) for route, answer in answers.items()}
         if len(set(map(str, outcomes.values()))) > 1:
             faults.append(f"the routes differ: {outcomes}")
-    if decisions["HTTP decide"] != lone:
-        faults.append("HTTP adds other warnings or papers")
+    for route in ("HTTP decide", "pbj decide", "pbj decide with values"):
+        if decisions[route] != lone:
+            faults.append(f"{route} adds other warnings or papers")
     taken = whole["prepare"]
     if isinstance(lone, str):
         if taken and lone != FURTHER_FIRM:
@@ -59,6 +60,11 @@ def list_faults(routes, case, name, results):
         faults.append("it is answered, although the whole case ends without it")
     if taken and summarize(taken) != summarize(lone):
         faults.append(f"{summarize(lone)} alone, {summarize(taken)} in the whole case")
+    if taken:
+        prepared = routes.office.prepare(case).result.get_decision(name)
+        about_held_papers = taken.get("peringatan", ())  # only a whole case has papers that wait
+        if set(prepared.peringatan) != {*lone["peringatan"], *about_held_papers}:
+            faults.append("the prepared case's decision has other warnings")
     if taken and not set(taken["naskah"]) <= set(lone["naskah"]):
         faults.append(f"papers {lone['naskah']} alone, {taken['naskah']} in the whole case")
     for finding in result.get("pemeriksaan", ()):
