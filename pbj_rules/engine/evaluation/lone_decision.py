@@ -205,7 +205,11 @@ def check_way(
             stands = describe_decision(case, regulation, answer.memory, last)
             if (stands.nilai, stands.hasil) != (answer.taken.nilai, answer.taken.hasil):
                 raise _refuse_bypass(last, f"kasus ini tidak kembali lagi pada keputusan `{name}`", regulation)
-            warnings += _warn_passed_over(answers, case, len(firings))
+        if not firings:  # the case might come back to the decision, so only its own walk tells whether it does
+            firings = [
+                firing for firing in walker.run(program, answer.memory).firings if firing.rule.decision is decision
+            ]
+        warnings += _warn_passed_over(answers, case, len(firings))
     return warnings
 
 
@@ -215,8 +219,8 @@ def _warn_passed_over(answers: tuple[str, ...], case: Case, visits: int) -> Iter
         given = len(case.fakta.get(name, ()))
         if given > visits:
             yield (
-                f"`fakta.{name}` memuat {given} jawaban, padahal hanya ditanyakan {visits} kali; "
-                "sisanya tidak dipakai. Daftar di situ berarti satu jawaban untuk setiap kunjungan"
+                f"`fakta.{name}` memuat {given} jawaban, padahal hanya ditanyakan {max(visits, 1)} kali; keputusan ini "
+                "hanya memakai yang terakhir. Daftar di situ berarti satu jawaban untuk setiap kunjungan"
             )
 
 

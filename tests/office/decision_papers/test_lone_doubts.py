@@ -16,8 +16,9 @@ def decide_award(**amounts):
     return EXAMPLE.decide("penetap-pemenang", {**DAY, "paket": {"jenis": "barang", **amounts}})
 
 
-def test_two_ids_in_place_of_a_count_are_not_passed_over():
-    decision = decide_quorum([101, 102])
+@pytest.mark.parametrize("law", [PERBUP, "berlaku"])
+def test_two_ids_in_place_of_a_count_are_not_passed_over(law):
+    decision = decide_quorum([101, 102], regulasi=law)
     (warning,) = decision.peringatan
     assert decision.nilai == "terpenuhi"
     assert "`fakta.jumlah_penawaran` memuat 2 jawaban, padahal hanya ditanyakan 1 kali" in warning
