@@ -70,6 +70,8 @@ class Match:
         days = (tanggal_panjang(entry[key]) if key in entry else "(tidak diketahui)" for key in ("mulai", "selesai"))
         labels = {"status": "status", "nomor_sk": "SK", "penetap": "oleh", "alamat": "alamat"}
         more = [f"{label} {entry[key]}" for key, label in labels.items() if key in entry]
+        if "tanggal_status" in entry and parse_status(entry.get("status")) == "dibatalkan":
+            more[0] += f" sejak {tanggal_panjang(entry['tanggal_status'])}"
         parts = [entry["nama"], f"NPWP {entry.get('npwp', 'tidak ada')}", " sampai ".join(days), *more, self.remark]
         return ", ".join(filter(None, parts))
 

@@ -55,3 +55,8 @@ def test_a_revocation_nine_months_later_clears_no_applicant():
     case = with_values(BLACKLIST, revocation)
     assert verdict(OFFICE.evaluate(case).to_dict()) == "masuk"
     assert "tidak masuk" not in read_text(issue_paper(case, CLEARANCE))
+
+
+def test_the_warning_about_a_listed_firm_says_from_when_it_is_revoked():
+    case = registration(tanggal="2026-06-14", daftar_hitam=[REVOKED])
+    assert any("status dicabut sejak 15 Juni 2026" in text for text in OFFICE.decide("daftar-hitam", case).peringatan)
