@@ -22,10 +22,21 @@ def widen_unprinted(drafting: CaseDrafting, findings: Sequence[Pemeriksaan]) -> 
     for finding in findings:
         if finding.slip and _steers_papers(drafting, finding.slip):
             finding = evolve(finding, slip=EVERY_PAPER)
-        if _is_own_error(drafting, finding) and not _is_printed(drafting, finding.conflicting):
-            finding = evolve(finding, holds_all=True)
+        if _is_own_error(drafting, finding):
+            finding = _widen_own_error(drafting, finding)
         widened.append(finding)
     return tuple(widened)
+
+
+def _widen_own_error(drafting: CaseDrafting, finding: Pemeriksaan) -> Pemeriksaan:
+    """If papers print only some of its values, it holds back those papers, and warns the others."""
+    printed = [place for place in finding.conflicting if _is_printed(drafting, [place])]
+    if not printed:
+        return evolve(finding, holds_all=True)
+    is_about_case = not any(map(find_paper, finding.conflicting))
+    if is_about_case and len(printed) < len(finding.conflicting) and finding.alasan is None:
+        return evolve(finding, slip=EVERY_PAPER)
+    return finding
 
 
 def _steers_papers(drafting: CaseDrafting, place: str) -> bool:

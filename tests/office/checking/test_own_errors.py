@@ -25,6 +25,7 @@ UNDATED_CHECKS = """
 pemeriksaan:
   - {id: bmp-kurang, tingkat: salah, dasar: [naskah], bila: paket.bmp < 10, pesan: BMP kurang.}
   - {id: penjelasan-malam, tingkat: salah, dasar: [naskah], bila: bapp.waktu memuat "malam", pesan: Bukan jam kerja.}
+  - {id: bmp-paket-besar, tingkat: salah, dasar: [naskah], bila: pemenang.harga > 1 dan paket.bmp = 11, pesan: Kurang.}
 """
 FIRST, LAST = "pengumuman-tender", "laporan-hasil-pemilihan"
 TENDER = load("mulai/pemenang-oleh-pokja", {"paket.tkdn": 25, "paket.bmp": 10})
@@ -60,6 +61,12 @@ def test_an_error_that_a_paper_prints_holds_that_paper_alone(strict_office):
     with pytest.raises(InputError, match="penjelasan-malam"):
         issue_paper(case, "bapp", strict_office)
     assert issue_paper(case, FIRST, strict_office).nomor
+
+
+def test_an_error_that_papers_print_in_part_warns_the_other_papers(strict_office):
+    drafts = strict_office.prepare(with_values(TENDER, {"paket.bmp": 11}), issued=()).render()
+    levels = [dict(list_warned(draft)).get("bmp-paket-besar") for draft in drafts]
+    assert set(levels) == {"salah", "periksa"}
 
 
 @pytest.mark.parametrize("check", UNPRINTED)
