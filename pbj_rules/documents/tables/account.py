@@ -9,6 +9,7 @@ from typing import Final, NamedTuple, TypeAlias
 from attrs import Factory, define
 
 from pbj_rules.documents.tables.cells import name_sheet
+from pbj_rules.documents.tables.currencies import find_currency
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.money import Money
 
@@ -139,6 +140,9 @@ class Account:
 
     def ignore_columns(self, headings: Iterable[str]) -> None:
         self.unused = list(dict.fromkeys([*self.unused, *filter(None, headings)]))
+        for heading in self.unused:
+            if find_currency(heading):
+                self.note(f"Kolom {heading:.60} menyebut mata uang asing, padahal hanya rupiah yang dicakup.")
 
     def note(self, text: str) -> None:
         if text not in self.notes:

@@ -148,3 +148,9 @@ def test_a_batch_refuses_only_the_row_in_a_foreign_currency(run_batch):
     foreign, local = run_batch(table, "tender-seleksi")
     assert [problem["kode"] for problem in foreign["kesalahan"]] == ["mata-uang-asing"]
     assert local["skema"] == "pbj-hasil/1"
+
+
+@pytest.mark.parametrize("heading", ["Pagu US$", "pagu_usd"])
+def test_a_foreign_column_that_is_not_read_is_named(program, heading):
+    preview = Preview(program, f"Nama Paket;Pagu;{heading};Jenis Pengadaan\nLisensi;480000000;30000;Barang\n")
+    assert f"Kolom {heading} menyebut mata uang asing" in preview.text
