@@ -62,3 +62,10 @@ def test_a_short_npwp_that_is_typed_is_asked_about(client):
     screen = Screen(client).fill(FIRST | {"penyedia[1].npwp": "3456789141300"})
     assert screen.text.count("dibaca 00.345.678.9-141.300") == 1
     assert screen.send("terbit").answer.status_code == 422
+
+
+def test_an_npwp_that_cannot_be_read_is_not_called_empty(client):
+    screen = Screen(client).fill(FIRST | {"penyedia[1].npwp": "1234567890"})
+    assert "NPWP harus 15 atau 16 angka" in screen.text
+    assert "belum diisi" not in screen.text.casefold()
+    assert screen.send("terbit").answer.status_code == 422
