@@ -43,7 +43,7 @@ def list_upkeep(office: Office, today: date) -> list[Upkeep]:
         text = "Kantor belum memilih hukumnya, jadi paket baru hanya mengikuti Perbup. Pilihlah di bagian Hukum."
         due.append(Upkeep("pilihan hukum", text))
     due += _list_vacancies(office, today)
-    due += (Upkeep("isian profil", f"{doubt}.") for doubt in list_profile_doubts(office.profile))
+    due += (Upkeep("isian profil", str(doubt)) for doubt in list_profile_doubts(office.profile))
     blacklist = office.current_blacklist
     for warning in list_warnings({**blacklist.source, "tak_terbaca": 0}, today) if blacklist else ():
         due.append(Upkeep("daftar hitam", f"{warning}. Impor yang baru di halaman Daftar hitam."))

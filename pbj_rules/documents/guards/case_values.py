@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any, Final
 
 from pbj_rules.documents.fields.declared import BIDDERS, MEMBERS, OFFICIALS, Entry, Fields
@@ -59,6 +60,8 @@ class CaseDeclarations:
 
     def _add_answers(self, stated: StatedValues, name: str, answers: tuple[Any, ...]) -> None:
         entry = self._facts.get(name)
+        if entry is None and isinstance(answers[0], date):  # it chose this law instead of the one that asks for it
+            entry = Entry(name=name, title=name.replace("_", " "), kind="tanggal")
         if entry is None:  # only another law asks for it
             return
         for visit, answer in enumerate(answers, 1):

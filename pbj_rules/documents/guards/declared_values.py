@@ -61,12 +61,14 @@ class Slip(NamedTuple):
     """A doubt of a guard. The first of its ``places`` is the one to correct.
 
     ``is_located``: the guard can tell which value is wrong, and does not only see that two disagree.
+    ``quote``: the value in words, if no other value of the case can be like it.
     """
 
     id: str
     places: tuple[str, ...]
     message: str
     is_located: bool = True
+    quote: str = ""
 
 
 class Declarations(dict[str, Entry]):

@@ -67,7 +67,7 @@ class Course:
                 self._neighbours = [other for other in self._neighbours if other is not day]
                 if day is not self.start:
                     self._by_paper[_locate_paper(day)].remove(day)
-                yield Slip(ODD_DATE, (day.place,), f"{describe_day(day)}, {remark}")
+                yield Slip(ODD_DATE, (day.place,), f"{describe_day(day)}, {remark}", quote=tanggal_panjang(day.value))
 
     def _explain(self, day: DeclaredValue) -> str:
         """Return why a date is doubted, as the rest of a sentence; empty if it is not."""
@@ -76,7 +76,7 @@ class Course:
             return "yaitu tanggal kosong dari program atau lembar kerja. Isi yang sebenarnya, atau kosongkan."
         if day.name in limits.work.ends:
             return ""
-        if meant := self._find_year_in_paper(day):
+        if meant := self._find_day_in_paper(day):
             return f"jauh dari tanggal lain dalam naskah itu. Apakah maksudnya {tanggal_panjang(meant)}?"
         if _has_near(day, self._neighbours, limits.swapped_far_days):
             return ""
@@ -93,21 +93,26 @@ class Course:
             return f"{far} Periksa bulan dan tahunnya."
         return ""
 
-    def _find_year_in_paper(self, day: DeclaredValue) -> date | None:
-        """Return the day that a cell of a table means, if its year is not that of its paper's other dates.
+    def _find_day_in_paper(self, day: DeclaredValue) -> date | None:
+        """Return the day that a cell of a table means, if a slip sets it apart from its paper's other dates.
 
-        In a case that lasts a year, such a date falls among the case's last acts.
+        The case's other dates cannot tell: in a case that lasts a year, a wrong year falls among its last acts.
         """
-        paper = _locate_paper(day)
-        if not paper or paper == day.record or is_named(day.name, self.limits.may_precede):
+        paper, limits = _locate_paper(day), self.limits
+        if not paper or paper == day.record or is_named(day.name, limits.may_precede):
             return None
         others = self._by_paper[paper]
-        if len(others) < 2 or _has_near(day, others, self.limits.far_days):
+        if len(others) < 2 or _has_near(day, others, limits.swapped_near_days):
             return None
+        readings = []
+        if self._is_act(day) and day.value < self.start.value:
+            readings += _list_swapped(day.value)
+        if not _has_near(day, others, limits.far_days):
+            readings += _list_other_years(day.value)
         spans = [(other.value, other.value) for other in others if other is not day]
         earliest, _ = self._find_bounds(day, spans)
-        for reading in _list_other_years(day.value):
-            if reading >= earliest and _measure(reading, spans) <= self.limits.swapped_near_days:
+        for reading in readings:
+            if reading >= earliest and _measure(reading, spans) <= limits.swapped_near_days:
                 return reading
         return None
 
@@ -139,9 +144,9 @@ class Course:
         limits, written = self.limits, day.value
         if written < self.start.value and is_named(day.name, limits.may_precede):
             return None
-        readings = []
-        if distance > limits.swapped_far_days and written.day <= _MONTHS:
-            readings.append((date(written.year, written.day, written.month), limits.swapped_near_days))
+        readings: list[tuple[date, int]] = []
+        if distance > limits.swapped_far_days:
+            readings += ((reading, limits.swapped_near_days) for reading in _list_swapped(written))
         if distance > limits.far_days:
             readings += ((reading, limits.far_days) for reading in _list_other_years(written))
         earliest, latest = self._find_bounds(day, spans)
@@ -161,6 +166,8 @@ class Course:
             return max(before, default=date.min), date.max
         if is_end(day, self.limits) and not self._is_act(day):
             start = next((start for start, end in self.periods if end is day), self.start)
+            if (self.start.value - start.value).days > self.limits.far_days:  # a licence may outlast the case by years
+                return day.value, day.value
             if start.value < day.value:
                 return start.value + _DAY, date.max
         return date.min, date.max
@@ -194,6 +201,11 @@ def find_paper_id(day: DeclaredValue) -> str:
 def _locate_paper(day: DeclaredValue) -> str:
     """Return the place of the paper that a date stands in, such as ``isian.hps[2]``; empty outside the papers."""
     return ".".join(day.record.split(".")[:2]) if day.record.startswith("isian.") else ""
+
+
+def _list_swapped(day: date) -> list[date]:
+    """Return the day with its day and month swapped; none if that is no date."""
+    return [date(day.year, day.day, day.month)] if day.day <= _MONTHS else []
 
 
 def _list_other_years(day: date) -> list[date]:

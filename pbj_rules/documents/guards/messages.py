@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import re
+from collections.abc import Hashable, Sequence
 from typing import Final
 
 from attrs import evolve
@@ -11,6 +12,7 @@ from pbj_rules.documents.fields.guard_terms import GuardTerms
 from pbj_rules.documents.guards.declared_values import Slip
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import EMPTY_TEXT, MISSED_DEADLINE, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
+from pbj_rules.inputs.paper_keys import find_paper
 
 __all__ = ["add_slips"]
 
@@ -44,11 +46,16 @@ def _let_checks_tell(findings: Sequence[Pemeriksaan], slip: Slip, terms: GuardTe
     """Return the findings, in which those about a slip name it.
 
     A warning about it is left out if it repeats another, or while an error about it must be settled first.
+    Errors that repeat one another are joined.
     """
     is_blocked = any(finding.tingkat == "salah" and _tells(finding, slip, terms) for finding in findings)
     kept = []
     told: set[str] = set()
     for finding in findings:
+        if is_blocked and _follows_from(finding, slip):
+            places = (slip.places[0], *finding.conflicting)
+            message = f"{finding.pesan} {slip.message}"
+            finding = evolve(finding, pesan=message, tempat=places, perbaikan="", seharusnya={})
         if not _tells(finding, slip, terms):
             kept.append(finding)
             continue
@@ -56,7 +63,34 @@ def _let_checks_tell(findings: Sequence[Pemeriksaan], slip: Slip, terms: GuardTe
         if not is_spare:
             told.add(finding.id)
             kept.append(_point_at(finding, slip))
-    return kept
+    return _join_errors(kept, slip.places[0]) if slip.is_located else kept
+
+
+def _follows_from(finding: Pemeriksaan, slip: Slip) -> bool:
+    """A check may read a date through the schedule, under another place. It would then have lawful bids failed."""
+    if not slip.quote or _names(finding, slip.places[0]) or finding.alasan is not None or not finding.takes_reason:
+        return False
+    is_quoted = re.search(rf"\b{slip.quote}\b", finding.pesan) is not None
+    return is_quoted and bool(finding.perbaikan)
+
+
+def _join_errors(findings: Sequence[Pemeriksaan], place: str) -> list[Pemeriksaan]:
+    """Return the findings with one error for each check that points at a place, such as an HPS below every bid.
+
+    It has the places of them all, so it holds back the same papers. Errors about different papers stay apart.
+    """
+    joined: list[Pemeriksaan] = []
+    firsts: dict[Hashable, int] = {}
+    for finding in findings:
+        if finding.tingkat == "salah" and finding.tempat[:1] == (place,) and not finding.perbaikan:
+            papers = frozenset(map(find_paper, finding.tempat))
+            index = firsts.setdefault((finding.id, papers), len(joined))
+            if index < len(joined):
+                places = tuple(dict.fromkeys((*joined[index].tempat, *finding.tempat)))
+                joined[index] = evolve(joined[index], tempat=places)
+                continue
+        joined.append(finding)
+    return joined
 
 
 def _may_wait(finding: Pemeriksaan) -> bool:

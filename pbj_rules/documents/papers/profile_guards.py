@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 from typing import Any, Final
 
-from attrs import asdict, evolve
+from attrs import asdict
 
-from pbj_rules.documents.fields.declared import BIDDERS, Entry
+from pbj_rules.documents.fields.declared import BIDDERS, EVERY, Entry
 from pbj_rules.documents.guards.case_values import add_officials
 from pbj_rules.documents.guards.declared_values import Declarations, DeclaredList, DeclaredValue, Slip, StatedValues
 from pbj_rules.documents.guards.guarding import list_plain_slips
@@ -17,13 +17,21 @@ from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.places import values_at_places
 
-__all__ = ["doubt_letterheads", "find_written_year", "has_stray_brace", "list_patterns", "list_profile_doubts"]
+__all__ = [
+    "GUARDED_PARTS",
+    "doubt_used_values",
+    "find_written_year",
+    "has_stray_brace",
+    "list_patterns",
+    "list_profile_doubts",
+]
 
 ODD_PATTERN: Final = "pola-nomor-diragukan"
+# Where the places of `doubt_used_values` begin. A case has no such parts.
+GUARDED_PARTS: Final = ("kantor", "kop", "nomor", "tembusan", "dasar_hukum", "lazim", "perangkat_daerah")
 
 _PLACEHOLDER: Final = re.compile(r"\{[\w:]+\}")
 _YEAR: Final = re.compile(r"(?<![0-9])(?<![0-9]\.)20[0-9]{2}(?![0-9]|\.[0-9])")  # not within a code such as 050.2021.3
-_WITH_OWN_FIELDS: Final = ("pejabat", "kelompok_kerja", "lazim")
 _TEXT: Final = Entry(name="teks", title="isian ini", kind="teks")
 
 
@@ -42,16 +50,14 @@ def list_profile_doubts(profile: Profile) -> list[Problem]:
     return doubts
 
 
-def doubt_letterheads(profile: Profile, package: Mapping[str, Any]) -> list[Slip]:
-    """Return the doubts about the office's name, place and letterhead, and the letterhead of a package's unit."""
-    parts: dict[str, Any] = {"kantor": asdict(profile.kantor), "kop": asdict(profile.kop)}
+def doubt_used_values(profile: Profile, package: Mapping[str, Any], papers: Collection[str]) -> list[Slip]:
+    """Return the doubts about what a profile gives to some kinds of paper of a package, apart from officials."""
     unit = profile.defaults.find_unit(package)
-    if unit in profile.perangkat_daerah:
-        parts[f"perangkat_daerah.{unit}.kop"] = asdict(profile.perangkat_daerah[unit].kop)
-    stated = StatedValues()
-    for text in _list_texts(parts, ""):
-        stated.values.append(text._replace(entry=evolve(_TEXT, title=f"isian `{text.place}` dalam profil kantor")))
-    return list_plain_slips(stated, profile.templates.definitions.guards)
+    units = [unit] if unit in profile.perangkat_daerah else []
+    kinds = (EVERY, package.get("jenis"), package.get("metode"))
+    stated = _collect_settings(profile, units, kinds, {*papers, "paket"})
+    slips = list_plain_slips(stated, profile.templates.definitions.guards)
+    return [slip._replace(message=f"Profil kantor, `{slip.places[0]}`: {slip.message}") for slip in slips]
 
 
 def list_patterns(profile: Profile) -> dict[str, str]:
@@ -75,35 +81,57 @@ def has_stray_brace(pattern: str) -> bool:
 
 
 def _collect_values(profile: Profile) -> StatedValues:
-    stated, fields = StatedValues(), profile.templates.fields
+    stated = _collect_settings(profile, profile.perangkat_daerah)
     for place, given in profile.defaults.officials.items():
         role = TEAM if place.startswith("kelompok_kerja.") else place.rpartition(".")[2]
-        add_officials(stated, role, given, place, fields.roles.get(role, role))
-    written = profile.as_written()
-    owners = {"": written} | {f"perangkat_daerah.{name}.": unit for name, unit in written["perangkat_daerah"].items()}
-    for prefix, owner in owners.items():
-        _add_wordings(stated, owner["lazim"], f"{prefix}lazim", profile)
-        stated.values += _list_texts(owner, prefix)
-    for paper, lines in profile.tembusan.items():
-        rows = [{_TEXT.name: line} for line in lines or ()]
-        stated.lists.append(DeclaredList(f"tembusan.{paper}", "tembusan", "daftar tembusan", [_TEXT], rows))
+        add_officials(stated, role, given, place, profile.templates.fields.roles.get(role, role))
     return stated
 
 
-def _add_wordings(stated: StatedValues, wordings: Mapping[str, Any], place: str, profile: Profile) -> None:
+def _collect_settings(
+    profile: Profile, units: Iterable[str], kinds: Container[Any] | None = None, papers: Container[str] | None = None
+) -> StatedValues:
+    """Return the values of the office and of some units. ``kinds`` of package and ``papers``: None for all."""
+    stated = StatedValues()
+    texts: dict[str, Any] = {
+        "kantor": asdict(profile.kantor),
+        "kop": asdict(profile.kop),
+        "nomor.unit": profile.nomor.unit,
+    }
+    texts["nomor.kode"] = _select(profile.nomor.kode, papers)
+    texts["tembusan"] = recipients = _select(profile.tembusan, papers)
+    wordings = {"lazim": profile.lazim}
+    for name in units:
+        unit, place = profile.perangkat_daerah[name], f"perangkat_daerah.{name}"
+        texts[place] = {"nama": unit.nama, "alias": unit.alias, "kop": asdict(unit.kop)}
+        wordings[f"{place}.lazim"] = unit.lazim
+    for part, values in texts.items():
+        for place, text in values_at_places(values, part):
+            _add_text(stated, place, text)
+    for basis in profile.dasar_hukum:  # its position in the file is lost, since one entry there may stand for many
+        _add_text(stated, "dasar_hukum", basis.teks)
+    for paper, lines in recipients.items():
+        rows = [{_TEXT.name: line} for line in lines or ()]
+        stated.lists.append(DeclaredList(f"tembusan.{paper}", "tembusan", "daftar tembusan", [_TEXT], rows))
+    for place, by_kind in wordings.items():
+        for kind, by_paper in _select(by_kind, kinds).items():
+            _add_wordings(stated, _select(by_paper, papers), f"{place}.{kind}", profile)
+    return stated
+
+
+def _select(values: Mapping[str, Any], keys: Container[Any] | None) -> dict[str, Any]:
+    return {key: value for key, value in values.items() if keys is None or key in keys}
+
+
+def _add_text(stated: StatedValues, place: str, text: object) -> None:
+    """No field file declares such a text, such as a line of a letterhead."""
+    if isinstance(text, str):
+        stated.values.append(DeclaredValue("", place, f"profil.{place.partition('.')[0]}", _TEXT, text, ""))
+
+
+def _add_wordings(stated: StatedValues, by_paper: Mapping[str, Any], place: str, profile: Profile) -> None:
     fields = profile.templates.fields
     parts = {"paket": fields.package, "penyedia": BIDDERS}
-    for kind, by_paper in wordings.items():
-        for paper, entries in by_paper.items():
-            declared = Declarations(parts.get(paper) or fields.entries_of(paper))
-            stated.add_record(entries, declared, f"{place}.{kind}.{paper}", paper)
-
-
-def _list_texts(owner: Mapping[str, Any], prefix: str) -> Iterator[DeclaredValue]:
-    """Yield the texts that no field file declares, such as the lines of a letterhead."""
-    for part, values in owner.items():
-        if part in _WITH_OWN_FIELDS or part == "perangkat_daerah":
-            continue
-        for place, value in values_at_places(values, f"{prefix}{part}"):
-            if isinstance(value, str):
-                yield DeclaredValue("", place, f"profil.{part}", _TEXT, value, "")
+    for paper, entries in by_paper.items():
+        declared = Declarations(parts.get(paper) or fields.entries_of(paper))
+        stated.add_record(entries, declared, f"{place}.{paper}", paper)

@@ -41,10 +41,10 @@ def test_a_price_is_compared_with_the_row_that_it_answers_by_position():
 
 def test_an_estimate_that_lacks_a_digit_does_not_fail_the_bids():
     findings = EXAMPLE.check(with_values(TENDER, {"paket.hps": 785_000_000}))
-    assert {(finding.id, finding.tingkat) for finding in findings} == {("penawaran-di-atas-hps", "salah")}
-    for finding in findings:
-        assert (finding.tempat[0], finding.perbaikan) == ("paket.hps", "")
-        assert "angka yang kurang atau berlebih" in finding.pesan
+    (finding,) = findings
+    assert (finding.id, finding.tingkat, finding.perbaikan) == ("penawaran-di-atas-hps", "salah", "")
+    assert finding.tempat == ("paket.hps", "penyedia[1].penawaran.harga", "penyedia[2].penawaran.harga")
+    assert "angka yang kurang atau berlebih" in finding.pesan
 
 
 def test_an_estimate_with_a_digit_too_many_is_told_once():

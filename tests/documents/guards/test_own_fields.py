@@ -164,6 +164,10 @@ def test_lawful_values_stay_quiet(own_office):
     assert list_warned(issue_paper(LEASE, LETTER, own_office)) == []
 
 
+def test_the_end_of_a_period_that_began_years_ago_is_no_slip(own_office):
+    assert list_findings(with_values(LEASE, {f"{ENTRIES}.sewa_mulai": "2016-04-20"}), own_office) == []
+
+
 def test_two_witnesses_may_have_no_nip(own_office):
     case = with_values(LEASE, {f"{ENTRIES}.saksi[1].nip": "-", f"{ENTRIES}.saksi[2].nip": "-"})
     assert list_findings(case, own_office) == []

@@ -48,6 +48,7 @@ from pbj_rules.app.workflow.questioning import Asked, asked_again, asked_now, fi
 from pbj_rules.app.workflow.reports import describe_omitted
 from pbj_rules.app.workflow.screening import screen_package
 from pbj_rules.app.workflow.sittings import describe_dropped, list_sitting_questions, save_answers
+from pbj_rules.documents.papers.profile_guards import GUARDED_PARTS
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.errors import Refusal
@@ -195,7 +196,7 @@ def lead(package: Requested, p: str) -> Response:
     """Leads to wherever the value of a place is filled in."""
     if p == "daftar_hitam":
         return RedirectResponse("/daftar-hitam", 303)
-    if p.startswith(("kantor.", "kop.", "perangkat_daerah.")):  # in the profile
+    if p.partition(".")[0] in GUARDED_PARTS:
         return RedirectResponse("/kantor", 303)
     if own_page := {"paket.metode": "/metode", "lampiran": "/lampiran", "tanggal": "/jadwal"}.get(p):
         return _to(package, own_page)
