@@ -111,11 +111,13 @@ def test_the_readme_and_the_low_bid_example_run_where_it_is_installed(pbj: Path,
     printed = _run(pbj.with_name("python"), "-c", program, at=tmp_path)
     assert printed.splitlines() == re.findall(r"^# -> (.*)", program, re.MULTILINE)
     shutil.copytree(HOME / "docs/contoh/kota-umpama", tmp_path / "umpama")
-    commands = re.findall(r"^pbj (.+)", "\n".join(block.code for block in blocks), re.MULTILINE)
+    commands = ["samples --out samples"]  # as a clone has them
+    commands += re.findall(r"^pbj (.+)", "\n".join(block.code for block in blocks), re.MULTILINE)
     commands += re.findall(r"^pbj (run umpama/.+)", PAGES["docs/integration/own-rules.md"], re.MULTILINE)
     for command in commands:
         _run(pbj, *shlex.split(command), at=tmp_path)
-    (minutes,), (letter,) = (tmp_path.glob(f"{folder}/*.docx") for folder in ("keluaran", "surat"))
+    (minutes,), (letter,) = (tmp_path.glob(f"{folder}/*.docx") for folder in (".", "surat"))
+    assert list(tmp_path.glob("tinjauan/*.docx"))
     assert "gagal" in every_text(minutes.read_bytes())
     assert "Rp704.000.000,00" in every_text(letter.read_bytes())
 

@@ -127,9 +127,12 @@ class PageRunner:
 
     def run_command(self, line):
         match words := shlex.split(line, comments=True):
+            case []:  # a comment
+                pass
             case ["pbj", "serve", *_]:
                 parse(words[1:])  # it would open a port and never return
             case ["pbj", *arguments]:
+                arguments = [str(ROOT / word) if word.startswith("samples/") else word for word in arguments]
                 try:
                     status = main([one for word in arguments for one in sorted(glob.glob(word)) or [word]])
                 except SystemExit as stop:  # --help

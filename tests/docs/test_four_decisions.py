@@ -4,6 +4,7 @@ import re
 import runpy
 from pathlib import Path
 
+import docx
 import pytest
 
 from pbj_rules import with_values
@@ -106,10 +107,10 @@ def test_guide_issues_and_corrects_the_letter(capsys):
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
 
 
-def test_readme_shows_a_draft_with_blanks_and_a_paper_without():
+def test_readme_gives_a_draft_with_blanks_and_a_review_draft_with_the_rule():
     PageRunner("README.md").run()
     (draft,) = Path().glob("*ba-tender-gagal.docx")
-    (finished,) = Path("keluaran").glob("*.docx")
+    (for_review,) = Path("tinjauan").glob("*ba-tender-gagal-draf.docx")
     assert highlighted(draft.read_bytes())
-    assert highlighted(finished.read_bytes()) == []
-    assert "....]" not in every_text(finished.read_bytes())
+    comments = docx.Document(for_review).comments
+    assert any("tender/seleksi dinyatakan gagal" in comment.text for comment in comments)

@@ -21,7 +21,7 @@ from docs.references import (
     load_parser,
     update_page,
 )
-from pbj_rules import Office
+from pbj_rules import Engine, Office
 from pbj_rules.cli.commands import _COMMANDS
 from pbj_rules.documents import Profile
 from pbj_rules.inputs.declarations import Made
@@ -98,17 +98,22 @@ def test_design_lists_the_layers_in_order():
 
 
 def test_readme_is_short():
-    assert len(PAGES["README.md"].split()) <= 750
+    assert len(PAGES["README.md"].split()) <= 700
+    assert PAGES["README.md"].count("](") <= 25
 
 
-def test_readme_quotes_real_rules():
-    shipped, own = [block.code for block in find_blocks("README.md") if block.language == "yaml"]
+def test_readme_quotes_a_real_rule():
+    (rule,) = [block.code for block in find_blocks("README.md") if block.language == "yaml"]
     rules = (ROOT / "rules/perbup-balangan-21-2020/06-tender-seleksi.yaml").read_text("utf-8")
-    assert textwrap.indent(shipped, " " * 10) in rules
-    rest = (ROOT / "docs/contoh/kota-umpama/aturan/harga-rendah.yaml").read_text("utf-8")
-    for line in own.splitlines():
-        _, quoted, rest = rest.partition(line.partition(" # ")[0] + "\n")
-        assert quoted, line
+    comment = re.compile(r" # .*")
+    assert textwrap.indent(comment.sub("", rule), " " * 10) in comment.sub("", rules)
+
+
+def test_readme_states_the_limits_of_the_rules():
+    parameters = Engine.default().regulation.parameter
+    for name in ("ambang_pa_umum", "ambang_pa_konsultansi"):
+        assert re.search(rf"above Rp{parameters[name].nilai:,}\b(?!,)", PAGES["README.md"])
+    assert f"After {parameters['masa_audit_hari'].nilai} calendar days" in PAGES["README.md"]
 
 
 def test_profile_table_has_every_key():
