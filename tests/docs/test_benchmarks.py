@@ -178,7 +178,7 @@ def test_readme_gets_the_figures_of_its_example(write_pages):
     }
     _, _, readme = write_pages(measured)
     section = report.SPEED_SECTION.search(readme)[0]
-    assert re.findall(r"[\d.,]+ ms", section) == ["12.3 ms", "876 ms", "3,210 ms", "134 ms"]
+    assert re.findall(r"[\d.,]+ (?:ms|seconds)", section) == ["12.3 ms", "134 ms", "876 ms", "3.2 seconds"]
     assert report.SPEED_SECTION.sub("", readme) == report.SPEED_SECTION.sub("", before)
 
 

@@ -112,8 +112,8 @@ def test_readme_quotes_a_real_rule():
 def test_readme_states_the_limits_of_the_rules():
     parameters = Engine.default().regulation.parameter
     for name in ("ambang_pa_umum", "ambang_pa_konsultansi"):
-        assert re.search(rf"above Rp{parameters[name].nilai:,}\b(?!,)", PAGES["README.md"])
-    assert f"After {parameters['masa_audit_hari'].nilai} calendar days" in PAGES["README.md"]
+        assert f"Rp{parameters[name].nilai // 10**9} billion" in PAGES["README.md"]
+    assert f"For {parameters['masa_audit_hari'].nilai} calendar days" in PAGES["README.md"]
 
 
 def test_profile_table_has_every_key():
