@@ -54,6 +54,8 @@ nav:
       - integration/data-engineers.md
   - Cases, rules and templates:
       - reference/case-file.md
+      - reference/profile.md
+      - reference/blacklist.md
       - reference/rule-language.md
       - reference/templates.md
       - reference/codes.md

@@ -117,8 +117,9 @@ def test_readme_states_the_limits_of_the_rules():
 
 
 def test_profile_table_has_every_key():
-    table = PAGES["docs/reference/cli.md"].partition("\n## Profile\n")[2].partition("\n## ")[0]
-    listed = re.findall(r"^\| \[?`(\w+)`", table, re.MULTILINE)
+    table = PAGES["docs/reference/profile.md"].partition("\n## All keys\n")[2]
+    first_cells = re.findall(r"^\| (.+?) \|", table, re.MULTILINE)
+    listed = re.findall(r"`(\w+)`", " ".join(first_cells))
     assert sorted(listed) == sorted(Made(Profile).record.fields)
 
 
