@@ -8,7 +8,7 @@ import docx
 import pytest
 
 from pbj_rules import with_values
-from tests.docs.harness import ROOT, PageRunner, find_blocks
+from tests.docs.harness import PAGES, ROOT, PageRunner, find_blocks
 from tests.documents.reading_word import every_text, highlighted
 
 FILE = ROOT / "docs/contoh/four_decisions.py"
@@ -84,6 +84,34 @@ def test_case_gives_a_final_paper(decision_id, changes, outcome, words):
     assert last_paper.tanggal == case["isian"][paper_id]["tanggal"]
     assert words in every_text(last_paper.content)
     assert day in every_text(last_paper.content)
+
+
+def read_usual_answers():
+    """Return the usual answer to each of national law's further questions, as the case file's reference lists it."""
+    section = PAGES["docs/reference/case-file.md"].partition("further questions\n")[2].partition("\n## ")[0]
+    return dict(re.findall(r"^\| `(\w+)`.*\| `([\w-]+)`[^|]*\|$", section, re.MULTILINE))
+
+
+def test_usual_answers_finish_tenders_under_national_law():
+    office = EXAMPLE["create_office"](Path("kantor"))
+    answers = read_usual_answers() | {"tanggal_pengumuman": "2027-03-01"}
+    today = NATIONAL | {"tanggal": "2027-03-01", "isian": None, "fakta.ada_sanggah": False}
+    consulting = {"paket.jenis": "konsultansi", "paket.metode": "seleksi"}
+    asked = set()
+    for decision_id, changes in [(AWARD, {}), (AWARD, consulting), (QUORUM, NO_BIDS)]:
+        case = with_values(EXAMPLE["CASES"][decision_id], today | changes)
+        while waiting := office.evaluate(case).menunggu:
+            fact = waiting[0].fakta
+            asked.add(fact)
+            case = office.engine.answer(case, fact, answers[fact])
+    assert asked == set(answers)
+
+
+def test_minutes_of_the_opening_announce_the_extension():
+    (code,) = [block.code for block in GUIDE_BLOCKS if "ba-pembukaan-penawaran" in block.code]
+    names = {"office": EXAMPLE["create_office"](Path("kantor"))}
+    exec(code, names)
+    assert "diperpanjang sampai dengan tanggal 17 Maret 2026" in every_text(names["minutes"].content)
 
 
 def test_example_writes_its_papers():
