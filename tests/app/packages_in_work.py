@@ -1,5 +1,8 @@
 """Sample packages whose numbers come from the register, and the words of their papers."""
 
+from copy import deepcopy
+from functools import cache
+
 from pbj_rules import InputError, Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
@@ -12,6 +15,11 @@ TENDER = "proses-utama/tender-yang-diketik"
 
 
 def load_unnumbered(sample):
+    return deepcopy(_remove_numbers(sample))
+
+
+@cache
+def _remove_numbers(sample):
     office = Office.open()
     prepared = office.prepare(samples_directory() / f"{sample}.yaml")
     file, made = prepared.typed.to_dict(), {one.id for one in prepared.productions}

@@ -8,8 +8,9 @@ import runpy
 import shlex
 import shutil
 from contextlib import redirect_stderr, redirect_stdout
-from functools import cached_property
+from functools import cache, cached_property
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 import yaml
@@ -88,6 +89,21 @@ def validate_output(shown, output):
     assert re.search(".*".join(map(re.escape, parts)), "".join(output.split())), f"{shown}\nis not in\n{output}"
 
 
+@cache
+def read_new_office():
+    """Return the files that `pbj init` writes, by their paths in the office. Writing its profile is slow."""
+    with TemporaryDirectory() as home:
+        folder = Path(home, "kantor")
+        assert main(["init", str(folder)]) == 0
+        return {file.relative_to(folder): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+
+
+def copy_new_office(folder):
+    for name, content in read_new_office().items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_bytes(content)
+
+
 class PageRunner:
     """Follows one page in the current folder, which it first fills with the files that pages assume."""
 
@@ -100,7 +116,7 @@ class PageRunner:
             merge_into(Path("kasus.yaml"), changes)
         shutil.copy(SAMPLES / "ekspor" / "inaproc-daftar-hitam.xlsx", "daftar-hitam.xlsx")
         if not any(re.search(r"^pbj init kantor\s", block.code, re.MULTILINE) for block in self.blocks):
-            assert main(["init", "kantor"]) == 0
+            copy_new_office(Path("kantor"))
 
     def run(self):
         for block in self.blocks:

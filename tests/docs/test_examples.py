@@ -25,8 +25,8 @@ def join_python(page):
 
 
 @pytest.fixture(autouse=True)
-def _empty_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
+def _empty_folder(same_path, monkeypatch):
+    monkeypatch.chdir(same_path)
     monkeypatch.delenv("PBJ_KANTOR", raising=False)
 
 

@@ -1,6 +1,7 @@
 """An office and a backup written by each release since 0.2.0 open whole, and work in them goes on."""
 
 import json
+import shutil
 from collections import Counter
 from io import BytesIO
 
@@ -41,15 +42,16 @@ def release():
 
 @pytest.fixture
 def home(release, same_path):
-    return unpack(f"{release}/office.tar.xz", same_path / release)
+    return unpack(f"{release}/office.tar.xz", same_path)
 
 
 @pytest.fixture(params=["kantor", "dipulihkan"])
 def folder(request, home):
-    """The office as the release left it, and as its backup restores it."""
+    """The office as the release left it, and as its backup restores it. At one path, both share the cache."""
     if request.param == "dipulihkan":
-        restore(home / "cadangan.sqlite", home / request.param)
-    return home / request.param
+        shutil.rmtree(home / "kantor")
+        restore(home / "cadangan.sqlite", home / "kantor")
+    return home / "kantor"
 
 
 def test_every_frozen_office_is_listed():

@@ -2,7 +2,6 @@
 
 import json
 import shutil
-from functools import cache
 from itertools import product
 
 import pytest
@@ -72,22 +71,27 @@ def original(tmp_path_factory):
     return folder
 
 
-@pytest.fixture
-def folder(original, same_path):
-    return shutil.copytree(original, same_path / "kantor")
-
-
 @pytest.fixture(scope="module")
-def issued_together(original):
-    """A function that observes a sample as the library issues it in the customised office."""
+def observed():
+    """What `issued_together` has found, by sample."""
+    return {}
 
-    @cache
-    def issue(sample):
+
+@pytest.fixture
+def issued_together(sample, observed, original, same_path):
+    """The sample as the library issues it in the customised office."""
+    if sample not in observed:
         # Each sample has a copy of the office, as another one's papers would move its numbers.
-        folder = shutil.copytree(original, original.with_name("serentak") / sample)
-        return ways.issue_by_library(folder, load_case(sample))
+        copy = shutil.copytree(original, same_path / "kantor")
+        observed[sample] = ways.issue_by_library(copy, load_case(sample))
+        shutil.rmtree(copy)
+    return observed[sample]
 
-    return issue
+
+@pytest.fixture
+def folder(original, same_path, request):
+    request.getfixturevalue("issued_together")  # first, because it uses the same path to share the cache
+    return shutil.copytree(original, same_path / "kantor")
 
 
 @pytest.mark.parametrize("sample", subset(SAMPLES, [AUDIT]))
@@ -97,7 +101,7 @@ def test_customisations_change_neither_decisions_nor_text(sample, issued_togethe
     plain = folder.with_name("polos")
     write_office(plain)
     expected = excuse(ways.issue_by_library(plain, case), OF_THE_OFFICE)
-    assert excuse(issued_together(sample), OF_THE_OFFICE) == expected
+    assert excuse(issued_together, OF_THE_OFFICE) == expected
     paper_count = sum(label.startswith("text") for label in expected)
     if paper_count <= MOST_PAPERS_FOR_DOCXTPL:
         choose_docxtpl(folder)
@@ -108,7 +112,7 @@ def test_customisations_change_neither_decisions_nor_text(sample, issued_togethe
 @pytest.mark.sample(2)
 def test_drafts_read_as_the_issued_papers(sample, issued_together, folder):
     drafts = ways.render_drafts(folder, load_case(sample))
-    assert drop_warnings(drafts) == drop_warnings(issued_together(sample))
+    assert drop_warnings(drafts) == drop_warnings(issued_together)
 
 
 @pytest.mark.parametrize(("sample", "issue"), subset(SINGLY, SINGLY_IN_CI))
@@ -116,13 +120,13 @@ def test_drafts_read_as_the_issued_papers(sample, issued_together, folder):
 def test_papers_issued_singly_read_as_those_issued_together(sample, issue, issued_together, folder):
     singly = issue(folder, load_case(sample))
     assert singly.pop("afterwards") == []
-    assert excuse(singly, OF_EARLIER_PAPERS) == excuse(issued_together(sample), OF_EARLIER_PAPERS)
+    assert excuse(singly, OF_EARLIER_PAPERS) == excuse(issued_together, OF_EARLIER_PAPERS)
 
 
 @pytest.mark.parametrize(("sample", "issue"), subset(product(SAMPLES, ROUTES), product([AUDIT], ROUTES)))
 @pytest.mark.sample(2)
 def test_every_route_agrees_with_the_library(sample, issue, issued_together, folder):
-    expected = issued_together(sample)
+    expected = issued_together
     if issue not in WITH_WARNING_CODES:
         expected = drop_warnings(expected)
     assert issue(folder, load_case(sample)) == expected

@@ -4,6 +4,7 @@ import re
 from collections import Counter
 
 from pbj_rules import PbjError
+from tests.app.journeys import shared_journey
 from tests.app.workflow.money import CLERICAL, WHO, read_amounts
 from tests.documents.reading_word import whole_text
 
@@ -197,11 +198,13 @@ class Contract:
         return {task.judul: task.jumlah for task in row.pekerjaan}
 
 
+@shared_journey
 def begin_works(desk, **terms):
     """Return works of Rp888,000,000 from 5 March to 1 August 2024, with a performance bond."""
     return Contract(desk, VALUE, **IN_STAGES | {"jaminan": [PERFORMANCE_BOND]} | terms)
 
 
+@shared_journey
 def begin_advanced(desk):
     """Return the same works after an advance of 30% and the first instalment."""
     works = begin_works(desk, uang_muka_persen=30, jaminan=[PERFORMANCE_BOND, ADVANCE_BOND])
@@ -210,14 +213,47 @@ def begin_advanced(desk):
     return works
 
 
-def begin_maintenance(desk):
-    """Return the same works, handed over and paid but for the retention."""
+@shared_journey
+def begin_instalments(desk, **terms):
+    """Return the same works after the first instalment, and that payment."""
+    works = begin_works(desk, **terms)
+    payment = works.pay_first_instalment()
+    return works, payment
+
+
+@shared_journey
+def begin_claimed(desk):
+    """Return the same works after Rp10,000,000 of the performance bond were cashed."""
     works = begin_works(desk)
+    works.cash("2024-05-06", "pelaksanaan", nilai_pencairan=10_000_000)
+    return works
+
+
+@shared_journey
+def begin_extended(desk):
+    """Return the same works after an addendum that gives more time."""
+    works = begin_works(desk)
+    works.extend()
+    return works
+
+
+@shared_journey
+def begin_handed_over(desk, **terms):
+    """Return the same works, handed over and not yet paid."""
+    works = begin_works(desk, **terms)
     works.hand_over()
+    return works
+
+
+@shared_journey
+def begin_maintenance(desk, **terms):
+    """Return the same works, handed over and paid but for the retention."""
+    works = begin_handed_over(desk, **terms)
     works.pay("2024-08-02")
     return works
 
 
+@shared_journey
 def begin_bonded(desk):
     """Return the same works, handed over with a maintenance bond and not yet paid."""
     works = begin_works(desk)

@@ -20,11 +20,16 @@ from tests.app.issuing.contract_stories import (
     Contract,
     begin_advanced,
     begin_bonded,
+    begin_claimed,
+    begin_extended,
+    begin_handed_over,
+    begin_instalments,
     begin_maintenance,
     begin_works,
     bond,
     retain_last,
 )
+from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import NOW, WHO
 from tests.covering_samples import SAMPLES
@@ -92,8 +97,8 @@ def test_work_that_passes_the_year_is_paid_in_both(desk):
 
 
 def test_instalments_and_their_retention_are_paid_once(desk):
-    works = begin_works(desk)
-    assert works.pay_first_instalment().total == 337_440_000
+    works, first = begin_instalments(desk)
+    assert first.total == 337_440_000
     works.inspect("2024-06-24", 77)
     assert works.pay("2024-06-26").total == 295_260_000
     works.hand_over()
@@ -240,23 +245,20 @@ def test_retention_is_not_silently_released_before_the_issuer_answers(desk, type
     ("typed", "cashed", "marks"), [(None, RETENTION, {BOND_DOUBT}), (34_400_000, 34_400_000, set())]
 )
 def test_a_termination_after_a_partial_claim_is_checked(desk, typed, cashed, marks):
-    works = begin_works(desk)
-    works.cash("2024-05-06", "pelaksanaan", nilai_pencairan=10_000_000)
+    works = begin_claimed(desk)
     assert (works.terminate(prestasi=10, pencairan=typed), works.marks) == (cashed, marks)
 
 
 @pytest.mark.parametrize(("typed", "held", "marks"), [(None, RETENTION, {BOND_DOUBT}), (34_400_000, 34_400_000, set())])
 def test_an_addendum_after_a_partial_claim_is_checked(desk, typed, held, marks):
-    works = begin_works(desk)
-    works.cash("2024-05-06", "pelaksanaan", nilai_pencairan=10_000_000)
+    works = begin_claimed(desk)
     works.raise_value(jaminan_tersisa=typed)
     assert (works.read("nilai jaminan pelaksanaan dari"), works.marks) == (held, marks)
 
 
 @pytest.mark.parametrize("is_confirmed", [False, True])
 def test_a_claim_does_not_silently_rest_on_an_extension_that_was_only_demanded(desk, is_confirmed):
-    works = begin_works(desk)
-    works.extend()
+    works = begin_extended(desk)
     marks = set() if is_confirmed else {BOND_DOUBT}
     works.terminate("2024-10-01", "2024-10-16", prestasi=30, pencairan=RETENTION if is_confirmed else None)
     assert works.marks == marks
@@ -267,12 +269,19 @@ def test_a_claim_does_not_silently_rest_on_an_extension_that_was_only_demanded(d
 # ======== retention
 
 
+@shared_journey
+def forfeit_part(desk, **terms):
+    """Return works whose final handover gives back Rp30,000,000 of the retention."""
+    works = begin_maintenance(desk, **terms)
+    works.hand_over_finally(nilai_dikembalikan=30_000_000)
+    return works
+
+
 @pytest.mark.parametrize(
     ("typed", "paid", "marks"), [(None, 30_000_000, set()), (RETENTION, RETENTION, {PAYMENT_DOUBT})]
 )
 def test_forfeited_retention_is_not_paid(desk, typed, paid, marks):
-    works = begin_maintenance(desk)
-    works.hand_over_finally(nilai_dikembalikan=30_000_000)
+    works = forfeit_part(desk)
     assert (works.pay("2025-02-05", retensi_dibayarkan=typed).total, works.marks) == (paid, marks)
 
 
@@ -281,9 +290,7 @@ def test_forfeited_retention_is_not_paid(desk, typed, paid, marks):
 )
 @pytest.mark.parametrize("returned", [0, 30_000_000])
 def test_only_the_retention_that_is_returned_is_left_to_pay(desk, terms, task, returned):
-    works = begin_works(desk, **terms)
-    works.hand_over()
-    works.pay("2024-08-02")
+    works = begin_maintenance(desk, **terms)
     assert works.list_tasks()[task] == RETENTION
     works.hand_over_finally(nilai_dikembalikan=returned)
     assert works.list_tasks().get(task, 0) == returned
@@ -293,8 +300,7 @@ def test_only_the_retention_that_is_returned_is_left_to_pay(desk, terms, task, r
 
 
 def test_both_handovers_name_a_retention_instalment(desk):
-    works = begin_works(desk, **retain_last(95))
-    works.hand_over()
+    works = begin_handed_over(desk, **retain_last(95))
     assert works.read("ditahan retensi sebesar") == RETENTION
     works.pay("2024-08-02")
     assert (works.hand_over_finally(), works.marks) == (RETENTION, set())
@@ -302,19 +308,14 @@ def test_both_handovers_name_a_retention_instalment(desk):
 
 
 def test_a_retention_instalment_that_was_paid_is_not_promised_again(desk):
-    works = begin_works(desk, **retain_last(95))
-    works.hand_over()
-    works.pay("2024-08-02")
+    works = begin_maintenance(desk, **retain_last(95))
     works.pay("2025-01-30")
     assert works.hand_over_finally() == 0
 
 
 @pytest.mark.parametrize(("typed", "paid", "is_doubted"), [(None, RETENTION, True), (30_000_000, 30_000_000, False)])
 def test_a_retention_instalment_that_is_partly_forfeited_is_checked(desk, typed, paid, is_doubted):
-    works = begin_works(desk, **retain_last(95))
-    works.hand_over()
-    works.pay("2024-08-02")
-    works.hand_over_finally(nilai_dikembalikan=30_000_000)
+    works = forfeit_part(desk, **retain_last(95))
     payment = works.pay("2025-02-05", bruto=typed, tahun_beban=2025)
     assert (payment.total, PAYMENT_DOUBT in works.marks) == (paid, is_doubted)
 
@@ -327,8 +328,7 @@ def test_a_retention_instalment_that_is_partly_forfeited_is_checked(desk, typed,
     subset([(None, 17_760_000, {PAYMENT_DOUBT}), (17_760_000, 17_760_000, set()), (0, 0, set())], slice(1)),
 )
 def test_a_final_account_that_pays_and_claims_is_checked(desk, typed, paid, marks):
-    works = begin_works(desk)
-    works.pay_first_instalment()
+    works, _ = begin_instalments(desk)
     works.terminate(prestasi=35)
     payment = works.pay("2024-07-15", retensi_dibayarkan=typed)
     assert (payment.total, payment.owed, works.marks) == (paid, RETENTION, marks)
@@ -372,8 +372,7 @@ def test_a_copy_of_an_order_leaves_the_draft_of_its_advance_behind(desk):
 
 
 def test_an_undated_final_handover_is_named_by_the_payment_that_it_holds_back(desk):
-    works = begin_works(desk)
-    works.hand_over()
+    works = begin_handed_over(desk)
     works.draft("bast-akhir", None)
     assert "isian.bast-akhir[1].tanggal" in works.read_refusal(works.draft("ba-pembayaran", "2024-08-02"))
 
@@ -408,6 +407,14 @@ IN_CI = [
 ]
 
 
+@shared_journey
+def hand_over_partly_paid(desk, way):
+    """Return works that are handed over after their first instalment, and the total of that."""
+    works, first = begin_instalments(desk, **WAYS[way])
+    works.hand_over()
+    return works, first.total
+
+
 def record_history(works, history):
     """Add the bonds of a history, and return the value of those that are held."""
     cover = 0
@@ -426,9 +433,7 @@ def record_history(works, history):
     ("way", "history", "ending"), subset(product(WAYS, HISTORIES, ["whole", "part", "terminated"]), IN_CI)
 )
 def test_every_history_and_ending_is_right_or_checked(desk, way, history, ending):
-    works = begin_works(desk, **WAYS[way])
-    paid = works.pay_first_instalment().total
-    works.hand_over()
+    works, paid = hand_over_partly_paid(desk, way)
     if history == "late":
         paid += works.pay("2024-08-02").total
     cover = record_history(works, history)

@@ -20,6 +20,7 @@ from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.finders import listing
 from pbj_rules.office.store.number_doubts import record_restore
 from tests.app.issuing.stages import Screen as Stage
+from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
 from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy
@@ -135,6 +136,16 @@ def work(tmp_path_factory):
         yield Work(office)
 
 
+@shared_journey
+def draft_order(desk, *, has_bought):
+    """Draft an order on a line of Rp5 million, and return its number. ``has_bought``: after one from the same shop."""
+    work = Work(desk.office())
+    line = work.plan(5_000_000)
+    if has_bought:
+        work.fill(line, "1 juta").issue()
+    return work.draft(line)
+
+
 def raise_everywhere(kind, work, monkeypatch):
     """Bring about the doubts that do not depend on one package."""
     if kind == "number":
@@ -153,10 +164,7 @@ def raise_everywhere(kind, work, monkeypatch):
 @pytest.mark.parametrize(("kind", "route"), subset(product(KINDS, ROUTES), COVERING))
 def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monkeypatch, capsys):
     words, of_person, of_program = KINDS[kind]
-    line = work.plan(5_000_000)
-    if kind == "supplier":
-        work.fill(line, "1 juta").issue()
-    number = work.draft(line)
+    number = draft_order(work.desk, has_bought=kind == "supplier")
     changes = {
         "date": {f"{ORDER}.tanggal": LATER.isoformat()},
         "supplier": {"penyedia[1].nama": "Warung Lain"},
@@ -199,9 +207,9 @@ def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatc
 
 
 @pytest.mark.parametrize("route", ["page", "api", "desk", "library"])
-def test_only_a_person_must_state_each_bidders_result(route, tmp_path):
-    (tmp_path / "profil.yaml").write_bytes((INPUTS / "profil.yaml").read_bytes())
-    work = Work(Office.open(tmp_path))
+def test_only_a_person_must_state_each_bidders_result(route, same_path):
+    (same_path / "profil.yaml").write_bytes((INPUTS / "profil.yaml").read_bytes())
+    work = Work(Office.open(same_path))
     work.paper = "ba-evaluasi"
     case = work.desk.begin(load_award(), WHO).stored.file
     issue = {
@@ -232,11 +240,17 @@ def test_only_a_person_must_choose_the_kind_of_spending(route, work, capsys):
     assert bool(work.office.store.numbers()) != is_person
 
 
+@shared_journey
+def issue_handover(desk):
+    case = prepare("09", {"isian.adendum-kontrak": None, KIND: "barang biasa"}).typed.to_dict()
+    number = desk.begin(case, WHO).id
+    desk.issue(number, WHO, "bast")
+    return number
+
+
 def amend_after_handover(work, changes):
     """Issue a handover of 27 November 2026, then draft an addendum of 20 October. Return the package's number."""
-    case = prepare("09", {"isian.adendum-kontrak": None, KIND: "barang biasa"}).typed.to_dict()
-    number = work.desk.begin(case, WHO).id
-    work.desk.issue(number, WHO, "bast")
+    number = issue_handover(work.desk)
     addendum = {"tanggal": "2026-10-20", "sebab": "kondisi lapangan", "justifikasi": "Ruang bertambah"}
     work.desk.fill(number, WHO, {"isian.adendum-kontrak": addendum | changes})
     work.paper = "adendum-kontrak"
@@ -277,7 +291,7 @@ def test_the_table_has_every_caller_at_every_level():
 
 
 def test_a_doubt_that_only_numbering_shows_can_still_be_confirmed(work, monkeypatch):
-    number = work.draft(work.plan(5_000_000))
+    number = draft_order(work.desk, has_bought=False)
     raise_everywhere("number", work, monkeypatch)
     monkeypatch.setattr("pbj_rules.app.packages.repeats.NumberForecast.question_number", lambda *_: "")
     refused = work.client.post(f"/paket/{number}/naskah/{PAPERS[0]}/terbit")
@@ -288,7 +302,7 @@ def test_a_doubt_that_only_numbering_shows_can_still_be_confirmed(work, monkeypa
 
 
 def test_confirmed_dates_ask_a_program_about_dates_but_not_about_numbers(work, monkeypatch):
-    number = work.draft(work.plan(5_000_000))
+    number = draft_order(work.desk, has_bought=False)
     work.desk.fill(number, WHO, {f"{ORDER}.tanggal": LATER.isoformat()})
     raise_everywhere("number", work, monkeypatch)
     with pytest.raises(InputError, match="sesudah hari ini"):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator
+from hashlib import sha256
 from typing import Any
 
 from attrs import frozen
@@ -50,9 +51,20 @@ class Reading:
     sentences: tuple[str, ...]
 
 
+_READINGS: dict[tuple[Any, ...], Reading] = {}
+
+
 def read_draft(draft: Rendered) -> Reading:
-    body = etree.fromstring(draft.parts["word/document.xml"]).find(f"{W}body")
-    thresholds = set(draft.production.conclusions.parameters.values())
+    """Most papers of a case are those of another case too, so each text is read once."""
+    xml = draft.parts["word/document.xml"]
+    thresholds = frozenset(draft.production.conclusions.parameters.values())
+    key = (draft.production.id, draft.production.title, sha256(xml).digest(), thresholds)
+    if key not in _READINGS:
+        _READINGS[key] = _read_body(draft, etree.fromstring(xml).find(f"{W}body"), thresholds)
+    return _READINGS[key]
+
+
+def _read_body(draft: Rendered, body: Any, thresholds: Collection[Any]) -> Reading:
     sentences = []
     for line in _list_lines(body):
         sentences += _SENTENCE_END.split(_mask(line, thresholds))

@@ -63,6 +63,7 @@ def show_sop(sop: str) -> Iterator[list[Shown]]:
             yield show_decision(law, sop, decision)
 
 
+@cache
 def show_decision(law: str, sop: str, decision: str) -> list[Shown]:
     """Return the outcomes of a decision that a story reaches, in the order of its branches."""
     values = list_values(law, sop)[decision]

@@ -26,11 +26,19 @@ OWN = (
 )
 
 
+@pytest.fixture(scope="module")
+def original(tmp_path_factory):
+    """The folder of an office that has given one number."""
+    folder = tmp_path_factory.mktemp("asli") / "k"
+    write_office(folder)
+    take(Office.open(folder).store, letter("pertama"))
+    return folder
+
+
 @pytest.fixture(autouse=True)
-def _office(tmp_path, monkeypatch):
+def _office(original, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    write_office(Path("k"))
-    take(Office.open("k").store, letter("pertama"))
+    shutil.copytree(original, "k")
 
 
 def write(name, content):

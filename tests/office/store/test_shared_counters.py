@@ -3,6 +3,8 @@
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
+from functools import cache
+from io import BytesIO
 from random import Random
 
 import docx
@@ -40,12 +42,20 @@ def open_with(folder, pattern, register=None, **more):
     return Office.open(folder, register=register)
 
 
+@cache
+def build_note():
+    """A Word file holds the time of saving, so the cache would not know a second one as the same template."""
+    document = docx.Document()
+    document.add_paragraph("Nomor {{ nomor }}, {{ tanggal | tanggal_panjang }}")
+    document.sections[0].footer.paragraphs[0].text = "{{p kaki }}"
+    saved = BytesIO()
+    document.save(saved)
+    return saved.getvalue()
+
+
 def add_notes(folder):
     for paper, letterhead in NOTES.items():
-        document = docx.Document()
-        document.add_paragraph("Nomor {{ nomor }}, {{ tanggal | tanggal_panjang }}")
-        document.sections[0].footer.paragraphs[0].text = "{{p kaki }}"
-        document.save(folder / f"naskah/{paper}.docx")
+        (folder / f"naskah/{paper}.docx").write_bytes(build_note())
         fields = f"pelengkap: {{judul: Nota, kapan: bila perlu}}\ntahap: bebas\nkop: {letterhead}\nisian: {{}}\n"
         (folder / f"isian/{paper}.yaml").write_text(fields, encoding="utf-8")
 

@@ -9,7 +9,7 @@ from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
-from tests.app.web.outcomes.offices import set_up_office
+from tests.app.web.outcomes.offices import open_shared_office
 
 BIDDERS = """Nama\tNPWP\tHarga penawaran\tNomor penawaran\tTanggal penawaran\tNama wakil\tJabatan wakil
 PT Murah\t007014567735000\t1.600.000.000\t1/M\t3/5/2027\tWakil Murah\tDirektur
@@ -32,7 +32,7 @@ def steps(tmp_path_factory):
     """The pages of a tender whose cheapest bid fails: the check pages before it, and its evaluation's three."""
     walk, diary = WALKS["perbup-goods-late"], Diary(START)
     with diary.run_clock():
-        office = set_up_office(tmp_path_factory.mktemp("steps") / "kantor", walk.law)
+        office = open_shared_office(tmp_path_factory, walk.law)
         tab = WatchingTab(office.client, diary)
         clerk = RememberingClerk(tab, office.desk, walk.build_plan(), Notebook(START), diary)
         clerk.work("bapp")

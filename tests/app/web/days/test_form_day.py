@@ -10,9 +10,10 @@ from pbj_rules import Desk, with_values
 from pbj_rules.app.issuing.form_day import FormDay
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
-from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.inputs.paper_keys import PaperKey
+from tests.app.journeys import shared_journey
+from tests.app.offices import borrow_office
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, issue_until
 from tests.app.web.application import ADDRESS, KEY, create_app
@@ -21,7 +22,7 @@ from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
-from tests.app.web.outcomes.offices import _copy_store, _restore_store, set_up_office
+from tests.app.web.outcomes.offices import _copy_store, _restore_store, open_shared_office
 from tests.app.web.outcomes.plans import spell
 from tests.app.web.outcomes.tab import ALERT, Tab, find_dates
 from tests.documents.reading_word import whole_text
@@ -52,7 +53,7 @@ def prepared(tmp_path_factory):
     """An office, and its store with a direct procurement whose first form is filled in up to the invitation."""
     diary = Diary(START)
     with diary.run_clock():
-        office = set_up_office(tmp_path_factory.mktemp("day") / "kantor", WALKS["direct-goods"].law)
+        office = open_shared_office(tmp_path_factory, WALKS["direct-goods"].law)
         clerk = hire(SavingClerk, office, diary)
         clerk.begin_package()
         plan = clerk.plan
@@ -169,13 +170,24 @@ def test_a_papers_own_date_stays_although_the_box_once_had_the_same_day(tab, des
 
 
 @pytest.fixture
-def signed(tmp_path, diary):
-    """A direct procurement up to its SPK, which the case does not name. The contract's date is typed, and past."""
-    write_office(tmp_path / "kantor")
-    desk, diary.day = Desk.open(tmp_path / "kantor"), date(2026, 10, 1)
+def example_desk(tmp_path_factory):
+    """The desk of the example office, which reads the office's clock."""
+    with borrow_office(tmp_path_factory) as office:
+        yield Desk(lambda: office, lambda: office.now())  # a test may stop that clock later
+
+
+@shared_journey
+def issue_before_spk(desk):
     desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), SIGNED), "Sari")
     names = list(desk.package(PACKAGE).produced)
     desk.paper_sets.issue(PACKAGE, "Sari", names[: names.index("spk")])
+
+
+@pytest.fixture
+def signed(example_desk, diary):
+    """A direct procurement up to its SPK, which the case does not name. The contract's date is typed, and past."""
+    desk, diary.day = example_desk, date(2026, 10, 1)
+    issue_before_spk(desk)
     diary.day = date(2026, 10, 28)
     client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}", "Origin": ADDRESS})
     return desk, WatchingTab(client, diary)
@@ -203,9 +215,8 @@ def test_the_box_neither_passes_over_nor_removes_a_contracts_typed_date(signed, 
         ("spk-lengkap-konstruksi-diulang", "bast-pertama", "isian.bast.tanggal"),
     ],
 )
-def test_the_box_does_not_date_a_paper_whose_date_is_typed_under_another_name(tmp_path, sample, paper, place):
-    write_office(tmp_path)
-    desk, papers = Desk.open(tmp_path), [PaperKey(paper, 1)]
+def test_the_box_does_not_date_a_paper_whose_date_is_typed_under_another_name(example_desk, sample, paper, place):
+    desk, papers = example_desk, [PaperKey(paper, 1)]
     package = desk.begin(
         with_values(load_unnumbered(f"pengadaan-langsung/{sample}"), {f"isian.{paper}.tanggal": None}), "Sari"
     )
@@ -436,19 +447,18 @@ def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
     assert count_doubts(typed) == 0
 
 
-def test_old_work_with_a_typed_handover_keeps_its_schedule(tmp_path):
+def test_old_work_with_a_typed_handover_keeps_its_schedule(tmp_path_factory):
     with Diary(date(2027, 4, 14)).run_clock():
-        office = set_up_office(tmp_path / "kantor", WALKS["direct-goods"].law)
+        office = open_shared_office(tmp_path_factory, WALKS["direct-goods"].law)
         office.desk.begin(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), "Sari")
         tab = Tab(office.client).open(FORM)
     assert tab.fields[DAY] == ""
     assert {"hps", "spk", "bast"} <= set(tab.page.xpath("//input[@name='naskah'][@checked]/@value"))
 
 
-def test_no_task_is_overdue_by_a_day_that_is_only_planned(tmp_path):
+def test_no_task_is_overdue_by_a_day_that_is_only_planned(example_desk):
+    desk = example_desk
     with Diary(date(2027, 9, 1)).run_clock():
-        write_office(tmp_path)
-        desk = Desk.open(tmp_path)
         desk.begin(GENSET, "Sari")
         issue_until(desk, "sppbj")
         deadlines = {task.naskah: task.batas for task in find_work(desk.package(PACKAGE)).tasks}

@@ -14,7 +14,7 @@ from tests.app.web.days.walks import NATIONAL, START, WALKS, DayWalk, buy
 from tests.app.web.forms import load_sample, open_form, save
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
-from tests.app.web.outcomes.offices import _restore_store, set_up_office
+from tests.app.web.outcomes.offices import open_shared_office
 from tests.app.web.workflow.purchases import draw, plan
 from tests.app.workflow.money import WHO
 from tests.office.one_book.office import open_client, open_desk
@@ -67,15 +67,10 @@ def walk(tmp_path_factory):
     """A function that takes a walk once, and returns its diary, its pages and its bidders."""
 
     @cache
-    def open_office():
-        return set_up_office(tmp_path_factory.mktemp("forms") / "kantor", NATIONAL)
-
-    @cache
     def take(name):
         planned, diary = (WALKS | OWN_WALKS)[name], Diary(START)
         with diary.run_clock():
-            office = open_office()
-            _restore_store(office.desk, office.empty_store)
+            office = open_shared_office(tmp_path_factory, NATIONAL)
             tab = KeepingTab(office.client, diary)
             PunctualClerk(tab, office.desk, planned.build_plan(), Notebook(START), diary).work(planned.last_paper)
             assert diary.faults == []

@@ -12,7 +12,7 @@ from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
-from tests.app.web.outcomes.offices import _restore_store, set_up_office
+from tests.app.web.outcomes.offices import open_shared_office
 
 MOST_FORMS = 125
 IN_CI = ("perbup-works-objection", "e-purchasing-late", "perbup-supplier-late")
@@ -24,16 +24,11 @@ def walk(tmp_path_factory):
     """A function that takes a walk once, and returns its diary."""
 
     @cache
-    def open_office(law):
-        return set_up_office(tmp_path_factory.mktemp("days") / "kantor", law)
-
-    @cache
     def take(name, clerk=None, start=START, today=None):
         clerk = clerk or (LateClerk if name.endswith("-late") else PunctualClerk)
         planned, diary = WALKS[name], Diary(today or start)
         with diary.run_clock():
-            office = open_office(planned.law)
-            _restore_store(office.desk, office.empty_store)
+            office = open_shared_office(tmp_path_factory, planned.law)
             tab = WatchingTab(office.client, diary)
             clerk(tab, office.desk, planned.build_plan(), Notebook(start), diary).work(planned.last_paper)
         assert diary.faults == []

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import shutil
 import sqlite3
 import zlib
 from contextlib import closing
 from copy import deepcopy
+from datetime import UTC, datetime
 from pathlib import Path
 
+import pytest
 from attrs import Factory, define, frozen
 from starlette.testclient import TestClient
 
@@ -15,6 +18,7 @@ from pbj_rules import Desk
 from pbj_rules.office.layout import STORE
 from pbj_rules.office.setup import create_blank_office
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.web.clock import fix_clock
 from tests.app.web.outcomes.clerk import UNIT, Clerk
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.plans import Plan
@@ -23,6 +27,8 @@ from tests.app.web.outcomes.tab import StuckError, Tab
 from tests.together.office import customise
 
 _MOST_TASKS = 90
+_SET_UP_AT = datetime(2027, 4, 5, 3, tzinfo=UTC)
+_SHARED: dict[str, WalkedOffice] = {}
 _OFFICE = {
     "daerah": "Kabupaten Balangan",
     "alamat": "Jl. Rekaan 1",
@@ -87,8 +93,7 @@ def set_up_office(folder: Path, law: str) -> WalkedOffice:
     """Set up an office through its pages, with one unit, its officials and a Pokja."""
     create_blank_office(folder)
     desk = Desk.open(folder)
-    headers = {"Authorization": f"Bearer {KEY}"}
-    client = TestClient(create_app(desk), ADDRESS, headers=headers, raise_server_exceptions=False)
+    client = _connect(desk)
     tab = Tab(client)
     tab.open("/").press("Siapkan kantor", _OFFICE | {"regulasi": law if law == PERBUP else "berlaku"})
     tab.open("/kantor/unit").press("Simpan", {"nama": UNIT, "singkatan": "DINREK", "kop.alamat": "Jl. Rekaan 2"})
@@ -102,11 +107,28 @@ def set_up_office(folder: Path, law: str) -> WalkedOffice:
     return WalkedOffice(desk, client, _copy_store(desk))
 
 
-def set_up_customised_office(folder: Path, law: str) -> WalkedOffice:
-    """Do `set_up_office`, and then make all of the manual's customisations."""
-    office = set_up_office(folder, law)
-    customise(folder, listed_on=NOW.date().isoformat())
+def open_shared_office(tmp_path_factory: pytest.TempPathFactory, law: str) -> WalkedOffice:
+    """Return the process's one office under a law, with an empty store. Only the store may be changed."""
+    if law not in _SHARED:
+        with fix_clock(_SET_UP_AT):  # the same day, whichever test comes first
+            _SHARED[law] = set_up_office(tmp_path_factory.mktemp("walks") / "kantor", law)
+    office = _SHARED[law]
+    _restore_store(office.desk, office.empty_store)
+    office.client.cookies.clear()
     return office
+
+
+def copy_and_customise(office: WalkedOffice, folder: Path) -> WalkedOffice:
+    """Copy an office that holds no package, and make all of the manual's customisations in the copy."""
+    shutil.copytree(office.desk.office().folder, folder)
+    customise(folder, listed_on=NOW.date().isoformat())
+    desk = Desk.open(folder)
+    return WalkedOffice(desk, _connect(desk), office.empty_store)
+
+
+def _connect(desk: Desk) -> TestClient:
+    headers = {"Authorization": f"Bearer {KEY}"}
+    return TestClient(create_app(desk), ADDRESS, headers=headers, raise_server_exceptions=False)
 
 
 def _describe_person(number: int) -> dict[str, str]:

@@ -1,14 +1,14 @@
 """A clerk who starts with empty forms and follows the page reaches every outcome of the rules."""
 
 import os
-from functools import cache
+from functools import partial
 
 import pytest
 
 from tests import trials
 from tests.app.web.clock import fix_clock
 from tests.app.web.outcomes.conditions import check_end, check_papers, read_papers
-from tests.app.web.outcomes.offices import set_up_customised_office, set_up_office
+from tests.app.web.outcomes.offices import copy_and_customise, open_shared_office
 from tests.app.web.outcomes.plans import choose_plans, drop_cause, find_plan, list_declared, list_plans
 from tests.app.web.outcomes.reports import describe_failure, write_walk
 from tests.app.web.outcomes.stories import NOW, PROCEDURES
@@ -48,16 +48,11 @@ def list_walks():
     return trials.subset([plan.name for plan in list_plans()], IN_CI, PAST_FAULTS)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def open_office(tmp_path_factory):
     """A function that returns the office under a law."""
-
-    @cache
-    def open_under(law, set_up=set_up_office):
-        return set_up(tmp_path_factory.mktemp("walks") / "kantor", law)
-
     with fix_clock(NOW):
-        yield open_under
+        yield partial(open_shared_office, tmp_path_factory)
 
 
 def check_walk(plan, office):
@@ -78,9 +73,10 @@ def test_the_walk_finishes_as_offered(open_office, name):
 
 @pytest.mark.parametrize("name", trials.subset(CUSTOMISED, slice(1)))
 @pytest.mark.sample(1)
-def test_the_walk_finishes_in_a_customised_office(open_office, name):
+def test_the_walk_finishes_in_a_customised_office(open_office, same_path, name):
     plan = find_plan(name)
-    check_walk(plan, open_office(plan.procedure.law, set_up_customised_office))
+    office = copy_and_customise(open_office(plan.procedure.law), same_path / "kantor")
+    check_walk(plan, office)
 
 
 @pytest.mark.parametrize("law", sorted({procedure.law for procedure in PROCEDURES}))
