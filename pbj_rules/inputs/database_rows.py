@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
+from contextlib import suppress
 from io import IOBase
 from itertools import islice
 from types import GeneratorType
 from typing import Any, Final
+from weakref import WeakKeyDictionary
 
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.characters import one_line
@@ -18,6 +20,8 @@ __all__ = ["read_rows", "unwrap_rows"]
 _COMMON: Final = frozenset({str, int, bool, float, dict, list, tuple, type(None)})
 # A sequence is a list already. A set has no order, and the lines of a file are no values of a case.
 _LEFT_ALONE: Final = (Sequence, Set, IOBase)
+# The cursors that gave rows, each with the description of its columns. Another query gives it a new description.
+_READ_CURSORS: Final[WeakKeyDictionary[Any, Any]] = WeakKeyDictionary()
 
 
 def unwrap_rows(value: Any) -> Any:
@@ -45,17 +49,33 @@ def read_rows(rows: Iterable[Any]) -> Iterator[Any]:
     """Yield the rows of a cursor, query or generator. A cursor's plain tuples get the names of its columns.
 
     Raises:
-        InputError: A row names a column twice, or a generator was used up.
+        InputError: A row names a column twice, or a generator or cursor was used up.
     """
-    if isinstance(rows, GeneratorType) and rows.gi_frame is None:  # else it would say that there are no rows
-        remedy = "buat generator baru, atau simpan isinya dahulu dengan `list(…)`"
-        raise InputError.of("generator ini sudah habis dibaca", remedy=remedy, kode="jenis-tidak-dipakai")
+    if _is_used_up(rows):  # else it would say that there are no rows
+        remedy = "buat yang baru, atau simpan isinya dahulu dengan `list(…)`"
+        raise InputError.of("generator atau kursor ini sudah habis dibaca", remedy=remedy, kode="jenis-tidak-dipakai")
+    description = None
     for row in rows:
         description = getattr(rows, "description", None)  # a server's cursor has it only after its first row
         if type(row) is tuple and isinstance(description, Sequence):
             yield _name_cells([column[0] for column in description], row)
         else:
             yield row
+    if description is not None:
+        with suppress(TypeError):  # it cannot be remembered
+            _READ_CURSORS[rows] = description
+
+
+def _is_used_up(rows: Iterable[Any]) -> bool:
+    """A cursor of SQLite does not tell its position, so it is known only if this module read it."""
+    if isinstance(rows, GeneratorType):
+        return rows.gi_frame is None
+    description = getattr(rows, "description", None)
+    if description is None:
+        return False
+    with suppress(TypeError):
+        return _READ_CURSORS.get(rows) is description
+    return False
 
 
 def _name_cells(columns: Sequence[Any], cells: Iterable[Any]) -> dict[Any, Any]:

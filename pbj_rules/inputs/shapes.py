@@ -708,7 +708,17 @@ class Record:
 
     def advise(self, key: str) -> str:
         """Return what to do about an unknown key."""
-        return nearest(key, self.fields) or "hapus kunci ini"
+        parent, _, rest = key.partition(".")
+        if rest and parent in self.fields:
+            return f"tulis `{one_line(rest)}` di bawah `{parent}`"
+        return nearest(key, self.fields) or self._advise_nesting(key) or "hapus kunci ini"
+
+    def _advise_nesting(self, key: str) -> str:
+        """Return where a key belongs that one of the parts has, such as a price in a bidder's row."""
+        for name, part in self.fields.items():
+            if isinstance(part.shape, Record) and key in part.shape.fields:
+                return f"tulis `{key}` di bawah `{name}`"
+        return ""
 
     def _unknown(self, node: Node, key: str, place: Place) -> Any:
         child = node.value[key]

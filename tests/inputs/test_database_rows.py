@@ -138,5 +138,45 @@ def test_a_generator_that_was_used_up_clears_nobody():
     assert find_problem(sanctions) == ("jenis-tidak-dipakai", "daftar_hitam")
 
 
+def test_a_cursor_that_a_refused_call_used_up_clears_nobody(database):
+    cursor = database.execute(QUERY)
+    with pytest.raises(InputError, match="tanggal"):
+        OFFICE.read(CASE | {"tanggal": "31 Februari 2027", "daftar_hitam": cursor})
+    assert find_problem(cursor) == ("jenis-tidak-dipakai", "daftar_hitam")
+
+
+def test_a_cursor_is_read_again_after_another_query(database):
+    cursor = database.cursor()
+    assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
+    assert OFFICE.read(CASE | {"daftar_hitam": cursor.execute(f"{QUERY} WHERE 0")}).daftar_hitam == ()
+    assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
+
+
+@pytest.mark.parametrize(
+    ("listed", "is_warned"), [(FIRM, True), ({"nama": "CV Lain", "npwp": "007654321735000"}, False)]
+)
+def test_an_empty_list_does_not_silently_hide_the_offices_entry(database, listed, is_warned):
+    cursor = database.execute(QUERY)
+    cursor.fetchall()
+    office = Office.open(blacklist=[SANCTION | listed])
+    result = office.evaluate(CASE | {"sop": "tender-seleksi", "daftar_hitam": cursor})
+    warnings = [warning for warning in result.peringatan if warning.startswith("daftar_hitam: daftar kosong")]
+    assert ["PT Contoh Meratus" in warning for warning in warnings] == [True] * is_warned
+
+
+@pytest.mark.parametrize(
+    ("values", "remedy"),
+    [
+        ({"penyedia": [FIRM | {"harga": 1}]}, "tulis `harga` di bawah `penawaran`"),
+        ({"penyedia": [FIRM | {"penawaran.harga": 1}]}, "tulis `harga` di bawah `penawaran`"),
+        ({"paket.pagu": 1}, "tulis `pagu` di bawah `paket`"),
+    ],
+)
+def test_a_flat_column_is_told_where_it_belongs(values, remedy):
+    with pytest.raises(InputError) as refusal:
+        OFFICE.read(CASE | values)
+    assert [problem.remedy for problem in refusal.value.problems] == [remedy]
+
+
 def test_a_set_is_still_refused_because_it_has_no_order():
     assert find_problem({"PT Contoh Meratus"}) == ("jenis-tidak-dipakai", "daftar_hitam")

@@ -17,6 +17,7 @@ from attrs import evolve
 
 from pbj_rules.engine.case.blacklist_entries import LIST_DATES
 from pbj_rules.engine.case.model import Case, written_value
+from pbj_rules.engine.case.notices import BLACKLIST
 from pbj_rules.engine.evaluation.decision_days import asks_conflicts, collect_dated_decisions, list_applicant_checks
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
@@ -30,7 +31,7 @@ if TYPE_CHECKING:
     from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.engine.sanctions.blacklist import Blacklist
 
-__all__ = ["attach_excerpt", "derived_facts", "protect_answer"]
+__all__ = ["attach_excerpt", "derived_facts", "doubt_empty_list", "protect_answer"]
 
 _compile = cache_with_rules()(program_for)
 
@@ -57,6 +58,20 @@ def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulati
     if blacklist is None or not (case.penyedia or derived_facts(regulation, case.sop)):
         return evolve(case, daftar_hitam=None, sumber_daftar_hitam={})
     return _note_days(_take_excerpt(case, blacklist), regulation)
+
+
+def doubt_empty_list(case: Case, blacklist: Blacklist | None) -> Case:
+    """Warn where a case's empty list hides a shared one's entry. A query that was read before looks empty too."""
+    if blacklist is None or case.daftar_hitam is None or case.daftar_hitam or has_excerpt(case):
+        return case
+    entries = blacklist.about(case.penyedia)
+    if not entries:
+        return case
+    doubt = (
+        f"{BLACKLIST}: daftar kosong ini menggantikan daftar hitam kantor, yang memuat {entries[0]['nama']}; "
+        "hapus kunci ini agar daftar kantor dipakai"
+    )
+    return evolve(case, doubts=(*case.doubts, doubt))
 
 
 def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> Case:
