@@ -202,6 +202,9 @@
 - pemeriksaan: pembukaan-sebelum-batas-akhir
   salah: {kasus: barang, ubah: {isian.ba-evaluasi.tanggal_pembukaan: 2020-07-28}}
   boleh: {kasus: barang, ubah: {isian.ba-evaluasi.tanggal_pembukaan: 2020-08-03}, karena: dibuka beberapa hari sesudahnya}
+- pemeriksaan: perpanjangan-sudah-lewat
+  salah: {kasus: kuorum-gagal, hapus: [fakta.jumlah_penawaran_perpanjangan, isian.ba-tender-gagal], ubah: {isian.ba-pembukaan-penawaran: {tanggal: 2020-06-19}}}
+  boleh: {kasus: kuorum-gagal, hapus: [fakta.jumlah_penawaran_perpanjangan, isian.ba-tender-gagal], ubah: {isian.ba-pembukaan-penawaran: {tanggal: 2020-06-18}}, karena: perpanjangannya masih berjalan}
 - pemeriksaan: batas-penawaran-tidak-terbaca
   salah: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].menjadi': 32 Juli 2020}}
   boleh: {kasus: barang, ubah: {'isian.adendum.perubahan_jadwal[1].menjadi': 30/7/2020}, karena: ejaan lain dari hari yang sama}
