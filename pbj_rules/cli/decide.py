@@ -29,6 +29,10 @@ from pbj_rules.values.formatting import tanggal_panjang
 __all__ = ["arguments", "run"]
 
 _EXAMPLE: Final = "pbj decide penetap-pemenang paket.jenis=barang paket.pagu=120000000000"
+_NOTATION: Final = (
+    "regulasi=berlaku fakta.jumlah_penawaran=2 'penyedia[1].nama=CV Jati' 'fakta.perubahan_dokumen=[hps]'"
+)
+_WRONGLY_NESTED: Final = ("bukan-daftar", "bukan-isian-berkunci", "kunci-tidak-dikenal", "pemohon-belum-disebut")
 _LABEL_WIDTH: Final = 18
 
 
@@ -37,7 +41,7 @@ def arguments(command: Parser) -> None:
         "Menjawab satu pertanyaan: hasilnya, alasannya, bunyi peraturannya, peringatan dan naskahnya.\n"
         "Baris sebelumnya tidak perlu dijawab, dan tidak ada yang disimpan. Tanpa ID: daftar keputusan."
     )
-    command.epilog = f"Tanpa `tanggal`, dipakai hari ini. Contoh:\n  {_EXAMPLE}"
+    command.epilog = f"Tanpa `tanggal`, dipakai hari ini. Contoh:\n  {_EXAMPLE}\nNilai lain:\n  {_NOTATION}"
     command.usage = "pbj decide [ID] [BERKAS] [TEMPAT=NILAI ...] [--json] [--kantor FOLDER]"
     command.add_argument("id", metavar="ID", nargs="?", help="id keputusan")
     text = "sebuah nilai, seperti dalam berkas kasus; menggantikan nilai dari BERKAS, bila berkas itu disebut"
@@ -88,7 +92,9 @@ def _parse_words(words: Iterable[str]) -> tuple[str | None, dict[str, Any]]:
         if is_file and file is None:
             file = word
         elif not sign:
-            raise UsageError(f"`{word}` bukan TEMPAT=NILAI; beri tanda kutip pada nilai yang memuat spasi")
+            raise UsageError(
+                f"`{word}` bukan TEMPAT=NILAI; beri tanda kutip bila ada spasi, seperti dalam: {_NOTATION}"
+            )
         elif place in values:
             raise UsageError(f"`{place}` disebut dua kali; hapus salah satunya")
         else:
@@ -105,6 +111,9 @@ def _parse_value(text: str) -> Any:
 
 
 def _show_how_to_add(problem: Problem) -> Problem:
+    if problem.kode in _WRONGLY_NESTED and problem.file is None:
+        notation = f"pada perintah ini, nilai ditulis seperti: {_NOTATION}"
+        return evolve(problem, remedy=f"{problem.remedy}; {notation}" if problem.remedy else notation)
     if problem.kode != "fakta-belum-dijawab":
         return problem
     advice = f"tambahkan `{problem.path}=NILAI` pada perintah ini"

@@ -110,3 +110,23 @@ def test_without_an_id_it_lists_the_decisions_of_the_regulation_and_of_national_
     ids = [entry["id"] for entry in json.loads(as_json)]
     assert {*Office.open().engine.regulation.decision_rows, "kesesuaian-metode"} <= set(ids)
     assert len(ids) == len(set(ids))
+
+
+@pytest.mark.parametrize("words", [["regulasi:", "berlaku"], ["penyedia.nama=CV Jati"], ["jumlah_penawaran=2"]])
+def test_a_value_that_is_written_as_in_a_file_is_shown_the_commands_notation(decide, words):
+    status, _, told = decide("kuorum-penawaran", DAY, *words)
+    assert status == 2
+    assert "regulasi=berlaku fakta.jumlah_penawaran=2 'penyedia[1].nama=CV Jati'" in " ".join(told.split())
+
+
+@pytest.mark.parametrize(("day", "is_doubted"), [("2027-01-03", True), ("2027-03-01", False), ("2027-03-08", False)])
+def test_a_letter_before_the_case_that_moves_the_audits_end_is_doubted(decide, day, is_doubted):
+    _, printed, _ = decide("masa-audit", DAY, f"isian.surat-info-akun.tanggal={day}")
+    assert ("tanggal-tidak-wajar" in printed) == is_doubted
+
+
+@pytest.mark.parametrize(("setting", "is_said"), [([], False), (["parameter.kuorum_penawaran=4"], True)])
+def test_the_warning_about_the_law_says_if_a_local_setting_holds_under_both(decide, setting, is_said):
+    _, printed, _ = decide("kuorum-penawaran", DAY, "fakta.jumlah_penawaran=2", *setting)
+    assert "hukum nasional yang berlaku memutus `terpenuhi`" in printed
+    assert ("Setelan lokal tetap berlaku pada kedua pilihan" in printed) == is_said

@@ -3,16 +3,21 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
+
+from attrs import evolve
 
 from pbj_rules.engine.case.notices import LAW
 from pbj_rules.engine.regulation.in_force import IN_FORCE
+from pbj_rules.errors import PbjError
 
 if TYPE_CHECKING:
     from pbj_rules.engine.case.model import Case
     from pbj_rules.engine.model import Engine
     from pbj_rules.engine.result import Perbedaan
     from pbj_rules.office.parts import OfficeParts
+
+_SETTING_HOLDS: Final = "Setelan lokal tetap berlaku pada kedua pilihan, jadi hasilnya sama. "
 
 
 def is_law_unchosen(engine: Engine, case: Case) -> bool:
@@ -25,11 +30,24 @@ def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> lis
     if difference.nilai_berlaku == "" or _has_same_signer(office, case, difference):
         return []
     national = f"memutus `{difference.nilai_berlaku}`" if difference.nilai_berlaku else "tidak mengenal langkah itu"
+    setting = _SETTING_HOLDS if _is_held_by_setting(office.engine, case, difference) else ""
     return [
         f"Kasus dan profil tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
-        f"`{case.regulasi}`; hukum nasional yang berlaku {national} ({difference.pasal}). "
+        f"`{case.regulasi}`; hukum nasional yang berlaku {national} ({difference.pasal}). {setting}"
         f"Pilihlah: `{LAW}: {IN_FORCE}` atau `{LAW}: {case.regulasi}`"
     ]
+
+
+def _is_held_by_setting(engine: Engine, case: Case, difference: Perbedaan) -> bool:
+    """Return whether choosing national law would change nothing, because a local setting overrides it."""
+    if engine.national is engine and not case.parameter:
+        return False
+    chosen = evolve(case, regulasi=IN_FORCE, regulasi_bawaan=False)
+    try:
+        answer, _ = engine.decide_at(difference.keputusan, chosen, is_inside=False)
+    except PbjError:  # national law asks more, or has no such step
+        return False
+    return answer.taken is not None and answer.taken.nilai == difference.nilai
 
 
 def _has_same_signer(office: OfficeParts, case: Case, difference: Perbedaan) -> bool:
