@@ -1,6 +1,6 @@
 """The README's example, written directly in durable-rules and docxtpl: ``python direct.py TEMPLATE``.
 
-It takes the same two decisions and writes the minutes. It validates, checks, cites and seals nothing.
+It takes the same two decisions and writes the minutes. It validates, checks and seals nothing.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from docxtpl import DocxTemplate
 from durable.lang import assert_fact, m, ruleset, when_all
 
 QUORUM: Final = 3
+QUOTATION: Final = "Jika jumlah peserta masih belum terpenuhi maka tender/seleksi dinyatakan gagal"
 BIDS: Final = {"jumlah_penawaran": 2, "jumlah_penawaran_perpanjangan": 2}
 
 
@@ -39,7 +40,8 @@ def decide_quorum(bids: dict[str, int]) -> tuple[str, tuple[str, ...]]:
 
 def main(template: str) -> None:
     value, papers = decide_quorum(BIDS)
-    print(value, papers)
+    print(value)
+    print(QUOTATION)
     for paper in papers:
         document = DocxTemplate(template)
         document.render({**BIDS, "nilai": value})

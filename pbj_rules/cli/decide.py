@@ -103,11 +103,11 @@ def _parse_words(words: Iterable[str]) -> tuple[str | None, dict[str, Any]]:
 
 
 def _parse_value(text: str) -> Any:
-    """A list or a mapping is written as in a file. All else stays text, so that a number keeps its leading zero."""
+    """A list, a mapping or `null` is as in a file. All else stays text, so that a number keeps its leading zero."""
     if text.startswith(("[", "{")):
         with suppress(InputError):  # a name may begin with a bracket
             return read_text(text, None).plain()
-    return text or None
+    return None if text in ("", "null") else text
 
 
 def _show_how_to_add(problem: Problem) -> Problem:

@@ -35,9 +35,13 @@ def find_open_findings(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each warning about a paper's own entries that a person must answer. None stops a program."""
     for paper in subject.new:
         for finding in subject.get_view(paper).findings:
-            if level := _weigh_open_finding(finding, paper.key, subject.templates.definitions):
-                kind = UNANSWERED if finding.id == AWAITED_ANSWER else FINDING
-                yield Doubt(kind, level, subject.quote(finding), (paper.name,))
+            level = _weigh_open_finding(finding, paper.key, subject.templates.definitions)
+            if level is None:
+                continue
+            if finding.id == AWAITED_ANSWER:
+                yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
+            else:
+                yield Doubt(FINDING, level, subject.quote(finding), (paper.name,))
 
 
 def _weigh_open_finding(finding: Pemeriksaan, paper: PaperKey, definitions: Definitions) -> Level | None:
