@@ -100,9 +100,10 @@ def test_the_installed_command_runs_a_sample_of_its_own_and_writes_its_papers(na
 
 def test_the_installed_command_takes_the_first_samples_to_final_papers(pbj: Path, tmp_path: Path) -> None:
     _run(pbj, "samples", "--out", "contoh", at=tmp_path)
-    for name, outcome in OUTCOMES.items():
-        printed = _run(pbj, "run", f"contoh/mulai/{name}.yaml", "--json", "--final", "--out", name, at=tmp_path)
-        assert_outcome(outcome, json.loads(printed), tmp_path / name)
+    files = [f"contoh/mulai/{name}.yaml" for name in OUTCOMES]
+    printed = _run(pbj, "run", *files, "--json", "--final", "--out", "keluaran", at=tmp_path)
+    for (name, outcome), line in zip(OUTCOMES.items(), printed.splitlines(), strict=True):
+        assert_outcome(outcome, json.loads(line), tmp_path / "keluaran" / name)
 
 
 def test_the_readme_and_the_low_bid_example_run_where_it_is_installed(pbj: Path, tmp_path: Path) -> None:

@@ -46,5 +46,5 @@ def _read_changes(folder, before):
 
 
 def _copy_result(result, old_desk, new_desk):
-    """Return a deep copy that holds the new desk wherever the result holds the old one."""
-    return deepcopy(result, {id(old_desk): new_desk})
+    """Return a deep copy that holds the new desk and its office wherever the result holds the old ones."""
+    return deepcopy(result, {id(old_desk): new_desk, id(old_desk.office()): new_desk.office()})

@@ -3,6 +3,7 @@
 import pytest
 
 from pbj_rules import with_values
+from tests.app.journeys import shared_journey
 from tests.app.workflow.money import CLERICAL, WHO, read_amounts
 from tests.documents.reading_word import whole_text
 
@@ -140,6 +141,19 @@ class PlainCase(Route):
             is_listed = isinstance(self.file["isian"].get(kind), list)
             place = f"isian.{kind}[{position}]" if is_listed else f"isian.{kind}"
             self.fill({f"{place}.koreksi": correction})
+
+
+def begin_issued(begin, case, *names):
+    """Begin a case and issue some papers together. Tests that start alike take these steps once."""
+    (desk,) = begin.args
+    return _begin_issued(desk, begin.func, case, names)
+
+
+@shared_journey
+def _begin_issued(desk, begin_on_route, case, names):
+    package = begin_on_route(desk, case)
+    package.issue(*names)
+    return package
 
 
 # For a variant of a story that CI already runs on both routes.

@@ -1,5 +1,7 @@
 """A correction reaches only the papers that are wrong."""
 
+from functools import partial
+
 import pytest
 from starlette.testclient import TestClient
 
@@ -16,8 +18,9 @@ from tests.app.events.cases import (
     tender,
     two_deliveries,
 )
-from tests.app.events.routes import REASON, StoredPackage, plain_in_trials
+from tests.app.events.routes import REASON, StoredPackage, begin_issued, plain_in_trials
 from tests.app.issuing.stages import Screen
+from tests.app.journeys import shared_journey
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
@@ -31,9 +34,7 @@ LESS = {"isian.ba-pembayaran[1].bruto": 7_770_000}
 
 @pytest.fixture
 def package(begin):
-    package = begin(monthly(3))
-    package.issue("spk", *PAYMENTS)
-    return package
+    return begin_issued(begin, monthly(3), "spk", *PAYMENTS)
 
 
 def test_a_typo_in_an_invoice_number_corrects_that_payment_alone(package):
@@ -92,9 +93,13 @@ def test_a_program_may_still_correct_the_later_payments(package, change, first):
 @pytest.mark.parametrize("is_issued_together", [True, pytest.param(False, marks=pytest.mark.lama)])
 @pytest.mark.parametrize("is_corrected_together", [False, True])
 def test_amounts_do_not_depend_on_batches(begin, is_issued_together, is_corrected_together):
-    package, papers = begin(monthly(3)), ["spk", *PAYMENTS]
-    for batch in [papers] if is_issued_together else zip(papers):
-        package.issue(*batch)
+    papers = ["spk", *PAYMENTS]
+    if is_issued_together:
+        package = begin_issued(begin, monthly(3), *papers)
+    else:
+        package = begin(monthly(3))
+        for name in papers:
+            package.issue(name)
     package.fill({"penyedia[1].penawaran.harga": 101_898_000, PRICE: 8_491_500})
     package.begin_corrections(*papers)
     for batch in [papers] if is_corrected_together else zip(papers):
@@ -205,8 +210,7 @@ def test_a_blank_binds_nothing(begin):
 
 @pytest.mark.parametrize("first", ["pengumuman-pemenang", "ba-evaluasi"])
 def test_a_joint_correction_includes_the_paper_that_it_began_on(desk, first):
-    package = StoredPackage.begin(desk, tender())
-    package.issue(*AWARD[:5])
+    package = begin_issued(partial(StoredPackage.begin, desk), tender(), *AWARD[:5])
     package.fill({"penyedia[1].penawaran.harga": 832_000_000})
     client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     screen = Screen(client, client.post(f"/paket/1/naskah/{first}/koreksi", data={"sebab": REASON, "semua": "1"}))
@@ -241,6 +245,7 @@ def test_only_a_correction_of_all_affected_papers_takes_in_a_later_one(desk, is_
         assert sum(OF_ALL in change.details for change in desk.history(package.id)) == 2
 
 
+@shared_journey
 def issue_purchase(desk):
     package = StoredPackage.begin(desk, load_unnumbered(PURCHASE))
     package.issue(*(paper.id for paper in package.now.papers))

@@ -1,6 +1,7 @@
 """A winner leaves on a date. The papers before it stand, and those after it name the reserve."""
 
 from contextlib import suppress
+from functools import partial
 
 import pytest
 
@@ -23,7 +24,7 @@ from tests.app.events.cases import (
     sign,
     tender,
 )
-from tests.app.events.routes import PlainCase, StoredPackage, plain_in_trials
+from tests.app.events.routes import PlainCase, StoredPackage, begin_issued, plain_in_trials
 from tests.app.workflow.money import WHO, bond
 from tests.documents.reading_word import whole_text
 from tests.staff import staff_office
@@ -31,9 +32,11 @@ from tests.trials import subset
 
 
 def award(begin, *later, changes=None):
-    package = begin(tender(changes))
-    package.issue(*AWARD, *later)
-    return package
+    return begin_issued(begin, tender(changes), *AWARD, *later)
+
+
+def appoint_winner(desk, route=StoredPackage):
+    return award(partial(route.begin, desk), "sppbj")
 
 
 def test_the_award_stands_and_the_reserve_is_appointed_at_its_own_price(begin):
@@ -68,8 +71,7 @@ def test_no_contract_before_the_reserve_is_appointed(begin, day):
 
 
 def test_a_case_file_does_not_contract_the_firm_that_left_on_the_day_of_its_appointment(desk):
-    package = PlainCase.begin(desk, tender())
-    package.issue(*AWARD, "sppbj")
+    package = appoint_winner(desk, PlainCase)
     package.fill(leave(1, "2026-10-01"))
     with pytest.raises(InputError, match=r"(?i)sppbj"):
         package.issue("kontrak")
@@ -268,8 +270,7 @@ def test_without_a_reserve_the_case_says_what_follows(begin):
 
 
 def test_without_a_reserve_the_tender_is_repeated(desk):
-    package = StoredPackage.begin(desk, tender())
-    package.issue(*AWARD, "sppbj")
+    package = appoint_winner(desk)
     number = package.binding.in_force["ba-penetapan-pemenang", 1].number
     package.fill(leave(1, "2026-10-02") | leave(2, "2026-10-02") | leave(3, "2026-10-02"))
     assert list(find_package_ending(package.now).steps) == ["tender-ulang", "batalkan"]
@@ -302,8 +303,7 @@ def test_with_separate_duties_the_ppk_records_the_exit(desk, monkeypatch):
 
 
 def test_the_reserves_appointment_is_not_proposed_before_the_exit(desk):
-    package = StoredPackage.begin(desk, tender())
-    package.issue(*AWARD, "sppbj")
+    package = appoint_winner(desk)
     package.issue(package.add(MEETING, "2026-10-02", **AGENDA, rencana_tanda_tangan="2026-10-08"))
     package.fill(leave(1, "2026-10-06") | {PRICE: UNIT_PRICES[RESERVE], "isian.kontrak.akta": "Akta Nomor 1"})
     assert str(package.issue("sppbj.2").tanggal) >= "2026-10-06"

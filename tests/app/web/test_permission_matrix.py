@@ -366,7 +366,7 @@ def call(site, who, route, body):
     )
     sent = {"params": ACTING, "params" if method == "GET" else "json" if path.startswith("/api") else "data": body}
     answer = site.client.request(method, address, headers={"Authorization": f"Bearer {site.keys[who]}"}, **sent)
-    if method != "GET":
+    if method != "GET" and site.store.read_bytes() != site.saved:
         site.store.write_bytes(site.saved)
     return answer
 

@@ -105,8 +105,8 @@ def diary():
 
 @pytest.mark.parametrize("name", trials.subset(CASES, slice(1)))
 @pytest.mark.sample(1)
-def test_no_approval_lapses_when_every_paper_is_issued_on_another_day(tmp_path, diary, name):
-    approved = Approved(tmp_path, CASES[name](), diary)
+def test_no_approval_lapses_when_every_paper_is_issued_on_another_day(same_path, diary, name):
+    approved = Approved(same_path, CASES[name](), diary)
     assert [paper for paper in approved.names if approved.issue(paper)] == []
     review = approved.desk.review(1)
     assert {name: paper.compare() for name, paper in review.by_paper.items() if paper.has_changed} == {}
@@ -121,11 +121,11 @@ def test_no_approval_lapses_when_every_paper_is_issued_on_another_day(tmp_path, 
 
 
 @pytest.mark.parametrize(("name", "kind"), trials.subset(product(CASES, CHANGES), [("direct", "amount")]))
-def test_any_other_change_lapses_everywhere_until_it_is_undone(tmp_path, diary, name, kind):
+def test_any_other_change_lapses_everywhere_until_it_is_undone(same_path, diary, name, kind):
     contract, case, values = CONTRACTS[name], CASES[name](), CHANGES[kind]
     signing_day = Office.open().prepare(case).context(contract)["tanggal"]
     typed = {"isian.kontrak.tanggal": signing_day} if kind == "typed date" else {}
-    approved = Approved(tmp_path, with_values(case, typed), diary, [contract])
+    approved = Approved(same_path, with_values(case, typed), diary, [contract])
     before = approved.desk.package(1).stored.file
     approved.desk.fill(1, "Staf", values)
     assert approved.ask_everywhere(contract) == EVERYWHERE
@@ -147,30 +147,30 @@ def test_any_other_change_lapses_everywhere_until_it_is_undone(tmp_path, diary, 
         slice(1),
     ),
 )
-def test_a_period_that_somebody_lengthens_or_moves_is_a_change(tmp_path, diary, paper, values):
-    approved = Approved(tmp_path, GENSET, diary, [paper])
+def test_a_period_that_somebody_lengthens_or_moves_is_a_change(same_path, diary, paper, values):
+    approved = Approved(same_path, GENSET, diary, [paper])
     approved.desk.fill(1, "Staf", values)
     assert approved.ask_everywhere(paper) == EVERYWHERE
 
 
 @pytest.mark.parametrize("paper", ["hps", "kontrak"])
 @pytest.mark.lama
-def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(tmp_path, diary, paper):
-    approved = Approved(tmp_path, GENSET, diary, [paper])
+def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(same_path, diary, paper):
+    approved = Approved(same_path, GENSET, diary, [paper])
     issue_until(approved.desk, paper)
-    data = tmp_path / "data.yaml"
+    data = same_path / "data.yaml"
     data.write_text(dump_yaml(approved.desk.package(1).stored.file), encoding="utf-8")
-    for sheet in (tmp_path / f"{paper}.docx", tmp_path / "paket.docx"):
-        assert main(["review", str(data), "--verify", str(sheet), "--kantor", str(tmp_path / "kantor")]) == 0
+    for sheet in (same_path / f"{paper}.docx", same_path / "paket.docx"):
+        assert main(["review", str(data), "--verify", str(sheet), "--kantor", str(same_path / "kantor")]) == 0
         assert approved.desk.office().prepare(data).verify(sheet).putusan in ("asli", "tulisan-sama")
     assert approved.ask_everywhere(paper) == set()
 
 
 @pytest.mark.lama
-def test_a_template_that_is_edited_after_issue_voids_nothing_of_that_paper(tmp_path, diary):
-    approved = Approved(tmp_path, GENSET, diary, ["hps"])
+def test_a_template_that_is_edited_after_issue_voids_nothing_of_that_paper(same_path, diary):
+    approved = Approved(same_path, GENSET, diary, ["hps"])
     assert not any(map(approved.issue, ("laporan-reviu-spek-rab", "hps")))
-    edit_template(tmp_path / "kantor", "hps", "Sumber Data", "Sumber Harga")
+    edit_template(same_path / "kantor", "hps", "Sumber Data", "Sumber Harga")
     assert approved.ask_everywhere("hps") == set()
 
 
@@ -198,10 +198,10 @@ def list_provisional(approved, paper):
 
 
 @pytest.mark.lama
-def test_a_copy_of_a_typed_day_is_not_provisional_and_holds_until_that_day_changes(tmp_path, diary):
+def test_a_copy_of_a_typed_day_is_not_provisional_and_holds_until_that_day_changes(same_path, diary):
     signing_day = Office.open().prepare(CASES["direct"]()).context("spk")["tanggal"] + timedelta(weeks=1)
     approved = Approved(
-        tmp_path, with_values(CASES["direct"](), {"isian.kontrak.tanggal": signing_day}), diary, ["spk"]
+        same_path, with_values(CASES["direct"](), {"isian.kontrak.tanggal": signing_day}), diary, ["spk"]
     )
     assert f"{tanggal_panjang(signing_day)} (hanya sebagai tanggal mulai)" in list_provisional(approved, "spk")
     approved.desk.fill(1, "Staf", {"isian.kontrak.tanggal": signing_day + timedelta(weeks=1)})
@@ -213,9 +213,9 @@ def test_a_copy_of_a_typed_day_is_not_provisional_and_holds_until_that_day_chang
 
 
 @pytest.mark.lama
-def test_a_day_that_only_equals_a_typed_one_stays_open(tmp_path, diary):
+def test_a_day_that_only_equals_a_typed_one_stays_open(same_path, diary):
     day, later_paper = date(2027, 4, 14), "isian.dok-persiapan-pengadaan[1].tanggal"
-    approved = Approved(tmp_path, with_values(GENSET, {later_paper: day}), diary, ["hps"])
+    approved = Approved(same_path, with_values(GENSET, {later_paper: day}), diary, ["hps"])
     assert approved.desk.package(1).case.isian["hps"]["tanggal"] == day
     assert tanggal_panjang(day) in list_provisional(approved, "hps")
     package = approved.desk.fill(1, "Staf", {later_paper: day - timedelta(days=1)})
@@ -224,11 +224,11 @@ def test_a_day_that_only_equals_a_typed_one_stays_open(tmp_path, diary):
 
 
 @pytest.mark.parametrize("stage", trials.subset(["Pemasukan", "Masa sanggah"], slice(1)))
-def test_a_paper_that_repeats_a_typed_stage_lapses_when_that_changes(tmp_path, diary, stage):
+def test_a_paper_that_repeats_a_typed_stage_lapses_when_that_changes(same_path, diary, stage):
     paper = "pengumuman-tender" if stage == "Pemasukan" else "pengumuman-pemenang"
     table = Office.open().prepare(GENSET).case.to_dict()["isian"]["jadwal-pemilihan"]["tahapan"]
     ((number, row),) = [(number, row) for number, row in enumerate(table, 1) if row["tahap"].startswith(stage)]
-    approved = Approved(tmp_path, with_values(GENSET, {"isian.jadwal-pemilihan.tahapan": table}), diary, [paper])
+    approved = Approved(same_path, with_values(GENSET, {"isian.jadwal-pemilihan.tahapan": table}), diary, [paper])
     end = date.fromisoformat(row["selesai"])
     # Only the period for objections is a forecast, which a late announcement moves.
     assert (tanggal_panjang(end) in list_provisional(approved, paper)) == (stage == "Masa sanggah")
@@ -246,10 +246,10 @@ SPELLINGS = (
 @pytest.mark.parametrize("spelling", SPELLINGS)
 @pytest.mark.lama
 @pytest.mark.sample(1)
-def test_an_own_templates_spelling_of_an_untyped_day_is_open(tmp_path, diary, spelling):
-    write_office(tmp_path / "kantor")
-    edit_template(tmp_path / "kantor", "hps", "Sumber Data", f"Sumber Data {spelling}")
-    approved = Approved(tmp_path, GENSET, diary, ["hps"])
+def test_an_own_templates_spelling_of_an_untyped_day_is_open(same_path, diary, spelling):
+    write_office(same_path / "kantor")
+    edit_template(same_path / "kantor", "hps", "Sumber Data", f"Sumber Data {spelling}")
+    approved = Approved(same_path, GENSET, diary, ["hps"])
     for day in ("2027-04-24", "2027-05-03", "2027-08-31", "2028-01-04"):
         approved.desk.fill(1, "Staf", {"isian.hps.tanggal": day})
         assert "review" not in approved.ask_everywhere("hps"), day
