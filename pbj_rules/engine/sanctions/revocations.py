@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
+from functools import lru_cache
 from typing import Final
 
 from pbj_rules.engine.case.blacklist_entries import Entry
@@ -17,6 +18,7 @@ _NUMERIC_DATE: Final = re.compile(r"(?<![\w/])\d\d?/\d\d?/\d{4}")
 _DECREE_NUMBER: Final = re.compile(r"(?i)\b(no|nomor)\b\W*\S*\d|\w/\S*\d{4}|\d tahun \d{4}")
 
 
+@lru_cache(maxsize=256)  # one decision reads each cell of an entry three times
 def mentions_revocation(text: str) -> bool:
     """Return whether a text has a word for a cancelled or suspended sanction."""
     folded = text.casefold()
