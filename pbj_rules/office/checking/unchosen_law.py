@@ -40,7 +40,8 @@ def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> lis
 
 def _is_held_by_setting(engine: Engine, case: Case, difference: Perbedaan) -> bool:
     """Return whether choosing national law would change nothing, because a local setting overrides it."""
-    if engine.national is engine and not case.parameter:
+    has_setting = engine.national is not engine or bool(case.parameter)
+    if not has_setting or difference.keputusan is None:
         return False
     chosen = evolve(case, regulasi=IN_FORCE, regulasi_bawaan=False)
     try:
