@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING, Final
 from attrs import evolve
 
 from pbj_rules.engine.case.columns import BIDS
+from pbj_rules.engine.case.notices import BLACKLIST
 from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions
 from pbj_rules.engine.evaluation.lone_decision import list_read_facts
 from pbj_rules.engine.result import SLIPS, Keputusan, Pemeriksaan, Result, annotate_decision
-from pbj_rules.errors import PbjError
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.checking.lone_decisions import try_decision
 from pbj_rules.office.checking.unchosen_law import is_law_unchosen, warn_reversal
 from pbj_rules.runtime.rule_caches import cache_with_rules
 from pbj_rules.values.arithmetic import use_own_arithmetic
@@ -22,7 +23,6 @@ if TYPE_CHECKING:
     from pbj_rules.office.case_view import CaseView
 
 BIDDERS: Final = "penyedia"
-BLACKLIST: Final = "daftar_hitam"
 
 
 @use_own_arithmetic
@@ -53,13 +53,11 @@ def _list_warnings(view: CaseView, result: Result, decision: Keputusan) -> Itera
 
 
 def _ask_engine(view: CaseView, decision: Keputusan) -> Sequence[str]:
-    try:
-        answer, _ = view.office.engine.decide_at(decision.id, view.typed, is_inside=False)
-    except PbjError:  # it refuses alone what a whole case takes, such as a further firm that may be listed
+    """Return the engine's warnings about a lone decision. It may refuse one that a whole case takes."""
+    alone = try_decision(view.office.engine, decision.id, view.typed)
+    if alone is None or alone.nilai != decision.nilai:
         return ()
-    if answer.taken is None or answer.taken.nilai != decision.nilai:
-        return ()
-    return answer.taken.peringatan or ()
+    return alone.peringatan or ()
 
 
 @cache_with_rules()

@@ -9,7 +9,7 @@ from attrs import evolve
 
 from pbj_rules.engine.case.notices import LAW
 from pbj_rules.engine.regulation.in_force import IN_FORCE
-from pbj_rules.errors import PbjError
+from pbj_rules.office.checking.lone_decisions import try_decision
 
 if TYPE_CHECKING:
     from pbj_rules.engine.case.model import Case
@@ -44,11 +44,8 @@ def _is_held_by_setting(engine: Engine, case: Case, difference: Perbedaan) -> bo
     if not has_setting or difference.keputusan is None:
         return False
     chosen = evolve(case, regulasi=IN_FORCE, regulasi_bawaan=False)
-    try:
-        answer, _ = engine.decide_at(difference.keputusan, chosen, is_inside=False)
-    except PbjError:  # national law asks more, or has no such step
-        return False
-    return answer.taken is not None and answer.taken.nilai == difference.nilai
+    decision = try_decision(engine, difference.keputusan, chosen)
+    return decision is not None and decision.nilai == difference.nilai
 
 
 def _has_same_signer(office: OfficeParts, case: Case, difference: Perbedaan) -> bool:
