@@ -67,9 +67,13 @@ def read_rows(rows: Iterable[Any]) -> Iterator[Any]:
 
 
 def _is_used_up(rows: Iterable[Any]) -> bool:
-    """A cursor of SQLite does not tell its position, so it is known only if this module read it."""
+    """Return whether a generator or cursor is known to have given its last row."""
     if isinstance(rows, GeneratorType):
         return rows.gi_frame is None
+    position = getattr(rows, "rownumber", None)
+    if position:
+        return bool(position == getattr(rows, "rowcount", None))
+    # A cursor of SQLite does not tell its position, so it is known only if this module read it.
     description = getattr(rows, "description", None)
     if description is None:
         return False
