@@ -19,6 +19,7 @@ from pbj_rules.inputs import MAX_BYTES, read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
 from pbj_rules.inputs.places import steps_to
 from pbj_rules.office.model import Office
+from pbj_rules.values.parse import SIGNED
 
 __all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "case_of_json", "is_nested"]
 
@@ -79,7 +80,8 @@ class CaseColumns:
         kind, choices = next(filter(None, map(_find_kind, forms)), (text, ()))
         nested = any(form.get("type") in ("array", "object") for form in forms)
         parse = _parse_nested if nested else _parse_scalar
-        return Field(place, kind, choice_spellings(choices, self.words), parse, zone=self.zone)
+        is_signed = any(form.get("minimum", 0) < 0 for form in forms)
+        return Field(place, kind, choice_spellings(choices, self.words), parse, zone=self.zone, is_signed=is_signed)
 
     @cached_property
     def _spellings(self) -> dict[str, str]:
@@ -155,6 +157,8 @@ def _find_kind(form: Schema) -> tuple[str, tuple[str, ...]] | None:
             return "pilihan", tuple(choices)
         case {"format": "date"}:
             return "tanggal", ()
+        case {"format": "decimal"}:
+            return SIGNED, ()
         case {"type": "integer" | "number", "maximum": maximum}:
             return "rupiah" if maximum > _MAX_COUNT else "jumlah", ()
         case {"type": "integer" | "number"}:

@@ -24,6 +24,7 @@ from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import EXPECTATIONS, samples_directory
+from pbj_rules.values.numbers import format_number, write_decimal
 
 __all__ = ["arguments", "run"]
 
@@ -56,26 +57,34 @@ def run(options: argparse.Namespace, office: Office) -> int:
         raise InputError(problems)
     if options.json:
         cases = [_as_json(one) for one in tried.values()]
-        print(json.dumps({"skema": "pbj-uji/1", "kasus": cases}, ensure_ascii=False, default=str))
+        print(json.dumps({"skema": "pbj-uji/1", "kasus": cases}, ensure_ascii=False, default=_encode))
     else:
-        _show(tried.values(), screen())
+        _show(tried.values(), screen(), names_all=bool(options.folders))
     return int(any(one.beda or not one.ada_harapan for one in tried.values()))
+
+
+def _encode(value: Any) -> str:
+    return write_decimal(value) if isinstance(value, Decimal) else str(value)
 
 
 def _as_json(tried: Tried) -> dict[str, Any]:
     return {
         "berkas": str(tried.file),
-        "sesuai": not tried.beda if tried.ada_harapan else None,
+        "sesuai": not tried.beda if tried.ada_harapan or tried.beda else None,
         "beda": [asdict(one) for one in tried.beda],
     }
 
 
-def _show(tried: Iterable[Tried], console: Console) -> None:
+def _show(tried: Iterable[Tried], console: Console, *, names_all: bool) -> None:
+    """``names_all``: also name the cases that are as expected. The shipped samples are too many for that."""
     tried = list(tried)
+    for case in tried if names_all else ():
+        if case.ada_harapan and not case.beda:
+            console.print(Text.assemble(("SESUAI", "green"), f"   {case.file}"), soft_wrap=True)
     different = [one for one in tried if one.beda]
     for one in different:
         _case(one, console)
-    unknown = [one for one in tried if not one.ada_harapan]
+    unknown = [one for one in tried if not one.ada_harapan and not one.beda]
     for folder, found in groupby(unknown, lambda one: one.file.parent):
         _offer(folder, list(found), console)
     good = len(tried) - len(different) - len(unknown)
@@ -91,7 +100,9 @@ def _case(tried: Tried, console: Console) -> None:
     console.print(Text.assemble(("BERBEDA", "bold red"), "  ", (str(tried.file), "bold")), soft_wrap=True)
     if purpose := _purpose(tried.file):
         print_hanging(console, Text("  "), Text(purpose, style="dim"), 2)
-    for one in tried.beda:
+    if tried.kesalahan:
+        print_hanging(console, Text("  "), Text(tried.kesalahan), 6)
+    for one in () if tried.kesalahan else tried.beda:
         place = (f" ({EXPECTATIONS}:{one.baris_berkas})", "dim")
         print_hanging(console, Text("  "), Text.assemble((one.baris, "bold cyan"), f"  {_told(one)}", place), 6)
     console.print()
@@ -113,6 +124,8 @@ def _value(value: Any) -> str:
         return ", ".join(value) or "tidak ada"
     if isinstance(value, bool):
         return "ya" if value else "tidak"
+    if isinstance(value, Decimal):
+        return format_number(value)
     return "tidak ada lagi" if value is None else str(value)
 
 
@@ -121,6 +134,7 @@ def _offer(folder: Path, tried: list[Tried], console: Console) -> None:
     console.print(Text(f"BELUM PUNYA HARAPAN  {len(tried)} kasus di {folder}", style="bold yellow"), soft_wrap=True)
     console.print(f"Hasilnya sekarang begini. Bila memang harus begitu, salin ke {EXPECTATIONS} di folder itu:")
     for one in tried:
+        assert one.result is not None  # else it counts as different
         entry = {one.file.stem: _offered(one.result)}
         print("\n" + yaml.dump(entry, Dumper=_Writer, sort_keys=False, allow_unicode=True, width=110), end="")
     console.print()
@@ -143,4 +157,4 @@ def _values(dumper: yaml.SafeDumper, values: tuple[str, ...]) -> yaml.Node:
 
 
 _Writer.add_representer(tuple, _values)
-_Writer.add_representer(Decimal, lambda dumper, amount: dumper.represent_str(f"{amount:f}"))
+_Writer.add_representer(Decimal, lambda dumper, amount: dumper.represent_str(write_decimal(amount)))

@@ -14,13 +14,13 @@ from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.money import parse_exact_amount, round_money, strip_currency
 from pbj_rules.values.number_words import SCALES
 from pbj_rules.values.numbers import OTHER_SIGN, find_decimal_sign, is_ambiguous
-from pbj_rules.values.parse import format_value, parse_value
+from pbj_rules.values.parse import SIGNED, format_value, parse_value
 from pbj_rules.values.quantities import find_figures
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
 __all__ = ["SCANNED_KINDS", "ColumnScanner", "describe_guess", "find_scale"]
 
-SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal"})
+SCANNED_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", "tanggal", SIGNED})
 _SCALES: Final = {**SCALES, "thousand": 10**3, "million": 10**6, "billion": 10**9}
 # The commonest spellings, whose meaning needs no parsing.
 _ISO_DATE: Final = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")

@@ -14,7 +14,7 @@ from pbj_rules.values.numbers import to_decimal
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 from pbj_rules.values.zones import ZONES, Clock, find_local_day
 
-__all__ = ["FoundDate", "find_date", "find_date_orders", "infer_date_order", "parse_date"]
+__all__ = ["FoundDate", "add_months", "find_date", "find_date_orders", "infer_date_order", "parse_date"]
 
 _RELATIVE: Final = {"kemarin": -1, "hari ini": 0, "besok": 1}
 _OTHER_NAMES: Final = (
@@ -216,3 +216,14 @@ def _build_date(found: re.Match[str], convention: Convention) -> date:
         return date(year, month, day)
     except ValueError:
         raise ParseError("tidak ada dalam kalender") from None
+
+
+def add_months(day: date, number: int) -> date:
+    """Return the same day of another month, or that month's last day."""
+    from calendar import monthrange  # it loads `locale`, which a start need not wait for
+
+    years, month_index = divmod(day.month - 1 + number, 12)
+    year = day.year + years
+    month = month_index + 1
+    last_day = monthrange(year, month)[1]
+    return date(year, month, min(day.day, last_day))

@@ -92,7 +92,10 @@ def _below_thousand(number: int) -> str:
 
 def terbilang(number: int | Decimal) -> str:
     """A number in words: ``1001000`` is ``satu juta seribu``, ``2,05`` is ``dua koma nol lima``."""
-    if isinstance(number, Decimal) and number.is_finite() and number >= 0:
+    is_finite = isinstance(number, int) or (isinstance(number, Decimal) and number.is_finite())
+    if is_finite and number < 0:
+        return f"minus {terbilang(-number)}"
+    if isinstance(number, Decimal) and is_finite:
         digits = [ONES[int(digit)] for digit in f"{number:f}".partition(".")[2].rstrip("0")]
         return " ".join([terbilang(int(number)), *(["koma", *digits] if digits else [])])
     if isinstance(number, bool) or not isinstance(number, int):
@@ -114,7 +117,8 @@ def terbilang(number: int | Decimal) -> str:
 
 def angka(number: int | Decimal) -> str:
     """A number in figures, thousands set apart: ``1.250``, ``62,35``."""
-    return f"{number:,}".translate(_SIGNS)
+    figures = f"{number:,f}" if isinstance(number, Decimal) else f"{number:,}"  # never as 1E-7
+    return figures.translate(_SIGNS)
 
 
 def jumlah_terbilang(number: int) -> str:

@@ -9,7 +9,7 @@ from typing import Final
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.formatting import LARGEST, ONES, terbilang
 
-__all__ = ["SCALES", "find_numbers", "parse_words", "split_words"]
+__all__ = ["SCALES", "find_decimals", "find_numbers", "parse_words", "split_words"]
 
 SCALES: Final = {
     "ribu": 10**3, "rb": 10**3, "juta": 10**6, "jt": 10**6, "miliar": 10**9, "milyar": 10**9, "m": 10**9,
@@ -35,6 +35,11 @@ def parse_words(text: str) -> int:
 
 def find_numbers(text: str) -> frozenset[int]:
     """The whole numbers that a text names, in figures or in words: `100 M`, `Rp1.000,00`, `dua belas`."""
+    return frozenset(int(number) for number in find_decimals(text) if number == int(number))
+
+
+def find_decimals(text: str) -> set[Decimal]:
+    """Return all numbers that a text names, also those with a fraction such as `2,5`."""
     text = re.sub(r"\bse(puluh|belas|ratus|ribu|juta|miliar|milyar)\b", r"satu \1", text.casefold())
     found: set[Decimal] = set()
     total = group = last = Decimal(0)  # of millions and thousands; of the hundreds and tens before; the latest word
@@ -53,7 +58,7 @@ def find_numbers(text: str) -> frozenset[int]:
                 found.add(total + group + last)
                 total = group = Decimal(0)
             reading, last = number is not None, number or Decimal(0)
-    return frozenset(int(number) for number in found if number == int(number))
+    return found
 
 
 def _number(word: str) -> Decimal | None:

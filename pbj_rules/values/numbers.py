@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import re
 from decimal import Decimal
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
-from pbj_rules.values.convention import FILE, Convention, ParseError
+from pbj_rules.values.convention import FILE, FORM, Convention, ParseError
 from pbj_rules.values.number_words import parse_words, split_words
 from pbj_rules.values.text import MAX_LENGTH, normalize_text
 
+if TYPE_CHECKING:
+    from fractions import Fraction
+
 __all__ = [
-    "OTHER_SIGN", "find_decimal_sign", "format_number", "is_ambiguous", "parse_count", "parse_figures", "parse_number",
-    "to_decimal",
+    "MAX_PLACES", "OTHER_SIGN", "find_decimal_sign", "format_number", "is_ambiguous", "parse_count", "parse_decimal",
+    "parse_figures", "parse_number", "round_decimal", "to_decimal", "write_decimal",
 ]  # fmt: skip
 
 OTHER_SIGN: Final = {".": ",", ",": "."}
+MAX_PLACES: Final = 10  # of a `bilangan` or `persen` in rules
 _MAX_DIGITS: Final = 40
 _AMBIGUOUS: Final = r"[-+]?[1-9][0-9]{0,2}[.,][0-9]{3}"
 _FIGURES: Final = (
@@ -71,6 +75,36 @@ def parse_number(raw: object, convention: Convention) -> Decimal:
         return to_decimal(raw)
     figures = re.sub(r" ?(?:%|persen)$", "", normalize_text(raw))
     return parse_figures(figures, convention.decimal, convention.conflict)
+
+
+def parse_decimal(raw: object, convention: Convention) -> int | Decimal:
+    """Read a signed number with at most `MAX_PLACES` places. Its comma is decimal, unless a table says otherwise."""
+    if isinstance(raw, str):
+        raw = re.sub(r"^\s*[\u2212\u2013]", "-", raw)  # the minus signs of word processors
+    if isinstance(raw, str) and not convention.table:
+        convention = FORM if "," in raw else FILE
+    exact = parse_number(raw, convention)
+    number = round_decimal(exact)
+    if number != exact:
+        raise ParseError(f"memuat lebih dari {MAX_PLACES} angka di belakang koma", "bulatkan dahulu")
+    return number
+
+
+def round_decimal(number: int | Decimal | Fraction, places: int = MAX_PLACES) -> int | Decimal:
+    """Round a half away from zero. The result is an int where it is whole, and else has no trailing zero."""
+    numerator, denominator = number.as_integer_ratio()
+    steps = (2 * abs(numerator) * 10**places + denominator) // (2 * denominator)
+    whole, rest = divmod(steps, 10**places)
+    sign = "-" if numerator < 0 else ""
+    if rest == 0:
+        return int(f"{sign}{whole}")
+    return Decimal(f"{sign}{whole}.{rest:0{places}}".rstrip("0"))
+
+
+def write_decimal(number: Decimal) -> str:
+    """Write a number as JSON holds it. 1.125 becomes `1.1250`, which nobody reads as a thousand and more."""
+    text = f"{number:f}"
+    return f"{text}0" if is_ambiguous(text) else text
 
 
 def parse_count(raw: object, convention: Convention, unit: str = "") -> int:

@@ -16,13 +16,14 @@ from pbj_rules.values.dates import parse_date
 from pbj_rules.values.formatting import angka, nip, npwp, tanggal_panjang, ya_tidak
 from pbj_rules.values.money import parse_exact_amount, parse_money, round_money
 from pbj_rules.values.npwp import has_assumed_zeros, restore_npwp
-from pbj_rules.values.numbers import format_number, is_ambiguous, parse_count, parse_number, to_decimal
+from pbj_rules.values.numbers import format_number, is_ambiguous, parse_count, parse_decimal, parse_number, to_decimal
 from pbj_rules.values.quantities import normalize_quantity
 from pbj_rules.values.spellings import list_spellings, match_spelling
 from pbj_rules.values.text import normalize_text
 
-__all__ = ["format_value", "parse_choice", "parse_flag", "parse_text", "parse_value"]
+__all__ = ["SIGNED", "format_value", "parse_choice", "parse_flag", "parse_text", "parse_value"]
 
+SIGNED: Final = "desimal"  # the kind of a `bilangan` or `persen` of the rules; that of a field file has no sign
 _YES: Final = "ya|iya|y|yes|v|✓|✔|√|true|sesuai|lulus|ada|setuju|benar|sudah"
 _NO: Final = rf"t|n|no|x|✗|✘|false|salah|bukan|(?:tidak|tdk|belum)(?: (?:{_YES}))?"
 _EXACT_FLOATS: Final = 10**15  # a spreadsheet keeps 15 digits
@@ -30,6 +31,7 @@ _EXPECTED: Final = {
     "rupiah": "jumlah uang, mis. 2.352.000.000 atau 2,4 miliar",
     "jumlah": "bilangan bulat, mis. 3",
     "bilangan": "bilangan, mis. 62,5",
+    SIGNED: "bilangan, mis. 12,5 atau -3",
     "tanggal": "tanggal dengan tahunnya, mis. 18/3/2020 atau 18 Maret 2020",
     "ya-tidak": "ya atau tidak",
     "nip": "18 angka",
@@ -49,10 +51,12 @@ def parse_value(
     place: str = "",
     *,
     convention: Convention | None = None,
+    is_signed: bool = False,
 ) -> Any:
     """Return the value as a case holds it, or None for an empty one. Raises InputError at ``place``.
 
     ``today`` allows `hari ini`. ``convention`` is that of the value's column; without one it was typed in a form.
+    ``is_signed``: an amount or a count may be below zero.
 
     >>> parse_value("rupiah", "Rp1.399.812.345,61"), parse_value("ukuran", 962.125)
     (Decimal('1399812345.61'), '962,125')
@@ -67,7 +71,9 @@ def parse_value(
         if kind == "jumlah" and is_year_place(place):
             return _parse_numeric(kind, read_named_year(raw), convention or FORM)
         if kind in ("rupiah", "jumlah", "bilangan"):
-            return _parse_numeric(kind, raw, convention or FORM)
+            return _parse_numeric(kind, raw, convention or FORM, is_signed=is_signed)
+        if kind == SIGNED:
+            return parse_decimal(raw, convention or FORM)
         return parse_flag(raw) if kind == "ya-tidak" else _parse_textual(kind, raw, convention or FORM)
     except ParseError as error:
         message = f"“{' '.join(str(raw).split()):.60}” {error.reason or 'tidak terbaca'}"
@@ -86,6 +92,8 @@ def format_value(kind: str, value: Any) -> str:
         return ya_tidak(value)
     if kind == "tanggal":
         return tanggal_panjang(parse_date(value, FILE))
+    if kind == SIGNED:
+        return format_number(Decimal(parse_decimal(value, FILE)))
     return angka(round_money(parse_exact_amount(value, FILE))) if kind == "rupiah" else str(value)
 
 
@@ -133,7 +141,7 @@ def _choice_key(text: str) -> str:
     return re.sub(r"[-_ ]+", " ", normalize_text(text))
 
 
-def _parse_numeric(kind: str, raw: object, convention: Convention) -> int | Decimal | str:
+def _parse_numeric(kind: str, raw: object, convention: Convention, *, is_signed: bool = False) -> int | Decimal | str:
     number: int | Decimal
     if kind == "bilangan":
         # People type a percentage or a weight with either decimal sign.
@@ -141,7 +149,7 @@ def _parse_numeric(kind: str, raw: object, convention: Convention) -> int | Deci
         number = parse_number(raw, FILE if doubtful else convention)
     else:
         number = parse_money(raw, convention) if kind == "rupiah" else parse_count(raw, convention)
-    if number < 0:
+    if number < 0 and not is_signed:
         raise ParseError("kurang dari nol")
     return format_number(Decimal(number)) if kind == "bilangan" else number
 

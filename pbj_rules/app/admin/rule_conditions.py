@@ -8,11 +8,13 @@ from typing import Final, NamedTuple
 
 from attrs import frozen
 
+from pbj_rules.engine.case.parts import name_typed_kind
 from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.normal import alternatives, count_alternatives
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
 from pbj_rules.engine.language.saying import say_choice, say_value
 from pbj_rules.engine.language.tree import (
+    NUMBER_KINDS,
     And,
     Compare,
     Condition,
@@ -29,13 +31,12 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
-from pbj_rules.engine.language.writing import negate, push_negations, write_condition
+from pbj_rules.engine.language.writing import negate, write_condition
 from pbj_rules.errors import InputError
 from pbj_rules.values.parse import parse_value
 
-__all__ = ["OTHERWISE", "Clause", "Conditions", "normalize_condition"]
+__all__ = ["Clause", "Conditions", "normalize_condition"]
 
-OTHERWISE: Final = "selain itu"
 _ORDER: Final = {"lebih dari": ">", "paling sedikit": ">=", "kurang dari": "<", "paling banyak": "<="}
 _EQUALITY: Final = {"sama dengan": "=", "bukan": "!="}
 _OPERATORS: Final = _ORDER | _EQUALITY
@@ -47,7 +48,8 @@ _AMOUNT: Final = re.compile(
         (?:\s*(?!(?:dan|atau|antara|hari)\b)[a-z]+\b)* (?:\s*\([a-z ]+\ rupiah\))?""",
     re.IGNORECASE | re.VERBOSE,
 )
-_ORDERED: Final = {Kind.COUNT: "jumlah", Kind.DAYS: "jumlah", Kind.RUPIAH: "rupiah", Kind.DAY: "tanggal"}
+_ORDERED: Final = (*NUMBER_KINDS, Kind.DAY)
+_DECIMAL: Final = re.compile(r"[0-9]+,[0-9]+")
 _MAX_ALTERNATIVES: Final = 20
 _HAS: Final = ("memuat", "tidak memuat")
 _FILLED: Final = ("ada isinya", "tidak ada isinya")
@@ -62,14 +64,24 @@ class Clause(NamedTuple):
     nilai: str = ""
 
 
-def normalize_condition(text: str, path: str) -> str:
+def normalize_condition(text: str, path: str, *, has_decimals: bool = False) -> str:
     """Return typed text in the language of rule files. Raises InputError for an unreadable amount.
+
+    ``has_decimals``: the decision compares a `bilangan` or `persen`, so `1,125` is no amount.
 
     >>> normalize_condition("paket.pagu lebih dari Rp200.000.000,- dan paket.hps ≤ 1,5 miliar", "")
     'paket.pagu > 200000000 dan paket.hps <= 1500000000'
     """
+
+    def write_amount(found: re.Match[str]) -> str:
+        figures = found[0]
+        is_share = found.string.startswith("%", found.end())
+        if figures.isdecimal() or is_share or (has_decimals and _DECIMAL.fullmatch(figures)):
+            return figures
+        return str(_parse_amount(figures, path))
+
     text = _SIGN.sub(lambda found: _SIGNS[found[0]], " ".join(text.split()))
-    return _AMOUNT.sub(lambda found: found[0] if found[0].isdecimal() else str(_parse_amount(found[0], path)), text)
+    return _AMOUNT.sub(write_amount, text)
 
 
 @frozen
@@ -130,19 +142,6 @@ class Conditions:
         parts = tuple(And(tuple(group)) if group[1:] else group[0] for group in groups)
         return write_condition(Or(parts) if parts[1:] else parts[0])
 
-    def derive_rest(self, branch: str, old: Mapping[str, str], new: Mapping[str, str]) -> str:
-        """Return the condition of the branch that takes what the ``new`` conditions of the others leave."""
-        changed = [name for name in old if name != branch and new.get(name, old[name]) != old[name]]
-        if not changed:
-            return old[branch]
-        text = " dan ".join(f"tidak ({new[name]})" for name in changed)
-        if len(changed) + 1 < len(old):  # denying every other branch would multiply beyond what rules may hold
-            text += f" dan ({' atau '.join(f'({old[name]})' for name in (branch, *changed))})"
-        try:
-            return write_condition(push_negations(self._parse(text)))
-        except ConditionError:  # loading the rules knows every name, and says what is wrong
-            return text
-
     def _parse(self, text: str) -> Condition:
         return parse_condition(text, Vocabulary(self.symbols, {}))
 
@@ -179,11 +178,12 @@ class Conditions:
                 return one
         if fact.type.kind is Kind.RUPIAH:
             return Literal(_parse_amount(text, ""), fact.type)
-        return Literal(parse_value(_ORDERED.get(fact.type.kind, "ya-tidak"), text), fact.type)
+        kind = name_typed_kind(fact.type.kind) if fact.type.kind in _ORDERED else "ya-tidak"
+        return Literal(parse_value(kind, text, is_signed=True), fact.type)
 
 
 def _parse_amount(text: str, path: str) -> int:
-    amount = parse_value("rupiah", text, place=path)
+    amount = parse_value("rupiah", text, place=path, is_signed=True)
     if not isinstance(amount, int):
         raise InputError.of(f"“{text:.60}” memuat sen", path=path, expected="rupiah bulat", kode="bukan-bilangan-bulat")
     return amount

@@ -9,18 +9,21 @@ from typing import Any, Final
 
 from attrs import asdict, evolve, field, frozen
 
-from pbj_rules.app.admin.rule_conditions import OTHERWISE, Conditions, normalize_condition
-from pbj_rules.engine.case.parts import largest
+from pbj_rules.app.admin.rule_conditions import Conditions, normalize_condition
+from pbj_rules.engine.case.model import written_value
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.saying import say
-from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type, symbols_of
+from pbj_rules.engine.language.tree import FRACTIONAL_KINDS, Kind, Source, Symbol, symbols_of
+from pbj_rules.engine.regulation.decisions import Branch
+from pbj_rules.engine.regulation.known import OTHERWISE, is_otherwise
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Parameter
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
-from pbj_rules.inputs.shapes import Anything, Choice, Day, Field, Integer, Record, Text, nearest, parse_shape
+from pbj_rules.inputs.shapes import Anything, Choice, Day, Field, Record, Text, nearest, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.office.rule_edits import CHECK, DECISION, PARAMETER, RuleChange
+from pbj_rules.values.money import Money
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["CHANGE", "LEVELS", "Target", "find_target", "list_targets", "name_law", "parse_change"]
@@ -56,9 +59,10 @@ class Target:
     nama: Mapping[str, str] = {}
     hanya_daerah: bool = False
     conditions: Conditions = field(default=Conditions({}), eq=False, repr=False)
+    is_ordered: bool = False
 
     def to_dict(self) -> dict[str, Any]:
-        values = asdict(self, filter=lambda key, _: key.name != "conditions")
+        values = asdict(self, filter=lambda key, _: key.name not in ("conditions", "is_ordered"))
         return values | {"bunyi": {law: [*one] for law, one in self.bunyi.items()}, "baris": [*self.baris]}
 
 
@@ -99,6 +103,7 @@ def parse_change(office: Office, given: Mapping[str, Any], today: date) -> RuleC
         parameters = [law.parameter[target.id] for law in laws if target.id in law.parameter]
         value = _parse_number(parameters[0], read["nilai"])
         is_same = all(one.nilai == value for one in parameters)
+        value = written_value(value)
     elif target.jenis == CHECK:
         value = parse_shape(Choice(tuple(LEVELS)), node_from_python(read["nilai"]), None, path="nilai")
         is_same = set(target.bunyi.values()) == {(LEVELS[value],)}
@@ -112,28 +117,33 @@ def parse_change(office: Office, given: Mapping[str, Any], today: date) -> RuleC
     return RuleChange(target.jenis, target.id, target.judul, value, day, basis, row, target.hanya_daerah)
 
 
-def _parse_number(parameter: Parameter, raw: Any) -> int:
-    unit = parameter.satuan
+def _parse_number(parameter: Parameter, raw: Any) -> Money:
     if parameter.tipe is Kind.RUPIAH:
-        raw, unit = parse_value("rupiah", raw, place="nilai"), "rupiah"
-    shape = Integer(parameter.minimum, largest(parameter.tipe), unit)
-    number = parse_shape(shape, node_from_python(raw), None, path="nilai")
-    if not isinstance(number, int):
+        raw = parse_value("rupiah", raw, place="nilai")
+    number: Money = parse_shape(parameter.shape, node_from_python(raw), None, path="nilai")
+    if parameter.tipe is Kind.RUPIAH and not isinstance(number, int):
         raise InputError.of("batas ini memuat sen", path="nilai", expected="rupiah bulat", kode="bukan-bilangan-bulat")
     return number
 
 
 def _parse_conditions(target: Target, raw: Any) -> dict[str, str]:
-    """Return only those that differ. Loading the rules validates them."""
+    """Return only those that differ. Loading the rules validates them, and gives `selain itu` its meaning."""
     shape = Record({name: Field(Text(longest=2000), False) for name in target.cabang})
     given = parse_shape(shape, node_from_python(raw), None, path="nilai")
-    texts = {name: normalize_condition(text, f"nilai.{name}") for name, text in given.items() if text}
-    if rest := [name for name, text in texts.items() if text.casefold() == OTHERWISE]:
-        if rest[1:]:
-            message = f"“{OTHERWISE}” hanya untuk satu cabang, sebagai lawan cabang yang lain"
-            raise InputError.of(message, path=f"nilai.{rest[-1]}", remedy="tulis syarat cabang ini")
-        texts[rest[0]] = target.conditions.derive_rest(rest[0], target.nilai, texts)
-    return {name: text for name, text in texts.items() if text != target.nilai[name]}
+    has_decimals = any(symbol.type.kind in FRACTIONAL_KINDS for symbol in target.conditions.facts)
+    changed = {}
+    for name, typed in given.items():
+        text = normalize_condition(typed or "", f"nilai.{name}", has_decimals=has_decimals)
+        text = OTHERWISE if is_otherwise(text) else text
+        if text and text != target.nilai[name]:
+            changed[name] = text
+    fallbacks = [name for name, text in (target.nilai | changed).items() if is_otherwise(text)]
+    if fallbacks[1:]:
+        message = f"“{OTHERWISE}” hanya untuk satu cabang, sebagai lawan cabang yang lain"
+        raise InputError.of(message, path=f"nilai.{fallbacks[-1]}", remedy="tulis syarat cabang ini")
+    if list(changed) == fallbacks and not target.is_ordered:  # it already takes what the others leave
+        return {}
+    return changed
 
 
 def _list_laws(office: Office, day: date) -> list[Regulation]:
@@ -145,7 +155,7 @@ def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
     names, called = ShortNames(law, office.templates.fields.words), name_law(office, law)
     for one in law.parameter.values():
         where = "; ".join(map(names.place, one.baris)) or one.menurut
-        yield Target(PARAMETER, one.id, one.judul, where, one.nilai, {called: (one.amount,)}, one.baris)
+        yield Target(PARAMETER, one.id, one.judul, where, written_value(one.nilai), {called: (one.amount,)}, one.baris)
     for check in law.pemeriksaan.values():
         message, level = re.sub(r"\{[^}]*\}", "…", check.temuan[0].pesan), check.tingkat.value
         title = f"Pemeriksaan {check.id.replace('-', ' ')}"
@@ -161,16 +171,20 @@ def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
             decision.judul,
             names.place(row.id),
             {one.aturan: " ".join(one.teks.split()) for one in decision.cabang},
-            {
-                called: tuple(
-                    f"{outcomes[one.aturan]}, jika {names.plain(say(one.jika, numbers))}" for one in decision.cabang
-                )
-            },
+            {called: tuple(_say_branch(branch, names, numbers) for branch in decision.cabang)},
             (row.id,),
             outcomes,
             {one.name: ": ".join(filter(None, (one.title, ", ".join(one.type.values)))) for one in symbols},
             conditions=Conditions({one.name: one for one in (*symbols, *shared)}),
+            is_ordered=decision.is_ordered,
         )
+
+
+def _say_branch(branch: Branch, names: ShortNames, numbers: Mapping[str, Money]) -> str:
+    outcome = names.value(branch.nilai)
+    if branch.is_otherwise:
+        return f"{outcome}, {OTHERWISE}"
+    return f"{outcome}, jika {names.plain(say(branch.written, numbers))}"
 
 
 def _list_shared_symbols(law: Regulation) -> list[Symbol]:
@@ -178,7 +192,7 @@ def _list_shared_symbols(law: Regulation) -> list[Symbol]:
     branches = (branch for row in law.rows() for decision in row.keputusan for branch in decision.cabang)
     used = {symbol.name: symbol for branch in branches for symbol in symbols_of(branch.jika)}
     deciding = (parameter for parameter in law.parameter.values() if not parameter.menurut)
-    parameters = (Symbol(one.id, Source.PARAMETER, Type(one.tipe), one.judul) for one in deciding)
+    parameters = (parameter.symbol for parameter in deciding)
     return [*(one for one in used.values() if one.source is Source.PACKAGE), *parameters]
 
 

@@ -76,7 +76,7 @@ def _told(package: Package) -> Iterator[Decided]:
         if [fact.tipe for fact in facts] == [Kind.COUNT]:  # a number says more than the name of its range
             count = names.value(one.fakta[facts[0].id], Kind.COUNT)
             branch = next(branch for branch in teller.named(one).cabang if branch.aturan == one.aturan)
-            title, outcome = facts[0].judul, names.answer(branch.jika, facts[0].id, one.parameter)
+            title, outcome = facts[0].judul, names.branch_answer(branch, facts[0].id, one.parameter)
         read = [(teller.title(name), names.choice(name, value, teller.kind(name))) for name, value in one.fakta.items()]
         read += [(teller.title(name), teller.value(name, value)) for name, value in one.parameter.items()]
         typed = (fact for fact in facts if not fact.dari and fact.bawaan is None and fact.id not in chosen_elsewhere)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import ast
 from collections.abc import Container
 from datetime import date
+from decimal import Decimal
 from typing import Any, Final
 
 from attrs import frozen
@@ -86,6 +87,8 @@ class Expressions(Writer):
                 return item_of(name_of(head), part) if part else name_of(head)
             case Literal(date() as day):
                 return ast.Constant(day.isoformat())
+            case Literal(Decimal() as number):  # a process has plain numbers
+                return ast.Constant(float(number))
         return super().term(term)
 
     def _derived(self, fact: Fact) -> ast.expr:

@@ -15,7 +15,7 @@ from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.audit.proofs.rule_effects import find_rule_effects
 from pbj_rules.bulk.mapping_checks import list_mapping_problems
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
-from pbj_rules.documents.lint.linting import check_some, list_unused_fields, read_template
+from pbj_rules.documents.lint.linting import check_some, list_unused_fields
 from pbj_rules.documents.lint.outcome_checks import check_premises, check_triggers, find_added_outcomes, find_undeclared
 from pbj_rules.documents.lint.touched import list_touched_papers
 from pbj_rules.documents.papers.profile_guards import list_profile_doubts
@@ -26,7 +26,6 @@ from pbj_rules.office.checking.fixed_letterheads import list_block_warnings
 from pbj_rules.office.checking.idle_settings import list_idle_settings, list_uncounted_patterns
 from pbj_rules.office.checking.own_calculations import (
     find_unknown_sources,
-    list_unread_calculations,
     list_weekday_formulas,
 )
 from pbj_rules.office.checking.own_templates import list_template_warnings
@@ -167,16 +166,11 @@ def _check_bare_fields(office: Office) -> list[Problem]:
 
 
 def _check_calculations(office: Office, report: Report) -> None:
-    """Report sources that nobody can type, formulas that ignore holidays, and calculations that are never made."""
+    """Report sources that nobody can type, and formulas that ignore holidays."""
     templates = office.templates
     report.warnings += list_weekday_formulas(templates)
     for regulation in report.regulations:
         report.problems += find_unknown_sources(regulation, templates.fields)
-    if templates.rules is not None and templates.rules.calculates:
-        printed: set[str] = set()
-        for paper in templates.own_files:
-            printed.update(templates.follow_names(paper, read_template(paper, templates).used))
-        report.warnings += list_unread_calculations([*templates.ended_rules, *report.regulations], printed)
 
 
 def _check_chosen_law(office: Office) -> list[str]:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date, timedelta
+from decimal import Decimal
 from typing import Final
 
 from attrs import evolve, frozen
 
 from pbj_rules.engine.language.saying import say
 from pbj_rules.engine.language.tree import (
+    NUMBER_KINDS,
     And,
     Compare,
     Condition,
@@ -33,7 +35,7 @@ __all__ = ["OPERATOR", "THRESHOLD", "Alteration", "alterations"]
 
 OPERATOR: Final = "operator"
 THRESHOLD: Final = "ambang"
-_ORDERED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY})
+_ORDERED: Final = frozenset({*NUMBER_KINDS, Kind.DAY})
 
 
 @frozen
@@ -90,8 +92,8 @@ def _changed(term: Term, beside: Term) -> Iterator[Term]:
         return
     if isinstance(value, date):
         yield from (Literal(value + timedelta(days=step), term.type) for step in (-1, 1))
-    elif isinstance(value, int):
-        yield from (Literal(value + step, term.type) for step in (-1, 1) if value + step >= 0)
+    elif isinstance(value, int | Decimal):
+        yield from (Literal(value + step, term.type) for step in (-1, 1) if value + step >= 0 or value < 0)
     elif isinstance(beside, Symbol) and beside.source is not Source.ELEMENT:
         yield from (Literal(word, term.type) for word in beside.type.values if word != value)
 

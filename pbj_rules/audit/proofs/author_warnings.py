@@ -31,6 +31,7 @@ def list_author_warnings(regulation: Regulation, folder: Path) -> Iterator[Probl
     for bypass in regulation.bypasses:
         yield from _describe_bypass(bypass, prover.witnesses)
     yield from _find_idle_changes(regulation)
+    yield from regulation.unclear.values()
     for sop in regulation.sop.values():
         reached = find_reachable([sop.first.id], lambda row_id: successors(regulation.row(row_id)))
         for row in sop.baris.values():
@@ -97,6 +98,9 @@ def _prove_decision(prover: Prover, row: Row, number: int) -> Iterator[tuple[str
             yield message, _show_case(gap.kasus)
         for overlap in prover.overlaps(row, number, decision):
             yield f"cabang `{'` dan `'.join(overlap.cabang)}` tumpang tindih", _show_case(overlap.kasus)
+        for dead in prover.dead_branches(row, number, decision) if decision.is_ordered else ():
+            message = f"cabang `{dead.cabang}` tidak pernah berlaku, karena cabang di atasnya selalu mendahuluinya"
+            yield message, "tulis syarat yang lebih sempit lebih dahulu"
     except PbjError as error:  # too large to prove is not wrong
         yield f"keputusan `{decision.id}` tidak dapat diperiksa", str(error)
 

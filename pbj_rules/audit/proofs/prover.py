@@ -13,10 +13,14 @@ from attrs import astuple, frozen
 from pbj_rules.audit.proofs.witnesses import Witnesses
 from pbj_rules.engine.analysis.domains import equals, names_of
 from pbj_rules.engine.analysis.enumerating import Enumeration
-from pbj_rules.engine.language.tree import And, Condition, Not, Or, Source, Symbol
+from pbj_rules.engine.evaluation.negatives import UNSIGNED_KINDS
+from pbj_rules.engine.language.tree import And, Compare, Condition, Not, Operator, Or, Source, Symbol
+from pbj_rules.engine.language.tree import Literal as Number
 from pbj_rules.engine.regulation.decisions import Decision, LiteralBranch
+from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.flow import successors
 from pbj_rules.engine.regulation.known import END
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row, Sop
 from pbj_rules.errors import Problem
@@ -130,27 +134,51 @@ class Prover:
 
     def gaps(self, row: Row, number: int, decision: Decision) -> Iterator[Gap]:
         """The gap of a decision, if it has one."""
-        open_to = tuple(Not(branch.jika) for branch in decision.cabang)
+        open_to: tuple[Condition, ...] = tuple(Not(branch.jika) for branch in decision.cabang)
+        open_to += self._list_settings(decision) + self._exclude_negatives(open_to)
         if self.enumeration.solve(open_to) is not None:
             yield Gap(row, decision, self.witnesses.case("celah", row, number, open_to))
 
     def overlaps(self, row: Row, number: int, decision: Decision) -> Iterator[Overlap]:
         """The overlaps of a decision, pair by pair."""
+        settings = self._list_settings(decision)
         for position, one in enumerate(decision.cabang, 1):
             later = decision.cabang[position:]
-            if self.enumeration.solve((one.jika, Or(tuple(other.jika for other in later)))) is None:
+            if self.enumeration.solve((one.jika, Or(tuple(other.jika for other in later)), *settings)) is None:
                 continue  # one question instead of hundreds, where a decision sorts many values
             for other in later:
-                both = (one.jika, other.jika)
+                both = (one.jika, other.jika, *settings)
                 if self.enumeration.solve(both) is not None:
                     case = self.witnesses.case("tumpang-tindih", row, number, both)
                     yield Overlap(row, decision, (one.aturan, other.aturan), case)
 
     def dead_branches(self, row: Row, _number: int, decision: Decision) -> Iterator[Unreachable]:
-        """The branches that no values make hold."""
+        """The branches that no values make hold. In an ordered decision an earlier band may hide a later one."""
+        settings = self._list_settings(decision) if decision.is_ordered else ()
         for branch in decision.cabang:
-            if self.enumeration.solve((branch.jika,)) is None:
+            if self.enumeration.solve((branch.jika, *settings)) is None:
                 yield Unreachable(row, branch.aturan)
+
+    def _list_settings(self, decision: Decision) -> tuple[Condition, ...]:
+        """Return that each parameter of an office's own decision has its value.
+
+        Bands hold only while their limits are in order. A shipped decision is proved for all that a case may set.
+        """
+        conditions = [branch.jika for branch in decision.cabang]
+        names = self.regulation.with_inputs(names_of(conditions))
+        parameters = [self.regulation.parameter[name.name] for name in names if name.source is Source.PARAMETER]
+        is_amended = any(("aturan", branch.aturan) in self.regulation.setelan for branch in decision.cabang)
+        if not parameters or (not is_amended and _is_shipped(decision)):
+            return ()
+        return tuple(equals(parameter.symbol, parameter.nilai) for parameter in parameters)
+
+    def _exclude_negatives(self, question: Iterable[Condition]) -> tuple[Condition, ...]:
+        """An amount or a count that is calculated below zero needs no branch: the case then waits."""
+        conditions: list[Condition] = []
+        for fact in list_derived(names_of(question), self.regulation.fakta):
+            if fact.tipe in UNSIGNED_KINDS:
+                conditions.append(Compare(fact.symbol, Operator.GE, Number(0, fact.symbol.type)))
+        return tuple(conditions)
 
     def literal(self, row: Row, number: int, decision: Decision) -> Iterator[Literal]:
         """What the wording of a decision leaves open or says twice, for each way in which it was read."""
@@ -233,3 +261,7 @@ class Prover:
     def is_answered(self, name: Symbol) -> bool:
         """Whether the name has another value at another visit, if a person gives one or it follows from such."""
         return name.source is Source.ANSWER and self.regulation.fakta[name.name].lookups == ()
+
+
+def _is_shipped(decision: Decision) -> bool:
+    return any(decision.id in law.decision_rows for law in shipped_regulations().values())

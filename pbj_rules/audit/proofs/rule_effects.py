@@ -9,7 +9,9 @@ from typing import Final
 from attrs import Factory, define
 
 from pbj_rules.audit.proofs.new_rows import NewRow, list_written
+from pbj_rules.audit.proofs.signers import list_unreached_papers
 from pbj_rules.documents.fields.conclusions import Conclusions
+from pbj_rules.documents.fields.declared import key_of
 from pbj_rules.documents.papers.contradicting import list_variables
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
@@ -66,6 +68,8 @@ def _compare(
         if before is None and row.sop in shipped.sop:
             new_row = NewRow(own, row, known)
             yield (row.id, ""), new_row.describe(), new_row.find_doubt()
+        if before is not None and row.pelaksana and before.pelaksana and row.pelaksana.peran != before.pelaksana.peran:
+            yield (row.id, "pelaksana"), *_describe_actor(row, before.pelaksana.peran, row.pelaksana.peran, profile)
         for paper in _list_papers(row):
             if paper not in _list_papers(before):
                 yield (row.id, paper), f"naskah baru pada baris {row.id}: `{paper}`", None
@@ -83,6 +87,18 @@ def _compare(
                     _describe_loss(before, paper, citing),
                     _doubt_loss(before, after, paper, citing),
                 )
+
+
+def _describe_actor(row: Row, earlier_role: str, new_role: str, profile: Profile) -> tuple[str, Problem | None]:
+    """Return the line about a row's new actor, and a warning if its papers do not follow."""
+    change = f"pelaksana baris {row.id} menjadi `{new_role}`"
+    papers = list_unreached_papers(row, earlier_role, new_role, profile)
+    if not papers:
+        return change, None
+    named = ", ".join(f"`{paper}`" for paper in papers)
+    message = f"{change}, tetapi penanda tangan naskah {named} tidak ikut berubah: templatnya menyebut `{earlier_role}`"
+    remedy = f"salin templat itu ke naskah/, lalu pakai mis. `{{{{p bertanggal({key_of(new_role)}) }}}}`"
+    return change, Problem(message, *row.written_at, remedy=remedy)
 
 
 def _list_papers(row: Row | None) -> list[str]:

@@ -83,7 +83,7 @@ def case_of(regulation: Regulation, sop: str, name: str, assignment: Assignment)
             case Source.CASE:
                 case[key] = written_value(value)
             case Source.PARAMETER if value != regulation.parameter[symbol.name].nilai:
-                parts["parameter"][symbol.name] = value
+                parts["parameter"][symbol.name] = written_value(value)
     if applicant := parts.pop("pemohon"):
         case["penyedia"] = [{"nama": "PT Contoh", **applicant}]
     return case | {name: said for name, said in {**parts, "fakta": answers}.items() if said}

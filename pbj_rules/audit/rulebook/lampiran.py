@@ -31,6 +31,7 @@ from pbj_rules.engine.explanation.departures import Departures
 from pbj_rules.engine.explanation.paragraphs import Paragraph, Table, anchor_of, plain
 from pbj_rules.engine.explanation.paragraphs import Style as TextStyle
 from pbj_rules.engine.language.saying import say
+from pbj_rules.engine.regulation.known import OTHERWISE
 from pbj_rules.engine.regulation.model import Regulation
 
 __all__ = ["Lampiran", "lampiran", "lampiran_docx"]
@@ -85,7 +86,8 @@ def _list_amendments(regulation: Regulation, row: str) -> Iterator[Aside]:
     numbers = {name: parameter.nilai for name, parameter in regulation.parameter.items()}
     for branch in (branch for decision in regulation.row(row).keputusan for branch in decision.cabang):
         if ("aturan", branch.aturan) in regulation.setelan and notes:
-            notes.append(f"Kini {branch.nilai} bila {say(branch.jika, numbers)}.")
+            condition = OTHERWISE if branch.is_otherwise else f"bila {say(branch.written, numbers)}"
+            notes.append(f"Kini {branch.nilai} {condition}.")
     for act in regulation.list_acts():
         if row in act.baris and act.dasar_hukum not in " ".join(notes):
             notes.append(f"Diubah dengan {act.dasar_hukum}" + (f": “{act.kutipan}”" if act.kutipan else ""))

@@ -11,6 +11,7 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.engine.language.tree import Compare, Kind, Literal, Operator
+from pbj_rules.engine.language.writing import push_negations
 from pbj_rules.engine.regulation.citations import Basis
 from pbj_rules.engine.regulation.decisions import Branch
 from pbj_rules.engine.regulation.flow import successors
@@ -119,7 +120,7 @@ def _printed(row: Row, branch: Branch) -> str:
 
 
 def _yes_or_no(branch: Branch) -> str:
-    match branch.jika:
+    match branch.jika if branch.own_condition is None else push_negations(branch.jika):
         case Compare(left, operator, Literal(bool(value))) if left.type.kind is Kind.FLAG:
             return "Y" if value is (operator is Operator.EQ) else "T"
     return ""

@@ -12,7 +12,7 @@ from pbj_rules.documents.fields.number_patterns import NumberPattern, parse_lett
 from pbj_rules.documents.fields.twins import read_typed
 from pbj_rules.documents.timeline.statements import count_cited
 from pbj_rules.engine.case.model import PlannedDay, PlannedValue
-from pbj_rules.engine.language.computing import Row
+from pbj_rules.engine.language.rows import Row
 from pbj_rules.values.formatting import tanggal_panjang
 
 _EARLIER: Final = {f"{key}_terdahulu": key for key in DATED}

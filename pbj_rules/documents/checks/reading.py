@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 from operator import methodcaller
+from pathlib import Path
 from typing import Final, TypeVar
 
 from pbj_rules.documents.checks.names import names_of
@@ -19,11 +20,15 @@ from pbj_rules.documents.fields.derived import Derived
 from pbj_rules.documents.fields.loading import read_part_values
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.engine.language.check_parser import parse_elements, parse_expression, parse_statement
+from pbj_rules.engine.language.doubts import find_doubt
 from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.statements import Elements, Expression, Subject
-from pbj_rules.engine.language.tree import Kind, Literal, Symbol, Type
+from pbj_rules.engine.language.tree import RATIO, Kind, Literal, Symbol, Type
 from pbj_rules.engine.regulation.checks import Amount, Check, Cure, Finding, Formula
+from pbj_rules.engine.regulation.derivations import list_derived
+from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.engine.regulation.unclear import describe_unclear, name_fact
 from pbj_rules.errors import Problem, RuleError
 from pbj_rules.inputs.shapes import nearest
 from pbj_rules.runtime.lazy_mapping import LazyMapping
@@ -67,7 +72,9 @@ def _identify(problem: Problem) -> tuple[object, ...]:
 
 
 def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitions) -> tuple[ReadChecks, list[Problem]]:
-    reader = _Reader(names_of(regulation, fields, definitions), read_part_values(fields))
+    reader = _Reader(
+        names_of(regulation, fields, definitions), read_part_values(fields), _list_unclear_facts(regulation)
+    )
     reader.order(regulation.naskah_berurutan)
     quantities = {
         name: read
@@ -85,8 +92,19 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
                 dropped[check.id] = dropped.get(check.id, frozenset()).union(words)
     names = {name: one.found for name, one in reader.names.items()}
     spacings = LazyMapping(_collect_spacings(findings, definitions, reader))
-    checks = ReadChecks(names, quantities, tuple(findings), dropped, spacings, terms=definitions.findings)
+    checks = ReadChecks(
+        names, quantities, tuple(findings), dropped, spacings, reader.unclear, terms=definitions.findings
+    )
     return checks, reader.problems
+
+
+def _list_unclear_facts(regulation: Regulation) -> dict[str, tuple[str, ...]]:
+    """Return the warnings that come with each derived fact, also for those that it reads."""
+    warnings: dict[str, tuple[str, ...]] = {}
+    for fact in regulation.fakta.values() if regulation.unclear else ():
+        names = [name_fact(derived.id) for derived in list_derived([fact.symbol], regulation.fakta)]
+        warnings[fact.id] = tuple(regulation.unclear[name].message for name in names if name in regulation.unclear)
+    return warnings
 
 
 def _collect_spacings(
@@ -109,10 +127,27 @@ def _collect_spacings(
     return {check: listed for check, listed in spacings.items() if listed}
 
 
-class _Reader:
-    """``subjects``: what the names stand for, those of quantities that were read included."""
+def is_shipped_file(file: str | None) -> bool:
+    """Return whether a check is ours, also as an earlier release pinned it to a package. No office can reword it."""
+    return Path(file or "").parent.name in shipped_regulations()
 
-    def __init__(self, names: dict[str, Name], tables: Mapping[str, Derived]) -> None:
+
+def _hold_computed(of: Type) -> Type:
+    """Return the type of a name for a computed value. That holds 80% as 0.8, where a case holds it as 80."""
+    return Type(Kind.SHARE, unit=RATIO) if of.kind is Kind.SHARE else of
+
+
+class _Reader:
+    """``subjects``: what the names stand for, those of quantities that were read included.
+
+    ``warnings``: those that come with a fact or a quantity that rests on something unclear.
+    """
+
+    def __init__(
+        self, names: dict[str, Name], tables: Mapping[str, Derived], warnings: dict[str, tuple[str, ...]]
+    ) -> None:
+        self.warnings = warnings
+        self.unclear: dict[str, tuple[str, ...]] = {}
         self.names = names
         self.tables = tables
         self.subjects = {name: one.subject for name, one in names.items()}
@@ -135,9 +170,22 @@ class _Reader:
             del self.problems[before:]
             if amounts[-1] is None:  # an earlier alternative may be for a field that older papers lack
                 return None
-        self.subjects[name] = Subject(formula.judul, Type(formula.tipe))
+        self.subjects[name] = Subject(formula.judul, _hold_computed(Type(formula.tipe)))
         self.names[name] = Name(self.subjects[name], methodcaller("get", name), formula.tempat)
-        return tuple(one for one in amounts if one is not None)
+        read = tuple(one for one in amounts if one is not None)
+        self.warnings[name] = self.doubt("besaran", name, formula, read)
+        return read
+
+    def doubt(self, sort: str, owner: str, at: Finding | Formula, trees: Sequence[object]) -> tuple[str, ...]:
+        """Note what is unclear in a check or a quantity. Return that, with the warnings of the names that it reads."""
+        own = []
+        for tree in () if is_shipped_file(at.file) else trees:
+            if doubt := find_doubt(tree):
+                own.append(describe_unclear(f"{sort} `{owner}`", doubt))
+        if own:
+            self.unclear[owner] = tuple(dict.fromkeys((*self.unclear.get(owner, ()), *own)))
+        names = list_named(tuple(trees), {}) if any(self.warnings.values()) else ()
+        return tuple(dict.fromkeys((*own, *(warning for name in names for warning in self.warnings.get(name, ())))))
 
     def amount(self, name: str, formula: Formula, amount: Amount) -> ReadAmount | None:
         before = len(self.problems)
@@ -165,7 +213,7 @@ class _Reader:
         for name, words in finding.nilai.items():
             if (term := self.read(parse_expression, words, known, check.id, finding)) is not None:
                 values[name] = term
-                known[name] = Subject(name.replace("_", " "), term.type)
+                known[name] = Subject(name.replace("_", " "), _hold_computed(term.type))
                 rests_on[name] = list_named(term, rests_on)
         tree = self.read(parse_statement, finding.bila, known, check.id, finding)
         told: list[str | Expression] = []
@@ -186,8 +234,10 @@ class _Reader:
         both = tuple(name for name in deciding if name in said)
         compared = both if len(both) > 1 else deciding
         named = tuple(values.items())
+        trees = [tree, *values.values(), *told, *dict(right).values(), *cures]
+        unclear = self.doubt("pemeriksaan", check.id, finding, trees)
         return ReadFinding(
-            check.id, elements, named, tree, tuple(told), compared, tuple(right), finding.bertanya, cures
+            check.id, elements, named, tree, tuple(told), compared, tuple(right), finding.bertanya, cures, unclear
         )
 
     def cure(self, cure: Cure, known: Mapping[str, Subject], owner: str, at: Finding) -> ReadCure | None:

@@ -12,7 +12,7 @@ from pbj_rules.engine.case.bids import find_failure
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.evaluation.lists import find_screening_gap
-from pbj_rules.engine.language.computing import Row
+from pbj_rules.engine.language.rows import Row
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Type
 from pbj_rules.engine.regulation.model import Regulation

@@ -46,6 +46,7 @@ class ReadFinding:
     """What a check finds. ``told``: words, and between them values; ``compared``: the names whose places are told.
 
     ``right``: by name what a value should be. ``asks``: it never blocks, whatever the level of its check.
+    ``unclear``: a warning for each unclear expression that it rests on.
     """
 
     check: str
@@ -57,11 +58,15 @@ class ReadFinding:
     right: tuple[tuple[str, Expression], ...]
     asks: bool = False
     cures: tuple[ReadCure, ...] = ()
+    unclear: tuple[str, ...] = ()
 
 
 @frozen
 class ReadChecks:
-    """``dropped``: the checks with a finding that an older template folder cannot serve, and the words in those."""
+    """``dropped``: the checks with a finding that an older template folder cannot serve, and the words in those.
+
+    ``unclear``: the warnings about each check and quantity that is written unclearly, by its id.
+    """
 
     names: Mapping[str, Found]
     quantities: Mapping[str, tuple[ReadAmount, ...]]
@@ -69,6 +74,7 @@ class ReadChecks:
     dropped: Mapping[str, frozenset[str]] = field(factory=dict)
     terms: FindingTerms = field(kw_only=True)
     spacings: Mapping[str, tuple[Spacing, ...]] = field(factory=dict)  # what each demands of proposed dates
+    unclear: Mapping[str, tuple[str, ...]] = field(factory=dict)
 
 
 def list_compared_places(finding: ReadFinding, names: Mapping[str, Found]) -> set[str]:

@@ -21,6 +21,7 @@ from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import value_at
+from pbj_rules.values.parse import SIGNED
 
 _TAG = "\ufdef"  # a noncharacter, which no text of a case may hold
 _AROUND = 40  # characters quoted of a paragraph's start, and on each side of a blank
@@ -33,6 +34,7 @@ _EXAMPLES = {
     "rupiah": "850000000",
     "jumlah": "3",
     "bilangan": "2,5",
+    SIGNED: "2,5",
     "ukuran": "3 unit",
     "ya-tidak": "ya",
 }

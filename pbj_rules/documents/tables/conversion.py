@@ -78,7 +78,10 @@ class _Column:
             parts = {field.choices.get(normalize_heading(part)) for part in re.split("[;,]", cell) if part}
             if len(parts) == 1 and None not in parts:
                 return parts.pop()
-        return parse_value(field.kind, cell, [*field.choices.values()], None, field.place, convention=self.convention)
+        choices = list(field.choices.values())
+        return parse_value(
+            field.kind, cell, choices, place=field.place, convention=self.convention, is_signed=field.is_signed
+        )
 
 
 @frozen

@@ -35,7 +35,7 @@ class Field:
     """One value of a row.
 
     ``choices`` are keyed by normalized spelling. ``parse`` replaces the conversion: it gets the cell and the default
-    conversion, and must be picklable. ``zone``: as in `Convention`.
+    conversion, and must be picklable. ``zone``: as in `Convention`. ``is_signed``: as in `parse_value`.
     """
 
     place: str
@@ -45,6 +45,7 @@ class Field:
     title: str = ""
     role: Role | None = None
     zone: str | None = None
+    is_signed: bool = False
 
 
 @frozen

@@ -13,6 +13,7 @@ from pbj_rules.documents.tables.layout import Role, is_unit
 from pbj_rules.documents.tables.scales import find_unit_note
 from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.errors import Problem
+from pbj_rules.values.parse import SIGNED
 
 __all__ = [
     "NUMBER_KINDS",
@@ -28,7 +29,7 @@ __all__ = [
     "is_section_number",
 ]
 
-NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran"})
+NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", SIGNED})
 TOTAL: Final = "baris jumlah"
 SECTION: Final = "judul bagian atau catatan"
 REPEATED_HEADINGS: Final = "judul kolom yang diulang"

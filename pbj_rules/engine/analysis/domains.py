@@ -11,17 +11,19 @@ counts how many values are left.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 from itertools import chain, combinations, pairwise
 from math import ceil, floor
 from typing import Any, Final, TypeAlias
 
-from pbj_rules.engine.case.parts import MAX_AMOUNT, MAX_COUNT
+from pbj_rules.engine.case.parts import MAX_COUNT, largest
 from pbj_rules.engine.language.normal import list_tests
 from pbj_rules.engine.language.parser import LAST_DAY
 from pbj_rules.engine.language.tree import (
+    FRACTIONAL_KINDS,
+    NUMBER_KINDS,
     And,
     Compare,
     Condition,
@@ -43,6 +45,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import PbjError
 from pbj_rules.inputs.shapes import FIRST_DAY
 from pbj_rules.values.money import SEN, Money, round_money
+from pbj_rules.values.numbers import MAX_PLACES, round_decimal
 
 __all__ = ["ABSENT", "Assignment", "Domains", "as_value", "bounds_of", "compared", "equals", "names_of"]
 
@@ -50,10 +53,11 @@ __all__ = ["ABSENT", "Assignment", "Domains", "as_value", "bounds_of", "compared
 ABSENT: Final = None
 Assignment: TypeAlias = "Mapping[Symbol, Any]"
 _Pairs: TypeAlias = "tuple[tuple[Symbol, Term], ...]"
+_Between: TypeAlias = "Callable[[Money, Money, int, bool], Iterator[Money]]"
 
 _FEW_WORDS: Final = 8  # every subset of a list of choices is tried
 _MOST_WORDS: Final = 14
-_RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY, Kind.TEXT})
+_RANGED: Final = frozenset({*NUMBER_KINDS, Kind.DAY, Kind.TEXT})
 
 
 class Domains:
@@ -92,20 +96,25 @@ class Domains:
         marks: set[Money] = {edge for member in group for edge in bounds_of(self.regulation, member)}
         marks |= {self._ordinary(member) for member in group}
         marks |= {_number(other) for one, other in pairs if one in group and isinstance(other, Literal)}
-        between = _amounts_between if name.type.kind is Kind.RUPIAH else _between
-        inner = chain.from_iterable(
-            between(one, other, len(group), answering) for one, other in pairwise(sorted(marks))
-        )
+        if name.type.kind in FRACTIONAL_KINDS:  # it must also fit around the whole numbers that it is compared with
+            marks.update(_fill_gaps(marks, _between, len(group), answering))
+            between = _decimals_between
+        else:
+            between = _amounts_between if name.type.kind is Kind.RUPIAH else _between
+        values = {*marks, *_fill_gaps(marks, between, len(group), answering)}
+        if name.type.kind in (Kind.COUNT, Kind.DAYS):
+            values = {value for value in values if isinstance(value, int)}
         ordinary = self._ordinary(name)
-        found = sorted((value for value in {*marks, *inner} if low <= value <= high), key=lambda n: (n != ordinary, n))
-        return tuple(as_value(name, value) for value in found)
+        allowed = [value for value in values if low <= value <= high]
+        allowed.sort(key=lambda value: (value != ordinary, value < 0, abs(value)))
+        return tuple(as_value(name, value) for value in allowed)
 
-    def _ordinary(self, name: Symbol) -> int:
+    def _ordinary(self, name: Symbol) -> Money:
         """The value that a name has where nothing is said of it."""
         if name.source is Source.PARAMETER:
             return self.regulation.parameter[name.name].nilai
         low, _ = bounds_of(self.regulation, name)
-        return self.regulation.first_day.toordinal() if name.type.kind is Kind.DAY else low
+        return self.regulation.first_day.toordinal() if name.type.kind is Kind.DAY else max(low, 0)
 
 
 def names_of(trees: Iterable[Condition]) -> tuple[Symbol, ...]:
@@ -133,10 +142,10 @@ def bounds_of(regulation: Regulation, name: Symbol) -> tuple[int, int]:
     if name.type.kind is Kind.TEXT:
         return 1, MAX_COUNT
     if name.source is Source.PARAMETER:
-        most = MAX_AMOUNT if name.type.kind is Kind.RUPIAH else MAX_COUNT
-        return regulation.parameter[name.name].minimum, most
+        return regulation.parameter[name.name].minimum, largest(name.type.kind)
     fact = regulation.fakta[name.name]
-    return 0, fact.maksimum
+    is_signed = fact.is_calculated or fact.tipe is Kind.NUMBER
+    return -fact.maksimum if is_signed else 0, fact.maksimum
 
 
 def as_value(name: Symbol, number: Money) -> Any:
@@ -144,6 +153,23 @@ def as_value(name: Symbol, number: Money) -> Any:
     if name.type.kind is Kind.DAY:
         return date.fromordinal(int(number))
     return f"teks {number}" if name.type.kind is Kind.TEXT else number
+
+
+def _fill_gaps(marks: Iterable[Money], between: _Between, count: int, both_ends: bool) -> list[Money]:
+    """Return the values that ``between`` gives for each two neighbouring marks."""
+    values: list[Money] = []
+    for low, high in pairwise(sorted(marks)):
+        values += between(low, high, count, both_ends)
+    return values
+
+
+def _decimals_between(low: Money, high: Money, count: int, both_ends: bool) -> Iterator[Money]:
+    """Yield numbers between two, with as few places as give enough of them."""
+    places = 0
+    while places < MAX_PLACES and (high - low) * 10**places <= count:
+        places += 1
+    for steps in _between(low * 10**places, high * 10**places, count, both_ends):
+        yield round_decimal(Decimal(steps).scaleb(-places))
 
 
 def _between(low: Money, high: Money, count: int, both_ends: bool) -> Iterator[Money]:

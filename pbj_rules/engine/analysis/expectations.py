@@ -18,7 +18,7 @@ from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.decisions import STATUSES, Branch
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import SLIPS, Result, restore_day
-from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.errors import EvaluationError, InputError, Problem, collect_problems
 from pbj_rules.inputs import Node, one_line
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import (
@@ -61,13 +61,14 @@ class Difference:
 class Tried:
     """A case that was run. ``beda``: in the order of its way, so that the first mostly causes the others.
 
-    ``ada_harapan``: whether anything is expected of it.
+    ``ada_harapan``: whether anything is expected of it. ``kesalahan``: why the rules give it no ``result``.
     """
 
     file: Path
-    result: Result
+    result: Result | None
     ada_harapan: bool
     beda: tuple[Difference, ...]
+    kesalahan: str = ""
 
 
 def try_cases(engine: Engine, folder: Path, check: Callable[[Case], Result] | None = None) -> tuple[Tried, ...]:
@@ -106,11 +107,18 @@ def try_cases(engine: Engine, folder: Path, check: Callable[[Case], Result] | No
         problems.append(Problem("`pemeriksaan` hanya dijalankan sebuah kantor", str(checked[0]), remedy=remedy))
     if problems:
         raise InputError(problems)
-    results = {file: (check if check and file in checked else engine.evaluate)(case) for file, case in cases.items()}
-    return tuple(
-        Tried(file, result, file in stated, _differences(result, *stated[file]) if file in stated else ())
-        for file, result in results.items()
-    )
+    tried = []
+    for file, case in cases.items():
+        evaluate = check if check and file in checked else engine.evaluate
+        try:
+            result = evaluate(case)
+        except EvaluationError as error:  # a gap that one case meets must not hide the others
+            failure = Difference("kesalahan", "", harapan=None, hasil=str(error), baris_berkas=None)
+            tried.append(Tried(file, None, file in stated, (failure,), kesalahan=str(error)))
+            continue
+        differences = _differences(result, *stated[file]) if file in stated else ()
+        tried.append(Tried(file, result, file in stated, differences))
+    return tuple(tried)
 
 
 def _shape_of(engine: Engine, case: Case) -> Record:
@@ -133,7 +141,7 @@ def expectation_shape(regulations: Iterable[Regulation], sop: str) -> Record:
         for name, found in branches.items()
     }
     results = {
-        name: shape_of(calculation.kind, getattr(calculation.tree, "type", Type(Kind.FLAG)).values)
+        name: shape_of(calculation.kind, getattr(calculation.tree, "type", Type(Kind.FLAG)).values, is_signed=True)
         for found in branches.values()
         for branch in found
         for name, calculation, _ in branch.list_results()
@@ -141,6 +149,7 @@ def expectation_shape(regulations: Iterable[Regulation], sop: str) -> Record:
     checks = dict.fromkeys((name for regulation in regulations for name in regulation.pemeriksaan), _LEVELS)
     checks |= dict.fromkeys(SLIPS, _LEVELS)
     papers = dict.fromkeys((name for regulation in regulations for name in regulation.dokumen), Integer(0, 1000))
+    derived = {fact.id: fact.shape for law in regulations for fact in law.fakta.values() if fact.is_derived}
     facts = tuple(dict.fromkeys(name for regulation in regulations for name in regulation.fakta))
     return Record(
         {
@@ -149,6 +158,7 @@ def expectation_shape(regulations: Iterable[Regulation], sop: str) -> Record:
             "jalur": Field(_Way(tuple(row.id for row in rows), sop), False, "baris yang dilalui, mis. 1-7 10 12"),
             "keputusan": Field(_record(values), False, "nilai keputusan; beberapa kunjungan: [ditolak, disetujui]", {}),
             "dasar": Field(_record(bases), False, "dasar keputusan", {}),
+            "fakta": Field(_record(derived), False, "nilai terakhir fakta turunan", {}),
             "hasil": Field(_record(results), False, "tanggal, jumlah uang atau nilai lain yang dihitung keputusan", {}),
             "pemeriksaan": Field(_record(checks), False, "tingkat temuan; `tidak-ada` bila tidak ada temuan", {}),
             "dokumen": Field(_record(papers), False, "berapa kali naskah dibuat; 0: tidak dibuat", {}),
@@ -253,13 +263,21 @@ def described(result: Result) -> dict[str, Any]:
     }
 
 
+def _collect_derived(result: Result) -> dict[str, Any]:
+    """Return the latest value of each fact that a step derived or read. An answer may have stood in for it."""
+    values: dict[str, Any] = {}
+    for step in result.jejak:
+        values |= step.kesimpulan if step.jenis == "turunan" else step.premis
+    return {name: restore_day(value) for name, value in values.items()}
+
+
 def _list_subjects(warning: str) -> list[str]:
     unused = re.findall("`([^`]+)` tidak terpakai", warning)
     return unused or re.findall("`(.+?)`", warning)[:1] or [warning]
 
 
 def _differences(result: Result, expected: Mapping[str, Any], node: Node) -> tuple[Difference, ...]:
-    told = described(result)
+    told = described(result) | {"fakta": _collect_derived(result)}
     found = []
     for key, value in expected.items():
         if isinstance(value, Mapping):
@@ -282,6 +300,8 @@ def _row(result: Result, key: str, name: str) -> str:
     """Where the result says this; its last row where it does not say it."""
     if key == "dokumen":
         rows = [paper.baris for paper in result.dokumen if paper.id == name]
+    elif key == "fakta":
+        rows = [step.baris for step in reversed(result.jejak) if name in step.kesimpulan]
     else:
         rows = [one.baris for one in result.keputusan if name in (one.id, *one.hasil)]
     return rows[0] if rows else result.jalur[-1]

@@ -20,6 +20,7 @@ from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
+from pbj_rules.values.numbers import write_decimal
 
 __all__ = ["Case", "FirmDay", "PlannedDay", "PlannedHour", "PlannedValue", "written_value"]
 
@@ -156,7 +157,7 @@ class Case:
 
 
 def written_value(value: Any) -> Any:
-    """A value as a case file and JSON have it: a day and an amount with sen are text; what has no value is left out."""
+    """A value as a case file and JSON have it: a day and a Decimal are text; what has no value is left out."""
     if isinstance(value, (str, int)):  # most values, and the next test is slow
         return str(value) if isinstance(value, PlannedHour) else value
     if isinstance(value, date):
@@ -165,4 +166,4 @@ def written_value(value: Any) -> Any:
         return [written_value(item) for item in value]
     if isinstance(value, (dict, Mapping)):
         return {key: one if type(one) is str else written_value(one) for key, one in value.items() if one is not None}
-    return f"{value:f}" if isinstance(value, Decimal) else value
+    return write_decimal(value) if isinstance(value, Decimal) else value

@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any, Final
 
-from pbj_rules.engine.language.tree import Kind, Source
+from pbj_rules.engine.language.tree import FRACTIONAL_KINDS, NUMBER_KINDS, Kind, Source
 from pbj_rules.inputs import Node
+from pbj_rules.inputs.decimals import DecimalNumber
 from pbj_rules.inputs.shapes import (
     INVALID,
     LAST_DAY,
@@ -26,6 +27,7 @@ from pbj_rules.inputs.shapes import (
     TupleOf,
 )
 from pbj_rules.runtime.records import frozen
+from pbj_rules.values.parse import SIGNED
 
 __all__ = [
     "AMOUNT",
@@ -52,7 +54,9 @@ __all__ = [
     "kinds_of_case",
     "largest",
     "limit_value",
+    "name_typed_kind",
     "shape_of",
+    "shape_of_number",
 ]
 
 MAX_AMOUNT: Final = 10**15  # rupiah
@@ -249,29 +253,42 @@ class _Choices(TupleOf):
         return super().read(node, place)
 
 
-def shape_of(kind: Kind, words: tuple[str, ...] = (), unit: str = "") -> Shape:
-    """How a value of a kind is written in a case. ``words``: those that a choice allows."""
+def shape_of(kind: Kind, words: tuple[str, ...] = (), unit: str = "", *, is_signed: bool = False) -> Shape:
+    """Return how a value of a kind is written in a case.
+
+    ``words``: those that a choice allows. ``is_signed``: it may be below zero, as a `bilangan` always may.
+    """
+    if kind in NUMBER_KINDS:
+        least = -largest(kind) if is_signed or kind is Kind.NUMBER else 0
+        return shape_of_number(kind, least, unit)
     shapes: Mapping[Kind, Shape] = {
         Kind.FLAG: Flag(),
         Kind.DAY: Day(),
         Kind.CHOICE: Choice(words, any_case=True),
         Kind.CHOICES: _Choices(Choice(words, any_case=True)),
-        Kind.TEXT: LINE,
-        Kind.RUPIAH: AMOUNT,
     }
-    return shapes.get(kind) or Integer(0, largest(kind), unit)
+    return shapes.get(kind, LINE)
+
+
+def shape_of_number(kind: Kind, least: int, unit: str = "") -> Shape:
+    """Return how a number of a kind is written that is at least ``least``."""
+    if kind in FRACTIONAL_KINDS:
+        return DecimalNumber(least, largest(kind), unit)
+    if kind is Kind.RUPIAH:
+        return Integer(least, MAX_AMOUNT, "rupiah") if least else AMOUNT
+    return Integer(least, largest(kind), unit)
 
 
 def largest(kind: Kind) -> int:
-    """The largest number of a kind; only an amount may exceed what can be added to a day."""
-    return MAX_AMOUNT if kind is Kind.RUPIAH else MAX_COUNT
+    """Return the largest number of a kind. A count stays within what can be added to a day."""
+    return MAX_AMOUNT if kind in (Kind.RUPIAH, Kind.NUMBER) else MAX_COUNT
 
 
 def limit_value(kind: Kind) -> int | date | None:
     """Return the largest number or the last day that a case can hold; None for a kind without an order."""
     if kind is Kind.DAY:
         return LAST_DAY
-    return largest(kind) if kind in (Kind.COUNT, Kind.RUPIAH, Kind.DAYS) else None
+    return largest(kind) if kind in NUMBER_KINDS else None
 
 
 def kinds_of_case(source: Source) -> dict[str, frozenset[Kind]]:
@@ -302,3 +319,10 @@ def kinds_of(shape: Shape) -> frozenset[Kind]:
             return frozenset({Kind.FLAG})
         case _:
             return frozenset()
+
+
+def name_typed_kind(kind: Kind) -> str:
+    """Return the kind by which a form reads a value of the rules; see `parse_value`."""
+    if kind in FRACTIONAL_KINDS:
+        return SIGNED
+    return Kind.COUNT.value if kind is Kind.DAYS else kind.value

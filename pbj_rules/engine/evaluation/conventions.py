@@ -1,4 +1,4 @@
-"""What calculations take from the office and not from the rules: its calendar, and how it reads bids."""
+"""What calculations take from the office and not from the rules: its calendar, its bids and its papers."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from pbj_rules.runtime.resources import DEFINITIONS, templates_directory
 from pbj_rules.runtime.rule_caches import cache_with_rules
 
 if TYPE_CHECKING:
+    from pbj_rules.engine.evaluation.printed_facts import PrintedFacts
     from pbj_rules.engine.language.calculations import Calculator
     from pbj_rules.engine.language.statements import Calculation
     from pbj_rules.engine.regulation.calendar import Calendar
@@ -53,10 +54,12 @@ class Conventions:
 
     get_calendar: Callable[[], Calendar] = _get_national_calendar
     get_bid_terms: Callable[[], BidTerms] = _read_shipped_terms
+    get_printed_facts: Callable[[], PrintedFacts] = dict
 
     def __reduce__(self) -> tuple[Any, ...]:
         """A pickle holds the values: its worker may not have the office's folder."""
-        return Conventions, (partial(_give, self.get_calendar()), partial(_give, self.get_bid_terms()))
+        values = self.get_calendar(), self.get_bid_terms(), self.get_printed_facts()
+        return Conventions, tuple(partial(_give, value) for value in values)
 
 
 @cache_with_rules(2048)

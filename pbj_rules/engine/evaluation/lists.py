@@ -9,7 +9,7 @@ from pbj_rules.engine.case.bids import ORIGIN, UNAGREED, choose_price, find_fail
 from pbj_rules.engine.case.columns import BIDS, LISTED, list_offered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.evaluation.conventions import BidTerms, Conventions
-from pbj_rules.engine.language.computing import Row
+from pbj_rules.engine.language.rows import Row
 from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import Match, screen_bidders
 from pbj_rules.runtime.records import cached_property, frozen

@@ -24,7 +24,8 @@ from itertools import dropwhile
 from attrs import evolve, field
 
 from pbj_rules.engine.evaluation.conventions import SHIPPED_CONVENTIONS, Conventions
-from pbj_rules.engine.language.tree import Condition, Not, Source, Symbol, symbols_of
+from pbj_rules.engine.evaluation.printed_facts import PrintedFacts, list_printed, list_printed_off_row
+from pbj_rules.engine.language.tree import And, Condition, Not, Source, Symbol, symbols_of
 from pbj_rules.engine.regulation.citations import Citation
 from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch, Decision
 from pbj_rules.engine.regulation.derivations import list_derived
@@ -33,7 +34,7 @@ from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.engine.regulation.vocabulary import Fact
-from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.records import cached_property, frozen
 
 __all__ = [
     "FINISHED",
@@ -91,7 +92,8 @@ def arrival(stage: str) -> dict[str, str]:
 class Rule:
     """One production rule.
 
-    ``needs``: the names that must have a value before the rule can fire. ``target``: the stage that the
+    ``needs``: the names that must have a value before its condition is tested. ``uses``: the facts that it waits for
+    once that holds. ``reads``: those that it lists if they are known. ``target``: the stage that the
     token moves to (None: it stays, or goes where the branch that fired said). ``caller``: for RETURN and
     ABORT, the call that ended; for CALL, the call that begins. ``asks``: for the rule that takes the token past a
     decision or a gate, the facts that this read, with their inputs.
@@ -112,6 +114,8 @@ class Rule:
     fact: Fact | None = None
     call: Call | None = None
     asks: tuple[Symbol, ...] = ()
+    uses: tuple[Symbol, ...] = ()
+    reads: tuple[Symbol, ...] = ()
 
     @property
     def names(self) -> tuple[Symbol, ...]:
@@ -119,7 +123,7 @@ class Rule:
         terms = self.branch.hasil.values() if self.branch is not None else ()
         trees = (*((self.condition,) if self.condition is not None else ()), *terms)
         read = (symbol for tree in trees for symbol in symbols_of(tree) if symbol.source is not Source.ELEMENT)
-        return tuple(dict.fromkeys((*self.needs, *read)))
+        return tuple(dict.fromkeys((*self.reads, *self.needs, *read, *self.uses)))
 
 
 @frozen(eq=False)
@@ -127,8 +131,8 @@ class Program:
     """The rules of every walk that starts at ``start``, and the facts that can be asked for on it.
 
     ``decision_at``: by stage, each decision and each gate. A gate stands for the papers or the call of a stage whose
-    conditions read a fact that may be unknown: the walk waits there as at a decision, but no result lists it.
-    ``stage_of``: the reverse. ``shared``: the answers that more than one of them reads.
+    conditions or templates read a fact that may be unknown: the walk waits there as at a decision, but no result
+    lists it. ``stage_of``: the reverse. ``shared``: the answers that more than one of them reads.
     """
 
     regulation: Regulation
@@ -156,6 +160,16 @@ class Program:
         """Every name that its rules read."""
         return tuple(dict.fromkeys(symbol for rule in self.rules for symbol in rule.names))
 
+    @cached_property
+    def printing_rows(self) -> Mapping[str, tuple[str, ...]]:
+        """For each fact, the rows that read it for their papers."""
+        rows: dict[str, tuple[str, ...]] = {}
+        for rule in self.rules:
+            if rule.branch is None:
+                for symbol in self.regulation.with_inputs(rule.uses + rule.reads):
+                    rows[symbol.name] = (*rows.get(symbol.name, ()), rule.row.id)
+        return rows
+
     def get_row(self, stage: str) -> Row:
         """Return the row of a stage."""
         return self.rules_at[stage][0].row
@@ -173,8 +187,11 @@ def program_for(
     called = [call.sop for row in start.baris.values() for call in row.panggil]
     sops = (start, *(regulation.sop[name] for name in dict.fromkeys(called)))
     stages: dict[Stage, list[Rule]] = {}
-    for rule in (rule for sop in sops for row in sop.baris.values() for rule in _row_rules(regulation, sop, row)):
-        stages.setdefault(rule.stage, []).append(rule)
+    printed = conventions.get_printed_facts()
+    for sop in sops:
+        for row in sop.baris.values():
+            for rule in _row_rules(regulation, sop, row, printed):
+                stages.setdefault(rule.stage, []).append(rule)
     rules: list[Rule] = []
     decision_at: dict[str, Decision] = {}
     for stage, own in stages.items():
@@ -184,7 +201,7 @@ def program_for(
             continue
         decision_at[str(stage)] = decision
         asks = tuple(one for one in regulation.with_inputs(decision.fakta) if one.source in CASE_FACTS)
-        required = tuple(one for one in decision.fakta if one.wajib)
+        required = tuple(decision.list_required())
         rules += (
             evolve(rule, needs=rule.needs if rule.decision else required, asks=_select_asked(rule, asks))
             for rule in own
@@ -227,19 +244,26 @@ def _derivation_rules(regulation: Regulation, rules: Sequence[Rule]) -> Iterator
 
 def _find_gate(regulation: Regulation, rules: Sequence[Rule]) -> Decision | None:
     row = rules[0].row
-    if not any(regulation.may_lack(row, rule.condition) for rule in rules):
+    if not any(rule.uses or rule.reads or regulation.may_lack(row, rule.condition) for rule in rules):
         return None
-    subjects = [regulation.dokumen[rule.document.id].judul for rule in rules if rule.document and rule.condition]
-    subjects += [regulation.sop[rule.call.sop].judul for rule in rules if rule.call]
-    branches = tuple(
-        Branch(aturan=rule.id, nilai=PASSED, jika=rule.condition, lanjut="", citation=Citation(kutipan=""), teks="")
-        for rule in rules
-        if rule.condition is not None
-    )
-    return Decision(id=str(rules[0].stage), judul=f"Syarat {', '.join(dict.fromkeys(subjects))}", cabang=branches)
+    subjects = []
+    branches = []
+    for rule in rules:
+        printed = {symbol.name: symbol for symbol in (*rule.uses, *rule.reads)}
+        if rule.call is not None:
+            subjects.append(regulation.sop[rule.call.sop].judul)
+        if rule.condition is None and not printed:
+            continue
+        if rule.document is not None:
+            subjects.append(regulation.dokumen[rule.document.id].judul)
+        condition = rule.condition or And(())
+        citation = Citation(kutipan="")
+        branches.append(Branch(aturan=rule.id, nilai=PASSED, jika=condition, hasil=printed, citation=citation, teks=""))
+    title = f"Syarat {', '.join(dict.fromkeys(subjects)) or 'naskah pelengkap'}"
+    return Decision(id=str(rules[0].stage), judul=title, cabang=tuple(branches))
 
 
-def _row_rules(regulation: Regulation, sop: Sop, row: Row) -> Iterator[Rule]:
+def _row_rules(regulation: Regulation, sop: Sop, row: Row, printed: PrintedFacts) -> Iterator[Rule]:
     arrived, done = Stage("di", row.id), Stage("usai", row.id)
     if row.keputusan:
         stages = [arrived, *(Stage("tahap", row.id, n) for n in range(1, len(row.keputusan))), done]
@@ -252,35 +276,47 @@ def _row_rules(regulation: Regulation, sop: Sop, row: Row) -> Iterator[Rule]:
     else:
         done = arrived
     for paper in row.dokumen:
-        yield Rule(f"{row.id}:dokumen:{paper.id}", RuleKind.DOCUMENT, done, row, paper.jika, document=paper)
+        uses, reads = list_printed(regulation, row, printed.get(paper.id, {}))
+        name = f"{row.id}:dokumen:{paper.id}"
+        yield Rule(name, RuleKind.DOCUMENT, done, row, paper.jika, document=paper, uses=uses, reads=reads)
+    reads = list_printed_off_row(regulation, row, printed)
     if row.keputusan or row.lanjut is not None:
         target = None if row.keputusan or row.lanjut is None else Stage("di", row.lanjut.baris)
-        yield Rule(f"{row.id}:lanjut", RuleKind.MOVE, done, row, target=target, status=row.status)
+        yield Rule(f"{row.id}:lanjut", RuleKind.MOVE, done, row, target=target, status=row.status, reads=reads)
     else:
-        yield Rule(f"{row.id}:akhir", RuleKind.END, done, row, target=Stage("akhir", sop.id), status=row.status)
+        end = Stage("akhir", sop.id)
+        yield Rule(f"{row.id}:akhir", RuleKind.END, done, row, target=end, status=row.status, reads=reads)
 
 
 def _decision_rules(row: Row, decision: Decision, at: Stage, following: Stage) -> Iterator[Rule]:
-    needs = tuple(symbol for symbol in decision.fakta if symbol.wajib)
+    required = decision.list_required()
+    listed = []  # every branch tells what the row was asked, unless branches go by order
+    for fact in () if decision.is_ordered else decision.fakta:
+        if fact.wajib and fact.name not in decision.tanya_bila_perlu:
+            listed.append(fact)
     for branch in decision.cabang:
+        in_results = [symbol for tree in branch.hasil.values() for symbol in _list_single_values(tree)]
+        uses = [symbol for symbol in in_results if symbol.source in CASE_FACTS]
+        settings = [symbol for symbol in in_results if symbol.source not in CASE_FACTS]
         yield Rule(
             branch.aturan,
             RuleKind.DECIDE,
             at,
             row,
-            branch.jika,
-            _with_settings(tuple(one for one in needs if one.name not in decision.tanya_bila_perlu), branch),
-            following,
+            condition=branch.jika,
+            needs=tuple(dict.fromkeys((*required, *_list_single_values(branch.jika), *settings))),
+            uses=tuple(dict.fromkeys(uses)),
+            reads=tuple(listed),
+            target=following,
             status=branch.status,
             decision=decision,
             branch=branch,
         )
 
 
-def _with_settings(needs: tuple[Symbol, ...], branch: Branch) -> tuple[Symbol, ...]:
-    """The decision's facts and whatever else the branch itself refers to (parameters, the day)."""
-    used = [*symbols_of(branch.jika), *(symbol for term in branch.hasil.values() for symbol in symbols_of(term))]
-    return tuple(dict.fromkeys((*needs, *(s for s in used if s.wajib and s.source is not Source.ELEMENT))))
+def _list_single_values(tree: object) -> list[Symbol]:
+    """Return the names that a tree cannot do without, but for the cells of its lists."""
+    return [symbol for symbol in symbols_of(tree) if symbol.wajib and symbol.source is not Source.ELEMENT]
 
 
 def _call_rules(

@@ -17,7 +17,7 @@ class Question:
     """A fact that a case asks for. Answer it with `Engine.answer`.
 
     Attributes:
-        tipe: jumlah, rupiah, hari, ya-tidak, pilihan, daftar-pilihan, tanggal or teks.
+        tipe: jumlah, rupiah, hari, bilangan, persen, ya-tidak, pilihan, daftar-pilihan, tanggal or teks.
         pilihan: The allowed values of a choice.
         satuan: The unit of a number.
         kunjungan: The visit of the row ``baris``, from 1.

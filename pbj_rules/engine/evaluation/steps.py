@@ -9,14 +9,18 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeAlias
 
+from attrs import evolve
+
 from pbj_rules.engine.evaluation.conventions import compile_calculation
+from pbj_rules.engine.evaluation.lacking import Lacking, explain_calculation
+from pbj_rules.engine.evaluation.negatives import is_negative
+from pbj_rules.engine.evaluation.premises import add_inputs, compile_reasons, has_one_way
 from pbj_rules.engine.evaluation.program import FINISHED, Program, Rule, RuleKind, arrival, stage_after
 from pbj_rules.engine.evaluation.stretches import Stretch
 from pbj_rules.engine.evaluation.trace import Firing, Leg, overlap
-from pbj_rules.engine.language.normal import count_alternatives
 from pbj_rules.engine.language.python import Collections, Values, compile_condition
-from pbj_rules.engine.language.tree import And, Condition, Not, Or, Source, Symbol, symbols_of
-from pbj_rules.engine.regulation.decisions import CASE_FACTS, Branch
+from pbj_rules.engine.language.tree import And, Condition, Source, Symbol, symbols_of
+from pbj_rules.engine.regulation.decisions import Branch
 from pbj_rules.engine.regulation.derivations import list_derived
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.records import frozen
@@ -126,6 +130,8 @@ class Step:
         self.collections = tuple(dict.fromkeys(one.collection for fact in self._derived for one in fact.lookups))
         calculations = [fact.calculation for fact in self._derived if fact.calculation is not None]
         self._calculates = bool(calculations)
+        self._uses = any(rule.uses for rule in self._rules)
+        self._may_warn = program.regulation.calculates or bool(program.regulation.unclear)
         calculations += [calculation for _, calculation, _ in results]
         self.lists = tuple(dict.fromkeys(name for calculation in calculations for name in calculation.lists))
         answers = program.regulation.list_answers(self.decision) if self.decision is not None else ()
@@ -146,40 +152,33 @@ class Step:
         for at, name in enumerate(self._names):  # comprehensions are calls, and this runs at every step
             if given[at] is not None:
                 values[name] = given[at]
-        known = (*values, *collections) if collections or len(values) < len(given) else None
-        plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
-        derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
-        if self._calculates and None in derived.values():
-            plan, derived, holding = self._match_without_unknown(derived, values, collections)
-        leg: Leg = ()
+        if self._calculates:
+            plan, derived, firing = self._match_calculating(values, collections, caller[0], status)
+        else:
+            known = (*values, *collections) if collections or len(values) < len(given) else None
+            plan = self._plans.get(known) or self._plans.setdefault(known, self._plan(set(values), collections))
+            derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
+            firing = _list_firing(plan, holding, caller[0], status)
+        derivations: Leg = ()
         if derived:
             values.update(derived)
-            leg = tuple([_record_derivation(fact, rules, visit, values, collections) for fact, rules in plan.derived])
-        moving: _Candidate | None = None
-        for candidate in plan.candidates:
-            if candidate.position is not None and candidate.position not in holding:
-                continue
-            rule = candidate.rule
-            if candidate.returns and not _ends_call(rule, caller[0], status):
-                continue
-            if candidate.moves:
-                if moving is not None:
-                    raise overlap(moving.rule, rule)
-                moving = candidate
+            derivations = tuple([_record_derivation(*entry, visit, values, collections) for entry in plan.derived])
+        moving = _find_moving(firing)
+        if moving is None or (self._uses and _lacks_value(firing, values)):
+            return self._wait(derivations, firing if moving else (), values, collections)
+        leg: Leg = ()
+        for candidate in firing:
             results = arrival(following) if candidate.arrives else _NOTHING
-            premises: dict[str, Any] = {}
-            for name in candidate.premises if candidate.list_premises is None else candidate.list_premises(values):
-                if name in values:
-                    premises[name] = values[name]
+            premises = _collect_premises(candidate, values)
             if candidate.results:
                 results, stand_ins = _compute_results(candidate, values, collections)
                 if None in results.values():
-                    return self._wait_for_results(leg, candidate, results, values, collections)
+                    return _wait_for_results(derivations, candidate, results, values, collections)
                 premises |= stand_ins
-            leg += (Firing(rule, visit, premises, results),)
-        if moving is None:
-            missing = self._list_missing(values, collections)
-            return Outcome(leg, missing, reasons=self._explain_missing(missing, values, collections))
+            leg += (Firing(candidate.rule, visit, premises, results),)
+        if self._may_warn:
+            derivations, leg = self._review(derivations, leg, plan, values, collections)
+        leg = derivations + leg
         rule, target = moving.rule, moving.target or following
         if moving.returns:
             visit, caller = caller[1], ("", 0)
@@ -188,20 +187,87 @@ class Step:
         stretch, status = self._stretches.get((target, moving.following)), rule.status or status
         return Outcome(leg, (), target, visit, status, caller, moving.following, stretch, rule.branch, moving.decided)
 
-    def _match_without_unknown(
-        self, derived: Values, values: Values, collections: Collections
-    ) -> tuple[_Plan, Values, Collection[int]]:
-        """Match again without the facts that have no value. An answer may stand in; else their readers wait."""
+    def _match_calculating(
+        self, values: Values, collections: Collections, caller: str, status: str
+    ) -> tuple[_Plan, Values, list[_Candidate]]:
+        """Match, and again without each fact that has no usable value. An answer may stand in; else its readers wait.
+
+        A number below zero is usable only if a branch holds for it.
+        """
         unknown: list[str] = []
         while True:
-            unknown += [name for name, value in derived.items() if value is None]
             known = (*values, *collections, "", *unknown)
             if known not in self._plans:
                 self._plans.setdefault(known, self._plan(set(values), collections, unknown))
             plan = self._plans[known]
             derived, holding = plan.match(values, collections) if plan.match is not None else (_NOTHING, ())
-            if None not in derived.values():
-                return plan, derived, holding
+            if None in derived.values():
+                unknown += [name for name, value in derived.items() if value is None]
+                continue
+            firing = _list_firing(plan, holding, caller, status)
+            negative = "" if firing else self._find_untaken_negative({**values, **derived}, derived, collections)
+            if not negative:
+                return plan, derived, firing
+            unknown.append(negative)
+
+    def _find_untaken_negative(self, values: Values, derived: Values, collections: Collections) -> str:
+        """Return the first negative fact that the conditions rest on, if the decision lacks nothing else."""
+        regulation = self._program.regulation
+        if self.decision is None or Lacking(regulation, self._derived, values, collections).list_undecided(
+            self.decision
+        ):
+            return ""
+        compared = [symbol for branch in self.decision.cabang for symbol in symbols_of(branch.jika)]
+        for fact in list_derived(compared, regulation.fakta):
+            if is_negative(derived.get(fact.id)):
+                return fact.id
+        return ""
+
+    def _wait(
+        self, derivations: Leg, firing: Sequence[_Candidate], values: Values, collections: Collections
+    ) -> Outcome:
+        """Return the outcome of a stage at which no branch holds yet, or whose ``firing`` rules lack what they use."""
+        if self.decision is None:
+            return Outcome(derivations)
+        lacking = Lacking(self._program.regulation, self._derived, values, collections)
+        if firing:
+            unknown = lacking.list_unknown(symbol for candidate in firing for symbol in candidate.rule.uses)
+        else:
+            unknown = lacking.list_undecided(self.decision)
+        missing = lacking.list_asked(unknown)
+        return Outcome(derivations, missing, reasons=lacking.explain(missing, self._program.conventions))
+
+    def _review(
+        self, derivations: Leg, leg: Leg, plan: _Plan, values: Values, collections: Collections
+    ) -> tuple[Leg, Leg]:
+        """Return the derivations that something needed, and the other firings with the step's warnings on the last.
+
+        The last firing moves the token. It also lists what the row's papers print, since papers read their facts there.
+        """
+        from pbj_rules.engine.evaluation.step_warnings import StepWarnings  # the shipped rules need none
+
+        facts = self._program.regulation.fakta
+        *papers, last = leg
+        needed = list_derived(_list_needed(plan, leg), facts)
+        premises = dict(last.premises)
+        for paper in papers:
+            if paper.rule.uses or paper.rule.reads:
+                premises |= {name: value for name, value in paper.premises.items() if name in facts}
+        for fact in self._derived:
+            if fact not in needed and is_negative(premises.get(fact.id)):  # it belongs to a branch that does not hold
+                del premises[fact.id]
+        kept = []
+        for derivation in derivations:
+            if derivation.rule.fact in needed or derivation.results.keys() <= premises.keys():
+                kept.append(derivation)
+
+        warner = StepWarnings(self._program, values, collections, {fact.id for fact, _ in plan.derived})
+        warnings = (
+            *warner.list_for_facts(needed),
+            *warner.list_for_conditions(_list_tested(plan, last.rule)),
+            *warner.list_for_decision(last, needed),
+        )
+        return tuple(kept), (*papers, evolve(last, premises=premises, warnings=warnings))
 
     def prepare(self) -> None:
         """Compile the stage for a case that lacks nothing."""
@@ -222,7 +288,7 @@ class Step:
                 rules = {rule.condition is fact.condition: rule for rule in self._rules if rule.fact is fact}
                 derived.append((fact, rules))
                 if fact.turunan is None:  # a look-up tells its premises in its own firing alone
-                    inputs[fact.id] = _add_inputs((one.name for one in fact.needed_to_derive), inputs)
+                    inputs[fact.id] = add_inputs((one.name for one in fact.needed_to_derive), inputs)
         conditions: list[Condition] = []
         candidates = []
         for rule in self._rules:
@@ -238,44 +304,69 @@ class Step:
         assert fact.calculation is not None
         return compile_calculation(fact.calculation, self._program.conventions)
 
-    def _explain_missing(self, missing: Iterable[Symbol], values: Values, collections: Collections) -> dict[str, str]:
-        """Return why each calculated fact among the missing ones has no value."""
-        return {
-            fact.id: _explain_unknown(fact.judul, fact.id, self._get_calculator(fact), values, collections)
-            for fact in self._derived
-            if fact.calculation is not None and fact.symbol in missing
-        }
 
-    def _wait_for_results(
-        self, leg: Leg, candidate: _Candidate, results: Values, values: Values, collections: Collections
-    ) -> Outcome:
-        """Return the outcome of a branch that holds, but some of whose `hasil` cannot be calculated."""
-        missing, reasons = [], {}
-        for name, calculator, stand_in in candidate.results:
-            if stand_in is not None and results[name] is None:
-                missing.append(stand_in)
-                reasons[stand_in.name] = _explain_unknown(stand_in.title, name, calculator, values, collections)
-        return Outcome(leg, tuple(missing), reasons=reasons)
+def _list_firing(plan: _Plan, holding: Collection[int], caller: str, status: str) -> list[_Candidate]:
+    """Return the candidates whose conditions hold."""
+    firing = []
+    for candidate in plan.candidates:
+        if candidate.position is not None and candidate.position not in holding:
+            continue
+        if not candidate.returns or _ends_call(candidate.rule, caller, status):
+            firing.append(candidate)
+    return firing
 
-    def _list_missing(self, values: Values, collections: Collections) -> tuple[Symbol, ...]:
-        """Return the facts to ask for: a derived fact's inputs, or the fact itself where these do not give it."""
-        if self.decision is None:
-            return ()
-        instead: dict[str, list[Symbol]] = {}
 
-        def list_unknown(symbols: Iterable[Symbol]) -> list[Symbol]:
-            unknown = [one for one in symbols if one.wajib and not _is_answer(one, values.get(one.name))]
-            asked = (each for one in unknown if one.source in CASE_FACTS for each in instead.get(one.name, (one,)))
-            return [*dict.fromkeys(asked)]
+def _find_moving(firing: Iterable[_Candidate]) -> _Candidate | None:
+    """Return the candidate that moves the token. Raises EvaluationError if two do."""
+    moving = None
+    for candidate in firing:
+        if candidate.moves and moving is not None:
+            raise overlap(moving.rule, candidate.rule)
+        if candidate.moves:
+            moving = candidate
+    return moving
 
-        for fact in self._derived:
-            if fact.calculation is not None:
-                instead[fact.id] = list_unknown(fact.needed_to_derive) or [fact.symbol]
-            elif fact.turunan is None and all(lookup.collection in collections for lookup in fact.lookups):
-                instead[fact.id] = list_unknown(fact.needed_to_derive)
-        lazy, get_asked = self.decision.tanya_bila_perlu, self._program.regulation.get_asked
-        missing = list_unknown(one for one in self.decision.fakta if get_asked(one.name).id not in lazy)
-        return tuple(dict.fromkeys(get_asked(one.name).symbol for one in missing or list_unknown(self.decision.fakta)))
+
+def _lacks_value(firing: Iterable[_Candidate], values: Values) -> bool:
+    return any(symbol.name not in values for candidate in firing for symbol in candidate.rule.uses)
+
+
+def _collect_premises(candidate: _Candidate, values: Values) -> dict[str, Any]:
+    premises = {}
+    for name in candidate.premises if candidate.list_premises is None else candidate.list_premises(values):
+        if name in values:
+            premises[name] = values[name]
+    return premises
+
+
+def _list_tested(plan: _Plan, moving: Rule) -> list[Rule]:
+    """Return the rules whose conditions counted. Under `pilih: pertama`, those after the taken one did not."""
+    rules = [candidate.rule for candidate in plan.candidates]
+    if moving.decision and moving.decision.is_ordered and moving.branch and not moving.branch.is_otherwise:
+        return rules[: rules.index(moving) + 1]
+    return rules
+
+
+def _list_needed(plan: _Plan, leg: Leg) -> list[Symbol]:
+    """Return the names that the conditions of a step read, and those that its results and papers use."""
+    needed: list[Symbol] = []
+    for rule in _list_tested(plan, leg[-1].rule):
+        needed += symbols_of(rule.condition) if rule.condition is not None else ()
+    for firing in leg:
+        needed += firing.rule.uses
+        if firing.rule.branch is None:
+            needed += firing.rule.reads
+    return needed
+
+
+def _wait_for_results(leg: Leg, candidate: _Candidate, results: Values, values: Values, lists: Collections) -> Outcome:
+    """Return the outcome of a branch that holds, but some of whose `hasil` cannot be calculated."""
+    missing, reasons = [], {}
+    for name, calculator, stand_in in candidate.results:
+        if stand_in is not None and results[name] is None:
+            missing.append(stand_in)
+            reasons[stand_in.name] = explain_calculation(stand_in.title, name, calculator, values, lists)
+    return Outcome(leg, tuple(missing), reasons=reasons)
 
 
 def _ends_call(rule: Rule, caller: str, status: str) -> bool:
@@ -306,19 +397,6 @@ def _compute_results(candidate: _Candidate, values: Values, lists: Collections) 
     return results, stand_ins
 
 
-def _explain_unknown(title: str, name: str, calculator: Calculator, values: Values, lists: Collections) -> str:
-    from pbj_rules.engine.evaluation.lists import describe_absent_list
-
-    absent = [describe_absent_list(listed) for listed in calculator.calculation.lists if listed not in lists]
-    return f"“{title}” (`{name}`) belum dapat dihitung: {'; '.join(absent) or calculator.explain(values, lists)}"
-
-
-def _is_answer(symbol: Symbol, value: Any) -> bool:
-    """Whether a value answers the question of this law; a case of another law may choose a word that only that has."""
-    words = symbol.type.values
-    return value is not None and (not words or {*((value,) if isinstance(value, str) else value)} <= {*words})
-
-
 def _record_derivation(
     fact: Fact, rules: Mapping[bool, Rule], visit: int, values: Values, collections: Collections
 ) -> Firing:
@@ -333,23 +411,19 @@ def _record_derivation(
     return Firing(rules[values[fact.id]], visit, premises, {fact.id: values[fact.id]}, tuple(sorted(matches)))
 
 
-def _add_inputs(names: Iterable[str], inputs: Mapping[str, set[str]]) -> set[str]:
-    return {each for name in names for each in (name, *inputs.get(name, ()))}
-
-
 def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[str]], program: Program) -> _Candidate:
     """A conclusion rests on the facts that its row asks for, on the way in which it held, and on their inputs."""
     terms = rule.branch.hasil if rule.branch is not None else {}
     results = rule.branch.list_results() if rule.branch is not None else ()
-    fixed = {one.name for one in rule.needs if one.source is not Source.PARAMETER}
-    fixed |= {one.name for term in terms.values() for one in symbols_of(term)}
+    fixed = {symbol.name for symbol in (*rule.needs, *rule.uses, *rule.reads) if symbol.source is not Source.PARAMETER}
+    fixed |= {symbol.name for term in terms.values() for symbol in symbols_of(term)}
     condition = rule.condition or And(())
-    list_reasons, is_constant = _compile_reasons(condition, True, fixed), _has_one_way(condition, True, fixed)
+    list_reasons, is_constant = compile_reasons(condition, True, fixed), has_one_way(condition, True, fixed)
     by_reasons: dict[tuple[str, ...], Sequence[str]] = {}
 
     def list_premises(values: Values) -> Sequence[str]:
         if (reasons := list_reasons(values)) not in by_reasons:
-            by_reasons[reasons] = sorted(_add_inputs((*fixed, *reasons), inputs))
+            by_reasons[reasons] = sorted(add_inputs((*fixed, *reasons), inputs))
         return by_reasons[reasons]
 
     return _Candidate(
@@ -366,32 +440,3 @@ def _make_candidate(rule: Rule, position: int | None, inputs: Mapping[str, set[s
         stage_after(rule.row, rule.branch) if rule.branch is not None else "",
         {f"keputusan.{rule.decision.id}": rule.branch.nilai} if rule.decision and rule.branch else {},
     )
-
-
-def _has_one_way(tree: Condition, truth: bool, fixed: set[str]) -> bool:
-    """Return whether a tree is ``truth`` for the same reasons, whatever the values are."""
-    if isinstance(tree, Not):
-        return _has_one_way(tree.part, not truth, fixed)
-    if not isinstance(tree, And | Or) or all(one.name in fixed for one in symbols_of(tree)):
-        return True
-    return count_alternatives(tree, truth) == 1
-
-
-def _compile_reasons(tree: Condition, truth: bool, fixed: set[str]) -> Callable[[Values], tuple[str, ...]]:
-    """Return a function that lists the names, beyond ``fixed``, of the first way in which a tree is ``truth``."""
-    if isinstance(tree, Not):
-        return _compile_reasons(tree.part, not truth, fixed)
-    if _has_one_way(tree, truth, fixed) or not isinstance(tree, And | Or):
-        names = tuple(one.name for one in symbols_of(tree) if one.name not in fixed)
-        return lambda _: names
-    parts = [(compile_condition(part), _compile_reasons(part, truth, fixed)) for part in tree.parts]
-    if isinstance(tree, And) is truth:
-        return lambda values: tuple(name for _, reasons in parts for name in reasons(values))
-
-    def list_first(values: Values) -> tuple[str, ...]:
-        for holds, reasons in parts[:-1]:
-            if holds(values, {}) is truth:
-                return reasons(values)
-        return parts[-1][1](values)
-
-    return list_first

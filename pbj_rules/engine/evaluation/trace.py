@@ -43,7 +43,7 @@ class Firing:
 
     ``visit``: how often the token has been at the row (from 1). ``premises``: the values of the names that
     the conclusion rests on. ``results``: computed values. ``matches``: for a derived fact, the numbers
-    (from 1) of the elements that matched.
+    (from 1) of the elements that matched. ``warnings``: about the expressions that its step used.
     """
 
     rule: Rule
@@ -51,6 +51,7 @@ class Firing:
     premises: Mapping[str, Any]
     results: Mapping[str, Any]
     matches: tuple[int, ...] = ()
+    warnings: tuple[str, ...] = ()
 
     @cached_property
     def inferred(self) -> Mapping[Symbol, Any]:

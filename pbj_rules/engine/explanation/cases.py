@@ -53,7 +53,7 @@ class CaseTeller:
         if self.named(decision).hari is not None:
             titles["tanggal"] = "Hari keputusan"
         told = {
-            "karena": _reason(branch.jika, {**decision.fakta, **decision.parameter}),
+            "karena": _explain_branch(self.named(decision), branch, {**decision.fakta, **decision.parameter}),
             "fakta": "; ".join(f"{titles[name]} = {self.value(name, value)}" for name, value in decision.fakta.items()),
             "parameter": "; ".join(self._parameter(name, one) for name, one in decision.parameter.items()),
             "hasil": "; ".join(_list_results(decision, branch)),
@@ -198,6 +198,16 @@ def basis_in_short(of: Keputusan | Dokumen | Citation) -> str:
 def readings_used(of: Iterable[Keputusan | Dokumen]) -> list[str]:
     """The anomalies on whose reading these rest, each once."""
     return list(dict.fromkeys(name for one in of for name in one.anomali))
+
+
+def _explain_branch(decision: Decision, taken: Branch, premises: Mapping[str, Any]) -> str:
+    """Return why a branch was taken, by its condition as it is written."""
+    if taken.is_otherwise:
+        return "selain itu: tidak ada cabang lain yang berlaku" if decision.cabang[1:] else "selalu berlaku"
+    reason = _reason(taken.written, premises)
+    if decision.is_ordered and taken is not decision.cabang[0]:
+        return f"{reason}; cabang sebelumnya tidak berlaku"
+    return reason
 
 
 def _reason(tree: Condition, premises: Mapping[str, Any]) -> str:

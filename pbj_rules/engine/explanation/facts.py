@@ -15,6 +15,8 @@ _KINDS: Final = {
     Kind.COUNT: "bilangan bulat",
     Kind.RUPIAH: "rupiah, boleh dengan sen",
     Kind.DAYS: "banyaknya hari",
+    Kind.NUMBER: "bilangan, boleh pecahan atau negatif",
+    Kind.SHARE: "persen, boleh pecahan",
     Kind.FLAG: "ya atau tidak",
     Kind.CHOICE: "salah satu dari",
     Kind.CHOICES: "daftar dari",
@@ -36,5 +38,5 @@ def describe_calculation(fact: Fact, values: Mapping[str, Any] | None = None) ->
 def possible_answers(fact: Fact) -> str:
     """``bilangan bulat (peserta)``, or ``salah satu dari lengkap, tidak-lengkap``."""
     of = fact.symbol.type
-    unit = f"({fact.satuan})" if of.kind is Kind.COUNT and fact.satuan else ""
+    unit = f"({fact.satuan})" if of.kind in (Kind.COUNT, Kind.NUMBER) and fact.satuan else ""
     return " ".join(filter(None, (_KINDS[of.kind], unit, ", ".join(of.values))))

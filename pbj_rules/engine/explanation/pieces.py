@@ -135,7 +135,10 @@ class PieceTeller:
 
     def decision(self, decision: Decision) -> Piece:
         branches = tuple(self.branch(branch, decision.judul) for branch in decision.cabang)
-        return Piece("keputusan", decision.id, "Keputusan", decision.judul, decision.judul, parts=branches)
+        words = decision.judul
+        if decision.is_ordered:  # then the order of its branches is a rule too
+            words += f"; cabang pertama yang berlaku dari {', '.join(branch.nilai for branch in decision.cabang)}"
+        return Piece("keputusan", decision.id, "Keputusan", words, words, parts=branches)
 
     def branch(self, branch: Branch, title: str) -> Piece:
         """A branch; one that rests on what a law says of a number that it reads follows that number."""
@@ -143,7 +146,7 @@ class PieceTeller:
         follows = branch.citation.sumber is not None and any(one.citation == branch.citation for one in numbers)
         follows |= branch.citation.setelan is not None and branch.citation.setelan.jenis == "parameter"
         results = tuple((name, _spell(term)) for name, term in branch.hasil.items())
-        key = (_code(branch.jika), branch.nilai, self.target(branch.lanjut), branch.status, results)
+        key = (_code(branch.written), branch.nilai, self.target(branch.lanjut), branch.status, results)
         words = "".join(span.text for span in self.teller.outcome(branch)) + "."
         return Piece("aturan", branch.aturan, title, words, key, branch.citation, follows)
 

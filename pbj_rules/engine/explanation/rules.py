@@ -20,6 +20,7 @@ from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Item, Performer, Row, RowDocument
 from pbj_rules.values.formatting import rangkai
+from pbj_rules.values.money import Money
 
 __all__ = ["RuleTeller", "activity_in_short", "article_link", "format_items", "how_known", "law_anchor", "short_title"]
 
@@ -79,6 +80,8 @@ class RuleTeller:
     def decision(self, decision: Decision) -> Iterator[Paragraph]:
         yield Paragraph((Span(f"Keputusan: {decision.judul}.", Look.STRONG),))
         yield from self.facts(decision.fakta)
+        if decision.is_ordered:
+            yield plain("Yang dipakai adalah cabang pertama yang berlaku.")
         told = ""
         for branch in decision.cabang:
             citation = branch.citation
@@ -109,7 +112,8 @@ class RuleTeller:
 
     def outcome(self, branch: Branch) -> Iterator[Span]:
         """When a branch holds, and what follows then."""
-        yield from (Span(f"Jika {self.said(branch.jika)}, maka "), Span(branch.nilai, Look.STRONG))
+        yield Span("Selain itu, " if branch.is_otherwise else f"Jika {self.said(branch.written)}, maka ")
+        yield Span(branch.nilai, Look.STRONG)
         for name, term in branch.hasil.items():
             yield Span(f", dengan {name.replace('_', ' ')}: {self.say_result(term)}")
         if branch.status is not None:
@@ -186,7 +190,7 @@ class RuleTeller:
         return say_calculation(tree, self.settings)
 
     @property
-    def settings(self) -> dict[str, int]:
+    def settings(self) -> dict[str, Money]:
         return {name: parameter.nilai for name, parameter in self.regulation.parameter.items()}
 
 

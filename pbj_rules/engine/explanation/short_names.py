@@ -13,6 +13,8 @@ from pbj_rules.engine.explanation.quotations import find_article, find_source, n
 from pbj_rules.engine.explanation.rules import activity_in_short, short_title
 from pbj_rules.engine.language.saying import Sayer, say_choice, say_value
 from pbj_rules.engine.language.tree import Condition, Kind, Literal, Source, Symbol, Term
+from pbj_rules.engine.language.writing import push_negations
+from pbj_rules.engine.regulation.decisions import Branch
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Dokumen, Keputusan
@@ -107,6 +109,11 @@ class ShortNames:
     def answer(self, condition: Condition, fact: str, numbers: Mapping[str, Money]) -> str:
         """The answers to a question for which a condition holds: ``kurang dari 3``."""
         return " ".join(_AnswerSayer(self, fact, numbers).say(condition).split())
+
+    def branch_answer(self, branch: Branch, fact: str, numbers: Mapping[str, Money]) -> str:
+        """Do `answer` for a branch. One that denies others says its whole range, as nobody reads it in order."""
+        condition = branch.jika if branch.own_condition is None else push_negations(branch.jika)
+        return self.answer(condition, fact, numbers)
 
 
 class _AnswerSayer(Sayer):

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import Final, cast
 
-from pbj_rules.engine.language.check_parser import NUMBERS, CheckParser, is_bare, may_have_fraction
-from pbj_rules.engine.language.computing import MAX_WORKING_DAYS
+from pbj_rules.engine.language.check_parser import CheckParser
 from pbj_rules.engine.language.lexer import Token, tokens_of
 from pbj_rules.engine.language.parser import Vocabulary
 from pbj_rules.engine.language.statements import Elements, Expression, Statement, Subject
-from pbj_rules.engine.language.tree import AddDays, Kind, Literal, Symbol, Type, get_kind
+from pbj_rules.engine.language.tree import BARE, Kind, Symbol, Type, get_kind
+from pbj_rules.engine.language.units import NUMBERS, is_whole
 
 __all__ = ["describe_misfit", "parse_term"]
 
@@ -30,16 +29,17 @@ def describe_misfit(tree: Expression | Statement, wanted: Kind, *, is_rounded: b
         if kind is not wanted:
             return f"hitungan ini berjenis `{kind.value}`, bukan `{wanted.value}`", "perbaiki `tipe:` atau hitungannya"
         return ("hanya bilangan yang dibulatkan", "hapus `pembulatan:`") if is_rounded else None
-    number = cast("Expression", tree)
-    if wanted is Kind.RUPIAH and kind is not Kind.RUPIAH and not is_bare(number):
+    given = cast("Expression", tree).type
+    if wanted is Kind.RUPIAH and kind is not Kind.RUPIAH and given.unit != BARE:
         return (
             "hitungan ini tidak memberi rupiah",
             "tulis uang dengan Rp, mis. `lembar kali Rp500`, atau perbaiki `tipe:`",
         )
     if wanted is not Kind.RUPIAH and kind is Kind.RUPIAH:
         return f"hitungan ini memberi rupiah, bukan `{wanted.value}`", "tulis `tipe: rupiah`"
-    if wanted is not Kind.RUPIAH and may_have_fraction(number) and not is_rounded:
-        return "hasilnya dapat berupa pecahan", "tambahkan `pembulatan:` ke-atas, ke-bawah, atau terdekat"
+    if is_whole(Type(wanted)) and not is_whole(given) and not is_rounded:
+        remedy = "tambahkan `pembulatan:` ke-atas, ke-bawah, atau terdekat; atau tulis `tipe: bilangan`"
+        return "hasilnya dapat berupa pecahan", remedy
     return None
 
 
@@ -47,12 +47,10 @@ class _CalculationParser(CheckParser):
     """A dotted name is one name here, as it is in a branch."""
 
     def __init__(self, tokens: tuple[Token, ...], vocabulary: Vocabulary) -> None:
-        names = {
-            name: Subject(symbol.title, symbol.type, working=name in vocabulary.working_days)
-            for name, symbol in vocabulary.symbols.items()
-        }
+        names = {name: Subject(symbol.title, symbol.type) for name, symbol in vocabulary.symbols.items()}
         super().__init__(tokens, {**vocabulary.lists, **names})
         self.vocabulary = vocabulary
+        self.is_strict = True
 
     def read_value(self) -> Expression | Statement:
         return self.end(self.term(None))
@@ -109,17 +107,3 @@ class _CalculationParser(CheckParser):
             expected, remedy = f"paling banyak {_MOST_ELEMENTS} sekaligus", "jadikan bagian dalamnya fakta tersendiri"
             raise self.error("terlalu banyak daftar yang bersarang", start, expected, remedy)
         return found
-
-    def require_one_unit(self, parts: Sequence[Expression], start: Token) -> None:
-        kinds = {part.type.kind for part in parts if not is_bare(part)}
-        if Kind.RUPIAH in kinds and len(kinds) > 1:
-            other = min(kind.value for kind in kinds - {Kind.RUPIAH})
-            remedy = "kalikan dahulu yang bukan uang dengan tarifnya, atau tulis uang dengan Rp"
-            raise self.error(f"satuannya bercampur: `rupiah` dan `{other}`", start, remedy=remedy)
-
-    def require_whole_days(self, added: AddDays, start: Token) -> None:
-        if may_have_fraction(added.days):
-            remedy = "jadikan banyaknya hari itu fakta tersendiri, dengan `pembulatan:`"
-            raise self.error("banyaknya hari ini dapat berupa pecahan", start, remedy=remedy)
-        if added.working and isinstance(added.days, Literal) and int(str(added.days.value)) > MAX_WORKING_DAYS:
-            raise self.error("terlalu banyak hari kerja", start, f"paling banyak {MAX_WORKING_DAYS}")

@@ -10,22 +10,40 @@ from fractions import Fraction
 from operator import itemgetter
 from typing import Any, ClassVar, Final
 
+from attrs import field
+
 from pbj_rules.engine.language.check_saying import say_calculation
-from pbj_rules.engine.language.computing import MAX_WORKING_DAYS, Compiler, Known, Told, WorkingDays
+from pbj_rules.engine.language.computing import MAX_WORKING_DAYS, CompiledExpression, Compiler, WorkingDays
 from pbj_rules.engine.language.python import Collections, TermFunction, Values
+from pbj_rules.engine.language.rows import Bindings
 from pbj_rules.engine.language.saying import say_value
-from pbj_rules.engine.language.statements import Calculation, DaysBetween, Divisor, Holiday, Total
-from pbj_rules.engine.language.tree import AddDays, Kind, Source, Symbol, get_kind
+from pbj_rules.engine.language.statements import (
+    AddMonths,
+    Calculation,
+    DaysBetween,
+    Divisor,
+    HasWords,
+    Holiday,
+    Subtrahend,
+    Total,
+)
+from pbj_rules.engine.language.texts import contains_part, contains_word, list_signs
+from pbj_rules.engine.language.tree import AddDays, Kind, Source, Symbol, get_kind, list_nodes
+from pbj_rules.inputs.shapes import FIRST_DAY
+from pbj_rules.runtime.records import frozen
+from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.money import SEN
+from pbj_rules.values.numbers import round_decimal
 
 __all__ = ["Calculator", "compile_term"]
 
 _EXACT: Final = Context(MAX_PREC)  # Decimals are only added and multiplied; a quotient is a Fraction
-_ROUNDINGS: Final[dict[str, Callable[[Fraction], int]]] = {
+_ROUNDINGS: Final[dict[str, Callable[[Fraction], int | Decimal]]] = {
     "ke-atas": math.ceil,
     "ke-bawah": math.floor,
-    "terdekat": lambda number: math.floor(number + Fraction(1, 2)),
+    "terdekat": lambda number: round_decimal(number, places=0),
 }
-_CELLS_NAMED: Final = 5
+_MOST_NAMED: Final = 5
 
 
 class _RuleCompiler(Compiler):
@@ -33,15 +51,52 @@ class _RuleCompiler(Compiler):
 
     trusts_empty_lists: ClassVar[bool] = True
 
-    def symbol(self, symbol: Symbol) -> Told:
+    def compile_lookup(self, symbol: Symbol) -> CompiledExpression:
         if symbol.source is Source.ELEMENT:
-            return super().symbol(symbol)
-        if symbol.type.kind is Kind.SHARE:
-            return lambda names: Decimal(names[symbol.name]).scaleb(-2)
+            return super().compile_lookup(symbol)
         return itemgetter(symbol.name)
 
     def is_holiday(self, day: date) -> bool | None:
-        return super().is_holiday(day) if self.calendar().knows(day) else None
+        return super().is_holiday(day) if self.knows_year(day.year) else None
+
+
+@frozen
+class _StrictCompiler(_RuleCompiler):
+    """Accepts no loose match of two texts. It notes each that it passes over, and the years whose holidays it reads."""
+
+    loose_matches: list[str] = field(factory=list)
+    years: set[int] = field(factory=set)
+
+    def contains(self, text: Any, *words: Any) -> bool:
+        if contains_word(text, *words):
+            return True
+        for word in words:
+            if contains_part(text, word):
+                self.loose_matches.append(
+                    f"“{text:.60}” memuat “{word}” hanya di dalam kata lain; "
+                    "tulis `memuat kata` dalam aturannya bila yang dimaksud kata utuh"
+                )
+        return False
+
+    def choose_text_test(self, kinds: set[Kind]) -> Callable[[str, str], bool]:
+        is_same = super().choose_text_test(kinds)
+
+        def is_same_with_signs(first: str, second: str) -> bool:
+            if not is_same(first, second):
+                return False
+            if list_signs(first) == list_signs(second):
+                return True
+            self.loose_matches.append(
+                f"“{first:.60}” dianggap sama dengan “{second:.60}” karena tandanya diabaikan; "
+                "bila tanda itu membedakan, pakai `tipe: pilihan` dalam aturannya"
+            )
+            return False
+
+        return is_same_with_signs
+
+    def knows_year(self, year: int) -> bool:
+        self.years.add(year)
+        return super().knows_year(year)
 
 
 class Calculator:
@@ -51,20 +106,41 @@ class Calculator:
         self.calculation = calculation
         self._compiler = _RuleCompiler(calendar)
         self._compute = self._compiler.compile_once(calculation.tree)
+        self._may_warn = any(map(_reads_text_or_holidays, list_nodes(calculation.tree)))
 
     def __call__(self, values: Values, lists: Collections) -> Any:
-        """Return the value; None if it is unknown, or more or less than its kind can hold."""
+        """Return the value; None if it is unknown, or more than its kind can hold."""
         if not all(name in lists for name in self.calculation.lists):
             return None
-        value = self._round(self._compute_exactly(values, lists))
-        return value if value is None or self._is_within_limits(value) else None
+        value = self._run(self._compute, values, lists)
+        if value is None or self._is_within_limits(value):
+            return value
+        return None
+
+    def list_warnings(self, values: Values, lists: Collections) -> list[str]:
+        """Return the doubts about a value: it rests on a loose match of texts, or on a year with few holidays."""
+        if not self._may_warn:
+            return []
+        strict = _StrictCompiler(self._compiler.calendar)
+        strict_value = self._run(strict.compile_once(self.calculation.tree), values, lists)
+        warnings = []
+        if strict.loose_matches and strict_value != self._run(self._compute, values, lists):
+            warnings += list(dict.fromkeys(strict.loose_matches))[:_MOST_NAMED]
+        for year in sorted(strict.years):
+            missing = strict.calendar().list_missing_holidays(year)
+            if missing:
+                warnings.append(
+                    f"hari libur nasional tahun {year} belum dikenal, sehingga {tanggal_panjang(missing[0])}, "
+                    "misalnya, dihitung hari kerja; tulis semuanya di bawah `kalender.libur` dalam profil kantor"
+                )
+        return warnings
 
     def explain(self, values: Values, lists: Collections) -> str:
-        """Return why there is no value although all lists are given, and what to do."""
-        value = self._round(self._compute_exactly(values, lists))
+        """Return why there is no usable value although all lists are given, and what to do."""
+        value = self._run(self._compute, values, lists)
         if value is not None:
-            return self._describe_excess(value)
-        names = self._collect_names(values, lists)
+            return f"{self._describe_excess(value)}; periksa masukannya: {self._name_inputs()}"
+        names = self._bind_names(values, lists)
         cells: dict[str, None] = {}
         reasons: dict[str, None] = {}
         with localcontext(_EXACT):
@@ -75,47 +151,55 @@ class Calculator:
                     reasons[self._describe_unknown(part, names)] = None
         return "; ".join((*_name_cells(list(cells)), *reasons))
 
-    def _compute_exactly(self, values: Values, lists: Collections) -> Any:
+    def _run(self, compute: CompiledExpression, values: Values, lists: Collections) -> Any:
+        """Return the value, rounded as its kind and its `pembulatan` say."""
         with localcontext(_EXACT):
-            return self._compute(self._collect_names(values, lists))
-
-    def _collect_names(self, values: Values, lists: Collections) -> Known:
-        names = {symbol.name: values.get(symbol.name) for symbol in self.calculation.inputs}
-        return names | {name: lists[name] for name in self.calculation.lists}
-
-    def _round(self, value: Any) -> Any:
+            value = compute(self._bind_names(values, lists))
+        kind = self.calculation.kind
+        if value is not None and kind is Kind.SHARE:
+            value = Fraction(value) * 100
         if not isinstance(value, Decimal | Fraction):
             return value
         if self.calculation.rounding:
             return _ROUNDINGS[self.calculation.rounding](Fraction(value))
-        sen = _ROUNDINGS["terdekat"](Fraction(value) * 100)
-        whole, rest = divmod(sen, 100)
-        return Decimal(sen).scaleb(-2, _EXACT) if rest else whole
+        if kind is Kind.RUPIAH:
+            return _round_to_sen(value)
+        return round_decimal(value)
+
+    def _bind_names(self, values: Values, lists: Collections) -> Bindings:
+        names = {symbol.name: values.get(symbol.name) for symbol in self.calculation.inputs}
+        return names | {name: lists[name] for name in self.calculation.lists}
 
     def _is_within_limits(self, value: Any) -> bool:
         most = self.calculation.most
-        return most is None or (value <= most and (isinstance(value, date) or value >= 0))
+        if most is None:
+            return True
+        if isinstance(most, date):
+            return bool(FIRST_DAY <= value <= most)
+        return bool(-most <= value <= most)
 
     def _describe_excess(self, value: Any) -> str:
-        kind = self.calculation.kind
+        if isinstance(value, date) and value < FIRST_DAY:
+            return f"hasilnya sebelum {say_value(FIRST_DAY)}"
         if not isinstance(value, date) and value < 0:
-            return f"hasilnya kurang dari nol; periksa masukannya: {self._name_inputs()}"
-        return f"hasilnya melampaui {say_value(self.calculation.most, kind)}; periksa masukannya: {self._name_inputs()}"
+            return "hasilnya kurang dari nol"
+        return f"hasilnya melampaui {say_value(self.calculation.most, self.calculation.kind)}"
 
     def _name_inputs(self) -> str:
         names = (*(symbol.name for symbol in self.calculation.inputs), *self.calculation.lists)
         return ", ".join(f"`{name}`" for name in names)
 
-    def _describe_unknown(self, part: Any, names: Known) -> str:
+    def _describe_unknown(self, part: Any, names: Bindings) -> str:
         match part:
             case Divisor(divisor):
                 return f"pembaginya, yaitu {say_calculation(divisor)}, bernilai nol; perbaiki nilai itu"
             case Total():
                 return f"tidak ada baris untuk mencari {say_calculation(part)}"
+            case AddMonths(_, number, unit):
+                return _describe_long_period(number, unit)
             case AddDays(_, days, working):
-                number = self._compiler.compile_once(days)(names)
-                if not working or not 0 <= number <= MAX_WORKING_DAYS:
-                    return f"{say_calculation(days)} di luar batas hari yang dapat ditambahkan; perbaiki nilai itu"
+                if not working or abs(self._compiler.compile_once(days)(names)) > MAX_WORKING_DAYS:
+                    return _describe_long_period(days, "hari")
             case DaysBetween(first, last) if Kind.TEXT in (get_kind(first), get_kind(last)):
                 if None in (self._compiler.day(first)(names), self._compiler.day(last)(names)):
                     return f"tanggalnya tidak terbaca dalam {say_calculation(part)}"
@@ -123,7 +207,25 @@ class Calculator:
         return "hari libur tahun itu belum dikenal; tulis di bawah `kalender.libur` dalam profil kantor"
 
 
-def _locate(symbol: Symbol, names: Known) -> str:
+def _round_to_sen(amount: Decimal | Fraction) -> int | Decimal:
+    """An amount with sen has two places, so that 12.5 is written 12.50."""
+    rounded = round_decimal(amount, places=2)
+    return rounded if isinstance(rounded, int) else rounded.quantize(SEN, context=_EXACT)
+
+
+def _reads_text_or_holidays(part: Any) -> bool:
+    if isinstance(part, AddDays | DaysBetween):
+        return part.working
+    return isinstance(part, HasWords | Holiday) or get_kind(part) is Kind.TEXT
+
+
+def _describe_long_period(number: Any, unit: str) -> str:
+    if isinstance(number, Subtrahend):
+        number = number.part
+    return f"{say_calculation(number)} di luar batas {unit} yang dapat ditambahkan; perbaiki nilai itu"
+
+
+def _locate(symbol: Symbol, names: Bindings) -> str:
     """Return where a name, or a cell of the row that is being read, stands in a case."""
     if symbol.source is not Source.ELEMENT:
         return f"fakta.{symbol.name}" if symbol.source is Source.ANSWER else symbol.name
@@ -134,8 +236,8 @@ def _locate(symbol: Symbol, names: Known) -> str:
 
 def _name_cells(places: list[str]) -> Iterator[str]:
     if places:
-        more = f" dan {len(places) - _CELLS_NAMED} isian lain" if len(places) > _CELLS_NAMED else ""
-        yield "isi " + ", ".join(f"`{place}`" for place in places[:_CELLS_NAMED]) + more
+        more = f" dan {len(places) - _MOST_NAMED} isian lain" if len(places) > _MOST_NAMED else ""
+        yield "isi " + ", ".join(f"`{place}`" for place in places[:_MOST_NAMED]) + more
 
 
 def compile_term(term: Any) -> TermFunction:

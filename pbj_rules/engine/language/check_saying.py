@@ -8,8 +8,9 @@ from typing import Any
 
 from attrs import evolve
 
-from pbj_rules.engine.language.saying import Sayer
+from pbj_rules.engine.language.saying import Sayer, say_value
 from pbj_rules.engine.language.statements import (
+    AddMonths,
     Count,
     DaysBetween,
     Difference,
@@ -66,10 +67,10 @@ class _CheckSayer(Sayer):
                 return f"{self.name(name)} ada"
             case Not(Present(name)):
                 return f"{self.name(name)} tidak ada"
-            case HasWords(text, words):
-                return f"{self.say(text)} memuat {self.any_of(words)}"
-            case Not(HasWords(text, words)):
-                return f"{self.say(text)} tidak memuat {self.any_of(words)}"
+            case HasWords(text, words, is_whole):
+                return f"{self.say(text)} memuat {'kata ' if is_whole else ''}{self.any_of(words)}"
+            case Not(HasWords(text, words, is_whole)):
+                return f"{self.say(text)} tidak memuat {'kata ' if is_whole else ''}{self.any_of(words)}"
             case Holiday(day):
                 return f"{self.say(day)} hari libur"
         return self.value(tree)
@@ -78,7 +79,7 @@ class _CheckSayer(Sayer):
         """A value that is computed; what is left is said as in rules."""
         match tree:
             case Literal(Decimal() as share, of) if of.kind is Kind.SHARE:
-                return f"{share * 100:f}".rstrip("0").rstrip(".").replace(".", ",") + "%"
+                return say_value(share * 100, Kind.SHARE)
             case Literal(str() as words, of) if of.kind is Kind.TEXT:
                 return f"“{words}”"
             case Sum(parts):
@@ -92,7 +93,9 @@ class _CheckSayer(Sayer):
             case Difference(one, other):
                 return f"selisih {self.operand(one)} dan {self.operand(other)}"
             case AddDays(day, days, working):
-                return f"{self.say(day)} ditambah {self.operand(days)} hari{' kerja' if working else ''}"
+                return self.shift_date(day, days, "hari kerja" if working else "hari")
+            case AddMonths(day, number, unit):
+                return self.shift_date(day, number, unit)
             case DaysBetween(first, last, working):
                 return f"hari{' kerja' if working else ''} dari {self.say(first)} sampai {self.say(last)}"
             case Total(term, elements, _, condition, word):
@@ -102,6 +105,11 @@ class _CheckSayer(Sayer):
             case Count(elements, condition):
                 return f"banyaknya {self.among(elements, condition)}"
         return super().say(tree)
+
+    def shift_date(self, day: Expression, number: Expression, unit: str) -> str:
+        if isinstance(number, Subtrahend):
+            return f"{self.say(day)} dikurangi {self.operand(number.part)} {unit}"
+        return f"{self.say(day)} ditambah {self.operand(number)} {unit}"
 
     def join_parts(self, parts: Sequence[Expression], joint: str) -> str:
         """Say the parts of a sum or a product, each after its word."""
@@ -136,17 +144,12 @@ class _CheckSayer(Sayer):
 
 
 class _CalculationSayer(_CheckSayer):
-    """Rules hold a percentage as its whole number, and a list as the number of its rows."""
+    """Rules hold a list as the number of its rows."""
 
     def say_elements(self, elements: Sequence[Elements]) -> str:
         sizes = [self.values[name] for element in elements for name in element.of if name in self.values]
         counted = f" ({rangkai([f'{size} baris' for size in sizes])})" if sizes else ""
         return say_elements(elements) + counted
-
-    def name(self, symbol: Symbol) -> str:
-        if symbol.type.kind is Kind.SHARE and symbol.name in self.values:
-            return f"{self.title(symbol)} ({self.values[symbol.name]}%)"
-        return super().name(symbol)
 
 
 class _OneRowSayer(_CalculationSayer):

@@ -1,22 +1,24 @@
-"""Makes functions of what checks and calculations say. Where a value is missing, nobody knows what follows.
+"""Compiles the trees of checks and calculations to functions.
 
-A function takes the names of a case's file with their values, and gives None for what is not known.
+Such a function takes the names of a case with their values. It returns None where a value that it needs is missing.
 """
 
 from __future__ import annotations
 
 import operator
-import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
+from decimal import Decimal
 from fractions import Fraction
-from functools import lru_cache
+from functools import partial
 from math import prod
 from typing import Any, ClassVar, Final, Protocol, TypeAlias
 
 from attrs import field
 
+from pbj_rules.engine.language.rows import Bindings, each_of, found_at
 from pbj_rules.engine.language.statements import (
+    AddMonths,
     Count,
     DaysBetween,
     Difference,
@@ -33,7 +35,10 @@ from pbj_rules.engine.language.statements import (
     Sum,
     Total,
 )
+from pbj_rules.engine.language.texts import TEXT_KINDS, choose_normal_form, contains_part, contains_word
 from pbj_rules.engine.language.tree import (
+    RATIO,
+    YEARS,
     AddDays,
     And,
     Compare,
@@ -48,33 +53,17 @@ from pbj_rules.engine.language.tree import (
     list_operands,
 )
 from pbj_rules.runtime.records import frozen
-from pbj_rules.values.dates import find_date
-from pbj_rules.values.npwp import canonical_npwp
+from pbj_rules.values.dates import add_months, find_date
 from pbj_rules.values.quantities import quantity_amount
 
-__all__ = [
-    "MAX_WORKING_DAYS",
-    "Alike",
-    "Compiler",
-    "Known",
-    "Row",
-    "Told",
-    "WorkingDays",
-    "alike_in",
-    "each_of",
-    "elements_of",
-    "found_at",
-]
+__all__ = ["MAX_WORKING_DAYS", "CompiledExpression", "Compiler", "WorkingDays"]
+
+CompiledExpression: TypeAlias = "Callable[[Bindings], Any]"
 
 MAX_WORKING_DAYS: Final = 1000  # that are added to a day, one by one
-_TEXTS: Final = frozenset({Kind.TEXT, Kind.PERSON, Kind.IDENTITY, Kind.CHOICE})
-_TITLES: Final = re.compile(r"((prof|dr|drs|dra|drg|drh|ir|apt|h|hj|kh) )+")
 _STATEMENTS: Final = (And, Or, Not, Compare, OneOf, Present, Some, HasWords, Holiday)
 _EXTREMES: Final[Mapping[str, Callable[..., Any]]] = {"terkecil": min, "terbesar": max}
-_LISTS: Final = (tuple, list)
 _ABSENT: Final[tuple[object, ...]] = (None, "", (), [], {})
-_KEPT: Final = 1024
-_WRITTEN_NOWHERE: Final = dict.fromkeys(("id", "judul", "jawaban", "ke", "peran", "dihitung"), "")
 
 
 class WorkingDays(Protocol):
@@ -82,74 +71,13 @@ class WorkingDays(Protocol):
 
     def knows(self, day: date) -> bool: ...
 
+    def list_missing_holidays(self, year: int) -> list[date]: ...
+
     def closed(self, day: date) -> str: ...
 
     def after(self, day: date, number: int, *, working: bool = False) -> date: ...
 
     def between(self, first: date, last: date, *, working: bool = False) -> int: ...
-
-
-class Row(dict[str, Any]):
-    """A record of a case's file with its place there; a key that it does not have has no value.
-
-    ``places``: where keys stand that are not written beneath that place; those that are written nowhere are empty.
-    """
-
-    __slots__ = ("path", "places")
-
-    def __init__(self, values: Mapping[str, Any], path: str, places: Mapping[str, str] = _WRITTEN_NOWHERE) -> None:
-        self.update(values)
-        self.path = path
-        self.places = places
-
-    def place(self, key: str) -> str:
-        """Where a value stands, if it does."""
-        return self.places.get(key, f"{self.path}.{key}")
-
-    def __missing__(self, key: str) -> Any:
-        return None
-
-
-Known: TypeAlias = "dict[str, Any]"
-Told: TypeAlias = "Callable[[Known], Any]"
-
-
-def found_at(names: Known, path: str) -> Any:
-    """The value of a path; of papers of one kind that of the latest."""
-    if "." not in path or path in names:  # rules know a dotted name as a whole
-        return names[path]
-    first, *rest = path.split(".")
-    found = names[first]
-    for part in rest:
-        if isinstance(found, _LISTS):
-            found = found[-1] if found else None
-        if found is None:
-            return None
-        found = found[part] if isinstance(found, Row) else found.get(part)
-    return found
-
-
-def elements_of(names: Known, of: tuple[str, ...]) -> Iterator[Row]:
-    """The elements of lists, each knowing its place and its number; a record is a list of one."""
-    for path in of:
-        found = found_at(names, path)
-        if isinstance(found, Row):
-            yield found
-        elif found and isinstance(found[0], Row):
-            yield from found
-        elif found:
-            where = _place(names, path)
-            for number, row in enumerate(found, 1):
-                yield Row({**row, "ke": number}, f"{where}[{number}]")
-
-
-def _place(names: Known, path: str) -> str:
-    """Where a list within a record stands."""
-    first, _, rest = path.partition(".")
-    holder = names[first]
-    if isinstance(holder, tuple | list):
-        holder = holder[-1]
-    return f"{holder.path}.{rest}"
 
 
 @frozen
@@ -159,93 +87,132 @@ class Compiler:
     calendar: Callable[[], WorkingDays]
     trusts_empty_lists: ClassVar[bool] = False  # to a check, an empty list is one that nobody has filled in
     # By id, as hashing a tree costs as much as compiling it. Holding the tree keeps its id from being reused.
-    _compiled: dict[int, tuple[object, Told]] = field(factory=dict, init=False, eq=False)
+    _compiled: dict[int, tuple[object, CompiledExpression]] = field(factory=dict, init=False, eq=False)
 
-    def compile_once(self, tree: Any) -> Told:
+    def compile_once(self, tree: Any) -> CompiledExpression:
         """Return the cached function of a statement or an expression."""
         if id(tree) not in self._compiled:
             compiled = self.statement(tree) if isinstance(tree, _STATEMENTS) else self.expression(tree)
             self._compiled[id(tree)] = tree, compiled
         return self._compiled[id(tree)][1]
 
-    def statement(self, tree: Statement) -> Told:
-        """Whether something is so: True, False, or None."""
+    def statement(self, tree: Statement) -> CompiledExpression:
+        """Compile a truth. Its function returns True, False or None."""
         match tree:
             case And(parts) | Or(parts):
                 return _join([self.statement(part) for part in parts], decisive=isinstance(tree, Or))
             case Not(part):
-                inner = self.statement(part)
-                return lambda names: None if (found := inner(names)) is None else not found
+                return _apply_unless_none([self.statement(part)], operator.not_)
             case Compare(left, sign, right):
-                return self.compared(left, sign, right)
+                return self.compile_comparison(left, sign, right)
             case Present(name):
                 path = name.name
                 return lambda names: found_at(names, path) not in _ABSENT
             case OneOf(name, values):
-                return self.one_of(name, values)
-            case HasWords(text, words):
-                return _known([self.expression(part) for part in (text, *words)], contains)
+                return self.compile_membership(name, values)
+            case HasWords(text, words, is_whole):
+                return self.apply(contains_word if is_whole else self.contains, text, *words)
             case Holiday(day):
-                return _known([self.expression(day)], self.is_holiday)
+                return self.apply(self.is_holiday, day)
             case Some(elements, condition):
                 if condition is None:
                     return lambda names: any(True for _ in each_of(names, elements))
                 holds = self.statement(condition)
                 return lambda names: self.find_any([holds(names) for _ in each_of(names, elements)])
 
-    def compared(self, left: Expression, sign: Operator, right: Expression) -> Told:
-        one, other, test = self.expression(left), self.expression(right), getattr(operator, sign.name.lower())
-        if left.type.kind in _TEXTS:
-            same = sameness({left.type.kind, right.type.kind})
-            return _known([one, other], lambda a, b: test(same(a), same(b)))
-        return _known([one, other], test)
-
-    def one_of(self, name: Symbol, values: tuple[Literal, ...]) -> Told:
-        if name.type.kind in _TEXTS:
-            same = sameness({name.type.kind})
-            wanted = {same(str(value.value)) for value in values}
-            return _known([self.expression(name)], lambda one: same(one) in wanted)
-        numbers = {value.value for value in values}
-        return _known([self.expression(name)], lambda one: one in numbers)
-
-    def expression(self, tree: Expression) -> Told:
-        """A value, or None."""
+    def expression(self, tree: Expression) -> CompiledExpression:
+        """Compile a value."""
         match tree:
             case Literal(value):
                 return lambda _: value
             case Symbol():
                 return self.symbol(tree)
             case Sum(parts):
-                return _known([self.expression(part) for part in parts], _add)
+                return self.apply(_add, *parts)
             case Subtrahend(part):
-                return _known([self.expression(part)], operator.neg)
+                return self.apply(operator.neg, part)
             case Product(parts):
-                return _known([self.expression(part) for part in parts], _multiply)
+                return self.apply(_multiply, *parts)
             case Divisor(part):
-                return _known([self.expression(part)], lambda number: 1 / Fraction(number) if number else None)
+                return self.apply(_invert, part)
             case Extreme(word, first, second):
-                return _known([self.expression(first), self.expression(second)], _EXTREMES[word])
-            case Difference(one, other):
-                return _known([self.expression(one), self.expression(other)], lambda a, b: abs(_add(a, -b)))
+                return self.apply(_EXTREMES[word], first, second)
+            case Difference(first, second):
+                return self.apply(_measure_distance, first, second)
             case AddDays(day, days, working):
-                add = self.add_working_days if working else _add_calendar_days
-                return _known([self.expression(day), self.expression(days)], add)
+                return self.apply(self.add_working_days if working else _add_calendar_days, day, days)
+            case AddMonths(day, number, unit):
+                return self.apply(partial(_add_periods, 12 if unit == YEARS else 1), day, number)
             case DaysBetween(first, last, working):
-                count = self.days if working else lambda a, b: max((b - a).days, 0)
-                return _known([self.day(first), self.day(last)], count)
+                count = self.count_working_days if working else _count_calendar_days
+                return _apply_unless_none([self.day(first), self.day(last)], count)
             case Total(term, elements, _, condition, word):
                 return self.gather(word, self.expression(term), elements, condition)
             case Count(elements, condition):
                 return self.gather("jumlah", lambda _: 1, elements, condition)
 
-    def symbol(self, symbol: Symbol) -> Told:
-        return _amount_at(symbol.name) if symbol.type.kind is Kind.AMOUNT else _value_at(symbol.name)
+    def apply(self, function: Callable[..., Any], *operands: Expression) -> CompiledExpression:
+        """Compile a function of some values."""
+        return _apply_unless_none([self.expression(operand) for operand in operands], function)
 
-    def gather(self, word: str, term: Told, elements: Sequence[Elements], condition: Statement | None) -> Told:
+    def symbol(self, symbol: Symbol) -> CompiledExpression:
+        """Compile a name. A case holds a percentage as 80, and a calculation needs 0.8."""
+        read = self.compile_lookup(symbol)
+        if symbol.type.kind is Kind.AMOUNT:
+            return _apply_unless_none([read], _read_quantity)
+        if symbol.type.kind is Kind.SHARE and symbol.type.unit != RATIO:
+            return _apply_unless_none([read], _read_percentage)
+        return read
+
+    def compile_lookup(self, symbol: Symbol) -> CompiledExpression:
+        """Compile a name to its value as the case holds it."""
+        return _compile_path(symbol.name)
+
+    def written(self, tree: Expression) -> CompiledExpression:
+        """Compile a value for a message, which repeats a quantity such as `2 rim` as it was typed."""
+        if isinstance(tree, Symbol) and tree.type.kind is Kind.AMOUNT:
+            return self.compile_lookup(tree)
+        return self.expression(tree)
+
+    def day(self, tree: Expression) -> CompiledExpression:
+        """Compile a date, or a text that tells one."""
+        value = self.expression(tree)
+        if tree.type.kind is Kind.DAY:
+            return value
+        return lambda names: find_date(value(names) or "").day
+
+    def compile_comparison(self, left: Expression, sign: Operator, right: Expression) -> CompiledExpression:
+        if left.type.kind not in TEXT_KINDS:
+            return self.apply(getattr(operator, sign.name.lower()), left, right)
+        is_same = self.choose_text_test({left.type.kind, right.type.kind})
+        if sign is Operator.EQ:
+            return self.apply(is_same, left, right)
+        return self.apply(lambda first, second: not is_same(first, second), left, right)
+
+    def compile_membership(self, name: Symbol, values: tuple[Literal, ...]) -> CompiledExpression:
+        if name.type.kind not in TEXT_KINDS:
+            numbers = {value.value for value in values}
+            return self.apply(numbers.__contains__, name)
+        is_same = self.choose_text_test({name.type.kind})
+        words = [str(value.value) for value in values]
+        return self.apply(lambda text: any(is_same(text, word) for word in words), name)
+
+    def choose_text_test(self, kinds: set[Kind]) -> Callable[[str, str], bool]:
+        """Return the function that tells whether two texts of these kinds say the same."""
+        normalize = choose_normal_form(kinds)
+        return lambda first, second: normalize(first) == normalize(second)
+
+    def contains(self, text: Any, *words: Any) -> bool:
+        """Return what `memuat` gives without `kata`."""
+        return contains_part(text, *words)
+
+    def gather(
+        self, word: str, term: CompiledExpression, elements: Sequence[Elements], condition: Statement | None
+    ) -> CompiledExpression:
         """Return the function that sums a term over the elements that count, or finds its least or greatest value."""
         holds = self.statement(condition) if condition is not None else lambda _: True
 
-        def compute(names: Known) -> Any:
+        def compute(names: Bindings) -> Any:
             values = []
             is_empty = True
             for _ in each_of(names, elements):
@@ -273,19 +240,28 @@ class Compiler:
         return bool(self.calendar().closed(day))
 
     def add_working_days(self, day: date, number: Any) -> date | None:
-        """None for part of a day, for too many, and where the holidays of a year are not known."""
+        """Return None for part of a day, for too many, and where the holidays of a year are not known."""
         calendar = self.calendar()
-        if number % 1 or not 0 <= number <= MAX_WORKING_DAYS or not calendar.knows(day):
+        if number % 1 or abs(number) > MAX_WORKING_DAYS or not calendar.knows(day):
             return None
         last = calendar.after(day, int(number), working=True)
         return last if self.knows_years(day, last) else None
 
+    def count_working_days(self, first: date, last: date) -> int | None:
+        """Return those after ``first`` until ``last``; None where the holidays of these years are not known."""
+        if not self.knows_years(first, last):
+            return None
+        return max(self.calendar().between(first, last, working=True), 0)
+
     def knows_years(self, first: date, last: date) -> bool:
         """Return whether the holidays are known in the years of two days, and in those between."""
         years = range(min(first, last).year, max(first, last).year + 1)
-        return all(self.calendar().knows(date(year, 1, 1)) for year in years)
+        return all(self.knows_year(year) for year in years)
 
-    def list_unknown(self, tree: Any, names: Known) -> Iterator[Any]:
+    def knows_year(self, year: int) -> bool:
+        return self.calendar().knows(date(year, 1, 1))
+
+    def list_unknown(self, tree: Any, names: Bindings) -> Iterator[Any]:
         """Yield the innermost parts that leave a tree without a value. Meanwhile their elements are in ``names``."""
         if self.compile_once(tree)(names) is not None:
             return
@@ -297,7 +273,7 @@ class Compiler:
         if is_innermost:
             yield tree
 
-    def _list_needed(self, tree: Any, names: Known) -> Iterator[Any]:
+    def _list_needed(self, tree: Any, names: Bindings) -> Iterator[Any]:
         """Yield the parts that a tree's value follows from; those about elements once for each."""
         if not isinstance(tree, Some | Count | Total):
             yield from list_operands(tree)
@@ -308,20 +284,6 @@ class Compiler:
             counts = tree.condition is None or self.compile_once(tree.condition)(names) is not False
             if isinstance(tree, Total) and counts:
                 yield tree.term
-
-    def day(self, tree: Expression) -> Told:
-        value = self.expression(tree)
-        return value if tree.type.kind is Kind.DAY else lambda names: find_date(value(names) or "").day
-
-    def written(self, tree: Expression) -> Told:
-        """A value as it stands in the file, where it does."""
-        return _value_at(tree.name) if isinstance(tree, Symbol) else self.expression(tree)
-
-    def days(self, first: date, last: date) -> int | None:
-        """The working days after ``first`` until ``last``; None where the holidays of these years are not known."""
-        if not self.knows_years(first, last):
-            return None
-        return max(self.calendar().between(first, last, working=True), 0)
 
 
 def _add(*numbers: Any) -> Any:
@@ -337,167 +299,102 @@ def _align(numbers: Sequence[Any]) -> Sequence[Any]:
     return [*map(Fraction, numbers)] if Fraction in map(type, numbers) else numbers
 
 
+def _invert(number: Any) -> Fraction | None:
+    return 1 / Fraction(number) if number else None
+
+
+def _measure_distance(first: Any, second: Any) -> Any:
+    return abs(_add(first, -second))
+
+
 def _add_calendar_days(day: date, number: Any) -> date | None:
-    """None for part of a day, and beyond the calendar."""
-    if number % 1 or not 0 <= number <= (date.max - day).days:
+    """Return None for part of a day, and beyond the calendar."""
+    if number % 1 or not (date.min - day).days <= number <= (date.max - day).days:
         return None
     return day + timedelta(int(number))
 
 
-@lru_cache(_KEPT)
-def _text(written: str) -> str:
-    """A text by its letters and figures alone."""
-    return re.sub(r"[\W_]+", " ", written).strip().casefold()
+def _add_periods(months_each: int, day: date, number: Any) -> date | None:
+    """Return None for part of a month or year, and beyond the calendar."""
+    if number % 1:
+        return None
+    try:
+        return add_months(day, int(number) * months_each)
+    except (ValueError, OverflowError):
+        return None
 
 
-@lru_cache(_KEPT)
-def _person(written: str) -> str:
-    """A name without the titles before and behind it."""
-    return _TITLES.sub("", _text(written.partition(",")[0]))
+def _count_calendar_days(first: date, last: date) -> int:
+    return max((last - first).days, 0)
 
 
-def sameness(kinds: set[Kind]) -> Callable[[str], str]:
-    """What two texts of these kinds have in common where they say the same."""
-    if Kind.PERSON in kinds:
-        return _person
-    return canonical_npwp if Kind.IDENTITY in kinds else _text
+def _read_quantity(value: Any) -> Any:
+    """Papers write a quantity as a text. One that was computed is a number already."""
+    return quantity_amount(value) if isinstance(value, str) else value
 
 
-def contains(text: Any, *words: Any) -> bool:
-    """Whether a text has one of these words in it, or a list of choices one of these choices."""
-    if isinstance(text, str):
-        return any(_spaced(str(word)) in _spaced(text) for word in words)
-    return any(word in text for word in words)
+def _read_percentage(number: int | Decimal) -> Decimal:
+    return Decimal(number).scaleb(-2)
 
 
-@lru_cache(_KEPT)
-def _spaced(written: str) -> str:
-    return " ".join(written.casefold().split())
-
-
-def _value_at(path: str) -> Told:
+def _compile_path(path: str) -> CompiledExpression:
+    """Do `found_at`, faster for the paths of one or two parts that nearly all names have."""
     first, _, part = path.partition(".")
     if not part:
         return operator.itemgetter(first)
     if "." in part:
         return lambda names: found_at(names, path)
 
-    def value(names: Known) -> Any:
+    def read_part(names: Bindings) -> Any:
         found = names[first]
         if found.__class__ is tuple:
             found = found[-1] if found else None
         return None if found is None else found[part]
 
-    return value
+    return read_part
 
 
-def _amount_at(path: str) -> Told:
-    """A number that papers write as a text; one that was computed is a number already."""
-    value = _value_at(path)
-    return lambda names: quantity_amount(found) if isinstance(found := value(names), str) else found
+def _apply_unless_none(operands: list[CompiledExpression], function: Callable[..., Any]) -> CompiledExpression:
+    """Compile a call of ``function``. It gives None if any operand is None."""
+    # Nearly all have one or two operands, and most of the time of checks is spent here.
+    if len(operands) == 1:
+        (read,) = operands
 
+        def apply_to_one(names: Bindings) -> Any:
+            value = read(names)
+            return None if value is None else function(value)
 
-def _known(parts: list[Told], tell: Callable[..., Any]) -> Told:
-    """What follows from values, once all of them are known."""
-    if len(parts) == 2:  # nearly all are, and most time is spent here
-        one, other = parts
+        return apply_to_one
+    if len(operands) == 2:
+        read_first, read_second = operands
 
-        def of_two(names: Known) -> Any:
-            a = one(names)
-            if a is None:
+        def apply_to_two(names: Bindings) -> Any:
+            first = read_first(names)
+            if first is None:
                 return None
-            b = other(names)
-            return None if b is None else tell(a, b)
+            second = read_second(names)
+            return None if second is None else function(first, second)
 
-        return of_two
+        return apply_to_two
 
-    def of_several(names: Known) -> Any:
-        values = [part(names) for part in parts]
-        return None if None in values else tell(*values)
+    def apply_to_several(names: Bindings) -> Any:
+        values = [operand(names) for operand in operands]
+        return None if None in values else function(*values)
 
-    return of_several
+    return apply_to_several
 
 
-def _join(parts: list[Told], *, decisive: bool) -> Told:
-    """Three-valued `and` (False is decisive) or `or` (True is)."""
+def _join(parts: list[CompiledExpression], *, decisive: bool) -> CompiledExpression:
+    """Compile a three-valued `and`, where False is decisive, or `or`, where True is."""
 
-    def holds(names: Known) -> bool | None:
-        known: bool | None = not decisive
+    def holds(names: Bindings) -> bool | None:
+        result: bool | None = not decisive
         for part in parts:
-            told: bool | None = part(names)
-            if told is decisive:
+            truth: bool | None = part(names)
+            if truth is decisive:
                 return decisive
-            if told is None:
-                known = None
-        return known
+            if truth is None:
+                result = None
+        return result
 
     return holds
-
-
-def each_of(names: Known, elements: Sequence[Elements], alike: Sequence[Alike | None] = ()) -> Iterator[None]:
-    """Gives the names of elements their values, one after another; a later list may be within an earlier element.
-
-    ``alike``: for each, what it must have in common with those before it; the others are passed over.
-    """
-    if not elements:
-        yield None
-        return
-    first, wanted = elements[0], alike[0] if alike else None
-    rest = elements[1:]
-    for row in elements_of(names, first.of) if wanted is None else wanted.among(names, first.of):
-        names[first.name] = row
-        if rest:
-            yield from each_of(names, rest, alike[1:])
-        else:
-            yield None
-
-
-@frozen
-class Alike:
-    """That the ``key`` of an element says the same as ``other``, a path that is known by then."""
-
-    key: str
-    other: str
-    same: Callable[[str], str]
-
-    def of(self, row: Row) -> str | None:
-        """What a row says there, as it is compared."""
-        return None if row[self.key] is None else self.same(str(row[self.key]))
-
-    def among(self, names: Known, of: tuple[str, ...]) -> Sequence[Row]:
-        """The elements of which that is true."""
-        by_key = self.index(names, of)
-        value = found_at(names, self.other)
-        return () if value is None else by_key.get(self.same(str(value)), ())
-
-    def is_decided(self, names: Known, of: tuple[str, ...]) -> bool:
-        """Return whether there are elements, and it is known of each whether that is true."""
-        by_key = self.index(names, of)
-        return bool(by_key) and None not in by_key and found_at(names, self.other) is not None
-
-    def index(self, names: Known, of: tuple[str, ...]) -> Mapping[str | None, Sequence[Row]]:
-        """Return the elements by what they say. They are sorted once, which is kept with the names."""
-        kept = " ".join((*of, self.key, self.same.__name__))
-        if kept not in names:
-            by_key: dict[str | None, list[Row]] = {}
-            names[kept] = by_key
-            for row in elements_of(names, of):
-                by_key.setdefault(self.of(row), []).append(row)
-        found: Mapping[str | None, Sequence[Row]] = names[kept]
-        return found
-
-
-def alike_in(elements: Sequence[Elements], at: int, condition: Statement) -> Alike | None:
-    """What a condition wants an element to have in common with something before it; only such need to be looked at."""
-    if elements[at].within:
-        return None
-    later = {one.name for one in elements[at:]}
-    for part in condition.parts if isinstance(condition, And) else (condition,):
-        if not isinstance(part, Compare) or part.operator is not Operator.EQ or part.left.type.kind not in _TEXTS:
-            continue
-        for mine, other in ((part.left, part.right), (part.right, part.left)):
-            if isinstance(mine, Symbol) and isinstance(other, Symbol):
-                name, _, key = mine.name.partition(".")
-                if name == elements[at].name and "." not in key and other.name.partition(".")[0] not in later:
-                    return Alike(key, other.name, sameness({mine.type.kind, other.type.kind}))
-    return None

@@ -11,7 +11,7 @@ Grammar (Indonesian words, lower case)::
     perbandingan = suku ( "=" | "!=" | "<" | "<=" | ">" | ">=" ) suku
                  | NAMA "salah" "satu" "dari" daftar | suku "antara" suku "dan" suku
                  | NAMA "kosong" | NAMA "memuat" ( kata | "salah" "satu" "dari" daftar )
-    suku      = NAMA | bilangan | tanggal | "ya" | "tidak" | kata pilihan
+    suku      = NAMA | bilangan | rupiah | persen | tanggal | "ya" | "tidak" | kata pilihan
     daftar    = "[" kata { "," kata } "]"
 """
 
@@ -21,12 +21,16 @@ import difflib
 import re
 from collections.abc import Callable, Iterable, Mapping
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Final, Generic, TypeVar, cast
 
 from attrs import field
 
-from pbj_rules.engine.language.lexer import ConditionError, Token, tokens_of
+from pbj_rules.engine.language.lexer import END, ConditionError, Token, read_figures, tokens_of
 from pbj_rules.engine.language.tree import (
+    FRACTIONAL_KINDS,
+    NUMBER_KINDS,
+    RATIO,
     And,
     Compare,
     Condition,
@@ -48,6 +52,7 @@ from pbj_rules.engine.language.tree import (
 from pbj_rules.inputs.shapes import LAST_DAY
 from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.runtime.records import frozen
+from pbj_rules.values.numbers import MAX_PLACES, round_decimal
 
 if TYPE_CHECKING:
     from pbj_rules.engine.language.statements import Subject
@@ -62,13 +67,14 @@ RESERVED: Final = frozenset(
     | {"kosong", "memuat", "salah", "satu", "tidak", "ya"}
 )
 OPERATORS: Final = {operator.value: operator for operator in Operator}
-_ORDERED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.DAY})
-_NUMBERS: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS})
+_ORDERED: Final = (*NUMBER_KINDS, Kind.DAY)
+_WHOLE_BESIDE_DECIMAL: Final = ({Kind.NUMBER, Kind.COUNT}, {Kind.NUMBER, Kind.DAYS})
 DEEPEST: Final = 30
 MAX_NUMBER: Final = 10**15  # the largest amount of any case; far within what every evaluator computes exactly
 MAX_DAYS: Final = 10**6  # added to the last day of any case, this is still a day of the calendar
 _CALCULATING: Final = re.compile(
-    r"""[%+*/"]|\s-\s|\b(kali|dibagi|dikurangi|terkecil|terbesar|selisih|banyaknya|setiap|hari (kerja|dari|libur))\s"""
+    r"""[+*/"]|\s-\s|%\s+dari\s|"""
+    r"""\b(kali|dibagi|dikurangi|terkecil|terbesar|selisih|banyaknya|setiap|hari (kerja|dari|libur))\s"""
 )
 
 
@@ -77,13 +83,12 @@ class Vocabulary:
     """The names that rules may use.
 
     ``collections``: those in which a condition looks a firm up, with their columns. ``lists``: those that only a
-    calculation reads. ``working_days``: the names that are a number of working days.
+    calculation reads.
     """
 
     symbols: Mapping[str, Symbol]
     collections: Mapping[str, Mapping[str, Type]]
     lists: Mapping[str, Subject] = field(factory=dict)
-    working_days: frozenset[str] = frozenset()
 
 
 def parse_condition(text: str, vocabulary: Vocabulary) -> Condition:
@@ -168,12 +173,12 @@ class Parser(Generic[Tree]):
 
     def advance(self) -> Token:
         token = self.token
-        if token.kind != "end":
+        if token.kind != END:
             self.position += 1
         return token
 
     def accept(self, text: str) -> bool:
-        if self.token.text == text and self.token.kind != "end":
+        if self.token.text == text and self.token.kind != END:
             self.position += 1
             return True
         return False
@@ -194,6 +199,21 @@ class Parser(Generic[Tree]):
         except ValueError:
             raise self.error(f"tanggal {token.text} tidak ada dalam kalender", token) from None
 
+    def parse_figures(self, token: Token, most: int = MAX_NUMBER) -> Decimal:
+        """Return the figures of a number, an amount or a share."""
+        number = read_figures(token)
+        if abs(number) > most:
+            raise self.error("bilangan terlalu besar", token, expected=f"paling banyak {most}")
+        return number
+
+    def parse_number(self, token: Token, most: int = MAX_NUMBER) -> int | Decimal:
+        """Return those figures as a case would hold them."""
+        figures = self.parse_figures(token, most)
+        number = round_decimal(figures)
+        if number != figures:
+            raise self.error("terlalu banyak angka di belakang koma", token, expected=f"paling banyak {MAX_PLACES}")
+        return number
+
     def listed(self, value: Callable[[Type], Literal], of: Type) -> tuple[Literal, ...]:
         """``satu dari […]``"""
         self.expect("satu")
@@ -204,7 +224,9 @@ class Parser(Generic[Tree]):
         return tuple(values)
 
     def end(self, parsed: Part) -> Part:
-        if self.token.kind != "end":
+        if self.token.text.startswith("-"):
+            raise self.error("tanda `-` tidak mengurangi", remedy="tulis `dikurangi`")
+        if self.token.kind != END:
             raise self.error(f"`{self.token.text}` berlebih", expected="dan, atau, atau akhir kondisi")
         return parsed
 
@@ -298,29 +320,55 @@ class _RuleParser(Parser[Condition]):
                 )
         if left == right:
             raise self.error("suatu nama dibandingkan dengan dirinya sendiri", start)
+        if isinstance(left, Literal):
+            left = self.fit_literal(left, right, start)
+        if isinstance(right, Literal):
+            right = self.fit_literal(right, left, start)
         kinds = {left.type.kind, right.type.kind}
-        has_literal = isinstance(left, Literal) or isinstance(right, Literal)
-        has_amount = any(isinstance(side, Literal) and side.type.kind is Kind.RUPIAH for side in (left, right))
-        both_numbers = kinds <= _NUMBERS and (len(kinds) == 1 or (has_literal and not has_amount))
-        if not both_numbers and left.type.kind is not right.type.kind:
-            one, other = left.type.kind.value, right.type.kind.value
-            message = f"jenis `{one}` tidak dapat dibandingkan dengan `{other}`"
-            remedy = "tulis yang bukan uang tanpa Rp" if has_amount else "bandingkan dua hal yang sejenis"
-            raise self.error(message, start, remedy=remedy)
+        if len(kinds) > 1 and kinds not in _WHOLE_BESIDE_DECIMAL:
+            raise self.refuse_kinds(left, right, start)
         if left.type.kind is Kind.CHOICES:
             raise self.error("daftar tidak dibandingkan", start, expected="kosong atau memuat")
         if operator not in (Operator.EQ, Operator.NE) and left.type.kind not in _ORDERED:
             raise self.error(f"jenis `{left.type.kind.value}` tidak berurutan", start, expected="= atau !=")
         return Compare(left, operator, right)
 
+    def fit_literal(self, literal: Literal, name: Term, start: Token) -> Literal:
+        """Return a number in the kind of the name that it is compared with, where it has one meaning there."""
+        written, wanted = literal.type.kind, name.type.kind
+        number: Any = literal.value
+        if written is Kind.SHARE and name.type.unit == RATIO:
+            return Literal(round_decimal(Decimal(number) / 100), Type(wanted))
+        if written not in (Kind.COUNT, Kind.NUMBER) or wanted not in NUMBER_KINDS:
+            return literal
+        if wanted is Kind.SHARE and number != 0:  # 0,8 could mean 80%
+            return literal
+        if written is Kind.NUMBER and wanted not in FRACTIONAL_KINDS:
+            message = f"jenis `{wanted.value}` hanya dibandingkan dengan bilangan bulat"
+            raise self.error(message, start, remedy="tulis tanpa pecahan, atau pakai `tipe: bilangan`")
+        return Literal(number, Type(wanted))
+
+    def refuse_kinds(self, left: Term, right: Term, start: Token) -> ConditionError:
+        kinds = {left.type.kind, right.type.kind}
+        literal_kinds = {side.type.kind for side in (left, right) if isinstance(side, Literal)}
+        remedy = "bandingkan dua hal yang sejenis"
+        if Kind.RUPIAH in literal_kinds:
+            remedy = "tulis yang bukan uang tanpa Rp"
+        elif Kind.SHARE in kinds and literal_kinds - {Kind.SHARE}:
+            remedy = "tulis persentase dengan tandanya, mis. `80%`"
+        elif Kind.SHARE in kinds:
+            remedy = "beri nama yang berupa persentase `tipe: persen`"
+        message = f"jenis `{left.type.kind.value}` tidak dapat dibandingkan dengan `{right.type.kind.value}`"
+        return self.error(message, start, remedy=remedy)
+
     def term(self, hint: Type | None) -> Term:
         token = self.advance()
         if token.kind == "number":
-            most = MAX_DAYS if hint is not None and hint.kind is Kind.DAYS else MAX_NUMBER
-            if len(token.text) > len(str(most)) or int(token.text) > most:
-                raise self.error("bilangan terlalu besar", token, expected=f"paling banyak {most}")
-            kind = hint.kind if hint is not None and hint.kind in _NUMBERS else Kind.COUNT
-            return Literal(int(token.text), Type(kind))
+            is_days = hint is not None and hint.kind is Kind.DAYS
+            number = self.parse_number(token, MAX_DAYS if is_days else MAX_NUMBER)
+            return Literal(number, Type(Kind.COUNT if isinstance(number, int) else Kind.NUMBER))
+        if token.kind == "share":  # a condition computes nothing, so it keeps 80% as a case does: 80
+            return Literal(self.parse_number(token), Type(Kind.SHARE))
         if token.kind == "amount":
             return self.parse_rupiah(token)
         if token.kind == "day":
@@ -338,12 +386,10 @@ class _RuleParser(Parser[Condition]):
         return self.resolve(token)
 
     def parse_rupiah(self, token: Token) -> Literal:
-        digits, _, sen = token.text.removeprefix("Rp").replace(".", "").partition(",")
-        if sen.strip("0"):
+        amount = self.parse_number(token)
+        if not isinstance(amount, int):
             raise self.error("syarat hanya menyebut rupiah bulat", token, remedy="tulis jumlahnya tanpa sen")
-        if len(digits) > len(str(MAX_NUMBER)) or int(digits) > MAX_NUMBER:
-            raise self.error("bilangan terlalu besar", token, expected=f"paling banyak {MAX_NUMBER}")
-        return Literal(int(digits), Type(Kind.RUPIAH))
+        return Literal(amount, Type(Kind.RUPIAH))
 
     def resolve(self, token: Token) -> Symbol:
         element, _, column = token.text.partition(".")

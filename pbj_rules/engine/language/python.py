@@ -10,6 +10,7 @@ from __future__ import annotations
 import ast
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
+from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 from pbj_rules.engine.language.tree import (
@@ -76,7 +77,7 @@ def _function(body: ast.expr) -> Callable[[Values, Collections], Any]:
     )
     tree = ast.fix_missing_locations(ast.Expression(ast.Lambda(arguments, body)))
     function: Callable[[Values, Collections], Any] = eval(  # the tree is ours: no text of anyone's is run
-        compile(tree, "<kondisi>", "eval"), {"__builtins__": {}, "any": any, "date": date}
+        compile(tree, "<kondisi>", "eval"), {"__builtins__": {}, "any": any, "date": date, "Decimal": Decimal}
     )
     return function
 
@@ -121,8 +122,10 @@ class Writer:
                 return item_of(name_of("values"), name)
             case Literal(date() as day):
                 return ast.Call(name_of("date"), [ast.Constant(part) for part in (day.year, day.month, day.day)], [])
+            case Literal(Decimal() as number):
+                return ast.Call(name_of("Decimal"), [ast.Constant(f"{number:f}")], [])
             case Literal(value):
-                constant: Any = value  # a day was taken above
+                constant: Any = value  # a day and a decimal were taken above
                 return ast.Constant(constant)
 
 

@@ -9,6 +9,7 @@ from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.engine.language.tree import (
+    NUMBER_KINDS,
     And,
     Compare,
     Condition,
@@ -27,6 +28,7 @@ from pbj_rules.engine.language.tree import (
     Term,
 )
 from pbj_rules.values.formatting import angka, tanggal_panjang
+from pbj_rules.values.numbers import round_decimal
 
 __all__ = ["Sayer", "say", "say_choice", "say_reason", "say_value"]
 
@@ -81,10 +83,19 @@ def say_value(value: Any, kind: Kind | None = None) -> str:
     if isinstance(value, date):
         return tanggal_panjang(value)
     if isinstance(value, int | Decimal):
-        return f"Rp{angka(value)}" if kind is Kind.RUPIAH else angka(value)
+        return _say_number(value, kind)
     if isinstance(value, list | tuple):
         return ", ".join(say_value(item) for item in value) or "tidak ada"
     return str(value)
+
+
+def _say_number(number: int | Decimal, kind: Kind | None) -> str:
+    if kind is Kind.RUPIAH:
+        sign = "-" if number < 0 else ""
+        return f"{sign}Rp{angka(number).removeprefix('-')}"
+    if kind is Kind.SHARE:
+        return f"{angka(round_decimal(number))}%"
+    return angka(number)
 
 
 def say_choice(value: str) -> str:
@@ -187,7 +198,7 @@ class _ReasonSayer(Sayer):
         return say_choice(said) if symbol.type.kind is Kind.CHOICE else said
 
 
-_RANGED: Final = frozenset({Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.AMOUNT, Kind.SHARE})
+_RANGED: Final = frozenset({*NUMBER_KINDS, Kind.AMOUNT})
 
 
 def _lowered(title: str) -> str:

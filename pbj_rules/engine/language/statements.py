@@ -12,6 +12,8 @@ from typing import Final, TypeAlias
 from attrs import field
 
 from pbj_rules.engine.language.tree import (
+    CALENDAR_DAYS,
+    WORKING_DAYS,
     AddDays,
     And,
     Compare,
@@ -27,9 +29,10 @@ from pbj_rules.engine.language.tree import (
     list_nodes,
     symbols_of,
 )
-from pbj_rules.runtime.records import cached_property, frozen
+from pbj_rules.runtime.records import accept_old_pickles, cached_property, frozen
 
 __all__ = [
+    "AddMonths",
     "Calculation",
     "Count",
     "DaysBetween",
@@ -49,7 +52,6 @@ __all__ = [
     "Total",
 ]
 
-_DAYS: Final = Type(Kind.DAYS)
 _COUNT: Final = Type(Kind.COUNT)
 
 
@@ -58,7 +60,7 @@ class Subject:
     """What a name stands for: a value, a record with ``parts``, or with ``many`` a list of such records.
 
     A list of papers of one kind is also the latest of them, where a part of it is named. ``element``: whether it is one
-    of several that are looked at. ``working``: whether it is a number of working days.
+    of several that are looked at.
     """
 
     title: str
@@ -66,7 +68,6 @@ class Subject:
     parts: Mapping[str, Subject] = field(factory=dict)
     many: bool = False
     element: bool = False
-    working: bool = False
 
 
 @frozen
@@ -122,13 +123,18 @@ class Extreme:
     type: Type
 
 
+@accept_old_pickles
 @frozen
 class Difference:
-    """By how much two numbers differ, whichever is larger."""
+    """By how much two numbers differ, whichever is larger.
+
+    ``readings``: where it lacks brackets, its spelling as it is read, and as it could be read.
+    """
 
     one: Expression
     other: Expression
     type: Type
+    readings: tuple[str, ...] = ()
 
 
 @frozen
@@ -138,27 +144,50 @@ class DaysBetween:
     first: Expression
     last: Expression
     working: bool
-    type: Type = _DAYS
+
+    @property
+    def type(self) -> Type:
+        return Type(Kind.DAYS, unit=WORKING_DAYS if self.working else CALENDAR_DAYS)
 
 
 @frozen
+class AddMonths:
+    """A day plus a number of months or years, which may be negative. ``unit``: ``bulan`` or ``tahun``."""
+
+    day: Expression
+    number: Expression
+    unit: str
+
+    @property
+    def type(self) -> Type:
+        return Type(Kind.DAY)
+
+
+@accept_old_pickles
+@frozen
 class Total:
-    """The sum of a term over the elements that make a condition true; by ``word``, its least or greatest value."""
+    """The sum of a term over the elements that make a condition true; by ``word``, its least or greatest value.
+
+    ``readings``: as for `Difference`.
+    """
 
     term: Expression
     elements: tuple[Elements, ...]
     type: Type
     condition: Statement | None = None
     word: str = "jumlah"
+    readings: tuple[str, ...] = ()
 
 
+@accept_old_pickles
 @frozen
 class Count:
-    """How many elements there are, or make a condition true."""
+    """How many elements there are, or make a condition true. ``readings``: as for `Difference`."""
 
     elements: tuple[Elements, ...]
     condition: Statement | None
     type: Type = _COUNT
+    readings: tuple[str, ...] = ()
 
 
 @frozen
@@ -169,12 +198,17 @@ class Some:
     condition: Statement | None
 
 
+@accept_old_pickles
 @frozen
 class HasWords:
-    """A text has at least one of these words, or a list of choices one of these choices."""
+    """A text has at least one of these words, or a list of choices one of these choices.
+
+    ``is_whole``: a match inside a longer word does not count.
+    """
 
     text: Expression
     words: tuple[Expression, ...]
+    is_whole: bool = False
 
 
 @frozen
@@ -188,8 +222,8 @@ class Holiday:
 class Calculation:
     """A value that a rule computes.
 
-    ``rounding``: how it becomes whole; without one an amount is rounded to the sen. ``most``: the largest number or
-    the last day that it may be; it is then no less than zero either.
+    ``rounding``: how it becomes whole; without one it keeps as many places as its kind has. ``most``: the last day
+    that it may be, or the largest number on either side of zero.
     """
 
     tree: Expression | Statement
@@ -217,6 +251,6 @@ class Calculation:
 
 
 Arithmetic: TypeAlias = "Sum | Subtrahend | Product | Divisor | Difference | Extreme"
-Expression: TypeAlias = "Symbol | Literal | Arithmetic | AddDays | DaysBetween | Total | Count"
+Expression: TypeAlias = "Symbol | Literal | Arithmetic | AddDays | AddMonths | DaysBetween | Total | Count"
 Joined: TypeAlias = "Not[Statement] | And[Statement] | Or[Statement]"
 Statement: TypeAlias = "Compare[Expression] | OneOf | Present | Some | HasWords | Holiday | Joined"

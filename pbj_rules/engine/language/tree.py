@@ -17,9 +17,18 @@ import attrs
 from pbj_rules.runtime.records import accept_old_pickles, frozen
 
 __all__ = [
+    "BARE",
+    "CALENDAR_DAYS",
     "FACT_KINDS",
     "FLIPPED",
+    "FRACTIONAL_KINDS",
+    "MONTHS",
     "NEGATED",
+    "NUMBER_KINDS",
+    "PLAIN_DAYS",
+    "RATIO",
+    "WORKING_DAYS",
+    "YEARS",
     "AddDays",
     "And",
     "Compare",
@@ -38,6 +47,7 @@ __all__ = [
     "Symbol",
     "Term",
     "Type",
+    "declare_type",
     "get_kind",
     "list_nodes",
     "list_operands",
@@ -53,6 +63,8 @@ class Kind(enum.Enum):
     COUNT = "jumlah"
     RUPIAH = "rupiah"
     DAYS = "hari"
+    NUMBER = "bilangan"
+    SHARE = "persen"
     FLAG = "ya-tidak"
     CHOICE = "pilihan"
     CHOICES = "daftar-pilihan"
@@ -62,20 +74,43 @@ class Kind(enum.Enum):
     PERSON = "nama"
     IDENTITY = "nip"
     AMOUNT = "ukuran"
-    SHARE = "persen"
 
 
-FACT_KINDS: Final = (
-    Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.FLAG, Kind.CHOICE, Kind.CHOICES, Kind.DAY, Kind.TEXT
-)  # fmt: skip
+NUMBER_KINDS: Final = (Kind.COUNT, Kind.RUPIAH, Kind.DAYS, Kind.NUMBER, Kind.SHARE)
+FRACTIONAL_KINDS: Final = (Kind.NUMBER, Kind.SHARE)
+FACT_KINDS: Final = (*NUMBER_KINDS, Kind.FLAG, Kind.CHOICE, Kind.CHOICES, Kind.DAY, Kind.TEXT)
+
+# The units that mean something to the language. Any other `satuan` is kept as it is written.
+WORKING_DAYS: Final = "hari kerja"
+CALENDAR_DAYS: Final = "hari kalender"
+PLAIN_DAYS: Final = "hari"  # calendar days, unless an expression adds them as `hari kerja`
+MONTHS: Final = "bulan"
+YEARS: Final = "tahun"
+# In capitals, which no `satuan` keeps.
+BARE: Final = "BARE"  # of a number in the expression itself: it has the unit of whatever it meets
+RATIO: Final = "RATIO"  # of a fraction such as 0,8: it may stand beside a percentage, and beside a plain number
 
 
 @frozen(cache_hash=True, repr=False)
 class Type:
-    """A kind and, for choices, the words that it allows."""
+    """A kind, with the words that a choice allows, or the unit of a number."""
 
     kind: Kind
     values: tuple[str, ...] = ()
+    unit: str = ""
+
+
+type.__setattr__(Type, "unit", "")  # for old pickles; `accept_old_pickles` would slow every start
+
+
+def declare_type(kind: Kind, values: tuple[str, ...] = (), unit: str = "") -> Type:
+    """Return the type of a name from its `tipe`, `nilai` and `satuan`."""
+    if kind not in (Kind.COUNT, Kind.DAYS, Kind.NUMBER):
+        return Type(kind, values)
+    words = unit.casefold().replace("-", " ").split()
+    if kind is Kind.DAYS and not words:
+        return Type(kind, unit=PLAIN_DAYS)
+    return Type(kind, unit=" ".join(words))
 
 
 class Source(enum.Enum):
@@ -112,7 +147,7 @@ class Literal:
 @accept_old_pickles
 @frozen
 class AddDays:
-    """A day plus a number of days; with ``working``, of those on which offices work."""
+    """A day plus a number of days, which may be negative; with ``working``, of those on which offices work."""
 
     day: Any
     days: Any

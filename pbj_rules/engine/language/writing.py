@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+
 from pbj_rules.engine.language.tree import (
     NEGATED,
     And,
@@ -10,6 +12,7 @@ from pbj_rules.engine.language.tree import (
     Contains,
     Exists,
     IsEmpty,
+    Kind,
     Literal,
     Not,
     OneOf,
@@ -19,6 +22,7 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
+from pbj_rules.values.numbers import format_number
 
 __all__ = ["negate", "push_negations", "write_condition"]
 
@@ -59,8 +63,8 @@ def write_condition(tree: Condition | Term) -> str:
     match tree:
         case Symbol(name):
             return name
-        case Literal(value):
-            return ("ya" if value else "tidak") if isinstance(value, bool) else str(value)
+        case Literal():
+            return _write_literal(tree)
         case Compare(left, operator, right):
             return f"{write_condition(left)} {operator.value} {write_condition(right)}"
         case OneOf(symbol, values) | Contains(symbol, values):
@@ -79,3 +83,11 @@ def write_condition(tree: Condition | Term) -> str:
                 f"({write_condition(one)})" if isinstance(one, And | Or) else write_condition(one) for one in parts
             )
             return (" dan " if isinstance(tree, And) else " atau ").join(texts)
+
+
+def _write_literal(literal: Literal) -> str:
+    value = literal.value
+    if isinstance(value, bool):
+        return "ya" if value else "tidak"
+    text = format_number(value) if isinstance(value, Decimal) else str(value)
+    return f"{text}%" if literal.type.kind is Kind.SHARE else text

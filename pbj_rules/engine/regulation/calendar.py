@@ -108,6 +108,17 @@ class Calendar:
         """Return whether the holidays of its year are known: shipped, or written by the office."""
         return day.year in self._known_years
 
+    def list_missing_holidays(self, year: int) -> list[date]:
+        """Return the holidays that every shipped year has on the same date, and that would be working days in this one.
+
+        They show that the office has written only its local days off for a year.
+        """
+        if year in self.years:
+            return []
+        yearly = [{(day.month, day.day) for day in shipped.libur} for shipped in self.years.values()]
+        days = [date(year, month, day) for month, day in sorted(set.intersection(*yearly))]
+        return [day for day in days if not self.closed(day) and day not in self.own.masuk]
+
     @cached_property
     def _known_years(self) -> frozenset[int]:
         return frozenset((*self.years, *(day.year for day in self.own.libur)))

@@ -13,30 +13,47 @@ from pbj_rules.engine.language.normal import requires
 from pbj_rules.engine.language.tree import And, Condition, Kind, Or, Present, Source, Symbol, Type, get_kind, symbols_of
 from pbj_rules.engine.regulation.citations import ANOMALY, WORDS, Citation
 from pbj_rules.engine.regulation.derivations import list_derived, with_inputs
-from pbj_rules.engine.regulation.known import CALCULATION, CONDITION, ID, NAME, TARGET, Named, Single
+from pbj_rules.engine.regulation.known import (
+    BRANCH_CONDITION,
+    CALCULATION,
+    CONDITION,
+    ID,
+    NAME,
+    OTHERWISE,
+    TARGET,
+    Named,
+    Single,
+    is_otherwise,
+)
+from pbj_rules.engine.regulation.ordering import exclude_conditions
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
-from pbj_rules.runtime.records import frozen
+from pbj_rules.runtime.records import accept_old_pickles, frozen
 
 if TYPE_CHECKING:
     from pbj_rules.engine.language.statements import Calculation, Expression, Statement
 
 STATUSES: Final = ("gagal", "dibatalkan", "kembali", "ditolak")
+FIRST: Final = "pertama"
 CASE_FACTS: Final = (Source.ANSWER, Source.PACKAGE, Source.APPLICANT)
 
 
+@accept_old_pickles
 @frozen(eq=False, kw_only=True)
 class Branch:
     """One outcome of a decision: if ``jika`` holds, the decision is ``nilai`` and ``lanjut`` follows.
 
     ``hasil`` holds computed values by name; ``status`` is the status that the branch gives the case.
     ``teks`` is the condition as written. ``citations``: by each parameter that an office set, and by "" for none.
+    Where ``jika`` also denies other branches, ``own_condition`` is its written part.
     """
 
     aturan: str = key(Single("aturan"), "id aturan, tunggal dalam peraturan")
     nilai: str = key(ID, "nilai keputusan")
-    jika: Condition = key(CONDITION, "kondisi cabang")
+    jika: Condition = key(
+        BRANCH_CONDITION, "kondisi cabang; `selain itu` berlaku bila tidak ada cabang lain yang berlaku"
+    )
     lanjut: str = key(TARGET, "label baris tujuan, atau `selesai`; tanpa ini seperti tanpa keputusan ini", "")
     citation: Citation = inline(Citation)
     status: str | None = key(Choice(STATUSES), "status yang ditetapkan cabang", None)
@@ -50,9 +67,23 @@ class Branch:
     teks: str = beside(lambda node, _: str(node.value["jika"].value))
     written_at: Position = locate("jika")
     citations: Mapping[str, Citation] = field(factory=dict)
+    own_condition: Condition | None = None
 
-    def check(self, at: Place) -> Branch:
-        """A rule that reads a number which an office or a layer has set rests on what that says of it."""
+    @property
+    def is_otherwise(self) -> bool:
+        """Whether it is written as `selain itu`."""
+        return is_otherwise(self.teks)
+
+    @property
+    def written(self) -> Condition:
+        """Its condition as it is written. That of `selain itu` has no part."""
+        return self.own_condition or self.jika
+
+    def complete(self, at: Place) -> Branch:
+        """Check its results, and return it with the citation of any number that an office or a layer has set.
+
+        Its decision calls this, once ``jika`` is the whole condition.
+        """
         for name, term in self.hasil.items():
             if term is not None and self.jika is not None:
                 self.check_computed(term, at.at("hasil", name))
@@ -87,7 +118,7 @@ class Branch:
             from pbj_rules.engine.language.statements import Calculation  # most branches have no results
 
             kind = get_kind(tree)
-            kind = Kind.COUNT if kind is Kind.AMOUNT else kind
+            kind = Kind.NUMBER if kind is Kind.AMOUNT else kind
             calculation = Calculation(tree, kind)
             if calculation.is_certain:
                 yield name, calculation, None
@@ -97,13 +128,7 @@ class Branch:
                 yield name, Calculation(tree, kind, most=limit_value(kind)), asked
 
     def check_computed(self, term: Expression | Statement, at: Place) -> None:
-        """What a branch computes needs no rounding but to the sen, and its names have a value when the branch holds."""
-        from pbj_rules.engine.language.calculation_parser import describe_misfit
-
-        kind = get_kind(term)
-        if kind is not Kind.RUPIAH and describe_misfit(term, kind, is_rounded=False):
-            remedy = "hitung dalam fakta dengan `turunan: {nilai: …, pembulatan: …}`, dan sebut fakta itu di sini"
-            at.note("`hasil` ini dapat berupa pecahan", "", remedy, kode="kondisi-salah")
+        """The names that a branch computes from have a value when it holds."""
         for symbol in symbols_of(term):
             if not symbol.wajib and not requires(self.jika, Present(symbol)):
                 remedy = f"tambahkan `ada {symbol.name}` pada setiap kemungkinan dalam `jika`"
@@ -141,16 +166,17 @@ class DecisionDay:
     sebelum_diulang: tuple[str, ...] = key(TupleOf(ID), "naskah di antara satu kunjungan dan berikutnya", ())
 
 
+@accept_old_pickles
 @frozen(eq=False, kw_only=True)
 class Decision:
     """A decision of a row; exactly one of its branches holds once its facts are known.
 
-    ``fakta``: those that its branches read, in the order in which they name them; it waits for them all, but for
-    those in ``tanya_bila_perlu``, which only the branches that name them need.
+    ``fakta``: those that its branches read, in the order in which they name them.
     """
 
     id: str = key(Single("keputusan"))
     judul: str = key(WORDS)
+    pilih: str = key(Choice((FIRST,)), "pertama: cabang pertama yang berlaku; tanpa ini tepat satu harus berlaku", "")
     cabang: tuple[Branch, ...] = key(TupleOf(Made(Branch), 1))
     tanya_bila_perlu: tuple[str, ...] = key(
         TupleOf(Named("fakta", NAME)), "fakta yang baru ditanyakan bila tanpa itu tidak ada cabang yang berlaku", ()
@@ -177,7 +203,32 @@ class Decision:
         """Whether most cases pass it without a decision in their result."""
         return not all(branch.dicatat for branch in self.cabang)
 
-    def check(self, at: Place) -> None:
+    @property
+    def is_ordered(self) -> bool:
+        """Whether the first branch that holds is taken."""
+        return self.pilih == FIRST
+
+    def list_required(self) -> list[Symbol]:
+        """Return the facts without which no branch is taken. The others are needed by some branches only."""
+        tested = [branch for branch in self.cabang if not branch.is_otherwise]
+        if self.is_ordered:
+            tested = tested[:1]
+        read = {symbol for branch in tested for symbol in symbols_of(branch.jika)}
+        return [fact for fact in self.fakta if fact in read and fact.wajib and fact.name not in self.tanya_bila_perlu]
+
+    def check(self, at: Place) -> Decision:
+        self.check_wording(at)
+        fallbacks = [number for number, branch in enumerate(self.cabang) if branch.is_otherwise]
+        for number in fallbacks[1:]:
+            message = f"`{OTHERWISE}` hanya untuk satu cabang"
+            at.at("cabang", number, "jika").note(message, "", "tulis syarat cabang ini", kode="kondisi-salah")
+        branches = self.cabang
+        if (self.is_ordered or fallbacks) and all(branch.jika is not None for branch in branches):
+            branches = _exclude_branches(branches, is_ordered=self.is_ordered)
+        completed = [branch.complete(at.at("cabang", number)) for number, branch in enumerate(branches)]
+        return evolve(self, cabang=tuple(completed))
+
+    def check_wording(self, at: Place) -> None:
         """The letter of the text gives a value of the decision, from the facts that the decision asks for."""
         values = [branch.nilai for branch in self.cabang]
         for number, literal in enumerate(self.harfiah.cabang if self.harfiah is not None else ()):
@@ -188,6 +239,15 @@ class Decision:
             if literal.nilai not in values:
                 remedy = nearest(literal.nilai, values) or "periksa daftar nilai"
                 here.note(f"nilai `{literal.nilai}` tidak dikenal", "", remedy)
+
+
+def _exclude_branches(branches: tuple[Branch, ...], *, is_ordered: bool) -> tuple[Branch, ...]:
+    """Return the branches with conditions of which exactly one holds."""
+    written = [None if branch.is_otherwise else branch.jika for branch in branches]
+    excluded = []
+    for branch, condition in zip(branches, exclude_conditions(written, is_ordered=is_ordered), strict=True):
+        excluded.append(evolve(branch, jika=condition, own_condition=branch.jika))
+    return tuple(excluded)
 
 
 def direct_branches(decisions: Iterable[Decision], onward: str) -> tuple[Decision, ...]:

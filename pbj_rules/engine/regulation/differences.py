@@ -106,6 +106,8 @@ class Differences:
             return schema
         properties[GONE] = {"anyOf": [{"type": "array", "items": {"type": "string"}}, {"const": _ALL}]}
         properties |= {word: {"type": "string"} for word in NEIGHBOURS}
+        if self.named == "aturan":  # a new branch may take its id from its outcome
+            return {**schema, "anyOf": [{"required": ["aturan"]}, {"required": ["nilai"]}]}
         return {**schema, "required": [self.named]}
 
     def expected(self) -> str:

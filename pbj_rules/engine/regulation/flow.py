@@ -14,7 +14,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Call, Row, RowDocument, Sop
 from pbj_rules.errors import Problem
 
-__all__ = ["find_reachable", "flow_problems", "in_loop", "list_rows_ahead", "successors"]
+__all__ = ["find_reachable", "flow_problems", "in_loop", "is_always_before", "list_rows_ahead", "successors"]
 
 _T = TypeVar("_T")
 
@@ -188,7 +188,7 @@ def _bad_references(regulation: Regulation) -> Iterator[Problem]:
                     if symbol.name in made:
                         continue
                     fault, remedy = "belum diputus ketika kondisi ini dibaca", "sebelumnya"
-                elif not _always_before(regulation, decided, row):
+                elif not is_always_before(regulation, decided, row):
                     fault, remedy = "belum tentu diputus sebelum baris ini", "yang dilalui setiap jalan ke baris ini"
                 else:
                     continue
@@ -231,7 +231,7 @@ def in_loop(regulation: Regulation, row: Row, following: Callable[[Row], tuple[s
     return any(row.id in _reached(sop, start, following=following) for start in following(row))
 
 
-def _always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
+def is_always_before(regulation: Regulation, decided: Row, user: Row) -> bool:
     """Whether every walk that comes to ``user`` has passed ``decided``, in its own SOP or in one called on the way."""
     sop = regulation.sop[user.sop]
     if decided.sop == sop.id:

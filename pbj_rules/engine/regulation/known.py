@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from attrs import define, field
 
-from pbj_rules.engine.language.tree import Condition, Source, symbols_of
+from pbj_rules.engine.language.tree import And, Condition, Source, symbols_of
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import INVALID, Place, Shape, Text, Wrapper, nearest
 from pbj_rules.runtime.records import frozen
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from pbj_rules.engine.language.parser import Vocabulary
 
 __all__ = [
+    "BRANCH_CONDITION",
     "CALCULATION",
     "CONDITION",
     "END",
@@ -26,16 +27,19 @@ __all__ = [
     "JOIN",
     "LABEL",
     "NAME",
+    "OTHERWISE",
     "ROW",
     "SHORT",
     "Known",
     "Named",
     "Single",
+    "is_otherwise",
     "note_reserved",
     "note_rows",
 ]
 
 END: Final = "selesai"  # in place of a row: the SOP is over
+OTHERWISE: Final = "selain itu"
 
 ID: Final = Text(pattern=r"[a-z0-9]+(?:-[a-z0-9]+)*", meaning="id: huruf kecil dan angka, dihubungkan `-`")
 NAME: Final = Text(pattern=r"[a-z][a-z0-9_]*(?:\.[a-z][a-z0-9_]*)?", meaning="nama: huruf kecil, dihubungkan `_`")
@@ -163,7 +167,23 @@ class Expression(Text):
         return tree
 
 
+@frozen
+class _BranchCondition(Expression):
+    """A condition, or `selain itu`, which its decision turns into one."""
+
+    meaning: str = f"kondisi, mis. `jumlah_peserta >= kuorum_peserta`, atau `{OTHERWISE}`"
+
+    def read(self, node: Node, place: Place) -> Any:
+        return And(()) if is_otherwise(str(node.value)) else super().read(node, place)
+
+
+def is_otherwise(text: str) -> bool:
+    """Return whether a branch's `jika` says that it holds when no other does."""
+    return text.casefold().split() == OTHERWISE.split()
+
+
 CONDITION: Final = Expression()
+BRANCH_CONDITION: Final = _BranchCondition()
 JOIN: Final = Expression(joins=True)
 CALCULATION: Final = Expression(longest=2_000, meaning="hitungan, mis. `lembar kali tarif`", is_term=True)
 TARGET: Final = Target()

@@ -21,13 +21,19 @@ from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Place, nearest
 
-__all__ = ["CITED", "NAMING", "Overlay"]
+__all__ = ["CITED", "NAMING", "ImpliedTitle", "Overlay"]
 
 # What a rule rests on: its words and how they are read belong together, so they are replaced together.
 CITED: Final = ("dasar", "kutipan", "anomali", "penjelasan", "sumber")
 # Nothing is concluded from these, so whoever changes them alone decides nothing.
 NAMING: Final = frozenset({"judul", "satuan", "minimum"})
 _UPGRADED: Final = "hapus butir ini, bila pemutakhiran program telah meniadakannya"
+
+
+class ImpliedTitle(str):
+    """A `judul` that nobody wrote. It names a new entry, and never replaces the title of one beneath."""
+
+    __slots__ = ()
 
 
 class Overlay:
@@ -116,7 +122,7 @@ class Overlay:
         if not isinstance(change.value, dict) or not isinstance(under.value, dict):
             return change.in_file(at.file)
         record = Node(dict(under.value), under.line, dict(under.key_lines), under.file)
-        given = {key: child for key, child in change.value.items() if key not in (named, GONE, *NEIGHBOURS)}
+        given = _without(_drop_implied_title(change), (named, GONE, *NEIGHBOURS)).value
         if named == "label":  # a doubt about the row points to the last file that changed it
             record.value[named] = Node(under.value[named].value, at.line, file=at.file)
         if "sumber" in fields and given.keys() - NAMING:
@@ -192,7 +198,8 @@ class Overlay:
         short = entries.name(at.written) or ""
         name = entries.full_name(owner, short)
         is_repealed = entries.key == "label" and name in self.repealed
-        if is_repealed or ((missing or GONE in given) and (owner, short) in self.list_foreign()):
+        is_change = GONE in given or _list_missing(_drop_implied_title(at.written), entries)
+        if is_repealed or (is_change and (owner, short) in self.list_foreign()):
             self.deferred.append(at.written)
             return False
         message = f"{entries.sort} `{name}` tidak ada dalam aturan yang diubah"
@@ -226,6 +233,11 @@ class Overlay:
         if (name, key) in self.changed:
             self.problems.append(at.problem(f"`{key}` dari `{name}` diubah dua kali", remedy="gabungkan perubahannya"))
         self.changed.add((name, key))
+
+
+def _drop_implied_title(entry: Node) -> Node:
+    title = entry.value.get("judul", entry).value
+    return _without(entry, ("judul",)) if isinstance(title, ImpliedTitle) else entry
 
 
 def _drop_paper(row: Node, paper: str) -> bool:

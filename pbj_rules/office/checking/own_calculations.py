@@ -13,7 +13,7 @@ from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.inputs.shapes import Flag, nearest
 
-__all__ = ["find_unknown_sources", "list_unread_calculations", "list_weekday_formulas"]
+__all__ = ["find_unknown_sources", "list_weekday_formulas"]
 
 
 def find_unknown_sources(
@@ -47,18 +47,6 @@ def _describe_source(source: str, fields: Fields) -> tuple[str, str] | None:
     if declared is not None and any(formula.name == name for formula in declared.derived):
         return "dihitung oleh naskah sesudah aturan berjalan", "hitung dalam fakta dengan `turunan: {nilai: …}`"
     return "bukan isian naskah itu", nearest(name, entries)
-
-
-def list_unread_calculations(regulations: Sequence[Regulation], printed: set[str]) -> Iterator[str]:
-    """Yield a warning for each calculated fact that a template prints, and that no rule ever asks for."""
-    facts = {name: fact for regulation in regulations for name, fact in regulation.fakta.items()}
-    read = {name for regulation in regulations for name in regulation.list_calculated()}
-    for fact in facts.values():
-        if fact.calculation is not None and fact.id not in read and f"fakta.{fact.id}" in printed:
-            yield (
-                f"fakta `{fact.id}` dicetak naskah, tetapi tidak dibaca aturan mana pun, jadi tidak pernah dihitung. "
-                f"Sebut dalam `hasil` cabang yang memicu naskah itu, mis. `hasil: {{{fact.id}: {fact.id}}}`."
-            )
 
 
 def list_weekday_formulas(templates: TemplateFolder) -> Iterator[str]:

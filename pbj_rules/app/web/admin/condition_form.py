@@ -8,8 +8,9 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.app.admin.rule_conditions import OTHERWISE, Clause
+from pbj_rules.app.admin.rule_conditions import Clause
 from pbj_rules.app.admin.rule_targets import Target
+from pbj_rules.engine.regulation.known import OTHERWISE, is_otherwise
 from pbj_rules.errors import InputError
 
 __all__ = ["TEXT", "ConditionForm"]
@@ -23,7 +24,8 @@ _MAX_ROWS: Final = 40
 class ConditionForm:
     """``texts``: each branch's condition when the form was opened. ``fields``: what was sent, if anything.
 
-    Of two branches the second takes what the first leaves. Among more, the field `sisa` may name such a branch.
+    A branch that is written as `selain itu` takes what the others leave. So does the second of two, unless branches go
+    by order. Otherwise the field `sisa` may name such a branch.
     """
 
     target: Target
@@ -32,8 +34,11 @@ class ConditionForm:
 
     @property
     def opposite(self) -> str:
-        """The second of two branches, else empty."""
-        return [*self.texts][1] if len(self.texts) == 2 else ""
+        """The branch that takes what the others leave; empty if there is none yet."""
+        for branch, text in self.texts.items():
+            if is_otherwise(text):
+                return branch
+        return [*self.texts][1] if len(self.texts) == 2 and not self.target.is_ordered else ""
 
     def list_rows(self) -> dict[str, list[Clause]]:
         """Return the rows to show by branch, with spare ones. A condition that only text can say has none."""

@@ -20,7 +20,9 @@ from pbj_rules.engine.explanation.marking import marked
 from pbj_rules.errors import Problem, Refusal
 from pbj_rules.office.rule_edits import CHECK, DECISION, PARAMETER, RuleChange
 from pbj_rules.runtime.jobs import Report
+from pbj_rules.values.convention import FILE
 from pbj_rules.values.formatting import angka, tanggal_panjang
+from pbj_rules.values.numbers import parse_decimal
 
 __all__ = ["ROUTES"]
 
@@ -103,7 +105,7 @@ def _list_fields(proposal: Mapping[str, Any]) -> dict[str, str]:
 def _format_value(kind: str, value: Any) -> dict[str, str]:
     if kind == DECISION:
         return {TEXT + name: text for name, text in value.items()}
-    return {"nilai": value if kind == CHECK else angka(value)}
+    return {"nilai": value if kind == CHECK else angka(parse_decimal(value, FILE))}
 
 
 def _open_form(request: Request, fields: Mapping[str, str]) -> ConditionForm:

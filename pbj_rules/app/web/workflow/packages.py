@@ -129,7 +129,7 @@ def answer(
     if asked is None:
         return _package(request, now, "Pertanyaan itu baru saja dijawab. Ini yang berikut.", 409, chosen=following)
     with Refusal() as refusal:
-        value = parse_answer(asked.question, nilai, desk.now().date())
+        value = parse_answer(asked.question, nilai, desk.now().date(), is_signed=asked.is_calculated)
         answered, dropped = save_answers(desk, now, who.name, fakta, value, following)
         if known := find_first_round_answer(answered, desk.rounds.list(number)):
             with suppress(NotAllowedError):  # then it stays the question of whoever may answer it
@@ -175,7 +175,7 @@ def reconsider(
     package = desk.package(number)
     asked = asked_again(package, fact, visit)
     with Refusal() as refusal:
-        value = parse_answer(asked.question, nilai, desk.now().date())
+        value = parse_answer(asked.question, nilai, desk.now().date(), is_signed=asked.is_calculated)
         if pasti == str(package.stored.revision):
             return _to(desk.reconsider(number, who.name, fact, visit, value, package.stored.revision))
         effects = desk.preview_answer(number, fact, visit, value)

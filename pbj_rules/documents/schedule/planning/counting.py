@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from calendar import monthrange
 from datetime import date
 from typing import NamedTuple
 
@@ -10,6 +9,7 @@ from pbj_rules.documents.schedule.planning.model import ONE_DAY, Days, Terms
 from pbj_rules.documents.schedule.planning.statements import get_contract
 from pbj_rules.documents.schedule.planning.timing import Time
 from pbj_rules.engine.regulation.deadlines import Count
+from pbj_rules.values.dates import add_months
 
 __all__ = ["DayCounter"]
 
@@ -38,7 +38,7 @@ class DayCounter(NamedTuple):
                 last = calendar.after(since, time.amount, working=True)
             case Count.MONTHS:
                 first = since + ONE_DAY
-                last = _add_months(since, time.amount)
+                last = add_months(since, time.amount)
             case Count.CONTRACT:
                 return self._count_contract(since)
             case Count.SAME_DAY:  # a day off moves it to the next working day
@@ -65,12 +65,3 @@ class DayCounter(NamedTuple):
             return end
         work_start: date = contract.get("mulai") or since
         return work_start + (length - 1) * ONE_DAY
-
-
-def _add_months(day: date, number: int) -> date:
-    """Return the same day of a later month, or that month's last day."""
-    years, month_index = divmod(day.month - 1 + number, 12)
-    year = day.year + years
-    month = month_index + 1
-    last_day = monthrange(year, month)[1]
-    return date(year, month, min(day.day, last_day))

@@ -15,7 +15,7 @@ from pbj_rules.engine.regulation.overlaying import NAMING
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field
 
-__all__ = ["AmendedEntries", "Trail", "cite_own_file", "list_entries"]
+__all__ = ["AmendedEntries", "Trail", "cite_own_file", "edit_files", "list_entries"]
 
 Trail = tuple[tuple[str, str, str], ...]  # down to an entry: the key of each list, the naming key, the name
 _Edit = Callable[[Trail, Node], "Node | None"]
@@ -34,10 +34,13 @@ def list_entries(node: Node, fields: Mapping[str, Field] = RULES, trail: Trail =
             yield from list_entries(entry, entries.fields, path)
 
 
-def cite_own_file(files: Files, name: str) -> Files:
-    """Return the rules of an undated file with a citation for each that has none, as an amendment's get one."""
-    heading = AmendingAct(file=name, sejak=date.min, dasar_hukum=name_own_file(name))
-    return _edit_files(files, AmendedEntries(heading, files, {}).add_citations)
+def cite_own_file(files: Files, name: str, quote: str = "") -> Files:
+    """Return the rules of an undated file with a citation for each that has none, as an amendment's get one.
+
+    ``quote``: the `kutipan` at the top of the file.
+    """
+    heading = AmendingAct(file=name, sejak=date.min, dasar_hukum=name_own_file(name), kutipan=quote)
+    return edit_files(files, AmendedEntries(heading, files, {}).add_citations)
 
 
 @frozen
@@ -56,7 +59,7 @@ class AmendedEntries:
                 return None
             return self.add_citations(trail, entry)
 
-        files = _edit_files(self.files, prepare)
+        files = edit_files(self.files, prepare)
         if declaring:  # what has no name, such as `hari_naskah`, is always a change
             named = {name: part for name, part in files.parts.items() if not part.value.keys().isdisjoint(_NAMES)}
             return evolve(files, parts=named)
@@ -80,7 +83,7 @@ class AmendedEntries:
         def keep(trail: Trail, entry: Node) -> Node | None:
             return None if trail[-1][0] in _CITED and trail in reserved else entry
 
-        return evolve(self, files=_edit_files(self.files, keep))
+        return evolve(self, files=edit_files(self.files, keep))
 
     def move_durations(self) -> AmendedEntries:
         """Give a deadline's new `lama` to its parameter, which checks and papers read too."""
@@ -96,7 +99,7 @@ class AmendedEntries:
             moved.append(Node(number | cited, entry.line))
             return evolve(entry, value=rest)
 
-        files = _edit_files(self.files, move)
+        files = edit_files(self.files, move)
         own = files.merge().value.get("parameter", Node([])).value
         if not moved or not isinstance(own, list):
             return self
@@ -145,7 +148,7 @@ class AmendedEntries:
         return evolve(rule, value={"kutipan": words, "dasar": Node(Basis.LOCAL_SETTING.value), **rule.value})
 
 
-def _edit_files(files: Files, edit: _Edit) -> Files:
+def edit_files(files: Files, edit: _Edit) -> Files:
     """Return the files with each entry as ``edit`` gives it; None takes it out."""
     parts = {name: _edit_entries(part, FILES[name].fields, edit) for name, part in files.parts.items()}
     tables = _edit_entries(Node({"sop": Node(list(files.tables))}), RULES, edit)

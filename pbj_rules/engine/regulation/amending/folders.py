@@ -9,6 +9,7 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.engine.regulation.amending.entries import cite_own_file
+from pbj_rules.engine.regulation.amending.implied import add_implied_names
 from pbj_rules.engine.regulation.citations import AmendingAct
 from pbj_rules.engine.regulation.differences import GONE, RULES, Differences
 from pbj_rules.engine.regulation.files import FILES, SOP_FILE, Files, unread_files
@@ -16,13 +17,15 @@ from pbj_rules.errors import Problem, collect_problems
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.formats import read_versioned
-from pbj_rules.inputs.shapes import read_shape
+from pbj_rules.inputs.shapes import Record, read_shape
 from pbj_rules.runtime.resources import HEAD_NAME, list_files
 
 __all__ = ["AMENDMENT_FILE", "read_folder", "read_rule_file"]
 
 _HEADING: Final = Made(AmendingAct)
 AMENDMENT_FILE: Final = Differences({**_HEADING.record.fields, **RULES})
+_QUOTE: Final = Record({"kutipan": _HEADING.record.fields["kutipan"]})
+_UNDATED_FILE: Final = Differences({**_QUOTE.fields, **RULES})
 
 
 def read_rule_file(path: Path, problems: list[Problem]) -> Node | None:
@@ -38,6 +41,7 @@ def read_folder(directory: Path, problems: list[Problem]) -> Files:
     problems.extend(unread_files(directory, [path.name for path in paths]))
     parts: dict[str, Node] = {}
     tables: list[Node] = []
+    declared: list[Files] = []
     amendments: list[tuple[AmendingAct, Files]] = []
     for path in paths:
         node = None if path.name == HEAD_NAME else read_rule_file(path, problems)
@@ -45,34 +49,88 @@ def read_folder(directory: Path, problems: list[Problem]) -> Files:
             continue
         if isinstance(node.value, dict) and node.value.keys() & {"sejak", "sampai", "dasar_hukum"}:
             amendments.extend(_read_amendment(node, problems))
+        elif _is_like_amendment(node, path.stem):
+            declared.append(_read_undated(node, path.name, problems))
         elif path.stem in FILES:
             parts[path.stem] = node
-        elif isinstance(node.value, dict) and isinstance(node.value.get("sop", node).value, list):
-            tables += _split_tables(node, path.name, problems)
         else:
-            tables.append(node)
-    tables = [_move_declarations(table, parts, problems) for table in tables]
+            declared.append(_read_table(node))
+    for files in declared:
+        tables += files.tables
+        for name, part in files.parts.items():
+            parts[name] = _join_part(parts.get(name, Node({}, file=part.file)), part, problems)
     return Files({name: parts[name] for name in FILES if name in parts}, tuple(tables), tuple(amendments))
 
 
-def _split_tables(file: Node, name: str, problems: list[Problem]) -> list[Node]:
-    """Return the tables of a file that is written like an amendment without a date.
+def _is_like_amendment(file: Node, stem: str) -> bool:
+    """Return whether an undated file is more than one table, or than the part of the vocabulary that it is named."""
+    if not isinstance(file.value, dict):
+        return False
+    if "sop" in file.value and stem not in FILES:
+        return isinstance(file.value["sop"].value, list)
+    own_keys = FILES[stem].fields if stem in FILES else SOP_FILE.record.fields
+    return any(key in RULES and key not in own_keys for key in file.value)
 
-    The first table carries the names that the file declares, as a file with one table does.
-    """
-    found = read_shape(Differences(RULES), file, file.file)[1]
-    tables = tuple(table.in_file(file.file) for table in file.value["sop"].value)
-    if not tables or not all(isinstance(table.value, dict) and "sop" in table.value for table in tables):
+
+def _read_undated(file: Node, name: str, problems: list[Problem]) -> Files:
+    """Return the rules of a file that is written like an amendment, but applies on every date."""
+    found = read_shape(_UNDATED_FILE, file, file.file)[1]
+    quote, faults = read_shape(_QUOTE, _select(file, _QUOTE.fields), file.file)
+    found += faults
+    listed = file.value.get("sop", Node([])).value
+    is_list = isinstance(listed, list) and (listed or "sop" not in file.value)
+    if not is_list or not all(isinstance(table.value, dict) and "sop" in table.value for table in listed):
         found.append(
             Problem("`sop` tidak memuat tabel", file.file, file.line, remedy="awali setiap SOP dengan `- sop:`")
         )
     if found:
         problems += found
-        return []
-    cited = cite_own_file(Files(_list_parts(file), tables), name)
-    declared = {key: entries for part in cited.parts.values() for key, entries in part.value.items()}
-    first, *others = cited.tables
-    return [evolve(first, value=declared | first.value), *others]
+        return Files({}, ())
+    tables = tuple(table.in_file(file.file) for table in listed)
+    files = add_implied_names(Files(_list_parts(file), tables))
+    cited = cite_own_file(files, name, quote["kutipan"])
+    parts = dict(cited.parts)
+    split = [_read_table(table) for table in cited.tables]
+    for table_files in split:
+        for part_name, part in table_files.parts.items():
+            parts[part_name] = _join_part(parts.get(part_name, Node({}, file=file.file)), part, problems)
+    return Files(parts, tuple(table_files.tables[0] for table_files in split))
+
+
+def _read_table(table: Node) -> Files:
+    """Return a table, apart from the facts, papers and other names that it declares."""
+    if not isinstance(table.value, dict):
+        return Files({}, (table,))  # its shape reports that
+    parts = _list_parts(table)
+    declared = {key for part in parts.values() for key in part.value}
+    return Files(parts, (_select(table, table.value.keys() - declared),))
+
+
+def _join_part(shared: Node, own: Node, problems: list[Problem]) -> Node:
+    """Return a part of the vocabulary with the entries that another file declares."""
+    if not isinstance(shared.value, dict):
+        return shared  # its shape reports that
+    joined = dict(shared.value)
+    for key, entries in own.value.items():
+        joined[key] = _join_entries(joined.get(key), entries, own.file, problems)
+    return evolve(shared, value=joined)
+
+
+def _join_entries(earlier: Node | None, entries: Node, file: str | None, problems: list[Problem]) -> Node:
+    """Join two lists or two mappings. Anything else is returned as it is, for its shape to report."""
+    if isinstance(entries.value, list):
+        earlier = earlier or Node([])
+        if not isinstance(earlier.value, list):
+            return earlier
+        return evolve(earlier, value=[*earlier.value, *(entry.in_file(file) for entry in entries.value)])
+    if earlier is None or not isinstance(entries.value, dict) or not isinstance(earlier.value, dict):
+        return entries.in_file(file)
+    joined = dict(earlier.value)
+    for name, entry in entries.value.items():
+        if name in joined:
+            problems.append(Problem(f"`{name}` tertulis dua kali", file, entry.line, remedy="hapus salah satunya"))
+        joined[name] = entry.in_file(file)
+    return evolve(earlier, value=joined, key_lines={**earlier.key_lines, **entries.key_lines})
 
 
 def _read_amendment(node: Node, problems: list[Problem]) -> Iterator[tuple[AmendingAct, Files]]:
@@ -90,27 +148,7 @@ def _read_amendment(node: Node, problems: list[Problem]) -> Iterator[tuple[Amend
     problems.extend(found)
     if not found:
         files = Files(_list_parts(node), tuple(table.in_file(node.file) for table in tables.value))
-        yield evolve(amendment, texts=tuple(node.texts())), files
-
-
-def _move_declarations(table: Node, parts: dict[str, Node], problems: list[Problem]) -> Node:
-    """Return a table without the facts, papers and other names that it declares; add those to ``parts``."""
-    if not isinstance(table.value, dict):
-        return table
-    kept = dict(table.value)
-    for name, own in _list_parts(table).items():
-        if not isinstance(table.value.get("sop", table).value, str):
-            remedy = f"namai {name}.yaml, atau awali dengan `sejak:` dan `dasar_hukum:` bila ini suatu perubahan"
-            problems.append(Problem(f"isi berkas ini milik `{name}.yaml`", table.file, table.line, remedy=remedy))
-            continue
-        for key, entries in own.value.items():
-            shared = parts.get(name, Node({}, file=table.file))
-            listed = shared.value.get(key, Node([])) if isinstance(shared.value, dict) else Node(None)
-            if isinstance(entries.value, list) and isinstance(listed.value, list):  # else a shape reports it
-                joined = [*listed.value, *(entry.in_file(table.file) for entry in entries.value)]
-                parts[name] = evolve(shared, value=shared.value | {key: evolve(listed, value=joined)})
-                del kept[key]
-    return evolve(table, value=kept)
+        yield evolve(amendment, texts=tuple(node.texts())), add_implied_names(files)
 
 
 def _list_parts(node: Node) -> dict[str, Node]:

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from attrs import evolve, frozen
 
 from pbj_rules.engine.case.columns import BIDS, declare_bidders
+from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.parser import Vocabulary
 from pbj_rules.engine.language.tree import Kind, Source, Symbol, Type
 from pbj_rules.engine.regulation.amending.case_fields import declare_case_fields
@@ -19,7 +22,7 @@ from pbj_rules.engine.regulation.known import Known
 from pbj_rules.engine.regulation.loading.overlays import RuleFiles
 from pbj_rules.engine.regulation.loading.sources import read_value
 from pbj_rules.engine.regulation.tables import Sop
-from pbj_rules.engine.regulation.vocabulary import is_working_days
+from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.errors import Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.places import value_at, values_at_places
@@ -87,9 +90,10 @@ def collect_names(declarations: Declarations, rules: RuleFiles) -> Known:
     collections = entries["koleksi"].values()
     columns = {collection.id: collection.kolom for collection in collections if not collection.is_own}
     lists = {collection.id: collection.subject for collection in collections if collection.is_own}
+    vocabulary = Vocabulary(symbols, columns, {BIDS: declare_bidders(), **lists})
     known = Known(
         {**entries, "SOP": labels, "pengecualian": rules.sources.overrides},
-        Vocabulary(symbols, columns, {BIDS: declare_bidders(), **lists}, _list_working_days(entries)),
+        _type_calculated_facts(entries["fakta"], vocabulary),
         labels,
         _list_anomalies_by_row(entries),
         rules.gone,
@@ -97,18 +101,40 @@ def collect_names(declarations: Declarations, rules: RuleFiles) -> Known:
     return evolve(known, settings=rules.settings.in_force)
 
 
-def _list_working_days(entries: Mapping[str, Any]) -> frozenset[str]:
-    """Return the names in working days: by their unit, or as numbers that are calculated from one and state none."""
-    named = {**entries["parameter"], **entries["fakta"]}
-    working = {name for name, entry in named.items() if is_working_days(entry.satuan)}
-    inputs = {
-        fact.id: set(re.findall(r"[\w.]+", str(fact.derivation.nilai or "")))  # not parsed yet
-        for fact in entries["fakta"].values()
-        if fact.derivation is not None and fact.tipe in (Kind.DAYS, Kind.COUNT) and fact.satuan in ("", "hari")
-    }
-    while more := {name for name, read in inputs.items() if name not in working and not read.isdisjoint(working)}:
-        working |= more
-    return frozenset(working)
+def _type_calculated_facts(facts: Mapping[str, Fact], vocabulary: Vocabulary) -> Vocabulary:
+    """Return the vocabulary in which each calculated number has the unit of its expression.
+
+    What cannot be parsed keeps its declared type; the second reading reports it.
+    """
+    texts = {}
+    for fact in facts.values():
+        if fact.tipe in (Kind.COUNT, Kind.DAYS, Kind.NUMBER) and fact.derivation and fact.derivation.nilai:
+            texts[fact.id] = str(fact.derivation.nilai)
+    if not texts:
+        return vocabulary
+    from pbj_rules.engine.language.calculation_parser import parse_term  # the shipped rules calculate nothing
+
+    symbols = dict(vocabulary.symbols)
+    vocabulary = evolve(vocabulary, symbols=symbols)
+    for name in _sort_by_inputs(texts):
+        derivation = facts[name].derivation
+        assert derivation is not None
+        with suppress(ConditionError):
+            tree = parse_term(texts[name], vocabulary)
+            symbols[name] = evolve(facts[name], derivation=evolve(derivation, nilai=tree)).symbol
+    return vocabulary
+
+
+def _sort_by_inputs(texts: Mapping[str, str]) -> list[str]:
+    """Return the names of some expressions, each after those that it mentions. In a circle, as they are written."""
+    inputs = {}
+    for name, text in texts.items():
+        words = set(re.findall(r"[\w.]+", re.sub('"[^"]*"', "", text)))
+        inputs[name] = sorted(words & texts.keys() - {name})
+    try:
+        return list(TopologicalSorter(inputs).static_order())
+    except CycleError:
+        return list(texts)
 
 
 def _list_row_labels(tables: Iterable[Sop]) -> dict[str, set[str]]:
@@ -132,7 +158,7 @@ def _list_value_symbols(entries: Mapping[str, Any]) -> dict[str, Symbol]:
     """Return the facts and parameters as conditions name them."""
     symbols = {fact.id: fact.symbol for fact in entries["fakta"].values()}
     for parameter in entries["parameter"].values():
-        symbols[parameter.id] = Symbol(parameter.id, Source.PARAMETER, parameter.type, parameter.judul)
+        symbols[parameter.id] = parameter.symbol
     return symbols
 
 

@@ -1,0 +1,80 @@
+"""Finds the unclear expressions of a regulation's rules, of which results and `pbj check` warn."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any, NamedTuple
+
+from pbj_rules.engine.language.doubts import find_doubt
+from pbj_rules.engine.language.tree import Type, declare_type
+from pbj_rules.engine.regulation.tables import Row
+from pbj_rules.engine.regulation.vocabulary import Fact
+from pbj_rules.errors import Problem
+from pbj_rules.inputs.declarations import Position
+
+__all__ = ["describe_unclear", "find_unclear", "name_condition", "name_fact", "name_result"]
+
+
+class _Written(NamedTuple):
+    """An expression, with the name and the position by which its author finds it.
+
+    ``title``: what a warning calls it, if not by its name. Branches that share a doubt then share one warning.
+    """
+
+    name: str
+    position: Position
+    tree: Any
+    declared: Type | None = None
+    title: str = ""
+
+
+def name_fact(fact: str) -> str:
+    return f"turunan `{fact}`"
+
+
+def name_condition(rule: str) -> str:
+    return f"syarat `{rule}`"
+
+
+def name_result(rule: str, result: str) -> str:
+    return f"hasil `{result}` dari `{rule}`"
+
+
+def find_unclear(facts: Iterable[Fact], rows: Iterable[Row]) -> dict[str, Problem]:
+    """Return a problem for each unclear expression, by the name that one of the functions above gives it."""
+    found = {}
+    for written in (*_list_derivations(facts), *_list_row_expressions(rows)):
+        doubt = find_doubt(written.tree, written.declared) if written.tree is not None else ""
+        if doubt:
+            found[written.name] = Problem(describe_unclear(written.title or written.name, doubt), *written.position)
+    return found
+
+
+def describe_unclear(name: str, doubt: str) -> str:
+    return f"{name} tidak jelas: {doubt}"
+
+
+def _list_derivations(facts: Iterable[Fact]) -> Iterator[_Written]:
+    for fact in facts:
+        if fact.derivation is None:
+            continue
+        position = fact.derivation.written_at
+        if fact.calculation is None:
+            yield _Written(name_fact(fact.id), position, fact.condition)
+        else:
+            declared = declare_type(fact.tipe, unit=fact.satuan)
+            yield _Written(name_fact(fact.id), position, fact.calculation.tree, declared)
+
+
+def _list_row_expressions(rows: Iterable[Row]) -> Iterator[_Written]:
+    for row in rows:
+        for paper in row.dokumen:
+            yield _Written(name_condition(f"{row.id}:{paper.id}"), row.papers_at, paper.jika)
+        for call in row.panggil:
+            yield _Written(name_condition(f"{row.id}:{call.sop}"), row.written_at, call.jika)
+        for decision in row.keputusan:
+            title = f"syarat keputusan `{decision.id}`"
+            for branch in decision.cabang:
+                yield _Written(name_condition(branch.aturan), branch.written_at, branch.written, title=title)
+                for name, tree in branch.hasil.items():
+                    yield _Written(name_result(branch.aturan, name), branch.written_at, tree)
