@@ -14,6 +14,7 @@ from pbj_rules.documents.checks.rate_tables import expand_rate_tables
 from pbj_rules.documents.checks.spacings import derive_spacing
 from pbj_rules.documents.checks.trees import ReadAmount, ReadChecks, ReadCure, ReadFinding, list_named
 from pbj_rules.documents.checks.values import Name
+from pbj_rules.documents.fields.clashes import list_clashes
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.definitions import Definitions
 from pbj_rules.documents.fields.derived import Derived
@@ -95,7 +96,8 @@ def _parse_checks(regulation: Regulation, fields: Fields, definitions: Definitio
     checks = ReadChecks(
         names, quantities, tuple(findings), dropped, spacings, reader.unclear, terms=definitions.findings
     )
-    return checks, reader.problems
+    clashes = list_clashes(regulation, reader.failing) if reader.failing else []
+    return checks, clashes or reader.problems
 
 
 def _list_unclear_facts(regulation: Regulation) -> dict[str, tuple[str, ...]]:
@@ -147,6 +149,7 @@ class _Reader:
         self, names: dict[str, Name], tables: Mapping[str, Derived], warnings: dict[str, tuple[str, ...]]
     ) -> None:
         self.warnings = warnings
+        self.failing: set[str] = set()  # the names at which shipped checks cannot be read
         self.unclear: dict[str, tuple[str, ...]] = {}
         self.names = names
         self.tables = tables
@@ -265,6 +268,8 @@ class _Reader:
         try:
             return parse(words, known)
         except ConditionError as error:
+            if is_shipped_file(at.file):
+                self.failing.update(words[error.column - 1 :].partition(" ")[0].strip("(),[]").split("."))
             self.problems.append(
                 Problem(error.describe(words), at.file, at.line, owner, error.expected, error.remedy, "kondisi-salah")
             )

@@ -116,7 +116,9 @@ def _open_calculations(walks: Walks, sop: str) -> tuple[Walks, dict[Symbol, list
         absent = [regulation.get_asked(symbol.name).symbol for symbol in stated if memory.value(symbol, 1) is None]
         if absent:
             lacking[fact.symbol] = absent
-    answers = {symbol.name: evolve(regulation.fakta[symbol.name], derivation=None) for symbol in lacking}
+    answers = {
+        symbol.name: evolve(regulation.fakta[symbol.name], derivation=None, stands_in=True) for symbol in lacking
+    }
     opened = evolve(regulation, fakta={**regulation.fakta, **answers})
     return Walks(program_for(opened, sop, case.berlanjut, walks.program.conventions), case), lacking
 

@@ -37,6 +37,7 @@ from pbj_rules.engine.language.tree import (
     OneOf,
     Symbol,
     Type,
+    get_kind,
     list_nodes,
     symbols_of,
 )
@@ -59,7 +60,7 @@ def find_doubt(tree: Any, declared: Type | None = None) -> str:
             read, other = part.readings
             return f"tanpa kurung ada dua bacaan; tulis `{read}`, yang kini dipakai, atau `{other}`"
     doubt = find_mixed_units(tree)
-    if not doubt and declared is not None and declared.kind in NUMBERS:
+    if not doubt and declared is not None and declared.kind in NUMBERS and get_kind(tree) in NUMBERS:
         return _doubt_declared_type(tree, declared)
     return doubt
 

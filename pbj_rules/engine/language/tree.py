@@ -93,11 +93,14 @@ RATIO: Final = "RATIO"  # of a fraction such as 0,8: it may stand beside a perce
 
 @frozen(cache_hash=True, repr=False)
 class Type:
-    """A kind, with the words that a choice allows, or the unit of a number."""
+    """A kind, with the words that a choice allows, or the unit of a number.
+
+    A name stays the same name whatever its unit, so that is not compared.
+    """
 
     kind: Kind
     values: tuple[str, ...] = ()
-    unit: str = ""
+    unit: str = attrs.field(default="", eq=False)
 
 
 type.__setattr__(Type, "unit", "")  # for old pickles; `accept_old_pickles` would slow every start
