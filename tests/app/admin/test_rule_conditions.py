@@ -8,12 +8,14 @@ from lxml.html import fromstring
 from starlette.testclient import TestClient
 
 from pbj_rules import InputError, Office
+from pbj_rules.app.admin.rule_preview import load_proposed
 from pbj_rules.app.admin.rule_targets import list_targets, parse_change
 from pbj_rules.app.web.admin.condition_form import ConditionForm
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
 from pbj_rules.engine.language.normal import alternatives
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
+from pbj_rules.office.rule_edits import add_change
 from tests.app.admin.proposals import TERMS, approve, build_tender
 from tests.app.rule_edits import open_desk
 
@@ -42,11 +44,11 @@ def choose(target, **changes):
     "amount",
     ["Rp200.000.000", "200.000.000", "200 juta", "0,2 miliar", "Rp 200.000.000,- (dua ratus juta rupiah)", "200000000"],
 )
-def test_text_takes_money_and_derives_the_opposite(amount):
+def test_text_takes_money_and_keeps_otherwise(amount):
     assert parse_text(f"paket.pagu lebih dari {amount} dan tanggal >= 2027-01-01")[PA].startswith(
         "paket.pagu > 200000000 dan tanggal >= 2027-01-01"
     )
-    assert parse_text(f"(paket.pagu > {amount})")[POKJA] == "paket.pagu <= 200000000"
+    assert parse_text(f"(paket.pagu > {amount})")[POKJA] == "selain itu"
 
 
 @pytest.mark.parametrize(("text", "cause"), [("paket.pagu > Rp1.000,50", "sen"), ("selain itu", "satu cabang")])
@@ -84,8 +86,13 @@ def test_bad_row_is_named(decisions, changes, cause):
 def test_last_of_many_branches_takes_what_is_left(decisions):
     target = decisions["keputusan-pa"]
     first, *_, last = target.nilai
-    text = target.conditions.derive_rest(last, target.nilai, {first: "keputusan_pa = tender-ulang"})
-    assert text == "keputusan_pa != tender-ulang dan (keputusan_pa = tender-ulang atau keputusan_pa = menerima)"
+    typed = {first: "keputusan_pa = tender-ulang", last: "Selain itu"}
+    office = Office.open()
+    change = parse_change(office, CHANGE | {"id": target.id, "nilai": typed}, TODAY)
+    assert change.nilai == typed | {last: "selain itu"}
+    engine = load_proposed(office, add_change({}, change), change).engine
+    for choice, branch in (("tender-ulang", first), ("menerima", last)):
+        assert engine.decide(target.id, {"tanggal": "2027-01-04", "fakta": {"keputusan_pa": choice}}).aturan == branch
 
 
 def test_removing_a_row_keeps_its_atau(decisions):

@@ -17,13 +17,8 @@ TOY, NPWP, SUBMISSION = (
 )
 # What the toy lacks: the key, by the line after which the author adds it.
 TOY_LACKS = {
-    "{id: total,": "judul",
-    "{id: years,": "judul",
-    "{id: big,": "judul",
-    "{id: vip,": "judul",
     "- sop: order": "judul",
     '- label: "1"': "kegiatan",
-    "- id: discount": "judul",
 }
 ORDER = {"kasus": "a", "sop": "order", "tanggal": "2026-03-02", "fakta": {"total": 1200, "years": 4}}
 TWO_ROLES = "peran: [helpdesk, verifikator]"
@@ -34,9 +29,7 @@ def mend_toy():
     lines = []
     for line in TOY.splitlines():
         start = next((start for start in TOY_LACKS if start in line), "")
-        if start.startswith("{"):
-            line = line.replace(start, f"{start} judul: Judul,")
-        elif start:
+        if start:
             line += f"\n{' ' * (line.index('-') + 2)}{TOY_LACKS[start]}: Judul"
         lines.append(line)
     return "\n".join(lines)
@@ -71,7 +64,7 @@ def test_the_mended_toy_decides(tmp_path, load):
     engine = load(write_rules(tmp_path / "aturan", order=mend_toy()))
     assert engine.evaluate(ORDER).get_decision("discount").nilai == "granted"
     (question, *_) = engine.questions(ORDER | {"fakta": {}})
-    assert "judul" in question.pertanyaan.lower()
+    assert "total" in question.pertanyaan.lower()
 
 
 @pytest.mark.parametrize("is_in_office", [False, True])
@@ -86,8 +79,9 @@ def test_check_takes_one_round_for_the_toy(tmp_path, capsys):
     folder = create_folder(tmp_path, order=TOY)
     status, printed = run_check(folder, capsys)
     assert status != 0
-    for lack in ("`total`", "`vip`", "`order`", "`kegiatan`", "`discount`"):
+    for lack in ("`order`", "`judul`", "`kegiatan`"):
         assert lack in printed
+    assert "2 kesalahan" in printed
 
     write_rules(folder / "aturan", order=mend_toy())
     status, printed = run_check(folder, capsys)

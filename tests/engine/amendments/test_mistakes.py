@@ -59,7 +59,6 @@ MISTAKES = {
     "fact": ("a", BRANCH % "jika: laporan_disetuji = tidak", 7, "laporan_disetujui"),
     "dated-row": ("a", ROW + "    sejak: 2027-01-01\n", 4, "berkas perubahan"),
     "dated-deadline": ("waktu", "tenggat: [{id: masa-sanggah, lama: 7, sejak: 2027-01-01}]", 1, "berkas perubahan"),
-    "no-heading": ("a", CHANGE, 1, "`sejak:`"),
     "no-date": ("a", "dasar_hukum: Perbup 9/2020\n" + CHANGE, 1, "sejak"),
     "no-basis": ("a", "sejak: 2020-04-01\n" + CHANGE, 1, "dasar_hukum"),
     "no-day": ("a", HEADING.replace("2020-04-01", "besok") + CHANGE, 1, "besok"),
@@ -97,6 +96,13 @@ def test_a_mistake_is_refused_at_its_line(tmp_path, name, text, line, word):
         load_frozen(tmp_path, **{name: text})
     problem = refusal.value.problems[0]
     assert (problem.file, problem.line) == (str(tmp_path / f"{name}.yaml"), line)
+
+
+def test_a_change_without_a_heading_applies_on_every_date(tmp_path):
+    dated = load_frozen(tmp_path / "bertanggal", a=HEADING + CHANGE)
+    undated = load_frozen(tmp_path / "selalu", a=CHANGE)
+    assert undated.parameter["masa_audit_hari"].nilai == dated.parameter["masa_audit_hari"].nilai == 14
+    assert len(undated.periode) == len(dated.periode) - 1
 
 
 @pytest.mark.parametrize("text", MALFORMED)

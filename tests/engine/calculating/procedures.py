@@ -49,6 +49,19 @@ def build_sop(name, results, condition=ALWAYS):
     return {"sop": name, "judul": "Hitungan", "kolom": [{"judul": "PPID", "peran": "ppid"}], "baris": [row]}
 
 
+def build_signed_sop(name, results, fact):
+    """Return an SOP that decides `benar` unless a fact is below zero, and gives the results either way."""
+    sop = build_sop(name, results, f"{fact} >= 0")
+    sop["baris"][0]["keputusan"][0]["cabang"][1]["hasil"] = dict(results)
+    return sop
+
+
+def build_branches(name, branches, **keys):
+    """Return an SOP whose one decision has its name, these branches, and no more than it needs."""
+    decision = {"id": name, "cabang": branches, **keys}
+    return {"sop": name, "judul": "Hitungan", "baris": [{"label": "1", "kegiatan": "Memilih", "keputusan": [decision]}]}
+
+
 def write_procedure(folder, **parts):
     """Write a whole regulation with the list of items, unless ``koleksi`` gives others."""
     rules = {"peran": [{"id": "ppid", "nama": "PPID"}], "koleksi": [ITEMS], "fakta": [], **parts}
@@ -59,6 +72,12 @@ def write_procedure(folder, **parts):
 
 def load_procedure(folder, **parts):
     return Engine.from_directory(write_procedure(folder, **parts))
+
+
+def load_engines(folder, **parts):
+    """Return the same rules on the plain evaluator and on durable-rules."""
+    write_procedure(folder, **parts)
+    return [Engine.from_directory(folder, evaluator=evaluator) for evaluator in ("plain", "durable")]
 
 
 def open_office(folder, profile="", **parts):

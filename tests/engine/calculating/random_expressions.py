@@ -33,9 +33,9 @@ def compute_value(drawn, values, kind, rounding=None):
     steps, rest = divmod(exact, step)
     if rounding == "ke-atas":
         steps += rest > 0
-    elif rounding != "ke-bawah":
-        steps += 2 * rest >= step
-    if not 0 <= steps * step <= LARGEST[kind]:
+    elif rounding != "ke-bawah":  # a half goes away from zero
+        steps += 2 * rest > step or (2 * rest == step and exact > 0)
+    if abs(steps * step) > LARGEST[kind]:
         raise NoValueError
     return steps * step
 

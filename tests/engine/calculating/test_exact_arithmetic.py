@@ -10,6 +10,7 @@ import pytest
 from pbj_rules import Engine
 from tests.engine.calculating.procedures import (
     build_case,
+    build_signed_sop,
     build_sop,
     declare,
     get_results,
@@ -97,7 +98,7 @@ def test_random_expressions_equal_exact_fractions(seed, tmp_path):
         for name, kind, drawn, rounding in chain[:-1]:
             facts.append(declare(name, kind, drawn.text, rounding))
             results[name] = name
-        sops.append(build_sop(f"s{number}", results, f"{chain[2][0]} >= 0"))
+        sops.append(build_signed_sop(f"s{number}", results, chain[2][0]))
     in_order = write_procedure(tmp_path / "urut", parameter=PARAMETERS, fakta=facts, sop=sops)
     random.shuffle(facts)
     shuffled = write_procedure(tmp_path / "acak", parameter=PARAMETERS, fakta=facts, sop=sops)

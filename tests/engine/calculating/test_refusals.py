@@ -139,10 +139,18 @@ def test_a_regulation_without_facts_of_its_own_reads_the_day_and_the_package(tmp
     assert get_results(result) == {"x": 5, "y": "2026-12-20"}
 
 
-def test_a_result_that_may_be_a_fraction_is_refused(tmp_path):
-    problem, line = refuse(tmp_path, fakta=INPUTS, sop=[build_sop("hitung", {"x": "orang dibagi 2"})])
-    assert "orang dibagi 2" in line
-    assert "pembulatan" in problem.remedy
+def test_a_result_that_may_be_a_fraction_is_a_decimal(tmp_path):
+    engine = load_procedure(tmp_path, fakta=INPUTS, sop=[build_sop("hitung", {"x": "orang dibagi 2"})])
+    for people, expected in ((5, "Decimal('2.5')"), (4, "2")):
+        assert repr(get_results(engine.evaluate(build_case(fakta={"orang": people})))["x"]) == expected
+
+
+@pytest.mark.parametrize("kind", ["jumlah", "bilangan"])
+def test_a_condition_compares_a_percentage_only_with_a_percentage(kind, tmp_path):
+    facts = [declare("capaian", kind), declare("sasaran", "persen")]
+    problem, line = refuse(tmp_path, fakta=facts, sop=[build_sop("hitung", {}, "capaian >= sasaran")])
+    assert "capaian >= sasaran" in line
+    assert "tipe: persen" in problem.remedy
 
 
 def test_a_circle_is_refused_with_its_facts(tmp_path):

@@ -39,16 +39,16 @@ def sharing(tmp_path_factory):
     return load_procedure(tmp_path_factory.mktemp("aturan"), fakta=facts, sop=sops)
 
 
-def test_inputs_win_and_only_a_typed_value_that_differs_draws_a_warning(sharing):
+def test_inputs_win_and_a_typed_value_warns_if_it_differs_or_stands_in_for_them(sharing):
     for sop, answers, expected, warned in [
         ("hitung", {"orang": 3, "bagian": 300}, 600, None),
         ("hitung", {"orang": 3, "bagian": 0}, 600, "`bagian`"),
         ("hitung", {"orang": 3, "ganda": 5}, 600, "`ganda`"),
         ("hitung", {"bagian": 7}, 14, None),
-        ("hitung", {"orang": 0, "bagian": 7}, 14, None),
+        ("hitung", {"orang": 0, "bagian": 7}, 14, "`bagian` dipakai sebagai ganti"),
         ("hitung", {"ganda": 7}, 7, None),
         ("langsung", {"orang": 3, "hasil-langsung-ya-x": 5}, 300, "`hasil-langsung-ya-x`"),
-        ("langsung", {"orang": 0, "hasil-langsung-ya-x": 0}, 0, None),
+        ("langsung", {"orang": 0, "hasil-langsung-ya-x": 0}, 0, "`hasil-langsung-ya-x` dipakai sebagai ganti"),
     ]:
         case = build_case(sop, fakta=answers)
         result = sharing.evaluate(case)
@@ -92,4 +92,5 @@ def test_an_answer_in_a_loop_counts_for_its_own_visit(sop, awaited, people, shar
     result = sharing.evaluate(case)
     assert [decision.hasil["x"] for decision in result.keputusan if decision.id == sop] == expected
     assert result.menunggu == ()
-    assert result.peringatan == ()
+    (warning,) = result.peringatan
+    assert f"`{awaited}` dipakai sebagai ganti" in warning

@@ -183,6 +183,11 @@ def test_a_table_of_the_office_is_one_more_sop(tmp_path: Path) -> None:
     assert quote_problems(engine.regulation, SHIPPED, own) == []
 
 
+def test_a_file_of_any_name_changes_a_parameter(tmp_path: Path) -> None:
+    regulation = load_regulation(FROZEN, office(tmp_path, **{"kuorum.yaml": QUORUM}))
+    assert regulation.parameter["kuorum_penawaran"].nilai == 2
+
+
 # What cannot be is told, with the file and the line of whoever wrote it.
 
 
@@ -195,7 +200,7 @@ def test_a_table_of_the_office_is_one_more_sop(tmp_path: Path) -> None:
         ("laporan.yaml", 'sop: laporan-pemilihan\nhapus: ["7"]\n', "`7` tidak ada di `laporan-pemilihan`"),
         ("laporan.yaml", "sop: laporan-pemilihn\nhapus: semua\n", "maksudnya `laporan-pemilihan`"),
         ("laporan.yaml", 'sop: laporan-pemilihan\nbaris:\n  - {label: "9", waktu: 1 hari}\n', "kurang `kegiatan`"),
-        ("kuorum.yaml", QUORUM, "isi berkas ini milik `parameter.yaml`"),
+        ("kuorum.yaml", QUORUM.replace("penawaran", "penawar"), "maksudnya `kuorum_penawaran`"),
     ],
 )
 def test_a_change_that_finds_nothing_to_change_is_refused(tmp_path: Path, file: str, text: str, said: str) -> None:

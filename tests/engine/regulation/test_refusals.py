@@ -145,7 +145,7 @@ def test_the_copy_that_the_tests_spoil_is_good(rules: Path) -> None:
             "jika: ada masa_audit_selesai atau masa_audit_hari > 3",
             "`masa_audit_selesai` boleh tidak ada",
         ),
-        (AUDIT, DEFAULT_DAYS, "masa_audit_selesai: masa_audit_hari dibagi 2", "pembulatan"),
+        (AUDIT, DEFAULT_DAYS, "masa_audit_selesai: tanggal + masa_audit_hari dibagi 2 hari", "pembulatan"),
         (AUDIT, DEFAULT_DAYS, "masa_audit_selesai: tanggal + 9999999 hari", "bilangan terlalu besar"),
         (AUDIT, DEFAULT_DAYS, "Masa Akhir: tanggal", "kunci `Masa Akhir` tidak sesuai bentuknya"),
         # The vocabulary.
@@ -266,7 +266,7 @@ def test_a_rule_file_that_nothing_would_read_is_named(rules: Path) -> None:
 
 
 def test_a_misspelt_rule_file_is_not_taken_for_an_empty_one(rules: Path) -> None:
+    expected = {name: parameter.nilai for name, parameter in load_regulation(rules).parameter.items()}
     (rules / "parameter.yaml").rename(rules / "parameters.yaml")
-    said = " ".join(map(str, refusal(rules)))
-    assert "parameter.yaml" in said
-    assert "kunci `parameter` tidak dikenal" in said
+    found = {name: parameter.nilai for name, parameter in load_regulation(rules).parameter.items()}
+    assert found == expected != {}

@@ -60,10 +60,9 @@ def test_the_check_names_each_fault_and_nothing_that_is_right(faulty, capsys):
         "rumus `turunan.akhir` melewati Sabtu dan Minggu, tetapi tidak hari libur",
         "titik dalam `150.000` dibaca sebagai tanda desimal",
         "titik dalam `10.000` dibaca sebagai tanda desimal",
-        "fakta `rim` dicetak naskah, tetapi tidak dibaca aturan",
     ):
         assert words in printed
-    for words in ("`0.125`", "`175.000`", "`185.000`", "paket.tiga"):
+    for words in ("`0.125`", "`175.000`", "`185.000`", "paket.tiga", "`rim`"):
         assert words not in printed
 
 
@@ -72,6 +71,11 @@ def test_a_result_warns_of_the_sources_that_it_passed_over(faulty):
     assert "`paket.satu` tidak pernah membacanya" in warnings
     assert "`paket.dua` tidak pernah membacanya" in warnings
     assert "paket.tiga" not in warnings
+
+
+def test_a_paper_of_no_row_has_its_fact_calculated(faulty):
+    case = load_case("fee", {"isian.catatan.tanggal": "2026-12-18"})
+    assert read_paper(faulty, case, "catatan").split()[0] == "1"
 
 
 def test_a_formula_over_weekdays_keeps_its_result(faulty):
