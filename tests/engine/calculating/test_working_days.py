@@ -6,8 +6,8 @@ from random import Random
 import pytest
 
 from pbj_rules import Engine
-from pbj_rules.runtime.resources import rules_directory
 from tests.engine.amendments.authoring import write_rules
+from tests.engine.calculating.holidays import add_working_days, read_holidays
 from tests.engine.calculating.procedures import (
     build_case,
     build_sop,
@@ -51,22 +51,6 @@ sop:
               - {aturan: jawab, nilai: jawab, jika: tanggal >= 2000-01-01, hasil: {batas: tanggal + masa_jawab hari}}
               - {aturan: usang, nilai: usang, jika: tanggal < 2000-01-01}
 """
-
-
-def read_holidays():
-    holidays = set()
-    for year in load_yaml((rules_directory() / "hari-libur.yaml").read_bytes())["tahun"]:
-        for day in [*year["libur"], *year.get("cuti_bersama", ())]:
-            holidays.add(str(day))
-    return holidays
-
-
-def add_working_days(day, number, holidays):
-    while number:
-        day += timedelta(1)
-        if day.weekday() < 5 and str(day) not in holidays:
-            number -= 1
-    return day
 
 
 @pytest.mark.usefixtures("no_fallback")
