@@ -1,12 +1,15 @@
-"""Two offices whose rules calculate: one charges for copies, and one writes to ask about low bids."""
+"""Offices whose rules calculate: one charges for copies, one asks about low bids, and one approves fuel."""
 
 import shutil
 from datetime import UTC, datetime
 from pathlib import Path
 
+from starlette.testclient import TestClient
+
 from pbj_rules import Office, with_values
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
+from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.documents.reading_word import whole_text
 from tests.office.own_material.offices import build_template
 from tests.yaml_files import load_yaml
@@ -68,6 +71,28 @@ def open_desk(folder):
     return Desk(lambda: office, lambda: _NOW)
 
 
+def connect_owner(desk):
+    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+
+
 def read_paper(office, case, paper):
     (made,) = office.render(case, only=[paper])
     return whole_text(made.content)
+
+
+def write_small_office(folder, rules, files=None):
+    """Write an office with a regulation of its own, whose rules are one file."""
+    profile = (INPUTS / "fee/profil.yaml").read_text("utf-8")
+    basics = {"profil.yaml": profile, "aturan/regulasi.yaml": "{id: uji, judul: Uji}", "aturan/a.yaml": rules}
+    basics["aturan/peran.yaml"] = "peran: [{id: ppid, nama: PPID}]"
+    return write_files(folder, basics | (files or {}))
+
+
+def write_fuel_office(folder):
+    """Write an office that chooses an approver by litres, with branches in order."""
+    paper = {"naskah/kupon.docx": "Nomor {{ nomor }}. {{ fakta.liter }} liter, pajak {{ parameter.pajak }}%."}
+    return write_small_office(folder, (INPUTS / "fuel-rules.yaml").read_text("utf-8"), paper)
+
+
+def build_claim(sop="bbm", **answers):
+    return {"kasus": "klaim", "sop": sop, "tanggal": "2026-12-18", "fakta": answers}

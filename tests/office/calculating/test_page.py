@@ -5,12 +5,10 @@ import json
 import jsonschema
 import pytest
 from lxml.html import fromstring
-from starlette.testclient import TestClient
 
 from pbj_rules.office.schemas import schemas
 from pbj_rules.office.store import people
 from tests.app.web.accounts import PASSWORD, connect
-from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.pages import words, words_of
 from tests.documents.reading_word import whole_text
 from tests.office.calculating.offices import (
@@ -19,6 +17,7 @@ from tests.office.calculating.offices import (
     LETTER,
     PAGES,
     WHO,
+    connect_owner,
     load_case,
     open_desk,
     write_fee_office,
@@ -37,10 +36,6 @@ def desk(same_path):
 @pytest.fixture
 def tender_desk(tmp_path):
     return open_desk(write_low_bid_office(tmp_path / "kantor"))
-
-
-def connect_owner(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
 
 
 def connect_role(desk, role, monkeypatch, units=()):

@@ -5,7 +5,6 @@ import shutil
 
 import pytest
 
-from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import rules_directory
 from tests.office.calculating.offices import (
     FEE_RULES,
@@ -31,20 +30,6 @@ pemeriksaan:
   - {id: butir-tebal, tingkat: periksa, dasar: [hitungan], setiap: b dalam permintaan.butir, bila: b.lembar > 99,
      pesan: "{b.uraian} tebal."}
 """
-
-
-@pytest.fixture
-def pbj(capsys):
-    """Run a command that must end with a given status, and return what it prints in one line."""
-
-    def run(*arguments, status=0):
-        ended = main([str(argument) for argument in arguments])
-        printed = " ".join("".join(capsys.readouterr()).split())
-        assert ended == status, printed
-        assert "Traceback" not in printed
-        return printed
-
-    return run
 
 
 def write_case(folder, case):
