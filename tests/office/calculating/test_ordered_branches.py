@@ -1,0 +1,91 @@
+"""The tools show branches in order as they were written, and the rule editor keeps them so."""
+
+import json
+from datetime import date
+from decimal import Decimal
+
+import pytest
+from lxml.html import fromstring
+
+from pbj_rules import Office
+from pbj_rules.audit.bpmn import bpmn_files
+from tests.app.admin.proposals import TERMS, approve
+from tests.app.web.pages import words
+from tests.audit.bpmn.spiff import Spiff
+from tests.office.calculating.offices import build_claim, connect_owner, open_desk, write_files, write_fuel_office
+
+
+def explain(pbj, office, folder, **answers):
+    write_files(folder, {"klaim.json": json.dumps(build_claim(**answers))})
+    return pbj("explain", folder / "klaim.json", "--kantor", office.folder).lower()
+
+
+def test_an_explanation_gives_the_written_condition(pbj, fuel, tmp_path):
+    second = explain(pbj, fuel, tmp_path, liter="12,5")
+    assert "tidak lebih dari batas sedang, yaitu 12,5; cabang sebelumnya tidak berlaku" in second
+    assert "batas kecil" not in second
+    last = explain(pbj, fuel, tmp_path, liter=20, mendesak="tidak")
+    assert "selain itu" in last
+
+
+def test_the_rulebook_lists_the_written_branches_in_order(pbj, fuel, tmp_path, monkeypatch):
+    monkeypatch.setenv("PATH", "")  # without LibreOffice it writes no PDF
+    pbj("rulebook", "--rules", fuel.folder / "aturan", "--out", tmp_path)
+    book = " ".join(fromstring((tmp_path / "buku-aturan.html").read_text("utf-8")).text_content().lower().split())
+    written = [
+        "cabang pertama yang berlaku",
+        "jika liter paling banyak batas kecil (1,125), maka kasi",
+        "jika liter paling banyak batas sedang (12,5), maka kabag",
+        "maka sekda",
+        "selain itu",
+    ]
+    places = [book.index(sentence) for sentence in written]
+    assert places == sorted(places)
+
+
+@pytest.fixture(scope="module")
+def spiff(fuel):
+    return Spiff({file.name: file.content for file in bpmn_files(fuel.engine.regulation, ["bbm"])})
+
+
+def test_another_engine_takes_the_same_branches_from_the_process(fuel, spiff):
+    regulation = fuel.engine.regulation
+    for answers, row in [
+        ({"liter": -3, "mendesak": True}, "2"),
+        ({"liter": Decimal("1.125"), "mendesak": False}, "2"),
+        ({"liter": Decimal("1.126"), "mendesak": True}, "3"),
+        ({"liter": Decimal("12.5"), "mendesak": False}, "3"),
+        ({"liter": 20, "mendesak": True}, "4"),
+        ({"liter": 20, "mendesak": False}, "5"),
+    ]:
+        case = fuel.engine.read(build_claim(**answers))
+        walk = spiff.walk(regulation, case)
+        assert walk.rows == fuel.engine.evaluate(case).jalur == ("bbm/1", f"bbm/{row}"), answers
+    assert spiff.walk(regulation, fuel.engine.read(build_claim(liter=20))).status == "menunggu"
+
+
+def test_the_process_does_not_wait_for_a_later_branchs_fact(fuel, spiff):
+    case = fuel.engine.read(build_claim(liter=1))
+    assert spiff.walk(fuel.engine.regulation, case).rows == fuel.engine.evaluate(case).jalur == ("bbm/1", "bbm/2")
+
+
+@pytest.mark.parametrize(
+    "typed", [{"syarat.penyetuju-kabag.1.nilai": "20,125"}, {"nilai.penyetuju-kabag": "liter <= 20,125"}], ids=str
+)
+def test_the_rule_editor_keeps_the_order_and_otherwise(typed, tmp_path):
+    desk = open_desk(write_fuel_office(tmp_path / "kantor"))
+    client = connect_owner(desk)
+    page = fromstring(client.get("/usulan/baru?jenis=keputusan&aturan=penyetuju").text)
+    (form,) = page.xpath("//form[@action='/usulan/baru']")
+    sent = client.post(form.action, data=dict(form.form_values()) | TERMS | typed)
+    assert sent.is_success, words(sent.text)
+    approve(desk, desk.rule_changes.read(1))
+
+    engine = Office.open(tmp_path / "kantor").engine
+    for litres, outcome in (("1", "kasi"), ("20,125", "kabag"), ("20,126", "bupati")):
+        result = engine.evaluate(build_claim(liter=litres, mendesak=False) | {"tanggal": "2027-01-04"})
+        assert result.keputusan[0].nilai == outcome
+    (decision,) = engine.on(date(2027, 1, 4)).regulation.sop["bbm"].baris["1"].keputusan
+    assert decision.is_ordered
+    written = [branch.teks for branch in decision.cabang]
+    assert written == ["liter <= batas_kecil", "liter <= 20,125", "mendesak = ya", "selain itu"]
