@@ -154,6 +154,8 @@ def describe_value(schema: dict[str, Any], shared: dict[str, Any]) -> str:
         return format_names(choice for choice in schema["enum"] if choice and isinstance(choice, str))
     if schema.get("format") == "date":
         return "date"
+    if '"format": "decimal"' in json.dumps(schema.get("anyOf")):
+        return "number"
     if "anyOf" in schema:
         return describe_value(schema["anyOf"][0], shared)
     kinds = schema.get("type", "")

@@ -73,7 +73,7 @@ def test_every_paper_is_listed():
 
 def test_nested_keys_are_listed_with_their_meaning_and_choices():
     tables = "\n".join(generate_keys())
-    assert "| `baris.keputusan.cabang.jika` | kondisi cabang |" in tables
+    assert "| `baris.keputusan.cabang.nilai` | nilai keputusan |" in tables
     assert "| `peran.NAME.lingkup` | paket yang dapat dibukanya | `kantor`, `unit`, `kelompok` |" in tables
     assert "| `tanggal` | hari kasus mulai | date |" in tables
     assert "| `penyedia.status_pph` | status PPh penyedia | `tarif umum`, " in tables
