@@ -51,3 +51,11 @@ def test_the_letter_lists_the_bids_that_the_rule_counted(folder):
     text = every_text(letter.content)
     assert "1 (satu) penawaran" in text
     assert [name for name in ("Jati", "Ulin", "Rotan") if name in text] == ["Rotan"]
+
+
+def test_the_smallest_decision_with_its_letter_is_short():
+    blocks = find_blocks("docs/integration/own-rules.md")
+    (shown,) = [block.code for block in blocks if block.code.startswith("# kantor/aturan/loan.yaml")]
+    lines = shown.splitlines()
+    assert len(lines) <= 11
+    assert max(map(len, lines)) <= 120

@@ -1,18 +1,11 @@
-parameter:
-  - {id: persen_wajar, judul: Batas kewajaran harga, tipe: persen, nilai: 80}
+parameter: [{id: persen_wajar, tipe: persen, nilai: 80}]
 fakta:
-  - id: harga_wajar
-    judul: Harga wajar terendah
-    tipe: rupiah
-    turunan: {nilai: persen_wajar dari paket.hps}
+  - {id: harga_wajar, tipe: rupiah, turunan: {nilai: persen_wajar dari paket.hps}}
   - id: jumlah_rendah
     judul: Banyaknya penawaran rendah
     tipe: jumlah
     turunan: {nilai: banyaknya p dalam penawar dengan p.harga < harga_wajar}
-  - id: perlu_klarifikasi
-    judul: Perlu klarifikasi harga
-    tipe: ya-tidak
-    turunan: {jika: jumlah_rendah > 0}
+  - {id: perlu_klarifikasi, tipe: ya-tidak, turunan: {jika: jumlah_rendah > 0}}
 dokumen:
   - {id: surat-harga-rendah, judul: Surat pemberitahuan harga penawaran rendah, jenis: surat}
 sop:
@@ -24,9 +17,8 @@ sop:
         pelaksana: {peran: pokja}
         keputusan:
           - id: harga-rendah
-            judul: Kewajaran harga
             cabang:
-              - {aturan: harga-rendah-ada, nilai: diklarifikasi, jika: perlu_klarifikasi = ya, hasil: {ambang: harga_wajar}}
-              - {aturan: harga-rendah-tiada, nilai: wajar, jika: perlu_klarifikasi = tidak}
+              - {nilai: diklarifikasi, jika: perlu_klarifikasi = ya, hasil: {ambang: harga_wajar}}
+              - {nilai: wajar, jika: selain itu}
         dokumen:
           - {id: surat-harga-rendah, jika: keputusan.harga-rendah = diklarifikasi}

@@ -1,6 +1,7 @@
 dua-rendah:
   status: selesai
   keputusan: {harga-rendah: diklarifikasi}
+  fakta: {jumlah_rendah: 2}
   hasil: {ambang: 704000000}
   dokumen: {surat-harga-rendah: 1}
 
