@@ -8,7 +8,7 @@ from pbj_rules.inputs.nodes import Node, WrittenNumber
 from pbj_rules.inputs.shapes import Place, shown
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.convention import FILE, ParseError
-from pbj_rules.values.numbers import MAX_PLACES, parse_decimal
+from pbj_rules.values.numbers import MAX_PLACES, drop_unit, parse_decimal
 
 __all__ = ["DecimalNumber"]
 
@@ -27,9 +27,9 @@ class DecimalNumber:
     def read(self, node: Node, place: Place) -> Any:
         raw = node.value
         if isinstance(raw, str | WrittenNumber):
-            raw = str(raw).strip().casefold().removesuffix(self.unit.casefold())
+            raw = str(raw)
         try:
-            number = parse_decimal(raw, FILE)
+            number = parse_decimal(drop_unit(raw, self.unit), FILE)
         except ParseError as error:
             message = f"{shown(node.value)} {error.reason or 'bukan bilangan'}"
             remedy = error.remedy or "tulis bilangannya saja, mis. 12,5"

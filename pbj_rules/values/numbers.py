@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from fractions import Fraction
 
 __all__ = [
-    "MAX_PLACES", "OTHER_SIGN", "find_decimal_sign", "format_number", "is_ambiguous", "parse_count", "parse_decimal",
-    "parse_figures", "parse_number", "round_decimal", "to_decimal", "write_decimal",
+    "MAX_PLACES", "OTHER_SIGN", "drop_unit", "find_decimal_sign", "format_number", "is_ambiguous",
+    "parse_count", "parse_decimal", "parse_figures", "parse_number", "round_decimal", "to_decimal", "write_decimal",
 ]  # fmt: skip
 
 OTHER_SIGN: Final = {".": ",", ",": "."}
@@ -88,6 +88,15 @@ def parse_decimal(raw: object, convention: Convention) -> int | Decimal:
     if number != exact:
         raise ParseError(f"memuat lebih dari {MAX_PLACES} angka di belakang koma", "bulatkan dahulu")
     return number
+
+
+def drop_unit(raw: object, unit: str) -> object:
+    """Return a typed number without its own unit, as in `12,5 liter`. Raises ParseError for a percentage of it."""
+    if not isinstance(raw, str) or unit in ("", "%", "persen"):
+        return raw
+    if raw.strip().endswith("%"):
+        raise ParseError(f"adalah persentase, padahal yang diminta {unit}", "tulis bilangannya saja")
+    return raw.strip().casefold().removesuffix(unit.casefold())
 
 
 def round_decimal(number: int | Decimal | Fraction, places: int = MAX_PLACES) -> int | Decimal:

@@ -12,7 +12,7 @@ from pbj_rules.office.model import Office
 
 __all__ = ["list_cautions"]
 
-_SMALL_AMOUNT: Final = re.compile(r"Rp[1-9][0-9]?(?:[0-9]|\.[0-9]{3})?(?!\.?[0-9])")  # below Rp100.000
+_SMALL_AMOUNT: Final = re.compile(r"(?<!-)Rp[1-9][0-9]?(?:[0-9]|\.[0-9]{3})?(?!\.?[0-9])")  # below Rp100.000
 
 
 def list_cautions(office: Office, old: Target, new: Target, day: date) -> list[str]:

@@ -32,7 +32,10 @@ def derive_spacing(finding: ReadFinding, names: Mapping[str, str]) -> Spacing | 
     left, right = (values.get(getattr(side, "name", ""), side) for side in (tests[0].left, tests[0].right))
     bound, shift = _BOUNDS[tests[0].operator]
     if isinstance(left, Sum) and len(left.parts) == 2 and isinstance(left.parts[1], Literal):  # both days count
-        shift -= int(str(left.parts[1].value))
+        added = left.parts[1].value
+        if not isinstance(added, int):
+            return None
+        shift -= added
         left = left.parts[0]
     if left.type.kind is Kind.DAY:
         first, last = (right, left) if bound == "least" else (left, right)

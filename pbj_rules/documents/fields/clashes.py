@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator
+from typing import Any
 
 from pbj_rules.documents.fields.declared import Fields, key_of
 from pbj_rules.engine.regulation.library import shipped_regulations
@@ -35,7 +36,8 @@ def list_template_clashes(fields: Fields, variables: Container[str]) -> list[Pro
 def _list_parts(regulation: Regulation) -> Iterator[tuple[str, Position]]:
     """Yield the own parts of a case. Of several entries in one part the first comes last, so that it counts."""
     laws = shipped_regulations().values()
-    for entry in reversed([*regulation.isian_kasus.values(), *regulation.koleksi.values()]):
+    entries: list[Any] = [*regulation.isian_kasus.values(), *regulation.koleksi.values()]
+    for entry in reversed(entries):
         part, dot, _ = entry.id.partition(".")
         is_shipped = any(entry.id in law.isian_kasus or entry.id in law.koleksi for law in laws)
         if dot and part not in _SHARED_PARTS and not is_shipped:

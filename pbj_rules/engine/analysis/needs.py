@@ -93,6 +93,9 @@ def missing(engine: Engine | HasEngine, case: Case | Mapping[str, Any] | str | P
     needed = sorted((found.needed(result, symbol) for symbol in found.askers), key=found.turn(result))
     if (fact := engine.ruling(case).menunggu) is not None:  # which law it is that asks for the others
         needed.insert(0, Needed.alone(fact, result.jalur[0], 1, now=True))
+    for awaited in result.menunggu:  # no decision asks for a fact that only a paper prints
+        if all(entry.fakta.id != awaited.fakta for entry in needed):
+            needed.insert(0, Needed.alone(found.walks.regulation.fakta[awaited.fakta], awaited.baris, 1, now=True))
     if found.walks.regulation.calculates or found.lacking:
         reasons = engine.explain_waiting(case)
         needed = [evolve(entry, sebab=reasons.get(entry.fakta.id, "")) for entry in needed]

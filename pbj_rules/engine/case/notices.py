@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 LAW: Final = "regulasi"
 BLACKLIST: Final = "daftar_hitam"
 OFFICE_LAW: Final = "hukum-kantor"
+DOUBTFUL_CALCULATION: Final = "hitungan-diragukan"  # its place is the id of a row
 DOUBTFUL_MATCH: Final = "daftar-hitam-ragu"
 
 

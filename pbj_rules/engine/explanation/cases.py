@@ -14,6 +14,7 @@ from pbj_rules.engine.language.check_saying import say_calculation
 from pbj_rules.engine.language.python import compile_condition
 from pbj_rules.engine.language.saying import say, say_reason, say_value
 from pbj_rules.engine.language.tree import Condition, Kind, Or, symbols_of
+from pbj_rules.engine.language.writing import negate
 from pbj_rules.engine.regulation.citations import Basis, Citation
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.derivations import list_derived
@@ -202,10 +203,14 @@ def readings_used(of: Iterable[Keputusan | Dokumen]) -> list[str]:
 
 def _explain_branch(decision: Decision, taken: Branch, premises: Mapping[str, Any]) -> str:
     """Return why a branch was taken, by its condition as it is written."""
+    stated = [branch for branch in decision.cabang if not branch.is_otherwise]
+    if taken.is_otherwise and not stated:
+        return "selalu berlaku"
     if taken.is_otherwise:
-        return "selain itu: tidak ada cabang lain yang berlaku" if decision.cabang[1:] else "selalu berlaku"
+        denials = "; ".join(_reason(negate(branch.written), premises) for branch in stated)
+        return f"selain itu: tidak ada cabang lain yang berlaku ({denials})"
     reason = _reason(taken.written, premises)
-    if decision.is_ordered and taken is not decision.cabang[0]:
+    if decision.is_ordered and taken is not stated[0]:
         return f"{reason}; cabang sebelumnya tidak berlaku"
     return reason
 

@@ -182,7 +182,9 @@ class Calculator:
         if isinstance(value, date) and value < FIRST_DAY:
             return f"hasilnya sebelum {say_value(FIRST_DAY)}"
         if not isinstance(value, date) and value < 0:
-            return "hasilnya kurang dari nol"
+            if isinstance(self.calculation.most, int) and -value <= self.calculation.most:  # no branch holds for it
+                return "hasilnya kurang dari nol"
+            return f"hasilnya di bawah -{say_value(self.calculation.most, self.calculation.kind)}"
         return f"hasilnya melampaui {say_value(self.calculation.most, self.calculation.kind)}"
 
     def _name_inputs(self) -> str:

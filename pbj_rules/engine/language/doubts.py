@@ -6,6 +6,7 @@ Such an expression still loads, because stored packages rest on its value. Each 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.engine.language.saying import say_value
@@ -47,6 +48,7 @@ __all__ = ["find_doubt", "find_mixed_units"]
 
 _PERIODS: Final = (*DAY_UNITS, MONTHS, YEARS)
 _WITHOUT_UNIT: Final = ("", BARE, RATIO)
+_HUNDREDTH: Final = Decimal("0.01")
 _NAME_THE_UNIT: Final = "tulis `satuan: hari kerja`, `hari kalender`, `bulan` atau `tahun`"
 
 
@@ -127,6 +129,8 @@ def _doubt_hundred(factors: Sequence[Expression]) -> str:
     """Doubt `harga kali p dibagi 100` and `harga kali 100 dibagi p`: a percentage is a hundredth already."""
     hundreds = [factor for factor in factors if is_number(factor, HUNDRED)]
     for share in filter(_holds_percentage, factors):
+        if any(is_number(factor, _HUNDREDTH) for factor in factors):
+            return f"persentase {_name_part(share)} sudah berarti perseratus; hapus `0,01` di sini"
         if any(isinstance(hundred, Divisor) != isinstance(share, Divisor) for hundred in hundreds):
             return (
                 f"persentase {_name_part(share)} sudah berarti perseratus, tetapi dihitung lagi dengan 100; "
@@ -188,7 +192,9 @@ def _doubt_declared_type(tree: Expression, declared: Type) -> str:
     """Doubt a fact that is declared as something else than its expression gives."""
     is_share = tree.type.kind is Kind.SHARE
     if declared.kind is Kind.SHARE and not is_share and tree.type.unit != RATIO and not is_number(tree, 0):
-        return "hitungan ini memberi bilangan biasa, bukan persentase; hapus `kali 100`, atau tulis `dibagi 100`"
+        return (
+            "hitungan ini memberi bilangan biasa, bukan persentase; tulis `dibagi 100`, atau hapus `kali 100` bila ada"
+        )
     if declared.kind is not Kind.SHARE and is_share:
         return "hitungan ini memberi persentase, sehingga 80% menjadi 0,8; tulis `tipe: persen`"
     if {declared.unit, _get_unit(tree.type)} == {WORKING_DAYS, CALENDAR_DAYS}:

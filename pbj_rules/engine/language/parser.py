@@ -226,6 +226,8 @@ class Parser(Generic[Tree]):
     def end(self, parsed: Part) -> Part:
         if self.token.text.startswith("-"):
             raise self.error("tanda `-` tidak mengurangi", remedy="tulis `dikurangi`")
+        if self.token.text == "dari":
+            raise self.error("`dari` berlebih", remedy="sebelum `dari` harus persentase; untuk yang lain tulis `kali`")
         if self.token.kind != END:
             raise self.error(f"`{self.token.text}` berlebih", expected="dan, atau, atau akhir kondisi")
         return parsed

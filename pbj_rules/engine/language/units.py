@@ -7,6 +7,7 @@ units that meet fit together is for `doubts` to say.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from decimal import Decimal
 from typing import Final
 
 from pbj_rules.engine.language.statements import Divisor, Expression, Subtrahend
@@ -52,7 +53,7 @@ def is_days(of: Type) -> bool:
     return of.kind is Kind.DAYS or of.unit in DAY_UNITS
 
 
-def is_number(part: Expression, number: int) -> bool:
+def is_number(part: Expression, number: int | Decimal) -> bool:
     """Return whether a part is this bare number, also after `dikurangi` or `dibagi`."""
     if isinstance(part, Subtrahend | Divisor):
         part = part.part
@@ -117,6 +118,8 @@ def infer_part_type(whole: Type) -> Type:
 def infer_fact_type(declared: Type, calculated: Type) -> Type:
     """Return the type of a calculated fact that states no unit, or only `hari`."""
     if calculated.unit in DAY_UNITS:
+        return Type(declared.kind, unit=calculated.unit)
+    if declared.unit == PLAIN_DAYS and calculated.unit not in ("", BARE, RATIO):  # an unknown period stays unknown
         return Type(declared.kind, unit=calculated.unit)
     if declared.unit or calculated.unit == BARE:
         return declared

@@ -179,7 +179,7 @@ class _BranchCondition(Expression):
 
 def is_otherwise(text: str) -> bool:
     """Return whether a branch's `jika` says that it holds when no other does."""
-    return text.casefold().split() == OTHERWISE.split()
+    return text.casefold().replace("_", " ").replace("-", " ").split() == OTHERWISE.split()
 
 
 CONDITION: Final = Expression()

@@ -64,9 +64,10 @@ def test_another_engine_takes_the_same_branches_from_the_process(fuel, spiff):
     assert spiff.walk(regulation, fuel.engine.read(build_claim(liter=20))).status == "menunggu"
 
 
-def test_the_process_does_not_wait_for_a_later_branchs_fact(fuel, spiff):
+def test_the_process_asks_all_facts_of_a_row_at_once(fuel, spiff):
+    """A stated limit of the export: a missing fact must never be taken for "no"."""
     case = fuel.engine.read(build_claim(liter=1))
-    assert spiff.walk(fuel.engine.regulation, case).rows == fuel.engine.evaluate(case).jalur == ("bbm/1", "bbm/2")
+    assert spiff.walk(fuel.engine.regulation, case).status == "menunggu"
 
 
 @pytest.mark.parametrize(

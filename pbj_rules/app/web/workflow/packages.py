@@ -305,6 +305,7 @@ def _package(
         "tinjauan": next(iter(signatures(package)), None),
         "catatan_terbuka": count_open(history),
         "hitam": screen_package(package),
+        "diragukan": [text for _, text in package.office.engine.list_step_warnings(package.typed)],
         "perlu_diperiksa": list_due_findings(package),
         "lalu": next((one for one in decisions if one.answered), None),
         "otomatis": decided.list_latest_automatic(decisions),
