@@ -152,23 +152,47 @@ def find_date(text: str) -> FoundDate:
     >>> find_date("31 Juni 2020 pukul 10.00").problem
     '“31 juni 2020” tidak ada dalam kalender'
     """
+    days = []
+    for found in _match_dates(_space_dates(text)):
+        try:
+            days.append(_build_date(found, FORM))
+        except ParseError as error:
+            return FoundDate(problem=f"“{found[0]}” {error.reason}")
+    return FoundDate(tuple(days))
+
+
+def drop_dates(text: str) -> str:
+    """Return prose in lower case without its dates. One that is joined to a word by a hyphen is part of a code.
+
+    >>> drop_dates("INV-2026-12-03 (3 Des 2026)")
+    'inv-2026-12-03 ()'
+    """
+    text = _space_dates(text)
+    for found in reversed(_match_dates(text)):
+        before = text[: found.start()]
+        if not re.search(r"\w-$", before):
+            text = before + text[found.end() :]
+    return text
+
+
+def _space_dates(text: str) -> str:
     text = re.sub(r"\b(s\.d\.?|s/d|tgl\.)", r"\1 ", normalize_text(text))
-    text = re.sub(r"([ /]20[0-9]{2})-(?=[0-9]{1,2}(?:/| [a-z]{3,9} 20))", r"\1 - ", text)  # a range without spaces
+    return re.sub(r"([ /]20[0-9]{2})-(?=[0-9]{1,2}(?:/| [a-z]{3,9} 20))", r"\1 - ", text)  # a range without spaces
+
+
+def _match_dates(text: str) -> list[re.Match[str]]:
+    """Return the dates of a text in order. Of two that overlap, the first counts."""
     matches = [
         found
         for form in _FORMS
         for found in re.finditer(rf"(?<![\w/])(?<![0-9][.:]){form}(?![0-9/]|[-.][0-9]|[a-su-z])", text)
         if _is_date_in_prose(found)
     ]
-    days, end = [], 0
+    apart: list[re.Match[str]] = []
     for found in sorted(matches, key=lambda found: found.start()):
-        if found.start() >= end:
-            end = found.end()
-            try:
-                days.append(_build_date(found, FORM))
-            except ParseError as error:
-                return FoundDate(problem=f"“{found[0]}” {error.reason}")
-    return FoundDate(tuple(days))
+        if not apart or found.start() >= apart[-1].end():
+            apart.append(found)
+    return apart
 
 
 def _is_date_in_prose(found: re.Match[str]) -> bool:

@@ -117,6 +117,7 @@ class Endings:
     semua_gugur: tuple[Ending, ...] = key(TupleOf(Made(Ending)))
     penghentian: tuple[Termination, ...] = key(TupleOf(Made(Termination)))
     susulan: tuple[FollowUp, ...] = key(TupleOf(Made(FollowUp)))
+    saldo: tuple[FollowUp, ...] = key(TupleOf(Made(FollowUp)), "yang masih ditahan atau ditagih, untuk rekap")
     tetap: tuple[str, ...] = key(_NAMES)
     hapus: tuple[str, ...] = key(_NAMES)
     disalin: tuple[str, ...] = key(_NAMES)

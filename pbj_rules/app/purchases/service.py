@@ -28,7 +28,7 @@ from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import UNCHOSEN
+from pbj_rules.office.issuing.doubts import UNCHOSEN, drop_advice
 from pbj_rules.values.parse import parse_value
 
 # Issue the caller's own papers, or all in their owners' names; keep a draft; go the ordinary way.
@@ -128,7 +128,12 @@ class Purchases:
             file["alasan"] = of_checks
         # The rules know no check for the plan line or a doubtful date, so the history keeps those reasons.
         others = (one for one in screen.doubts if one.field in reasons and not one.field.startswith("alasan."))
-        note = " · ".join(f"{screen.describe(one)} Alasan: {reasons[one.field]}" for one in others)
+        explained = []
+        for doubt in others:
+            sentence = drop_advice(screen.describe(doubt))
+            stop = "" if sentence.endswith((".", "?")) else "."
+            explained.append(f"{sentence}{stop} Alasan: {reasons[doubt.field]}")
+        note = " · ".join(explained)
         names = (f"{file['kasus']} ({number})" if number > 1 else file["kasus"] for number in count(1))
         access.kept.cases.lock_named([file["kasus"]])
         file["kasus"] = next(name for name in names if access.kept.cases.find(name) is None)

@@ -12,19 +12,21 @@ from typing import Any, Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.packages.printed_amounts import read_payment
+from pbj_rules.app.packages.endings import load_endings
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.recap_model import Recap, RecapEntry
+from pbj_rules.app.records.recap_taxes import describe_correction, describe_taxes, recover_details
 from pbj_rules.documents.fields.payments import Payments
+from pbj_rules.documents.finals.printed_amounts import read_payment
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.package_list.filters import CANCELLED
 from pbj_rules.office.store.package_list.search import fold_words, join_words
 from pbj_rules.office.store.package_list.summaries import from_sen
-from pbj_rules.office.store.payments.queries import PaymentQueries, PaymentRow
-from pbj_rules.office.store.payments.table import complete_payment, save_payment
+from pbj_rules.office.store.payments.queries import PaymentQueries, PaymentRow, load_file, load_own_values
+from pbj_rules.office.store.payments.table import complete_payment, save_details, save_payment
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.npwp import canonical_npwp, parse_npwp
 
@@ -65,9 +67,12 @@ class Recaps:
     @use_own_arithmetic
     def export(self, tahun: int | None = None, bulan: int | None = None, **filters: str) -> bytes:
         """Return what `read` finds as an Excel file, with a sheet for each kind of subtotal. Raises InputError."""
+        from pbj_rules.app.records.outstanding import list_outstanding
         from pbj_rules.app.records.recap_workbook import write_recap
 
-        return write_recap(self.read(tahun, bulan, **filters), self.session.now().date(), filters)
+        recap = self.read(tahun, bulan, **filters)
+        owed = list_outstanding(self.session, _list_last_payments(self.session, filters))
+        return write_recap(recap, self.session.now().date(), filters, owed)
 
 
 @use_own_arithmetic
@@ -79,6 +84,17 @@ def list_paid(session: Session, package: int) -> list[RecapEntry]:
         return rows, rows
 
     return [entry for entry in _list_entries(session, select) if not entry.sebab]
+
+
+def _list_last_payments(session: Session, filters: Mapping[str, str]) -> list[RecapEntry]:
+    """Return the last payment of each package, of any year, that may still hold or claim something."""
+
+    def select(queries: PaymentQueries, _: Payments) -> _Rows:
+        return queries.list_of_running({rule.naskah for rule in load_endings().saldo}), []
+
+    last = {entry.kasus: entry for entry in _list_entries(session, select)}
+    recap = Recap(session.now().year, None, tuple(last.values()), ())
+    return list(filter_recap(session.office(), recap, **filters).pembayaran)
 
 
 def _select_period(queries: PaymentQueries, terms: Payments, period: tuple[date, date]) -> _Rows:
@@ -93,11 +109,16 @@ def _list_entries(session: Session, select: Callable[[PaymentQueries, Payments],
             queries, digest = PaymentQueries(access.kept.connection, terms.papers, access.scope), _digest(terms)
             rows, related = select(queries, terms)
             unread = [row for row in (*rows, *related) if row.labels not in ("", digest) or row.pph_kind is None]
-            if not unread:
+            undetailed = [row for row in rows if row.details is None]
+            if not unread and not undetailed:
                 rows = _drop_secret(access, rows)
+                replaced = queries.list_replaced(rows)
                 break
-        _read_files(office, terms, unread)
-    return list(_build_entries(office, terms, rows, _find_repeats(related, terms.repeats)))
+        if unread:
+            _read_files(office, terms, unread)
+        else:
+            _read_details(office, terms, undetailed)
+    return list(_build_entries(office, terms, rows, _find_repeats(related, terms.repeats), replaced))
 
 
 def filter_recap(
@@ -147,7 +168,7 @@ def _read_files(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> 
         found = {}
         with office.store.reading() as kept:
             for row in rows[start : start + _BATCH]:
-                content, letterhead = PaymentQueries(kept.connection, (), None).load_file(row.id)
+                content, letterhead = load_file(kept.connection, row.id)
                 payment = read_payment(content, terms.labels, terms.forms[row.paper][0])
                 found[row.id] = (
                     row,
@@ -159,6 +180,15 @@ def _read_files(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> 
                     complete_payment(kept.connection, row.id, payment)
                 else:
                     save_payment(kept.connection, row.id, payment, _digest(terms))
+
+
+def _read_details(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> None:
+    """Store the tax details of payments that were issued without them."""
+    for start in range(0, len(rows), _BATCH):
+        with office.store.writing() as kept:
+            for row in rows[start : start + _BATCH]:
+                values = load_own_values(kept.connection, row.id)
+                save_details(kept.connection, row.id, recover_details(row, terms.details, values))
 
 
 def _drop_secret(access: Access, rows: list[PaymentRow]) -> list[PaymentRow]:
@@ -185,7 +215,11 @@ def _find_repeats(rows: Sequence[PaymentRow], repeats: Mapping[str, Sequence[str
 
 
 def _build_entries(
-    office: Office, terms: Payments, rows: Sequence[PaymentRow], repeated: set[int]
+    office: Office,
+    terms: Payments,
+    rows: Sequence[PaymentRow],
+    repeated: set[int],
+    replaced: Mapping[int, tuple[Any, ...]],
 ) -> Iterator[RecapEntry]:
     titles, suppliers = terms.titles, _name_suppliers(rows)
     units = {
@@ -202,12 +236,15 @@ def _build_entries(
         reason, kinds = _find_reason(row, repeated), _split_pph(row)
         if row.closed == CANCELLED and not reason:
             note = note or _PAID
+        details = describe_taxes(row)
+        if row.id in replaced:
+            details |= describe_correction(row, *replaced[row.id])
         yield RecapEntry(
             row.package, row.case_name, row.title, row.paper, titles.get(row.paper, "Pembayaran"), row.number, row.day,
             units[row.unit] or "", row.account, suppliers[row.supplier, row.npwp], row.npwp,
             from_sen(gross), from_sen(ppn), from_sen(pph), from_sen(other), from_sen(net),
             note, reason,
-            " dan ".join(kinds) or None, from_sen(row.fine), kinds,
+            " dan ".join(kinds) or None, from_sen(row.fine), kinds, **details,
         )  # fmt: skip
 
 

@@ -16,9 +16,11 @@ from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.formatting import MONTHS
 
 __all__ = [
+    "CHANGED_AMOUNTS",
     "GROUPINGS",
     "MONEY",
     "REASONS",
+    "TAX_DETAILS",
     "Recap",
     "RecapEntry",
     "RecapTotal",
@@ -32,6 +34,17 @@ MONEY: Final = {"bruto": "Bruto", "ppn": "PPN", "pph": "PPh", "potongan_lain": "
 GROUPINGS: Final = {
     "bulan": "Bulan", "perangkat_daerah": "Perangkat daerah", "kode_rekening": "Kode rekening", "penyedia": "Penyedia"
 }  # fmt: skip
+TAX_DETAILS: Final = {
+    "dasar_ppn": "Dasar PPN",
+    "ppn_persen": "Tarif PPN (%)",
+    "dasar_pph": "Dasar PPh",
+    "pph_persen": "Tarif PPh (%)",
+    "dasar_pph_bahan": "Dasar PPh 22 suku cadang",
+    "pph_bahan_persen": "Tarif PPh 22 suku cadang (%)",
+    "ppnbm": "PPnBM dalam potongan lain",
+    "pajak_daerah": "Pajak daerah dalam potongan lain",
+}
+CHANGED_AMOUNTS: Final = {"bruto": "Selisih bruto", "ppn": "Selisih PPN", "pph": "Selisih PPh"}
 # Why an issued payment paper does not count.
 REASONS: Final = {
     "dibatalkan": "Paketnya dibatalkan",
@@ -52,6 +65,11 @@ class RecapEntry(NamedTuple):
         sebab: Why it does not count, a key of `REASONS`; empty if it counts.
         jenis_pph: Such as ``PPh 22``; None without PPh. ``pph_menurut_jenis`` divides ``pph`` by kind.
         denda: The part of ``potongan_lain`` that is a fine.
+        cara_pembayaran: Such as ``UP`` or ``LS``.
+        dasar_ppn: With ``ppn_persen``, and likewise for PPh and the PPh on parts: None if nothing was withheld or
+            the paper does not say. A rate is None too if the amount was typed otherwise.
+        pajak_daerah: With ``ppnbm``, part of ``potongan_lain``.
+        koreksi_atas: The number of the paper that it replaces. ``selisih`` is what that changed, by amount.
     """
 
     kasus: int | None
@@ -75,13 +93,25 @@ class RecapEntry(NamedTuple):
     jenis_pph: str | None = None
     denda: int | Decimal | None = None
     pph_menurut_jenis: Mapping[str, int | Decimal] = {}
+    cara_pembayaran: str | None = None
+    dasar_ppn: int | Decimal | None = None
+    ppn_persen: int | Decimal | None = None
+    dasar_pph: int | Decimal | None = None
+    pph_persen: int | Decimal | None = None
+    dasar_pph_bahan: int | Decimal | None = None
+    pph_bahan_persen: int | Decimal | None = None
+    ppnbm: int | Decimal | None = None
+    pajak_daerah: int | Decimal | None = None
+    koreksi_atas: str | None = None
+    selisih: Mapping[str, int | Decimal] = {}
 
     def to_dict(self) -> dict[str, Any]:
         """Return it as JSON values."""
         values = self._asdict()
         values["kasus"], values["tanggal"] = self.kasus and str(self.kasus), self.tanggal.isoformat()
         values["pph_menurut_jenis"] = written_value(dict(self.pph_menurut_jenis))
-        for name in (*MONEY, "denda"):
+        values["selisih"] = written_value(dict(self.selisih))
+        for name in (*MONEY, "denda", *TAX_DETAILS):
             if type(values[name]) is Decimal:
                 values[name] = written_value(values[name])
         return values

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
+from operator import attrgetter
 from typing import Any, Final
 
+from pbj_rules.app.records.outstanding import Outstanding
 from pbj_rules.app.records.recap_model import (
+    CHANGED_AMOUNTS,
     GROUPINGS,
     MONEY,
     REASONS,
+    TAX_DETAILS,
     Recap,
     RecapEntry,
     RecapTotal,
@@ -26,12 +30,19 @@ _AMOUNTS: Final = dict.fromkeys(MONEY.values(), 20)
 _COLUMNS: Final = {
     "Tanggal": 13, "Nomor": 28, "Naskah": 20, "Paket": 36, "Perangkat daerah": 26, "Kode rekening": 22,
     "Penyedia": 28, "NPWP": 25, **_AMOUNTS, "Catatan": 30, "Jenis PPh": 20, "Denda dalam potongan lain": 20,
+    "Cara pembayaran": 14, **dict.fromkeys(TAX_DETAILS.values(), 20),
+    "Koreksi atas": 28, **dict.fromkeys(CHANGED_AMOUNTS.values(), 20),
 }  # fmt: skip
 _MONEY: Final = "#,##0.00_)"
-_FORMATS: Final = {"Tanggal": "dd/mm/yyyy_)", **dict.fromkeys((*_AMOUNTS, "Denda dalam potongan lain"), _MONEY)}
+_MORE_AMOUNTS: Final = [title for name, title in (TAX_DETAILS | CHANGED_AMOUNTS).items() if "persen" not in name]
+_FORMATS: Final = {
+    "Tanggal": "dd/mm/yyyy_)",
+    **dict.fromkeys((*_AMOUNTS, "Denda dalam potongan lain", *_MORE_AMOUNTS), _MONEY),
+}
+_get_details: Final = attrgetter("cara_pembayaran", *TAX_DETAILS, "koreksi_atas")
 
 
-def write_recap(recap: Recap, today: date, filters: Mapping[str, str]) -> bytes:
+def write_recap(recap: Recap, today: date, filters: Mapping[str, str], owed: Sequence[Outstanding] = ()) -> bytes:
     """Return the workbook. The first sheet has no total row, so that it can be sorted, filtered and summed."""
     sheets = [LongSheet("Pembayaran", _COLUMNS, list(map(_list_cells, recap.pembayaran)), _FORMATS)]
     for grouping, title in GROUPINGS.items():
@@ -45,12 +56,29 @@ def write_recap(recap: Recap, today: date, filters: Mapping[str, str]) -> bytes:
     about += [(GROUPINGS.get(name, "Kata yang dicari"), value) for name, value in filters.items() if value]
     about += [(f"Tidak dihitung: {REASONS[key].lower()}", f"{n} naskah") for key, n in recap.count_left_out().items()]
     sheets.append(LongSheet("Keterangan", {"Hal": 60, "Isi": 40}, about))
+    sheets.append(_build_outstanding_sheet(owed, today))
     return pack_sheets(sheets, f"Rekap pembayaran {recap.period}", today)
 
 
 def _list_cells(one: RecapEntry) -> tuple[Any, ...]:
     about = (one.tanggal, one.nomor, one.judul, one.paket, one.perangkat_daerah, one.kode_rekening, one.penyedia)
-    return *about, one.npwp, *get_amounts(one), REASONS.get(one.sebab, one.catatan), one.jenis_pph, one.denda
+    amounts = (*get_amounts(one), REASONS.get(one.sebab, one.catatan), one.jenis_pph, one.denda)
+    return *about, one.npwp, *amounts, *_get_details(one), *map(one.selisih.get, CHANGED_AMOUNTS)
+
+
+def _build_outstanding_sheet(owed: Sequence[Outstanding], today: date) -> LongSheet:
+    rows: list[tuple[Any, ...]] = []
+    totals: dict[str, Any] = {}
+    for payment, title, amount in owed:
+        supplier = (payment.penyedia, payment.npwp)
+        rows.append((title, amount, today, payment.paket, payment.perangkat_daerah, *supplier, payment.nomor))
+        if amount is not None:
+            totals[title] = totals.get(title, 0) + amount
+    for title, total in totals.items():
+        rows.append((f"Jumlah {title.lower()}", total, today, None, None, None, None, None))
+    columns = {"Hal": 30, "Sisa": 20, "Keadaan pada": 14, "Paket": 36, "Perangkat daerah": 26, "Penyedia": 28}
+    columns |= {"NPWP": 25, "Pembayaran terakhir": 28}
+    return LongSheet("Retensi dan utang", columns, rows, {"Sisa": _MONEY, "Keadaan pada": _FORMATS["Tanggal"]})
 
 
 def _build_kinds_sheet(recap: Recap) -> LongSheet:

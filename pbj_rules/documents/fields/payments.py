@@ -4,14 +4,19 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping
+from datetime import date
 from decimal import Decimal
+from functools import partial
 from typing import Any, Final
+
+from attrs import evolve, field
 
 from pbj_rules.documents.fields.check_terms import PAPER
 from pbj_rules.engine.regulation.known import ID
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Integer, MapOf, Place, Text, TupleOf
 from pbj_rules.runtime.records import frozen
+from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["AMOUNTS", "TEXTS", "Payment", "PaymentForm", "PaymentLabels", "Payments", "name_pph"]
 
@@ -25,7 +30,8 @@ _LABELS: Final = TupleOf(Text(longest=300))
 class Payment:
     """What a paper pays, and to whom. An amount that it does not print is None; ``bruto`` is 0 if it pays nothing.
 
-    ``pph_bahan``: the part of ``pph`` that is of another kind, ``jenis_pph_bahan``.
+    ``pph_bahan``: the part of ``pph`` that is of another kind, ``jenis_pph_bahan``. ``tagihan``: the supplier's
+    invoice, as the paper cites it. ``rincian``: what the tax deposit needs, by the keys of `Payments.details`.
     """
 
     bruto: int | Decimal | None = None
@@ -40,6 +46,8 @@ class Payment:
     jenis_pph: str = ""
     pph_bahan: int | Decimal | None = None
     jenis_pph_bahan: str = ""
+    tagihan: str = ""
+    rincian: Mapping[str, Any] = field(factory=dict)
 
 
 @frozen(kw_only=True)
@@ -75,6 +83,7 @@ class PaymentLabels:
     npwp: tuple[str, ...] = key(_LABELS, default=())
     kode_rekening: tuple[str, ...] = key(_LABELS, default=())
     perangkat_daerah: tuple[str, ...] = key(_LABELS, default=())
+    tagihan: tuple[str, ...] = key(_LABELS, default=())  # a row's label, or the opening of a paragraph
     settlement: tuple[str, ...] = key(_LABELS, default=(), name="perhitungan_akhir")
 
 
@@ -83,6 +92,7 @@ class Payments:
     """The forms by paper. ``repeats``: for a paper, those that may print the same payment.
 
     ``earlier``: for a paper, its value that adds up the payments before it. ``added``: the entries that count there.
+    ``invoices``: for a paper, its entry that cites the supplier's invoice. ``details``: the variable of each detail.
     """
 
     forms: Mapping[str, tuple[PaymentForm, ...]] = key(
@@ -92,10 +102,18 @@ class Payments:
     repeats: Mapping[str, tuple[str, ...]] = key(MapOf(TupleOf(PAPER), ID.pattern), default={}, name="mengulang")
     earlier: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="terdahulu")
     added: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dijumlahkan")
+    invoices: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="tagihan")
+    details: Mapping[str, str] = key(MapOf(Text()), default={}, name="rincian")
     labels: PaymentLabels = key(Made(PaymentLabels), default=PaymentLabels(), name="label")
 
     def check(self, at: Place) -> None:
-        for name, papers in (("naskah", self.forms), ("mengulang", self.repeats), ("terdahulu", self.earlier)):
+        by_paper = {
+            "naskah": self.forms,
+            "mengulang": self.repeats,
+            "terdahulu": self.earlier,
+            "tagihan": self.invoices,
+        }
+        for name, papers in by_paper.items():
             for paper in papers:
                 at.known.validate("naskah", paper, at.at(name).at(paper))
 
@@ -106,29 +124,53 @@ class Payments:
 
     def extract(self, paper: str, printed: Collection[str], values: Mapping[str, Any]) -> Payment | None:
         """Return the payment in a paper's values, or None if it is no payment. ``printed``: what its template reads."""
-        if not (forms := self.forms.get(paper)):
+        forms = self.forms.get(paper)
+        if not forms:
             return None
+        payment = _read_amounts(forms, printed, values)
+        details = {}
+        for name, path in self.details.items():
+            value = _read_path(values, path, (int, Decimal, str))
+            if value is not None:
+                details[name] = value
+        return evolve(payment, tagihan=self.cite_invoice(paper, values), rincian=details)
 
-        def read(path: str, kinds: tuple[type, ...]) -> Any:
-            value: Any = values
-            for step in path.split("."):
-                value = value.get(step) if isinstance(value, Mapping) else None
-            return value if isinstance(value, kinds) else None  # not a blank
+    def cite_invoice(self, paper: str, values: Mapping[str, Any]) -> str:
+        """Return the supplier's invoice with its date, as a paper cites it; an empty text if it cites none."""
+        entry = self.invoices.get(paper)
+        if entry is None:
+            return ""
+        text = str(_read_path(values, entry, (str,)) or "")
+        day = _read_path(values, f"{entry}_tanggal", (date,))
+        return f"{text} tanggal {tanggal_panjang(day)}" if text and day else text
 
-        def read_amount(path: str) -> Any:
-            if not path:
-                return 0
-            return read(path, (int, Decimal)) if path.partition(".")[0] in printed else None
 
-        form = next((one for one in forms if all(read(name, (int,)) == one.when[name] for name in one.when)), None)
-        texts: dict[str, Any] = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
-        if form is not None:
-            amounts = {name: read_amount(getattr(form, name)) for name in AMOUNTS}
-            texts["jenis_pph"] = name_pph(read(form.jenis_pph, (str,)) or "")
-            texts["jenis_pph_bahan"] = name_pph(read(form.jenis_pph_bahan, (str,)) or "")
-            return Payment(**amounts, **texts, pph_bahan=read(form.pph_bahan, (int, Decimal)))
-        is_known = all(read(name, (int,)) is not None for one in forms for name in one.when)
-        return Payment(**dict.fromkeys(AMOUNTS, 0 if is_known else None), **texts)
+def _read_amounts(forms: tuple[PaymentForm, ...], printed: Collection[str], values: Mapping[str, Any]) -> Payment:
+    read = partial(_read_path, values)
+
+    def read_amount(path: str) -> Any:
+        if not path:
+            return 0
+        return read(path, (int, Decimal)) if path.partition(".")[0] in printed else None
+
+    form = next((one for one in forms if all(read(name, (int,)) == one.when[name] for name in one.when)), None)
+    texts: dict[str, Any] = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
+    if form is not None:
+        amounts = {name: read_amount(getattr(form, name)) for name in AMOUNTS}
+        texts["jenis_pph"] = name_pph(read(form.jenis_pph, (str,)) or "")
+        texts["jenis_pph_bahan"] = name_pph(read(form.jenis_pph_bahan, (str,)) or "")
+        return Payment(**amounts, **texts, pph_bahan=read(form.pph_bahan, (int, Decimal)))
+    is_known = all(read(name, (int,)) is not None for one in forms for name in one.when)
+    nothing: dict[str, Any] = dict.fromkeys(AMOUNTS, 0 if is_known else None)
+    return Payment(**nothing, **texts)
+
+
+def _read_path(values: Mapping[str, Any], path: str, kinds: tuple[type, ...]) -> Any:
+    """Return the value at a dotted path; None for a blank, or anything else of another kind."""
+    value: Any = values
+    for step in path.split("."):
+        value = value.get(step) if isinstance(value, Mapping) else None
+    return value if isinstance(value, kinds) else None
 
 
 def name_pph(text: str) -> str:

@@ -9,7 +9,7 @@ from typing import Final
 from attrs import field, frozen
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.issuing.doubts import DATE, Doubt, Level
+from pbj_rules.office.issuing.doubts import DATE, Doubt, Level, drop_advice
 
 NEEDS_REASON: Final = "perlu-alasan-terbit"
 
@@ -88,7 +88,7 @@ class Consent:
             elif demand is Demand.TICK and doubt.key not in self.confirmed:
                 unconfirmed.append(_ask_tick(doubt))
             elif demand is Demand.REASON:
-                summary = _describe(doubt).partition(". Bila ")[0]  # without the advice
+                summary = drop_advice(_describe(doubt))
                 explained.append(f"{summary}. Alasan: {self._get_reason(doubt)}")
         problems = unchanged or unconfirmed or self.list_unexplained(doubts)
         if problems:

@@ -44,7 +44,7 @@ __all__ = [
 ]
 
 # The number of the last of `upgrading.STEPS`.
-VERSION: Final = 11
+VERSION: Final = 12
 
 TABLES: Final = MetaData()
 LAYOUT: Final = Table("pbj_rules", TABLES, Column("versi", Integer, nullable=False))

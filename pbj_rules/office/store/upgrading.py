@@ -15,6 +15,7 @@ from pbj_rules.office.store.faults import newer_store, not_a_store
 from pbj_rules.office.store.numbers import Numbering
 from pbj_rules.office.store.package_list.listing import Listing
 from pbj_rules.office.store.package_list.listing_tables import TOTALS
+from pbj_rules.office.store.package_list.parties import PartyIndex
 from pbj_rules.office.store.shared.tables import SHARED
 from pbj_rules.office.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
@@ -106,6 +107,15 @@ def _migrate_to_11(connection: Connection) -> None:
     Listing(connection).renew_words()
 
 
+def _migrate_to_12(connection: Connection) -> None:
+    """Index the invoices that were paid, and give a supplier's two forms of one tax number one key."""
+    from pbj_rules.office.store.payments.migration import index_invoices  # loads the Word reader
+
+    extend_tables(connection)
+    index_invoices(connection)
+    PartyIndex(connection).renew_keys()
+
+
 def _take_numbers(connection: Connection) -> list[dict[str, Any]]:
     """Return the rows of the old table of numbers and drop it; corrections came with version 4."""
     old = connection.exec_driver_sql(f"SELECT * FROM {NUMBERS.name} ORDER BY kantor, naskah, tahun, urut").mappings()
@@ -139,5 +149,6 @@ STEPS: Final[dict[int, Callable[[Connection], None]]] = {
     9: extend_tables,  # the event log starts empty; earlier acts are in each package's history
     10: extend_tables,  # the recap completes its rows from their Word files
     11: _migrate_to_11,
+    12: _migrate_to_12,
 }
 assert list(STEPS) == list(range(7, VERSION + 1))

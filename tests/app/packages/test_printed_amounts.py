@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from pbj_rules import Office
-from pbj_rules.app.packages.printed_amounts import read_amounts, read_payment
+from pbj_rules.documents.finals.printed_amounts import read_amounts, read_payment
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.fields.payments import prepare
 

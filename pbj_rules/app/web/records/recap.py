@@ -9,7 +9,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import JSONResponse
 
 from pbj_rules.app.records.recap import filter_recap
-from pbj_rules.app.records.recap_model import GROUPINGS, MONEY, REASONS, name_group, sum_fines, sum_pph
+from pbj_rules.app.records.recap_model import GROUPINGS, MONEY, REASONS, TAX_DETAILS, name_group, sum_fines, sum_pph
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import READING, gives
 from pbj_rules.app.web.files import describe_download, send_download
@@ -39,8 +39,12 @@ _ENTRIES: Final = describe_list(
     kasus=OPTIONAL_TEXT | {"description": "id paket; null bila terbit dari berkas kasus"},
     jenis_pph=OPTIONAL_TEXT | {"description": "mis. PPh 22; null tanpa PPh"},
     sebab={"enum": ["", *REASONS], "description": "mengapa tidak dihitung"},
+    cara_pembayaran=OPTIONAL_TEXT | {"description": "mis. UP atau LS"},
+    koreksi_atas=OPTIONAL_TEXT | {"description": "nomor naskah yang digantikannya"},
+    selisih=describe_map(AMOUNT) | {"description": "bruto, ppn, dan pph dikurangi yang digantikannya"},
     **_AMOUNTS,
     **_KINDS,
+    **dict.fromkeys(TAX_DETAILS, AMOUNT),
 )
 _TOTAL: Final = describe_object(banyak=INTEGER, tak_terbaca=INTEGER, **_AMOUNTS)
 _RECAP: Final = describe_object(

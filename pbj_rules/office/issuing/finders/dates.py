@@ -10,6 +10,7 @@ from typing import Final
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
+from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.doubts import (
     BACKDATED,
@@ -47,12 +48,15 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
     is_purchase = any(production.id == purchase_order for production in view.productions)
     new_names = subject.new_names
     later_days = _find_far_later_days(subject)
+    questioned_days = _list_questioned_days(subject)
     for paper in subject.papers:
         if paper.day is None:
             continue
         needs_budget = is_purchase or paper.key.id in payments
         last_year = partial(_find_contract_year, subject, paper)
-        oddities = _list_oddities(paper.day, subject.today, view.typed, last_year, needs_budget=needs_budget)
+        oddities = ["sesudah hari ini"] if paper.day > subject.today else []
+        if paper.day not in questioned_days:
+            oddities += _list_odd_years(paper.day, view.typed, last_year, needs_budget=needs_budget)
         places: tuple[str, ...] = ()
         if _is_backdated_by_default(subject, paper):
             oddities.append(_UNSTATED_DAY)
@@ -66,6 +70,19 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
             yield Doubt(
                 DATE, level, text, (paper.name,), paper.day.isoformat(), places, spares_programs=is_only_overtaken
             )
+
+
+def _list_questioned_days(subject: Subject) -> set[date | None]:
+    """Return the days of the payments whose budget year a finding already speaks of."""
+    definitions = subject.templates.definitions
+    days = set()
+    for paper in subject.papers:
+        if paper.key.id not in definitions.payments.papers:
+            continue
+        for finding in subject.get_view(paper).findings:
+            if finding.id in definitions.findings.about_year and paper.key in map(find_paper, finding.tempat):
+                days.add(paper.day)
+    return days
 
 
 def _find_far_later_days(subject: Subject) -> dict[str, date]:
@@ -137,15 +154,13 @@ def _find_contract_year(subject: Subject, paper: Candidate) -> int:
     return end.year
 
 
-def _list_oddities(
-    day: date, today: date, case: Case, find_last_year: Callable[[], int], *, needs_budget: bool
-) -> list[str]:
-    """Return what is odd about a paper's date.
+def _list_odd_years(day: date, case: Case, find_last_year: Callable[[], int], *, needs_budget: bool) -> list[str]:
+    """Return what is odd about the year of a paper's date.
 
     ``find_last_year``: gives the year until which its contract runs. ``needs_budget``: it spends money, so it cannot
     precede the budget year.
     """
-    oddities = ["sesudah hari ini"] if day > today else []
+    oddities: list[str] = []
     if not (case.paket.get("tahun_anggaran") or case.paket.get(PROPOSED)):  # its papers print no budget year
         return oddities
     year = find_budget_year(case.paket, case.tanggal)

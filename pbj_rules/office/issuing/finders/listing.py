@@ -18,6 +18,7 @@ from pbj_rules.office.issuing.finders import (
     corrections,
     dates,
     findings,
+    invoices,
     other_packages,
     patterns,
     payments,
@@ -54,6 +55,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     dates.find_vacant_posts,
     corrections.find_unprinted_changes,
     payments.find_unissued_payments,
+    invoices.find_paid_invoices,
 ]
 
 

@@ -16,6 +16,7 @@ from pbj_rules.office.store.package_list.filters import Filter, match_columns
 from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS
 from pbj_rules.office.store.package_list.search import fold_words, match_prefix
 from pbj_rules.office.store.tables import FILES
+from pbj_rules.values.npwp import parse_npwp
 
 __all__ = ["PartyIndex", "pick_identity"]
 
@@ -60,6 +61,15 @@ class PartyIndex:
             self.connection.execute(delete(PARTIES).where(PARTIES.c.kasus == case))
             self.add({case: file})
 
+    def renew_keys(self) -> None:
+        """Index the cases again in which a supplier's key is not spelt as it would be today."""
+        outdated = set()
+        for row in self.connection.execute(select(PARTIES).where(PARTIES.c.tempat == "penyedia")).all():
+            if "npwp" in row.isi and not row.kunci.endswith(f" {_spell_number(row.isi)}"):
+                outdated.add(row.kasus)
+        for case in sorted(outdated):
+            self.change(case, self.connection.scalars(select(FILES.c.isi).where(FILES.c.kasus == case)).one())
+
     def find_keys(self, place: str, text: str, limit: int) -> list[str]:
         """Return the parties with words that begin as those of ``text``; without it, the latest at ``place``."""
         words = fold_words(re.sub(r"(?<=\d)[ .-](?=\d)", "", text)).split()
@@ -67,13 +77,18 @@ class PartyIndex:
             latest = self._select_visible().where(PARTIES.c.tempat == place).order_by(PARTIES.c.kasus.desc())
             keys = [row.kunci for row in self.connection.execute(latest.limit(_RECENT))]
         else:
-            query = select(PARTY_WORDS.c.kunci).where(
-                match_prefix(PARTY_WORDS.c.kata, f"{place.partition('.')[0]} {max(reversed(words), key=len)}"),
-                *(PARTY_WORDS.c.kunci.contains(f" {word}") for word in words),
-                self._select_visible().where(PARTIES.c.kunci == PARTY_WORDS.c.kunci).exists(),
-            )
-            keys = list(self.connection.scalars(query.order_by(*PARTY_WORDS.primary_key).limit(_RECENT)))
+            keys = self._match_words(place, words)
+            if not keys and re.fullmatch("0[0-9]+", words[-1]):  # an NPWP of 16 digits, which a key spells with 15
+                keys = self._match_words(place, [*words[:-1], words[-1][1:]])
         return list(dict.fromkeys(keys))[:limit]
+
+    def _match_words(self, place: str, words: list[str]) -> list[str]:
+        query = select(PARTY_WORDS.c.kunci).where(
+            match_prefix(PARTY_WORDS.c.kata, f"{place.partition('.')[0]} {max(reversed(words), key=len)}"),
+            *(PARTY_WORDS.c.kunci.contains(f" {word}") for word in words),
+            self._select_visible().where(PARTIES.c.kunci == PARTY_WORDS.c.kunci).exists(),
+        )
+        return list(self.connection.scalars(query.order_by(*PARTY_WORDS.primary_key).limit(_RECENT)))
 
     def list_cases(self, key: str, limit: int) -> list[int]:
         """Return the latest packages that name a party."""
@@ -130,5 +145,12 @@ def _extract_parties(file: Mapping[str, Any]) -> Iterator[tuple[tuple[str, str],
         kind = place.partition(".")[0]
         for one in given if isinstance(given, list) else [given]:
             if isinstance(one, Mapping) and (name := fold_words(str(one.get("nama") or ""))[:_LONGEST_NAME]):
-                number = re.sub(r"\D", "", str(one.get("npwp") or one.get("nip") or ""))
-                yield (place, f"{kind}{name} {number}".strip()), pick_identity(kind, one)
+                yield (place, f"{kind}{name} {_spell_number(one)}".strip()), pick_identity(kind, one)
+
+
+def _spell_number(record: Mapping[str, Any]) -> str:
+    """Return the digits of a NIP or NPWP. An NPWP that has a form of 15 digits is spelt in that form."""
+    npwp = parse_npwp(str(record.get("npwp") or ""))
+    if npwp is not None:
+        return npwp.removeprefix("0")
+    return re.sub(r"\D", "", str(record.get("npwp") or record.get("nip") or ""))

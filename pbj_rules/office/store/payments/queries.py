@@ -10,13 +10,17 @@ from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, func, select
 
 from pbj_rules.documents.fields.payments import AMOUNTS
+from pbj_rules.documents.finals.invoices import Invoice
+from pbj_rules.documents.papers.printed_values import PrintedValues
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.store.access import Membership
 from pbj_rules.office.store.package_list.filters import CANCELLED, Filter, match_columns
 from pbj_rules.office.store.package_list.listing_tables import LISTING
-from pbj_rules.office.store.payments.table import PAYMENTS
-from pbj_rules.office.store.tables import CASES, CLOSED, ISSUED
+from pbj_rules.office.store.package_list.summaries import from_sen
+from pbj_rules.office.store.payments.table import INVOICE_KEYS, INVOICES, PAYMENTS
+from pbj_rules.office.store.tables import CASES, CLOSED, ISSUED, ISSUED_VALUES
 
-__all__ = ["PaymentQueries", "PaymentRow"]
+__all__ = ["PaymentQueries", "PaymentRow", "load_file", "load_own_values"]
 
 
 class PaymentRow(NamedTuple):
@@ -47,6 +51,8 @@ class PaymentRow(NamedTuple):
     parts_pph_kind: str | None
     position: int
     paid: list[str] | None  # the papers of a cancelled package that were paid
+    details: dict[str, str] | None  # None until they are stored
+    replaces: str  # the number of the paper that it corrects
 
     @property
     def is_withdrawn(self) -> bool:
@@ -70,6 +76,13 @@ class PaymentQueries:
         """Return the papers of one package, by date."""
         return self._list(ISSUED.c.kasus == package)
 
+    def list_of_running(self, papers: Collection[str]) -> list[PaymentRow]:
+        """Return the payments of the packages that have work left and have issued one of some papers, by date."""
+        running = select(LISTING.c.kasus).where(LISTING.c.berjalan.is_not(False))
+        other = ISSUED.alias().c
+        packages = select(other.kasus).where(other.naskah.in_(papers), other.kasus.in_(running))
+        return self._list(ISSUED.c.kasus.in_(packages))
+
     def list_repeatable(self, start: date, end: date, repeats: Mapping[str, Sequence[str]]) -> list[PaymentRow]:
         """Return all papers, of any date, of the cases in which one of the period may repeat another."""
         own, other, cases = ISSUED.alias().c, ISSUED.alias().c, set[int]()
@@ -79,10 +92,46 @@ class PaymentQueries:
             cases.update(self.connection.scalars(query))
         return self._list(ISSUED.c.kasus.in_(cases)) if cases else []
 
-    def load_file(self, issued: int) -> tuple[bytes, str]:
-        """Return an issued Word file, and the unit on its letterhead."""
-        row = self.connection.execute(select(ISSUED.c.isi, ISSUED.c.kantor).where(ISSUED.c.id == issued)).one()
-        return row.isi, row.kantor
+    def find_same_invoice(self, invoice: Invoice) -> list[int]:
+        """Return the ids of all papers that pay an invoice, whoever sees them and whether they still count."""
+        indexed = select(INVOICE_KEYS.c.terbit).where(INVOICE_KEYS.c.kunci.in_(invoice.list_keys()))
+        query = select(INVOICES, ISSUED.c.tanggal).join(ISSUED).where(INVOICES.c.terbit.in_(indexed))
+        found = []
+        for row in self.connection.execute(query):
+            other = Invoice(
+                supplier=row.penyedia,
+                npwp=row.npwp,
+                number=row.nomor,
+                year=row.tahun,
+                day=row.tanggal,
+                amount=from_sen(row.bruto_sen),
+            )
+            if invoice.is_same(other):
+                found.append(row.terbit)
+        return found
+
+    def list_by_id(self, ids: Collection[int]) -> list[PaymentRow]:
+        """Return those of some papers that no correction has replaced, by date."""
+        return self._list(ISSUED.c.id.in_(ids)) if ids else []
+
+    def has_paper(self, ids: Collection[int], case_name: str, paper: PaperKey, number: str) -> bool:
+        """Return whether some papers include the one of a case that bears this number."""
+        is_paper = (ISSUED.c.naskah == paper.id, ISSUED.c.pembuatan == paper.number, ISSUED.c.nomor == number)
+        query = select(ISSUED.c.id).join(CASES).where(ISSUED.c.id.in_(ids), CASES.c.nama == case_name, *is_paper)
+        return self.connection.execute(query).first() is not None
+
+    def list_replaced(self, rows: Sequence[PaymentRow]) -> dict[int, tuple[str, int | None, int | None, int | None]]:
+        """Return, by the id of each correction, the number of the paper before it, and its gross, PPN and PPh."""
+        replaced = {}
+        for row in rows:
+            if not row.replaces:
+                continue
+            same_paper = (ISSUED.c.kasus == row.case, ISSUED.c.naskah == row.paper, ISSUED.c.pembuatan == row.position)
+            columns = (ISSUED.c.nomor, PAYMENTS.c.bruto_sen, PAYMENTS.c.ppn_sen, PAYMENTS.c.pph_sen)
+            query = select(*columns).select_from(ISSUED.outerjoin(PAYMENTS)).where(ISSUED.c.id < row.id, *same_paper)
+            before = self.connection.execute(query.order_by(ISSUED.c.id.desc()).limit(1)).first()
+            replaced[row.id] = tuple(before) if before else (row.replaces, None, None, None)
+        return replaced
 
     def _list(self, condition: ColumnElement[bool]) -> list[PaymentRow]:
         own, later, paid = ISSUED.c, ISSUED.alias().c, PAYMENTS.c
@@ -92,6 +141,7 @@ class PaymentQueries:
         columns += [func.coalesce(func.nullif(paid.perangkat_daerah, ""), LISTING.c.perangkat_daerah)]
         columns += [paid.penyedia, paid.npwp, paid.kode_rekening, paid.label, *(paid[f"{one}_sen"] for one in AMOUNTS)]
         columns += [paid.jenis_pph, paid.pph_bahan_sen, paid.jenis_pph_bahan, own.pembuatan, CLOSED.c.dibayar]
+        columns += [paid.rincian, own.koreksi]
         tables = ISSUED.join(CASES).outerjoin(PAYMENTS)
         for table in (LISTING, CLOSED):
             tables = tables.outerjoin(table, table.c.kasus == own.kasus)
@@ -101,3 +151,21 @@ class PaymentQueries:
         query = select(*columns).select_from(tables).where(own.naskah.in_(self.papers), condition, ~is_corrected)
         rows = self.connection.execute(query.where(*visible).order_by(own.tanggal, own.id)).all()
         return list(map(PaymentRow._make, rows))
+
+
+def load_file(connection: Connection, issued: int) -> tuple[bytes, str]:
+    """Return an issued Word file, and the unit on its letterhead."""
+    row = connection.execute(select(ISSUED.c.isi, ISSUED.c.kantor).where(ISSUED.c.id == issued)).one()
+    return row.isi, row.kantor
+
+
+def load_own_values(connection: Connection, issued: int) -> dict[str, Any]:
+    """Return the entries and amounts of an issued paper by name; none if its release did not store them."""
+    query = select(ISSUED.c.naskah, ISSUED.c.pembuatan, ISSUED_VALUES.c.nilai).join(ISSUED_VALUES)
+    row = connection.execute(query.where(ISSUED.c.id == issued)).first()
+    if row is None:
+        return {}
+    values = PrintedValues.from_json(row.nilai)
+    prefix = f"{PaperKey(row.naskah, row.pembuatan).place}."
+    places = [place for place in (*values.stated, *values.settled) if place.startswith(prefix)]
+    return {place.removeprefix(prefix): values.get(place) for place in places}

@@ -15,7 +15,7 @@ from pbj_rules.documents.ooxml.text import join_text
 from pbj_rules.values.convention import FORM
 from pbj_rules.values.money import Money, parse_money
 
-__all__ = ["read_amounts", "read_payment"]
+__all__ = ["read_amounts", "read_invoice", "read_payment"]
 
 _TAG: Final = re.compile(r"\{\{ *(\w+) *\| *rupiah\w* *\}\}")
 _AMOUNT: Final = re.compile(r"Rp[0-9.]+,[0-9]{2}")
@@ -63,6 +63,21 @@ def read_payment(issued: bytes, labels: PaymentLabels, form: PaymentForm) -> Pay
         elif len(amounts) == 1:
             found[name] = parse_money(amounts.pop(), FORM)
     return Payment(**found, **_read_parts_tax(issued, labels.pph_bahan))
+
+
+def read_invoice(issued: bytes, labels: Sequence[str]) -> str:
+    """Return the invoice that a file cites in the row of a label, or in the rest of a paragraph that opens with one."""
+    try:
+        body = parse(unpack(issued)[BODY])
+    except ValueError:  # a damaged file
+        return ""
+    paragraphs = [join_text(paragraph).strip() for paragraph in body.iter(w("p"))]
+    lines = [paragraph for paragraph in paragraphs if paragraph not in ("", ":")]
+    for line, following in pairwise(lines):
+        for label in labels:
+            if line.casefold().startswith(label.casefold()):
+                return line[len(label) :].strip(" ;") or following
+    return ""
 
 
 def _read_parts_tax(content: bytes, openings: Sequence[str]) -> dict[str, Any]:

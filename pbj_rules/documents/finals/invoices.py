@@ -1,0 +1,108 @@
+"""What tells that two payments are for one invoice. The store keeps the keys: a change needs a migration."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+from decimal import Decimal
+from hashlib import sha256
+from typing import Final
+
+from attrs import frozen
+
+from pbj_rules.documents.fields.payments import Payment
+from pbj_rules.engine.sanctions.names import normalize_name
+from pbj_rules.values.dates import drop_dates, find_date
+from pbj_rules.values.names import fold_number
+from pbj_rules.values.npwp import parse_npwp
+
+__all__ = ["Invoice", "identify_invoice"]
+
+_DATE_WORD: Final = re.compile(r"\b(?:tertanggal|tanggal|tgl)\b")
+_WEEKDAY: Final = re.compile(r"\b(?:hari )?(?:senin|selasa|rabu|kamis|jum'?at|sabtu|minggu)\b")
+_HEADING: Final = re.compile(r"^\W*(?:(?:nomor|nomer|no|nota|faktur|invoice|bon|kuitansi|tagihan|surat)(?![a-z])\W*)+")
+_YEAR: Final = re.compile(r"(?<![0-9])20[0-9]{2}(?![0-9])")
+
+
+@frozen(kw_only=True)
+class Invoice:
+    """What a payment is for, without its spelling.
+
+    Attributes:
+        supplier: The supplier's name as it is compared. ``npwp`` has 16 digits, or is empty.
+        number: The invoice's number as it is compared, and its ``year``; empty if the paper cites none.
+        day: The day of the payment, and ``amount`` its gross amount; None if that is unknown.
+    """
+
+    supplier: str
+    npwp: str
+    number: str
+    year: int
+    day: date
+    amount: int | Decimal | None
+
+    def is_same(self, other: Invoice) -> bool:
+        """Return whether both pay one invoice. If either has no number, the day and the amount decide."""
+        if self.npwp and other.npwp:
+            is_same_supplier = self.npwp == other.npwp
+        else:
+            is_same_supplier = bool(self.supplier) and self.supplier == other.supplier
+        if not is_same_supplier:
+            return False
+        if self.number and other.number:
+            return (self.number, self.year) == (other.number, other.year)
+        return self.amount is not None and (self.day, self.amount) == (other.day, other.amount)
+
+    def list_marks(self) -> list[str]:
+        """Return texts of which two payments of one invoice share at least one, whoever the supplier is."""
+        marks = []
+        if self.number:
+            marks.append(f"{self.year} {self.number}")
+        if self.amount is not None:
+            marks.append(f"{self.day} {self.amount:.2f}")
+        return marks
+
+    def list_keys(self) -> list[str]:
+        """Return the keys of the index: each mark with the supplier's name, and with its tax number."""
+        keys = []
+        for party in dict.fromkeys((self.supplier, self.npwp)):
+            if party:
+                keys += [_digest(f"{party} {mark}") for mark in self.list_marks()]
+        return keys
+
+
+def identify_invoice(payment: Payment, day: date) -> Invoice:
+    """Return what a payment of this day is for."""
+    return Invoice(
+        supplier=normalize_name(payment.penyedia)[0],
+        npwp=parse_npwp(payment.npwp) or "",
+        number=_fold_invoice_number(payment.tagihan),
+        year=_find_year(payment.tagihan, day),
+        day=day,
+        amount=payment.bruto,
+    )
+
+
+def _fold_invoice_number(cited: str) -> str:
+    """Return the number in a text such as "Nota No. F-19 tanggal 3 Desember 2026"; empty if it has no digit."""
+    undated = _WEEKDAY.sub(" ", drop_dates(cited))
+    for part in _DATE_WORD.split(undated):
+        number = fold_number("".join(_HEADING.sub("", part).split()))
+        if number:
+            return number
+    return ""
+
+
+def _find_year(cited: str, day: date) -> int:
+    """Return the year of the invoice's date. Without one, December's invoice may still say its year in January."""
+    dated = find_date(cited).day
+    if dated is not None:
+        return dated.year
+    if str(day.year - 1) in _YEAR.findall(cited):
+        return day.year - 1
+    return day.year
+
+
+def _digest(text: str) -> str:
+    """Keys are short, as PostgreSQL limits the size of an index entry."""
+    return sha256(text.encode(errors="replace")).hexdigest()[:24]
