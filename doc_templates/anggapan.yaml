@@ -24,6 +24,10 @@ anggapan:
   isian.laporan-pelaksanaan-pemilihan.daftar_paket.hasil: belum ada hasil pemilihan
   isian.laporan-pelaksanaan-pemilihan.daftar_paket.hps: tanpa HPS
 
+kosong: # anggapannya hanya berarti “tidak ada”, jadi tidak ditampilkan sebagai usulan
+  - penyedia.penawaran.nilai_teknis
+  - isian.hps.batas_akhir
+
 kecuali: # pada baris dengan nilai ini, kosong adalah hal biasa dan bukan anggapan
   isian.laporan-pelaksanaan-pemilihan.daftar_paket.hps: {metode: Pengadaan Langsung} # belanja kecil tidak ber-HPS
 
@@ -221,3 +225,7 @@ pihak:
 persyaratan: # tabel yang dicetak pengumuman
   - isian.*.syarat_peserta
   - isian.*.syarat_kualifikasi
+diserahkan: # tabel yang menyatakan berapa yang datang: kolom pertama dan kolom ini
+  - isian.bast*.rincian.volume
+  - isian.bast*.hasil_pekerjaan.volume
+  - isian.ba-pemeriksaan-hasil.hasil_periksa.volume_diterima

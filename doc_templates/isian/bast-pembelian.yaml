@@ -16,6 +16,7 @@ isian:
       volume: {judul: volume dan satuan, tipe: ukuran}
       keterangan: {judul: keterangan, tipe: paragraf, wajib: false}
       setara: {judul: jumlahnya dalam satuan pesanan, tipe: bilangan, dinilai: true, wajib: false, dapat_diduga: true} # hanya ditanyakan bila satuannya lain
+  lengkap: {judul: semuanya diterima sesuai pesanan, tipe: ya-tidak, wajib: false} # bila tidak, setiap volumenya ditanyakan
   wakil: {judul: nama penanda tangan dari penyedia, tipe: teks, wajib: false}
 turunan:
   rincian_terdahulu: {gabung: {dari: sebelumnya.bast_pembelian, kolom: rincian}}
@@ -42,7 +43,12 @@ turunan:
         satuan_pesanan: {satuan: {dari: volume_pesanan}}
         volume_sisa:
           tabel: {baris: [{bila: {naskah_ke: {di_atas: 1}, volume_pesanan: {ada: ya}, sisa: {ada: ya}, satuan_pesanan: {ada: ya}}, maka: "{sisa} {satuan_pesanan}"}]}
-        volume: {pakai: {yang_ada: [volume_sisa, pesanan.volume]}}
+        volume_diharapkan: {pakai: {yang_ada: [volume_sisa, pesanan.volume]}}
+        volume:
+          tabel:
+            baris:
+              - {bila: {lengkap: {ada: ya, sama: [tidak]}}, maka: "{volume_diharapkan}", menduga: {volume: sebanyak yang dipesan}}
+              - maka: "{volume_diharapkan}"
         harga_satuan: {judul: harga satuan dalam nota pesanan, pakai: {yang_ada: [pesanan.harga_satuan, senama.harga_satuan]}}
         satuan_datang: {satuan: {dari: volume}}
         volume_dinilai:

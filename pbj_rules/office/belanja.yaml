@@ -4,30 +4,32 @@ metode: pengadaan-langsung
 penyedia: penyedia[1]
 butir: {naskah: nota-pesanan, tabel: rincian, kolom: [uraian, volume, harga_satuan], hasil: jumlah, jumlah: nilai}
 # Tabel naskah lain yang memuat butir yang sama. Harga dalam HPS belum termasuk PPN, jadi ditanyakan tersendiri.
-salin: {hps: {tabel: rincian, kolom: [uraian, volume]}}
+salin: {hps: {tabel: rincian, kolom: [uraian, volume], harga: harga_satuan, judul: Harga HPS sebelum PPN}}
 
 # Yang selalu tampil. Pertanyaan aturan dan isian lain yang diperlukan naskah ditambahkan sendiri.
-# `usul`: tempat yang nilainya diusulkan selama isian ini kosong. `jarang_untuk`: jenis pengadaan yang melipatnya.
+# `usul`: tempat yang nilainya diusulkan selama isian ini kosong. `diperlukan`: tampak wajib sebelum naskahnya dapat dibuat.
 bagian:
   toko:
     - {tempat: "penyedia[1].nama", judul: Nama toko, wajib: true}
-    - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko, petunjuk: "Wajib, kecuali status PPh-nya tanpa NPWP"}
-    - {tempat: "penyedia[1].pkp", judul: "Apakah toko ini Pengusaha Kena Pajak (PKP)?"}
-    - {tempat: "penyedia[1].status_pph", judul: Status PPh toko, petunjuk: Pilih bila toko tanpa NPWP atau punya surat keterangan}
-    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", petunjuk: Wajib untuk jasa,
-       jarang_untuk: [barang]}
-    - {tempat: isian.kuitansi.pph_persen, judul: "Tarif PPh dalam persen, menurut bendahara", petunjuk: Wajib untuk jasa dari perorangan; selain itu dihitung sendiri,
-       jarang_untuk: [barang]}
+    - {tempat: "penyedia[1].npwp", judul: NPWP atau NIK toko, petunjuk: Diperlukan bila ada pajak yang dipungut}
   belanja:
     - {tempat: paket.nama, judul: Untuk keperluan apa, petunjuk: Menjadi nama paket, wajib: true}
     - {tempat: paket.perangkat_daerah, judul: Perangkat daerah, wajib: true}
     - {tempat: paket.jenis, judul: Jenis pengadaan, wajib: true}
     - {tempat: isian.belanja.jenis, judul: Apa yang dibeli, petunjuk: Menentukan pajaknya, wajib: true}
-    - {tempat: paket.kode_rekening, judul: Kode rekening, petunjuk: Wajib}
+    - {tempat: paket.kode_rekening, judul: Kode rekening, diperlukan: true}
     - {tempat: paket.sumber_dana, judul: Sumber dana}
-    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong,
-       petunjuk: "Untuk makanan, hotel, dan hiburan: jumlahnya, atau persen dari yang dibayar (10%); 0 bila tidak ada"}
     - {tempat: paket.pagu, judul: Pagu untuk belanja ini}
+  # Isian pajak tampil bila nilai dalam `isian.belanja` sesuai dengan `untuk`, bila naskah memerlukannya, atau bila sudah diketik.
+  # `sejak_awal`: juga sebelum diketahui apa yang dibeli.
+  pajak:
+    - {tempat: "penyedia[1].pkp", judul: "Apakah toko ini Pengusaha Kena Pajak (PKP)?", untuk: {aturan_ppn.bebas: 0}, sejak_awal: true}
+    - {tempat: "penyedia[1].status_pph", judul: Status PPh toko, petunjuk: Pilih bila toko tanpa NPWP atau punya surat keterangan,
+       untuk: {}, sejak_awal: true}
+    - {tempat: "penyedia[1].perorangan", judul: "Apakah penyedianya perorangan, bukan badan usaha?", untuk: {objek: jasa}}
+    - {tempat: isian.kuitansi.pph_persen, judul: "Tarif PPh dalam persen, menurut bendahara"}
+    - {tempat: isian.kuitansi.pajak_daerah, judul: Pajak daerah yang dipotong, untuk: {kena_pajak_daerah: 1},
+       petunjuk: "Jumlahnya, atau persen dari yang dibayar (10%); 0 bila tidak ada"}
   tanggal:
     - {tempat: tanggal, judul: Tanggal pesanan}
     - {tempat: isian.bast-pembelian.tanggal, judul: Tanggal diterima, usul: tanggal}
@@ -48,23 +50,32 @@ persen_diulang: {isian.kuitansi.pajak_daerah: isian.kuitansi.pajak_daerah_persen
 judul:
   isian.hps.rincian.harga_satuan: Harga satuan sebelum PPN menurut HPS
   isian.hps.sumber_data.uraian: Sumber harga untuk HPS
+  isian.kuitansi.tahun_beban: Tahun anggaran yang dibebani
   isian.kuitansi.pph: Atau jumlah seluruh PPh, dalam rupiah
+# Yang ditunjuk temuan, tetapi di layar ini mengikuti isian lain.
+sudah_ditanyakan: [paket.metode, paket.hps, isian.kuitansi.perlakuan_pph, isian.nota-pesanan.tanggal, isian.hps.tanggal]
 # Isian yang boleh diketik sebagai ganti isian lain.
 pengganti: {isian.kuitansi.pph_persen: isian.kuitansi.pph}
 
 diterima:
   pertanyaan: Apakah semuanya sudah diterima sesuai pesanan?
-  petunjuk: Bila belum, atau ada yang kurang, serah terima dan kuitansi tetap konsep
-  naskah: [bast-pembelian, kuitansi]
+  petunjuk: Bila tidak, tulis berapa yang sudah datang. Hanya itu yang dibayar
+  naskah: [bast-pembelian, kuitansi] # tetap konsep selama belum ada yang datang
+  jawaban: isian.bast-pembelian.lengkap
+  tabel: isian.bast-pembelian.rincian
+
+# Status PPh yang diingat hanya dipakai pada tahunnya. `biasa` tidak bertahun; `tanpa_npwp` gugur begitu nomornya diketik.
+status_pph: {biasa: tarif umum, tanpa_npwp: tanpa NPWP}
 
 keputusan: [kesesuaian-metode, bentuk-kontrak, kewajiban-hps] # yang ditampilkan
 angka:
+  hps.jumlah_seluruhnya: HPS termasuk PPN
   kuitansi.jumlah_pembayaran: Dibayar
   kuitansi.ppn: PPN dipungut
   kuitansi.pph: PPh dipungut
   kuitansi.pajak_daerah: Pajak daerah dipotong
   kuitansi.diterima: Diterima toko
-angka_bila_ada: [kuitansi.pajak_daerah]
+angka_bila_ada: [hps.jumlah_seluruhnya, kuitansi.pajak_daerah]
 
 # Belanja yang ternyata bukan belanja kecil dilanjutkan sebagai paket tanpa metode.
 biasa:

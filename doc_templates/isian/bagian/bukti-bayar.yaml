@@ -36,6 +36,23 @@ turunan:
         - {bila: {tahun_jamak: ya}, maka: berjalan}
         - {bila: {tahun_bayar: {ada: ya, di_atas: tahun_paket}}, maka: berikutnya}
         - maka: berjalan
+  # Status PPh berlaku untuk satu tahun. Yang diketik pada naskah ini, atau sudah dipakai tahun ini, tidak ditanyakan lagi.
+  tahun_status: {judul: tahun berlakunya status PPh, pakai: {yang_ada: [pemenang.status_pph_tahun, tahun_perikatan]}}
+  tahun_bayar_lalu: {tahun: {dari: sebelumnya.ba_pembayaran.tanggal}}
+  status_kedaluwarsa:
+    tabel:
+      baris:
+        - {bila: {perlakuan_pph: {ada: ya, sama: [tarif umum]}}, maka: 0}
+        - {bila: {tahun_bayar: {ada: ya, sampai: tahun_bayar_lalu}, tahun_bayar_lalu: {ada: ya, di_atas: tahun_status}}, maka: 0}
+        - {bila: {tahun_bayar: {ada: ya, di_atas: tahun_status}}, maka: 1}
+        - maka: 0
+  status_bertentangan:
+    tabel:
+      baris:
+        - {bila: {perlakuan_pph: tanpa NPWP, pemenang.npwp: {ada: ya, selain: ["-"]}}, maka: npwp}
+        - {bila: {perlakuan_pph: tanpa NPWP, pemenang.pkp: {ada: ya, sama: [ya]}}, maka: pkp}
+        - {bila: {perlakuan_pph: surat keterangan UMKM, pemenang.skala: {ada: ya, sama: [non-kecil]}}, maka: skala}
+        - maka: "-"
   berkuitansi: {tabel: {baris: [{bila: {jumlah_pembayaran: {ada: ya, sampai: 0}}, maka: 0}, {maka: 1}]}}
 
   # Pejabat keuangan yang tidak disebut profil atau kasus menulis namanya dengan tangan.

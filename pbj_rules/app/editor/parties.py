@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
-from functools import partial
 from typing import Any, Final
 from zlib import crc32
 
@@ -25,6 +24,7 @@ from pbj_rules.office.issuing.winner_details import list_details, locate_ranked_
 from pbj_rules.office.model import Office
 from pbj_rules.office.store.package_list.parties import PartyIndex, pick_identity
 from pbj_rules.office.store.package_list.search import fold_words
+from pbj_rules.values.dates import find_date
 
 __all__ = ["Parties", "Party"]
 
@@ -109,7 +109,10 @@ def _load_parties(access: Access, place: str, key: str) -> list[Party]:
     if _is_mixed(access, key):
         return []
     redaction = Redaction(() if access.reads_all_secrets else tuple(access.policy.rahasia.values()))
-    amend = partial(_add_known, access.office, redaction)
+
+    def amend(file: Mapping[str, Any]) -> Mapping[str, Any]:
+        return _add_status_years(_add_known(access.office, redaction, file))
+
     found = PartyIndex(access.kept.connection, access.scope).load_records(key, _MERGED, complete=True, amend=amend)
     by_address: dict[str, list[tuple[str, Mapping[str, Any]]]] = {}
     for source, values in found:
@@ -154,6 +157,19 @@ def _add_known(office: Office, redaction: Redaction, file: Mapping[str, Any]) ->
             said[name] = value
     # A new account replaces the whole of the old one.
     return with_values(file, {f"{winner}.{name}": value for name, value in with_values({}, said).items()})
+
+
+def _add_status_years(file: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return a case file in which each tax status has its year, by default that of the case."""
+    day = find_date(str(file.get("tanggal"))).day
+    suppliers = file.get("penyedia")
+    if day is None or not isinstance(suppliers, list):
+        return file
+    years = {}
+    for number, supplier in enumerate(suppliers, 1):
+        if supplier.get("status_pph") and not supplier.get("status_pph_tahun"):
+            years[f"penyedia[{number}].status_pph_tahun"] = day.year
+    return with_values(file, years)
 
 
 def _validate(place: str, text: str, name: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Collection, Iterator
 from datetime import date
 from decimal import Decimal
@@ -13,7 +14,7 @@ from attrs import evolve, frozen
 from pbj_rules.app.issuing.bid_table import list_bid_rows
 from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.packages.package import Package
-from pbj_rules.app.packages.places import called, entry_of, quoted
+from pbj_rules.app.packages.places import called, entries_in, entry_of, quoted
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.app.workflow.stage_rows import map_stages
 from pbj_rules.documents.fields.names import DEADLINES
@@ -106,6 +107,21 @@ class CheckPage:
                     lines = tuple(str(cell.value) for cell in cells)
                     found.append(CheckedValue(called(self.preview.package, table), lines, table))
         return [value for value in found if value.lines]
+
+    @cached_property
+    def quantities(self) -> list[CheckedValue]:
+        """How much of each item a handover or an inspection attests, whether that was typed or copied."""
+        package, found = self.preview.package, []
+        for sheet in self.preview.sheets:
+            values, lines = sheet.form.values, defaultdict(list)
+            for place, cell in values.items():
+                if is_listed(place, "diserahkan"):
+                    row = place.rpartition(".")[0]
+                    table = row.rpartition("[")[0]
+                    item = values.get(f"{row}.{entries_in(package, table)[0].name}")
+                    lines[table].append(f"{item.value}: {cell.value}" if item else str(cell.value))
+            found += [CheckedValue(called(package, table), tuple(rows), table) for table, rows in lines.items()]
+        return found
 
     @property
     def stated(self) -> list[CheckedValue]:

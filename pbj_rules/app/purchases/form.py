@@ -63,13 +63,26 @@ class Form:
 
 @frozen
 class Items:
-    """``rows``: the pasted ones, then the typed ones. ``inputs``: the numbers of the rows to type in."""
+    """``rows``: the pasted ones, then the typed ones. ``inputs``: the numbers of the rows to type in.
+
+    ``used``: those of ``inputs`` in which something was typed.
+    """
 
     place: str
     columns: tuple[Entry, ...]
     rows: list[dict[str, Any]]
     inputs: tuple[int, ...]
     account: str
+    used: tuple[int, ...] = ()
+
+    @property
+    def pasted(self) -> list[dict[str, Any]]:
+        """The rows that were pasted."""
+        return self.rows[: len(self.rows) - len(self.used)]
+
+    def find_position(self, number: int) -> int:
+        """Return which of all items stands in a row to type in; 0 if that row is empty."""
+        return len(self.pasted) + self.used.index(number) + 1 if number in self.used else 0
 
 
 def read_items(form: Form, office: Office) -> Items:
@@ -97,7 +110,7 @@ def read_items(form: Form, office: Office) -> Items:
             for one in columns
         }
         rows += [_drop_empty(cells)] if at in used else []
-    return Items(place, columns, rows, tuple(inputs), account)
+    return Items(place, columns, rows, tuple(inputs), account, tuple(at for at in used if at in inputs))
 
 
 def _drop_empty(row: Mapping[str, Any]) -> dict[str, Any]:

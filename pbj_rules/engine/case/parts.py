@@ -218,6 +218,7 @@ BIDDER: Final = Given(
         "skala": Field(Choice(("mikro", "kecil", "koperasi", "non-kecil"), any_case=True), False, "skala usaha"),
         "pkp": Field(Flag(), False, "Pengusaha Kena Pajak"),
         "status_pph": Field(_TAX_STATUS, False, "status PPh penyedia"),
+        "status_pph_tahun": Field(Integer(2000, 2100), False, "tahun berlakunya status PPh penyedia"),
         "perorangan": Field(Flag(), False, "penyedia perorangan"),
         "sertifikat_konstruksi": Field(Flag(), False, "bersertifikat jasa konstruksi"),
         "rekening": Field(_ACCOUNT, False, "rekening penyedia"),
