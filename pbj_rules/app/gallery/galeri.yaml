@@ -25,6 +25,22 @@ paket:
   sumber_dana: APBD
   lokasi: Puskesmas Contoh, Paringin
 
+# Yang dituntut hukum yang lebih baru, bila sebuah contoh digeser ke `sejak` atau sesudahnya.
+digeser:
+  - sejak: 2022-04-01 # PPN 11%, dengan HPS yang tetap
+    contoh: [proses-utama/pengadaan-lengkap-barang]
+    isi: {"isian.hps.rincian[2].harga_satuan": 582918919, "isian.hps.rincian[2].jumlah": 582918919, isian.hps.ppn: 233081081}
+  - sejak: 2022-04-01
+    contoh: [proses-utama/pengadaan-lengkap-konsultansi]
+    isi: {"isian.hps.rincian[3].harga_satuan": 1420360360, "isian.hps.rincian[3].jumlah": 1420360360, isian.hps.ppn: 1139639640}
+  - sejak: 2025-04-30
+    contoh: [proses-utama/pengadaan-lengkap-barang, proses-utama/pengadaan-lengkap-konsultansi]
+    isi: {isian.penetapan-metode.katalog: tidak tersedia}
+  - sejak: 2026-09-22
+    contoh: [kuorum-terpenuhi, pemenang-oleh-pokja, pemenang-oleh-pa, pelaksanaan-kontrak/kembali-untuk-evaluasi-ulang,
+             proses-utama/pengadaan-lengkap-barang, tender-seleksi/sanggah-banding-dengan-naskah-lengkap]
+    peserta_lulus: {pembuktian.sesuai: ya}
+
 kelompok:
   Keputusan:
     kuorum:

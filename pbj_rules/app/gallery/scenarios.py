@@ -29,6 +29,7 @@ from pbj_rules.runtime.resources import samples_directory
 __all__ = [
     "Scenario",
     "begin_scenario",
+    "follow_later_law",
     "list_playable",
     "list_scenarios",
     "read_sample",
@@ -75,6 +76,21 @@ def read_sample(name: str) -> dict[str, Any]:
     path = name if "/" in name else f"mulai/{name}"
     file: Any = read_file(samples_directory() / f"{path}.yaml").plain()
     return dict(file)
+
+
+def follow_later_law(name: str, file: dict[str, Any], day: date) -> dict[str, Any]:
+    """Return a sample with what the law of a later day demands of it."""
+    data: Any = read_file(Path(__file__).with_name("galeri.yaml"), cached=True).plain()
+    for change in data["digeser"]:
+        if name not in change["contoh"] or day.isoformat() < str(change["sejak"]):
+            continue
+        values = dict(change.get("isi", {}))
+        for number, bidder in enumerate(file.get("penyedia", ()), 1):
+            if not bidder.get("penawaran", {}).get("gugur"):
+                for place, value in change.get("peserta_lulus", {}).items():
+                    values[f"penyedia[{number}].{place}"] = value
+        file = with_values(file, values)
+    return file
 
 
 def _rewind_sample(entry: Mapping[str, Any]) -> dict[str, Any]:

@@ -17,7 +17,7 @@ from pbj_rules.documents.schedule.legal_periods import (
     list_legal_periods,
 )
 from pbj_rules.documents.timeline.fitting import Fitting, Key, Link
-from pbj_rules.documents.timeline.statements import END, START, Origin
+from pbj_rules.documents.timeline.statements import END, START, Origin, list_proposed_days
 from pbj_rules.engine.case.timeline import Timeline
 from pbj_rules.engine.regulation.checks import Severity
 from pbj_rules.engine.regulation.deadlines import Edge
@@ -46,6 +46,7 @@ class Proposals:
         self.days = {key: day for key, day in dates.stated.items() if key not in self.lapsed}
         self._fitting = Fitting(dates.calendar, {**self.days, _FIRST_DAY: dates.planned.start})
         self._add_statements()
+        self._add_new_round()
         stretching = [link for link in blocking if self._would_stretch(link)]
         self._add(link for link in blocking if link not in stretching)
         self._require_working_days(key for name in dates.statements.terms.working for key in dates.select(name))
@@ -77,6 +78,21 @@ class Proposals:
         for key, start, _ in links.list_windows(dates, dates.statements.terms.announcements):
             self._add([Link(start, key)])
         self._add(links.link_milestones(dates))
+
+    def _add_new_round(self) -> None:
+        """Dates that the old round left in later papers must not pull the new one back."""
+        dates = self.dates
+        beginning = _find_new_round(dates)
+        if beginning is None:
+            return
+        position, day = beginning
+        keys = []
+        for key, wish in dates.wishes.items():
+            if wish.position >= position and (key.entry == DATE or key.owner == STAGE):
+                keys.append(key)
+        typed = [self.days[key] for key in keys if key in self.days and key[:2] in dates.reached]
+        days = (min([day, *typed]) - dates.planned.start).days
+        self._add(Link(_FIRST_DAY, key, days) for key in keys)
 
     def _would_stretch(self, link: Link) -> bool:
         """Return whether a link keeps an act within a legal period, rather than giving the period its least length."""
@@ -152,6 +168,17 @@ class Proposals:
                 self.stretched.add(key)
             if wish.is_event:
                 delay = calendar.between(wish.day, self.days[key], working=True)
+
+
+def _find_new_round(dates: Dates) -> tuple[int, date] | None:
+    """Return the position of the row at which a new round begins, and the day that was proposed for it."""
+    for proposal in list_proposed_days(dates.case.isian):
+        day = proposal.get(START) or proposal.get(END)
+        positions = [position for position, _ in dates.periods.get(proposal["untuk"], ())]
+        positions += [dates.wishes[key].position for key in dates.select(proposal["untuk"]) if key in dates.wishes]
+        if day is not None and positions:
+            return positions[0], day
+    return None
 
 
 def _order_wish(item: tuple[Key, Wish]) -> tuple[int, date, bool]:

@@ -20,7 +20,7 @@ from pbj_rules.documents.schedule.stage_tables import propose_day
 from pbj_rules.documents.schedule.stages import Schedule
 from pbj_rules.documents.timeline.closings import read_timeline
 from pbj_rules.documents.timeline.fitting import Key
-from pbj_rules.documents.timeline.statements import END, SCHEDULE, START, Origin, Statements
+from pbj_rules.documents.timeline.statements import END, SCHEDULE, START, Origin, Statements, list_proposed_entries
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.calendar import Calendar
@@ -48,6 +48,7 @@ def schedule_of(
 
     With ``definitions``, typed stages count too, and unless ``as_signed`` so do addenda and instalments.
     """
+    case = _with_proposed_days(case)
     if definitions is None:
         return plan_rows(engine, calendar, case, result, Givens(), recall).schedule
     givens = _collect_givens(case, Statements(case, engine.ruling(case).regulation, definitions))
@@ -83,10 +84,21 @@ class Scheduling:
         return Statements(self.case, self.regulation, self.templates.definitions)
 
     @cached_property
+    def _guided_case(self) -> Case:
+        return _with_proposed_days(self.case)
+
+    @property
+    def _givens(self) -> Givens:
+        if self._guided_case is self.case:
+            return _collect_givens(self.case, self.statements)
+        statements = Statements(self._guided_case, self.regulation, self.templates.definitions)
+        return _collect_givens(self._guided_case, statements)
+
+    @cached_property
     def dates(self) -> Dates:
         """The stated dates, and the plan's wish for each of the others."""
         statements, case = self.statements, self.case
-        planned = self._plan(case, _collect_givens(case, statements))
+        planned = self._plan(self._guided_case, self._givens)
         if any(one.origin is Origin.EDIT for one in statements.days):
             statements.drop_tables(planned.overtaken)
         return Dates(case, self.result, planned, statements, self.regulation, self.calendar, self.templates)
@@ -114,8 +126,8 @@ class Scheduling:
                 span = held.get((row.baris, row.kunjungan), Span())
                 held[row.baris, row.kunjungan] = Span(last=max(span.last or date.min, days[key]))
         held |= self._list_spans(days, min(moved))
-        givens = _collect_givens(self.case, self.statements)
-        fitted = self._plan(self.case, givens._replace(held=tuple(held.items()), start=dates.planned.start)).schedule
+        givens = self._givens._replace(held=tuple(held.items()), start=dates.planned.start)
+        fitted = self._plan(self._guided_case, givens).schedule
         kept = [one for one in wished.peringatan if one.startswith("jadwal ")]  # those about its first day
         return evolve(fitted, peringatan=(*fitted.peringatan, *kept))
 
@@ -212,6 +224,19 @@ class Scheduling:
                 return True
         announcement = self.statements.terms.awaited.get(period, "").partition(".")[0]
         return announcement in self.templates.files and self.templates.is_replacement(announcement)
+
+
+def _with_proposed_days(case: Case) -> Case:
+    """Return the case as the plan reads it: with the days that a new round proposed for its entries."""
+    days = list_proposed_entries(case.isian)
+    if not days:
+        return case
+    isian = dict(case.isian)
+    for place, day in days.items():
+        paper, _, entry = place.partition(".")
+        if not isinstance(isian.get(paper), list | tuple):
+            isian[paper] = {**(isian.get(paper) or {}), entry: day}
+    return evolve(case, isian=isian)
 
 
 def _collect_givens(case: Case, statements: Statements) -> Givens:

@@ -11,7 +11,7 @@ from pbj_rules.documents.fields.proposed_rows import FOLLOWS, name_stage
 from pbj_rules.engine.case.model import Case, PlannedHour
 from pbj_rules.engine.regulation.deadlines import Edge, Stage
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.inputs.paper_entries import list_copies
+from pbj_rules.inputs.paper_entries import list_copies, list_entries
 from pbj_rules.values.periods import find_hours, find_last_day
 
 if TYPE_CHECKING:
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 
 SCHEDULE: Final = "jadwal"
 EDITS: Final = "isian.jadwal.diubah"
+PROPOSED_DAYS: Final = "isian.jadwal.diusulkan"
 START: Final = "mulai"
 END: Final = "selesai"
 EDGES: Final = {Edge.FIRST: START, Edge.LAST: END}
@@ -39,7 +40,8 @@ class Origin(IntEnum):
 class Statement(NamedTuple):
     """The start or end of a stage in one round. ``day`` is None where an addendum's new date is unreadable.
 
-    ``stage``: its id; for an edit of a row that is no stage, that row.
+    ``stage``: its id; for an edit of a row that is no stage, that row. ``is_proposed``: a new round wrote it.
+    It sets the earlier statements aside and guides the plan, but nothing is bound by it.
     """
 
     stage: str
@@ -48,6 +50,7 @@ class Statement(NamedTuple):
     day: date | None
     origin: Origin
     place: str
+    is_proposed: bool = False
 
 
 class Line(NamedTuple):
@@ -87,6 +90,7 @@ class Statements:
         self._read_tables(regulation)
         self._read_entries(regulation)
         self._read_addenda()
+        self._read_proposed_rows()
         self._read_edits()
         self._admit_carried_hours()
         self.days.sort(key=lambda one: one.origin)
@@ -97,7 +101,7 @@ class Statements:
     def get_current(self, stage: str, round_: int, edge: str) -> Statement | None:
         """Return the statement that holds after every change."""
         versions = self._versions.get((stage, round_, edge))
-        return versions[-1] if versions else None
+        return versions[-1] if versions and not versions[-1].is_proposed else None
 
     def get_announced(self, stage: str, round_: int, edge: str) -> Statement | None:
         """Return the statement that held before any addendum."""
@@ -222,6 +226,15 @@ class Statements:
                 found = round_
         return found
 
+    def _read_proposed_rows(self) -> None:
+        for number, proposal in enumerate(list_proposed_days(self._isian), 1):
+            if "/" not in proposal["untuk"]:  # an entry, not a row
+                continue
+            for stage in self._find_stages(proposal["untuk"]):
+                for edge in (START, END):
+                    place = f"{PROPOSED_DAYS}[{number}].{edge}"
+                    self._add(Statement(stage, 1, edge, proposal.get(edge), Origin.EDIT, place, is_proposed=True))
+
     def _read_edits(self) -> None:
         for number, edit in enumerate((self._isian.get(SCHEDULE) or {}).get("diubah") or (), 1):
             for stage in self._find_stages(edit.get("baris") or ""):
@@ -231,6 +244,25 @@ class Statements:
 
     def _find_stages(self, row: str) -> list[str]:
         return [stage for stage, rows in self.rows.items() if row in rows] or [row]
+
+
+def list_proposed_days(isian: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    """Return the days that a new round proposed, each for a row or for an entry of a paper."""
+    proposals = (isian.get(SCHEDULE) or {}).get("diusulkan") or ()
+    return [proposal for proposal in proposals if proposal.get("untuk")]
+
+
+def list_proposed_entries(isian: Mapping[str, Any]) -> dict[str, date]:
+    """Return the days that a new round proposed, by entry. They all lapse once one of those entries is stated."""
+    days = {}
+    for proposal in list_proposed_days(isian):
+        if "/" not in proposal["untuk"] and proposal.get(END):
+            days[proposal["untuk"]] = proposal[END]
+    for name in days:
+        paper, _, entry = name.partition(".")
+        if any(entries.get(entry) for entries in list_entries(isian.get(paper))[-1:]):
+            return {}
+    return days
 
 
 def list_tables(regulation: Regulation, master: str) -> list[str]:

@@ -113,10 +113,10 @@ def _try(request: Request, scenario: Scenario, sample: str, sent: Mapping[str, s
     origin = sent.get("asal", sample)  # the form of an outcome's page is sent to the card itself
     if not _has_sample(scenario, origin):
         origin = sample
-    shown = initial = list_texts(scenario, origin)
+    shown = initial = list_texts(office, scenario, origin)
     with Refusal():  # trying reports a bad date
-        shown = list_texts(scenario, origin, sent.get("dari", ""))
-        initial = list_texts(scenario, origin, typed.get("tanggal", ""))
+        shown = list_texts(office, scenario, origin, sent.get("dari", ""))
+        initial = list_texts(office, scenario, origin, typed.get("tanggal", ""))
     # A date that nobody touched moves with the start of the case.
     changed = {place: text for place, text in typed.items() if text != shown.get(place)}
     texts = initial | changed

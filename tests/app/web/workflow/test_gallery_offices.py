@@ -98,7 +98,7 @@ def test_one_input_reaches_every_outcome_with_filled_papers(real, name, is_real,
     assert len(unreached) > 1
     place, texts = list_edits(office, card)
     for text in texts:
-        trial = try_sample(office, card, card.contoh, list_texts(card, card.contoh, day) | {place: text}, TODAY)
+        trial = try_sample(office, card, card.contoh, list_texts(office, card, card.contoh, day) | {place: text}, TODAY)
         assert not trial.problems
         assert trial.decisions[-1].kutipan
         decision = trial.decisions[-1]
@@ -188,7 +188,7 @@ def test_every_card_agrees_with_the_law_of_the_office(real, name):
     place, texts = list_edits(office, card)
     verdicts = {outcome["nilai"]: outcome["artinya"] for outcome in card.hasil} | dict(card.nasional)
     for text in texts:
-        trial = try_sample(office, card, card.contoh, list_texts(card, card.contoh) | {place: text}, TODAY)
+        trial = try_sample(office, card, card.contoh, list_texts(office, card, card.contoh) | {place: text}, TODAY)
         if read_sample(card.contoh).get("regulasi") == "berlaku" or not trial.decisions:
             assert trial.own_verdict == ""
         elif trial.national:
