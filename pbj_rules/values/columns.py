@@ -79,6 +79,16 @@ def describe_guess(kind: str, cell: str, convention: Convention) -> str:
     return f"“{cell:.40}” dapat berarti dua dan dibaca {_spell(kind, taken)}, bukan {_spell(kind, other)}"
 
 
+def _describe_day_first(cell: str) -> str:
+    """Say how a date with two meanings was taken, and how to write the other."""
+    try:
+        readings = (Convention(date_order=order) for order in (DAY_FIRST, MONTH_FIRST))
+        taken, other = (_spell("tanggal", parse_value("tanggal", cell, convention=reading)) for reading in readings)
+    except InputError:
+        return f"“{cell:.40}” dibaca dengan {_STYLES[DAY_FIRST]}"
+    return f"“{cell:.40}” dibaca {taken}; bila maksudnya {other}, tulis nama bulannya dalam kolom itu"
+
+
 def _spell(kind: str, value: object) -> str:
     """Write a value without the thousands sign, which is the very thing in doubt."""
     text = format_value(kind, value)
@@ -140,7 +150,9 @@ class ColumnScanner:
             conflict = f"{'kolom' if self.evidence else 'tabel'} ini mencampur {what} ({cells})"
         else:
             style = next(iter(evidence), "") or self._assume_style()
-            if self._ambiguous and (not evidence or style in (".", MONTH_FIRST)):
+            if self._ambiguous and dated and not evidence:
+                notes.append(_describe_day_first(self._ambiguous))
+            elif self._ambiguous and (not evidence or style in (".", MONTH_FIRST)):
                 basis = f", seperti “{evidence[style]:.40}”" if evidence else "; periksa apakah itu maksudnya"
                 notes.append(f"“{self._ambiguous}” dapat berarti dua dan dibaca dengan {_STYLES[style]}{basis}")
             if self._ambiguous and self.kind == "rupiah":

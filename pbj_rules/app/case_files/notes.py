@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Final
 
 from pbj_rules.documents import Paper
+from pbj_rules.documents.fields.declared import Fields
+from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.filing.keeping import BESIDE
+from pbj_rules.documents.papers.sources import is_calculated, is_listed
 
 __all__ = [
     "ISSUED_BEFORE_PDF",
@@ -24,7 +26,7 @@ __all__ = [
 
 ISSUED_BEFORE_PDF: Final = "Catatan: naskah sudah terbit; bila PDF-nya gagal, ulangi perintah ini."
 _SHOWN_EXAMPLES: Final = 5
-_SHOWN_PROPOSALS: Final = 3  # of each paper
+_SHOWN_PROPOSALS: Final = 5  # of each paper
 
 
 def describe_examples(papers: Sequence[Paper]) -> Iterator[str]:
@@ -92,7 +94,7 @@ def describe_skipped_checks(papers: Sequence[Paper]) -> Iterator[str]:
         yield f"Peringatan: {message}. Terbit tanpa pemeriksaan itu: {', '.join(files)}"
 
 
-def describe_proposals(papers: Sequence[Paper], *, is_brief: bool = False) -> Iterator[str]:
+def describe_proposals(papers: Sequence[Paper], fields: Fields, *, is_brief: bool = False) -> Iterator[str]:
     """Yield a heading and a line for each paper with values that nobody stated, and that issuing confirmed.
 
     ``is_brief``: one line for all of them.
@@ -102,19 +104,23 @@ def describe_proposals(papers: Sequence[Paper], *, is_brief: bool = False) -> It
         count = len({place for paper in papers for place in paper.usulan})
         yield f"Catatan: {count} nilai usulan dalam {len(with_proposals)} naskah ditetapkan ketika naskahnya terbit."
         return
-    if with_proposals:
-        yield "Catatan: nilai usulan berikut ditetapkan ketika naskahnya terbit."
+    lines = []
     for paper in with_proposals:
-        yield f"  {paper.name}: {len(paper.usulan)} usulan ({_name_proposals(paper)})"
+        if titles := _name_guesses(paper, fields):
+            lines.append(f"  {paper.name}: {titles}")
+    if lines:
+        yield "Catatan: nilai usulan berikut ditetapkan ketika naskahnya terbit. Periksa sebelum ditandatangani."
+    yield from lines
 
 
-def _name_proposals(paper: Paper) -> str:
-    """Return the first few places at which a paper has a proposed value, joined by commas.
-
-    Its own fields are shortened: in the paper `spk`, `isian.spk.tanggal` becomes `tanggal`.
-    """
-    own_prefix = re.compile(rf"^isian\.{re.escape(paper.id)}(\[\d+\])?\.")
-    names = [own_prefix.sub("", place) for place in paper.usulan[:_SHOWN_PROPOSALS]]
-    if len(paper.usulan) > _SHOWN_PROPOSALS:
-        names.append("…")
-    return ", ".join(names)
+def _name_guesses(paper: Paper, fields: Fields) -> str:
+    """Return the titles of a paper's proposed values, without defaults and those that follow from other values."""
+    titles = []
+    for place in paper.usulan:
+        entry = find_entry(fields, place)
+        is_guess = not any(is_listed(place, section) for section in ("dihitung", "bawaan", "kosong"))
+        if entry is not None and is_guess and not is_calculated(fields, place) and entry.title not in titles:
+            titles.append(entry.title)
+    more = len(titles) - _SHOWN_PROPOSALS
+    shown = "; ".join(titles[:_SHOWN_PROPOSALS])
+    return f"{shown}; dan {more} lagi" if more > 0 else shown

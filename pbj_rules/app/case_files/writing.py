@@ -62,7 +62,7 @@ def write_cases(office: Office, cases: Sequence[CaseFile], order: Order, tell: T
         files = pack_files([*papers, *pdfs], folders, results, layout)
         replaced = _count_replaced(files, layout)
         write_papers(files, order.out, when_staged=numbers.keep if numbers else None)
-    return Written(results, [*_list_notes(papers, files, replaced, layout), *_name_leftovers(folders, order)])
+    return Written(results, [*_list_notes(office, papers, files, replaced, layout), *_name_leftovers(folders, order)])
 
 
 def _open_numbering(
@@ -112,7 +112,9 @@ def _count_replaced(files: Iterable[Paper], layout: Layout) -> int:
     return sum(map(os.path.isfile, paths))
 
 
-def _list_notes(papers: Sequence[Paper], files: Sequence[Paper], replaced: int, layout: Layout) -> Iterator[str]:
+def _list_notes(
+    office: Office, papers: Sequence[Paper], files: Sequence[Paper], replaced: int, layout: Layout
+) -> Iterator[str]:
     """Yield what is said after the ``files`` were written. ``papers``: the Word files among or within them."""
     yield from notes.describe_replaced(replaced, layout.order.out)
     yield from notes.describe_adopted(sum(map(layout.is_adopted, papers)))
@@ -120,7 +122,7 @@ def _list_notes(papers: Sequence[Paper], files: Sequence[Paper], replaced: int, 
     yield from notes.list_remarks(papers)
     yield from notes.describe_skipped_checks(papers)
     if layout.order.is_final:
-        yield from notes.describe_proposals(papers, is_brief=layout.order.is_brief)
+        yield from notes.describe_proposals(papers, office.templates.fields, is_brief=layout.order.is_brief)
 
 
 def _name_leftovers(cases: Sequence[CaseFolder], order: Order) -> Iterator[str]:

@@ -51,7 +51,8 @@ def list_due_findings(package: Package) -> list[Pemeriksaan]:
         if is_moot(package, finding):
             continue
         due.setdefault((finding.id, finding.pesan), finding)
-    return list(due.values())
+    covered = package.office.templates.definitions.findings.list_covered(check for check, _ in due)
+    return [finding for finding in due.values() if finding.id not in covered]
 
 
 def _awaits_blanks(package: Package, finding: Pemeriksaan) -> bool:

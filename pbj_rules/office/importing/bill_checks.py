@@ -202,14 +202,9 @@ def _is_about_own_total(sums: Sums, total: FileTotal | None, table: Table) -> bo
 
 
 def _describe_missing_total(table: Table) -> Iterator[str]:
-    """Say that a table of descriptions and figures has no total, and whether anything else could be checked."""
-    roles = locate_roles(table).keys()
-    if Role.DESCRIPTION not in roles or len(roles) == 1:
-        return
-    if roles >= {Role.QUANTITY, Role.PRICE, Role.AMOUNT}:
+    """Say that a table has amounts but no total. One without amounts has nothing that a total could confirm."""
+    if locate_roles(table).keys() >= {Role.DESCRIPTION, Role.QUANTITY, Role.PRICE, Role.AMOUNT}:
         yield "Tabel tidak menyebut jumlah seluruhnya."
-    else:
-        yield "Tabel tidak menyebut jumlah seluruhnya, jadi tidak ada yang dapat dicocokkan."
 
 
 def check_closing(sums: Sums, stated: Sequence[Stated]) -> Iterator[str]:

@@ -168,8 +168,22 @@ def _admit_table(table: Table, target: Target, account: Account) -> Table:
     table = table.join_shared()
     account.ignore_columns(heading for heading in table.unused if not matches("nomor_urut", heading))
     row_count = sum(1 for _ in table.sheet.rows())
-    Limits(rows=row_limit(target)).check_size(row_count - _SPARE_ROWS, 0)
+    limits = Limits(rows=row_limit(target))
+    limits.check_size(row_count - _SPARE_ROWS, 0)
+    if row_count > MAX_ROWS:  # reading so many rows takes seconds
+        limits.check_size(_count_full_rows(table), 0)
     return table
+
+
+def _count_full_rows(table: Table) -> int:
+    """Return how many rows have a cell under every heading, as no title, section or total has."""
+    columns = [at for at, heading in enumerate(table.headings) if heading]
+    headings = [row.cells for row in table.header.rows]
+    count = 0
+    for row in table.sheet.rows():
+        is_full = all(at < len(row.cells) and row.cells[at] is not None for at in columns)
+        count += is_full and row.cells not in headings
+    return count
 
 
 def _describe_missed_total(total: FileTotal, rows: Sequence[DataRow], target: Target, tables: Sequence[Table]) -> str:

@@ -110,8 +110,8 @@ def test_a_recap_beside_its_detail_is_reported(amount, twice):
     assert any("terhitung dua kali; periksa" in note for note in account.notes) == twice
 
 
-def test_a_bill_without_amounts_says_that_nothing_was_checked():
-    assert "tidak ada yang dapat dicocokkan" in propose("Uraian|Vol|Harga\nMeja|2|50.000")[1]
+def test_a_bill_without_amounts_is_not_asked_for_a_total():
+    assert "jumlah seluruhnya" not in propose("Uraian|Vol|Harga\nMeja|2|50.000")[1]
 
 
 def test_a_paper_that_wants_prices_with_tax_asks_the_other_way():
