@@ -1,0 +1,147 @@
+"""The shop of a small purchase: what is remembered of it, and the doubts about what was typed instead."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from typing import Any, Final
+
+from attrs import Factory, define
+
+from pbj_rules.app.editor.parties import Parties
+from pbj_rules.app.purchases.form import Form, Items
+from pbj_rules.app.purchases.renamed_shops import RENAMED, describe_renames, read_owners, write_owners
+from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.errors import Refusal
+from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.renamed_suppliers import OF_THE_FIRM, is_same_name, parse_npwp
+from pbj_rules.office.issuing.winner_details import list_sources
+from pbj_rules.office.model import Office
+from pbj_rules.office.purchase_terms import load_definition
+from pbj_rules.values.names import fold_name
+from pbj_rules.values.parse import format_value
+
+__all__ = ["KIND", "SHOP", "Shop"]
+
+SHOP: Final = "toko"
+KIND: Final = "paket.jenis"
+
+
+@define
+class Shop:
+    """The shop that a form names.
+
+    Attributes:
+        owners: For the next form: for which shop its details were typed.
+        last_answers: To the rules' questions at the last purchase there, as in `Form.known`.
+    """
+
+    office: Office
+    parties: Parties
+    form: Form
+    items: Items
+    doubts: list[Doubt] = Factory(list)
+    owners: str = ""
+    last_answers: dict[str, tuple[Any, str]] = Factory(dict)
+
+    def recall(self) -> tuple[tuple[str, ...], dict[str, str]]:
+        """Take over the one known shop of the typed name. Return the names to suggest, and its namesakes by key."""
+        form, place = self.form, load_definition()["penyedia"]
+        name, number = form.get_text(f"{place}.nama"), re.sub(r"\D", "", form.get_text(f"{place}.npwp"))
+        found = list(self.parties.search(place))
+        with Refusal():  # the field itself reports an unusable name
+            found[:0] = self.parties.search(place, name) if name else ()
+        same = {
+            one.kunci: one.isi
+            for one in found
+            if name and fold_name(one.isi.get("nama", "")) == fold_name(name)
+            if not number or re.sub(r"\D", "", one.isi.get("npwp", number)).lstrip("0") == number.lstrip("0")
+        }
+        key = next(iter(same)) if len(same) == 1 else form.get_text(SHOP)
+        shop = same.get(key, {})
+        if shop:
+            self._recall_answers(self.parties.load_last_file(key))
+        form.known |= {
+            at: (value, "diingat")
+            for at, value in values_at_places(shop, place)
+            if find_entry(self.office.templates.fields, at)
+        }
+        namesakes = {key: one.get("npwp") or one.get("alamat") or one["nama"] for key, one in same.items()}
+        return tuple(dict.fromkeys(one.isi["nama"] for one in found if "nama" in one.isi)), namesakes
+
+    def _recall_answers(self, file: Mapping[str, Any]) -> None:
+        """Take over what was answered at the last purchase from the shop, unless this one is of another kind."""
+        kind = self.form.get_text(KIND) or self.form.known.get(KIND, ("",))[0]
+        if kind not in ("", value_at(file, KIND)):
+            return
+        for place in load_definition()["diingat"]:
+            value = value_at(file, place)
+            is_answer = place.startswith("fakta.")
+            if value is not None and not isinstance(value, list) and (not is_answer or self.has_same_items(file)):
+                known = self.last_answers if is_answer else self.form.known
+                known.setdefault(place, (value, "belanja terakhir di toko ini"))
+
+    def has_same_items(self, file: Mapping[str, Any]) -> bool:
+        """Return whether an earlier purchase had every item of this one."""
+        column = load_definition()["butir"]["kolom"][0]
+        earlier = {_fold(row.get(column) or "") for row in value_at(file, self.items.place) or ()}
+        return bool(self.items.rows) and all(_fold(row.get(column) or "") in earlier for row in self.items.rows)
+
+    def check(self, values: dict[str, Any]) -> None:
+        """Add the doubts about what was typed. ``values``: those of the case, by place."""
+        self._compare(values)
+        self._check_npwp()
+        self._check_rename()
+
+    def _compare(self, values: dict[str, Any]) -> None:
+        """Say what was typed otherwise than it is remembered. A typed account replaces the remembered one whole."""
+        form, shop, changes = self.form, load_definition()["penyedia"], []
+        for place, field in form.fields.items():
+            if field.origin == "diingat" and place != f"{shop}.nama" and values.get(place) is not None:
+                old, new = (format_value(field.kind, one) for one in (form.known[place][0], values[place]))
+                simplify = parse_npwp if field.kind == "npwp" else _fold
+                if simplify(old) != simplify(new):
+                    changes.append(f"{field.title.rstrip('?')}: dahulu {old}, kini {new}")
+        for name, source in self.office.templates.definitions.known.supplier.items():
+            if (typed := form.fields.get(f"isian.{source}")) and typed.text:
+                places = [one for one in form.known if one.startswith(f"{shop}.{name.partition('.')[0]}.")]
+                parts = [str(form.known.pop(one)[0]) for one in places]
+                values |= dict.fromkeys(places)
+                if any(_fold(one) not in _fold(typed.text) for one in parts):
+                    changes.append(f"{typed.title}: dahulu {', '.join(parts)}, kini {typed.text}")
+        self.doubts += (Doubt(SHOP, Level.NOTE, f"Berbeda dari belanja sebelumnya: {one}") for one in changes)
+
+    def _check_rename(self) -> None:
+        form, shop = self.form, load_definition()["penyedia"]
+        name = form.get_text(f"{shop}.nama")
+        places = [f"{shop}.{detail}" for detail in ("npwp", *OF_THE_FIRM)]
+        places += (f"isian.{source}" for _, source in list_sources(self.office.templates))
+        owners = read_owners(form, name, [place for place in form.texts if place.startswith(tuple(places))])
+        self.owners = write_owners(form, owners)
+        self.doubts += (Doubt(RENAMED, Level.CONFIRM, text) for text in describe_renames(form, name, owners))
+
+    def _check_npwp(self) -> None:
+        """Ask about a typed NPWP that the office knows under another name, and tell of a namesake with another."""
+        form, shop = self.form, load_definition()["penyedia"]
+        name, typed = form.get_text(f"{shop}.nama"), form.get_text(f"{shop}.npwp")
+        if not (name and (number := parse_npwp(typed))):
+            return
+        with Refusal():  # the fields themselves report what is unusable
+            texts = dict.fromkeys((name, number.zfill(15), number.zfill(16)))
+            known = [one.isi for text in texts for one in self.parties.search(shop, text)]
+            owners = [one["nama"] for one in known if parse_npwp(one.get("npwp")) == number]
+            others = [one["npwp"] for one in known if "npwp" in one and fold_name(one["nama"]) == fold_name(name)]
+            if fold_name(name) in map(fold_name, owners):
+                return
+            if owners and (others or not any(is_same_name(name, owner) for owner in owners)):
+                text = f"NPWP {typed} dikenal sebagai milik “{owners[0]}”, bukan “{name}”. "
+                text += "Kosongkan NPWP, PKP, dan rekeningnya untuk memakai data toko yang diingat"
+                self.doubts.append(Doubt(SHOP, Level.CONFIRM, text))
+            elif others:
+                text = f"Berbeda dari belanja sebelumnya: NPWP “{name}” dahulu {others[0]}, kini {typed}"
+                self.doubts.append(Doubt(SHOP, Level.NOTE, text))
+
+
+def _fold(text: str) -> str:
+    return re.sub(r"\W", "", text).casefold()
