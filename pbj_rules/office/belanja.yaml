@@ -52,6 +52,7 @@ judul:
   isian.hps.sumber_data.uraian: Sumber harga untuk HPS
   isian.kuitansi.tahun_beban: Tahun anggaran yang dibebani
   isian.kuitansi.pph: Atau jumlah seluruh PPh, dalam rupiah
+menurut_temuan: {pajak-berdasarkan-asumsi: isian.kuitansi.perlakuan_ppn} # yang disebut pesan sebuah peringatan
 # Yang ditunjuk temuan, tetapi di layar ini mengikuti isian lain.
 sudah_ditanyakan: [paket.metode, paket.hps, isian.kuitansi.perlakuan_pph, isian.nota-pesanan.tanggal, isian.hps.tanggal]
 # Isian yang boleh diketik sebagai ganti isian lain.
@@ -65,7 +66,7 @@ diterima:
   tabel: isian.bast-pembelian.rincian
 
 # Status PPh yang diingat hanya dipakai pada tahunnya. `biasa` tidak bertahun; `tanpa_npwp` gugur begitu nomornya diketik.
-status_pph: {biasa: tarif umum, tanpa_npwp: tanpa NPWP}
+status_pph: {biasa: tarif umum, tanpa_npwp: tanpa NPWP, pada_naskah: isian.kuitansi.perlakuan_pph}
 
 keputusan: [kesesuaian-metode, bentuk-kontrak, kewajiban-hps] # yang ditampilkan
 angka:

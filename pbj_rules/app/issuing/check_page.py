@@ -223,6 +223,8 @@ class CheckPage:
     def _list_winners(self) -> Iterator[CheckedValue]:
         """Yield whom the papers name as the winner among several firms."""
         templates = self.preview.package.office.templates
+        if self.preview.package.evaluated.status == "gagal":  # its papers print no winner, though they could
+            return
         for draft in filter(None, (sheet.form.draft for sheet in self.preview.sheets)):
             name = draft.context["pemenang"]["nama"]
             is_named = "pemenang" in list_variables(draft.production, draft.compiled, templates)

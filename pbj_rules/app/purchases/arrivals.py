@@ -2,30 +2,55 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from pbj_rules.app.editor.inputs import Input
 from pbj_rules.app.purchases.form import Form
+from pbj_rules.documents.fields.formulas.operands import is_same
 from pbj_rules.values.quantities import find_figures, quantity_amount, quantity_unit
 
-__all__ = ["ARRIVED", "ask_arrivals"]
+__all__ = ["ARRIVED", "ask_arrivals", "describe_surplus"]
 
 ARRIVED: Final = "datang"
 
 
 def ask_arrivals(form: Form, table: str, items: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Add a field for each item, and return the rows of the handover. There are none while nothing has arrived."""
-    places = [f"{table}[{number}].volume" for number in range(1, len(items) + 1)]
-    is_begun = any(map(form.get_text, places))
-    rows = []
-    for place, item in zip(places, items, strict=True):
-        ordered = str(item.get("volume", ""))
-        field = Input(place, str(item.get("uraian", "")), "ukuran", ARRIVED, hint=f"Dipesan {ordered}")
-        volume = form.ask(field, required=is_begun)
-        rows.append({"volume": _add_unit(volume, ordered)} if volume is not None else {})
+    places = [f"{table}[{number}]" for number in range(1, len(items) + 1)]
+    is_begun = any(form.get_text(f"{place}.volume") for place in places)
+    rows = [_ask_row(form, place, item, is_required=is_begun) for place, item in zip(places, items, strict=True)]
     has_arrived = any(row and quantity_amount(row["volume"]) != 0 for row in rows)
     return rows if has_arrived else []
+
+
+def _ask_row(form: Form, place: str, item: Mapping[str, Any], *, is_required: bool) -> dict[str, Any]:
+    """Ask what arrived of one item; if that is in another unit, also how much it is in the order's."""
+    name, ordered = str(item.get("uraian", "")), str(item.get("volume", ""))
+    field = Input(f"{place}.volume", name, "ukuran", ARRIVED, hint=f"Dipesan {ordered}")
+    typed = form.ask(field, required=is_required)
+    if typed is None:
+        return {}
+    row = {"volume": _add_unit(typed, ordered)}
+    unit, ordered_unit = quantity_unit(row["volume"]), quantity_unit(ordered)
+    if unit and ordered_unit and not is_same(unit, ordered_unit):
+        title = f"{name}: {row['volume']} itu berapa {ordered_unit}?"
+        converted = form.ask(Input(f"{place}.setara", title, "bilangan", ARRIVED), required=True)
+        if converted is not None:
+            row["setara"] = converted
+    return row
+
+
+def describe_surplus(items: Sequence[Mapping[str, Any]], arrived: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield a sentence for each item of which more arrived than was ordered."""
+    for item, row in zip(items, arrived, strict=False):
+        ordered = quantity_amount(str(item.get("volume", "")))
+        counted = quantity_amount(str(row.get("setara", row.get("volume", ""))))
+        if ordered is not None and counted is not None and counted > ordered:
+            yield (
+                f"{item.get('uraian')} datang {row['volume']}, lebih dari yang dipesan, {item['volume']}. "
+                "Bila kelebihannya juga dibeli, ubah volume pesanannya"
+            )
 
 
 def _add_unit(volume: str, ordered: str) -> str:

@@ -31,7 +31,8 @@ class Payment:
     """What a paper pays, and to whom. An amount that it does not print is None; ``bruto`` is 0 if it pays nothing.
 
     ``pph_bahan``: the part of ``pph`` that is of another kind, ``jenis_pph_bahan``. ``tagihan``: the supplier's
-    invoice, as the paper cites it. ``rincian``: what the tax deposit needs, by the keys of `Payments.details`.
+    invoice, as the paper cites it, for what was ``diserahkan`` on a day.
+    ``rincian``: what the tax deposit needs, by the keys of `Payments.details`.
     """
 
     bruto: int | Decimal | None = None
@@ -47,6 +48,7 @@ class Payment:
     pph_bahan: int | Decimal | None = None
     jenis_pph_bahan: str = ""
     tagihan: str = ""
+    diserahkan: date | None = None
     rincian: Mapping[str, Any] = field(factory=dict)
 
 
@@ -103,6 +105,8 @@ class Payments:
     earlier: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="terdahulu")
     added: tuple[str, ...] = key(TupleOf(Text()), default=(), name="dijumlahkan")
     invoices: Mapping[str, str] = key(MapOf(Text(), ID.pattern), default={}, name="tagihan")
+    delivered: str = key(Text(), default="", name="diserahkan")  # the variable with the day of the delivery
+    charged: str = key(Text(), default="tahun_beban", name="tahun")  # the entry with the year charged
     details: Mapping[str, str] = key(MapOf(Text()), default={}, name="rincian")
     labels: PaymentLabels = key(Made(PaymentLabels), default=PaymentLabels(), name="label")
 
@@ -133,16 +137,17 @@ class Payments:
             value = _read_path(values, path, (int, Decimal, str))
             if value is not None:
                 details[name] = value
-        return evolve(payment, tagihan=self.cite_invoice(paper, values), rincian=details)
+        return evolve(self.add_invoice(payment, paper, values), rincian=details)
 
-    def cite_invoice(self, paper: str, values: Mapping[str, Any]) -> str:
-        """Return the supplier's invoice with its date, as a paper cites it; an empty text if it cites none."""
+    def add_invoice(self, payment: Payment, paper: str, values: Mapping[str, Any]) -> Payment:
+        """Return a payment with the supplier's invoice and its date, if its paper cites one."""
         entry = self.invoices.get(paper)
-        if entry is None:
-            return ""
-        text = str(_read_path(values, entry, (str,)) or "")
+        text = _read_path(values, entry, (str,)) if entry else None
+        if not text:
+            return payment
         day = _read_path(values, f"{entry}_tanggal", (date,))
-        return f"{text} tanggal {tanggal_panjang(day)}" if text and day else text
+        cited = f"{text} tanggal {tanggal_panjang(day)}" if day else str(text)
+        return evolve(payment, tagihan=cited, diserahkan=_read_path(values, self.delivered, (date,)))
 
 
 def _read_amounts(forms: tuple[PaymentForm, ...], printed: Collection[str], values: Mapping[str, Any]) -> Payment:

@@ -30,14 +30,15 @@ class Invoice:
 
     Attributes:
         supplier: The supplier's name as it is compared. ``npwp`` has 16 digits, or is empty.
-        number: The invoice's number as it is compared, and its ``year``; empty if the paper cites none.
+        number: The invoice's number as it is compared; empty if the paper cites none.
+        years: The first and the last year that the invoice may be of.
         day: The day of the payment, and ``amount`` its gross amount; None if that is unknown.
     """
 
     supplier: str
     npwp: str
     number: str
-    year: int
+    years: tuple[int, int]
     day: date
     amount: int | Decimal | None
 
@@ -50,14 +51,14 @@ class Invoice:
         if not is_same_supplier:
             return False
         if self.number and other.number:
-            return (self.number, self.year) == (other.number, other.year)
+            return self.number == other.number and not set(self.years).isdisjoint(other.years)
         return self.amount is not None and (self.day, self.amount) == (other.day, other.amount)
 
     def list_marks(self) -> list[str]:
         """Return texts of which two payments of one invoice share at least one, whoever the supplier is."""
         marks = []
         if self.number:
-            marks.append(f"{self.year} {self.number}")
+            marks += [f"{year} {self.number}" for year in dict.fromkeys(self.years)]
         if self.amount is not None:
             marks.append(f"{self.day} {self.amount:.2f}")
         return marks
@@ -77,7 +78,7 @@ def identify_invoice(payment: Payment, day: date) -> Invoice:
         supplier=normalize_name(payment.penyedia)[0],
         npwp=parse_npwp(payment.npwp) or "",
         number=_fold_invoice_number(payment.tagihan),
-        year=_find_year(payment.tagihan, day),
+        years=_find_years(payment.tagihan, payment.diserahkan or day, day),
         day=day,
         amount=payment.bruto,
     )
@@ -93,14 +94,15 @@ def _fold_invoice_number(cited: str) -> str:
     return ""
 
 
-def _find_year(cited: str, day: date) -> int:
-    """Return the year of the invoice's date. Without one, December's invoice may still say its year in January."""
+def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:
+    """Return the year of the invoice's date, else the one in its number, else those of the delivery and the payment."""
     dated = find_date(cited).day
     if dated is not None:
-        return dated.year
-    if str(day.year - 1) in _YEAR.findall(cited):
-        return day.year - 1
-    return day.year
+        return dated.year, dated.year
+    for year in (paid.year, paid.year - 1):
+        if str(year) in _YEAR.findall(cited):
+            return year, year
+    return delivered.year, paid.year
 
 
 def _digest(text: str) -> str:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, timedelta
-from typing import Final
+from typing import Any, Final
 
 from pbj_rules.documents.fields.schedule_terms import Spacing
 from pbj_rules.documents.schedule import links
@@ -82,14 +82,10 @@ class Proposals:
     def _add_new_round(self) -> None:
         """Dates that the old round left in later papers must not pull the new one back."""
         dates = self.dates
-        beginning = _find_new_round(dates)
-        if beginning is None:
+        keys, proposal = list_new_round(dates)
+        if not keys:
             return
-        position, day = beginning
-        keys = []
-        for key, wish in dates.wishes.items():
-            if wish.position >= position and (key.entry == DATE or key.owner == STAGE):
-                keys.append(key)
+        day = proposal.get(START) or proposal[END]
         typed = [self.days[key] for key in keys if key in self.days and key[:2] in dates.reached]
         days = (min([day, *typed]) - dates.planned.start).days
         self._add(Link(_FIRST_DAY, key, days) for key in keys)
@@ -170,15 +166,16 @@ class Proposals:
                 delay = calendar.between(wish.day, self.days[key], working=True)
 
 
-def _find_new_round(dates: Dates) -> tuple[int, date] | None:
-    """Return the position of the row at which a new round begins, and the day that was proposed for it."""
+def list_new_round(dates: Dates) -> tuple[list[Key], Mapping[str, Any]]:
+    """Return the dates of a new round's papers and stages, and its first proposal. There are none in a first round."""
     for proposal in list_proposed_days(dates.case.isian):
-        day = proposal.get(START) or proposal.get(END)
         positions = [position for position, _ in dates.periods.get(proposal["untuk"], ())]
         positions += [dates.wishes[key].position for key in dates.select(proposal["untuk"]) if key in dates.wishes]
-        if day is not None and positions:
-            return positions[0], day
-    return None
+        if not positions or not proposal.get(END):
+            continue
+        later = [key for key, wish in dates.wishes.items() if wish.position >= positions[0]]
+        return [key for key in later if key.entry == DATE or key.owner == STAGE], proposal
+    return [], {}
 
 
 def _order_wish(item: tuple[Key, Wish]) -> tuple[int, date, bool]:

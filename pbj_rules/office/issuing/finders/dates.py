@@ -73,14 +73,18 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
 
 
 def _list_questioned_days(subject: Subject) -> set[date | None]:
-    """Return the days of the payments whose budget year a finding already speaks of."""
+    """Return the days of the payments whose budget year an error asks about, or somebody has typed."""
     definitions = subject.templates.definitions
     days = set()
     for paper in subject.papers:
         if paper.key.id not in definitions.payments.papers:
             continue
-        for finding in subject.get_view(paper).findings:
-            if finding.id in definitions.findings.about_year and paper.key in map(find_paper, finding.tempat):
+        view = subject.get_view(paper)
+        for finding in view.findings:
+            if finding.id not in definitions.findings.about_year or paper.key not in map(find_paper, finding.tempat):
+                continue
+            is_typed = read_place(view.typed, f"{paper.key.place}.{definitions.payments.charged}") is not None
+            if finding.tingkat == "salah" or is_typed:
                 days.add(paper.day)
     return days
 

@@ -37,6 +37,6 @@ def _read_payment(connection: Connection, terms: Payments, row: Row[*tuple[Any, 
         payment = Payment(bruto=from_sen(row.bruto_sen), penyedia=row.penyedia, npwp=row.npwp)
     values = load_own_values(connection, row.id)
     if values:
-        return evolve(payment, tagihan=terms.cite_invoice(row.naskah, values))
+        return terms.add_invoice(payment, row.naskah, values)
     content, _ = load_file(connection, row.id)
     return evolve(payment, tagihan=read_invoice(content, terms.labels.tagihan))

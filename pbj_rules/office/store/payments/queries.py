@@ -102,7 +102,7 @@ class PaymentQueries:
                 supplier=row.penyedia,
                 npwp=row.npwp,
                 number=row.nomor,
-                year=row.tahun,
+                years=(row.tahun, row.tahun_akhir),
                 day=row.tanggal,
                 amount=from_sen(row.bruto_sen),
             )

@@ -51,6 +51,7 @@ INVOICES: Final = Table(
     Column("npwp", Text, nullable=False),
     Column("nomor", Text, nullable=False),
     Column("tahun", Integer, nullable=False),
+    Column("tahun_akhir", Integer, nullable=False),
     Column("bruto_sen", BigInteger),
 )
 INVOICE_KEYS: Final = Table(
@@ -80,7 +81,8 @@ def save_invoice(connection: Connection, issued: int, payment: Payment, day: dat
     invoice = identify_invoice(payment, day)
     lock(connection, Lock.INVOICE, invoice.list_marks())
     row = {"terbit": issued, "penyedia": invoice.supplier, "npwp": invoice.npwp, "nomor": invoice.number}
-    connection.execute(insert(INVOICES), row | {"tahun": invoice.year, "bruto_sen": _to_sen(invoice.amount)})
+    years = {"tahun": invoice.years[0], "tahun_akhir": invoice.years[1]}
+    connection.execute(insert(INVOICES), {**row, **years, "bruto_sen": _to_sen(invoice.amount)})
     keys = [{"kunci": key, "terbit": issued} for key in invoice.list_keys()]
     if keys:
         connection.execute(insert(INVOICE_KEYS), keys)
