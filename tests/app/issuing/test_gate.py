@@ -35,6 +35,7 @@ from tests.trials import subset
 TODAY = date.today()
 LATER = TODAY + timedelta(2)
 ORDER = "isian.nota-pesanan"
+INVOICE = {"diterima": "ya", "isian.kuitansi.bukti_pembelian": "F-19"}
 REASON = "Sudah dibahas dengan PPK"
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
 ROUTES = ["paper_page", "stage_page", "api", "api_set", "desk", "command", "library"]
@@ -47,6 +48,7 @@ KINDS = {
     "returned": ("dikembalikan Sari dalam tinjauan hukum", "tick", None),
     "changed since approval": ("berubah sejak disetujui Sari", "tick", None),
     "lost wording": ("tidak tercetak", "tick", None),
+    "paid before": ("sudah pernah dibayar", "reason", None),
     "added tick": ("Keraguan percobaan", "tick", None),
     "added reason": ("Keraguan percobaan", "reason", "reason"),
 }
@@ -146,6 +148,18 @@ def draft_order(desk, *, has_bought):
     return work.draft(line)
 
 
+@shared_journey
+def draft_second_receipt(desk):
+    """Pay an invoice, then issue all but the receipt of a purchase that cites it again. Return that one's number."""
+    work = Work(desk.office())
+    line = work.plan(5_000_000)
+    work.fill(line, "1 juta", **INVOICE).issue()
+    number = int(work.fill(line, "3 juta", diterima="ya").send("konsep").answer.url.path.split("/")[2])
+    work.desk.paper_sets.issue(number, WHO, PAPERS[:2])
+    work.desk.fill(number, WHO, {"isian.kuitansi.bukti_pembelian": "F-19"})
+    return number
+
+
 def raise_everywhere(kind, work, monkeypatch):
     """Bring about the doubts that do not depend on one package."""
     if kind == "number":
@@ -164,7 +178,10 @@ def raise_everywhere(kind, work, monkeypatch):
 @pytest.mark.parametrize(("kind", "route"), subset(product(KINDS, ROUTES), COVERING))
 def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monkeypatch, capsys):
     words, of_person, of_program = KINDS[kind]
-    number = draft_order(work.desk, has_bought=kind == "supplier")
+    if kind == "paid before":
+        number, work.paper = draft_second_receipt(work.desk), "kuitansi"
+    else:
+        number = draft_order(work.desk, has_bought=kind == "supplier")
     changes = {
         "date": {f"{ORDER}.tanggal": LATER.isoformat()},
         "supplier": {"penyedia[1].nama": "Warung Lain"},
@@ -196,8 +213,14 @@ def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatc
     if kind == "supplier":
         work.fill(line, "1 juta").issue()
         work.fill(line, "0,5 juta", **{"penyedia[1].nama": "Warung Lain", "penyedia[1].npwp": "00.555.666.7-735.000"})
+    if kind == "paid before":
+        work.fill(line, "1 juta", **INVOICE).issue()
     raise_everywhere(kind, work, monkeypatch)
-    typed = {"date": {"tanggal": LATER.isoformat()}, "supplier": {"penyedia[1].nama": "Warung Lain"}}.get(kind, {})
+    typed = {
+        "date": {"tanggal": LATER.isoformat()},
+        "supplier": {"penyedia[1].nama": "Warung Lain"},
+        "paid before": INVOICE,
+    }.get(kind, {})
     screen = work.fill(line, "7 juta" if kind == "overdraft" else "3 juta", **typed)
     count = len(work.desk.packages())
     assert KINDS[kind][0] in screen.text

@@ -17,6 +17,14 @@ def buy(desk, name="kursi", changes=None, *, issue=True):
     return number
 
 
+def date_purchase(year):
+    """Return the changes that put the sample purchase in October of a year."""
+    days = {"penilaian-katalog": 5, "hps": 5, "nota-pesanan": 6, "bast-pembelian": 12, "kuitansi": 13}
+    changes = {f"isian.{paper}.tanggal": f"{year}-10-{day:02}" for paper, day in days.items()}
+    changes["isian.nota-pesanan.batas_penyerahan"] = f"{year}-10-13"
+    return changes | {"tanggal": f"{year}-10-05", "paket.tahun_anggaran": year}
+
+
 def forget_payments(desk):
     """Leave the store as an earlier release does."""
     with desk.office().store.writing() as kept:

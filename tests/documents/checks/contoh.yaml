@@ -794,6 +794,21 @@
 - pemeriksaan: tarif-umkm-tidak-berlaku
   salah: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': surat keterangan UMKM}}
   boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': surat keterangan UMKM, 'penyedia[1].nama': Koperasi Contoh}, karena: koperasi tetap boleh}
+- pemeriksaan: status-pph-tahun-lalu
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': surat keterangan bebas, 'penyedia[1].status_pph_tahun': 2025}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': surat keterangan bebas, 'penyedia[1].status_pph_tahun': 2026}, karena: tahun pembayarannya}
+- pemeriksaan: status-pph-bertentangan
+  pokok: tanpa NPWP, padahal nomornya tertulis
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': tanpa NPWP, 'penyedia[1].pkp': false}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': tanpa NPWP, 'penyedia[1].pkp': false}, hapus: ['penyedia[1].npwp'], karena: memang tanpa nomor}
+- pemeriksaan: status-pph-bertentangan
+  pokok: tanpa NPWP, padahal PKP
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': tanpa NPWP}, hapus: ['penyedia[1].npwp']}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': tarif umum}, karena: PKP dengan NPWP-nya}
+- pemeriksaan: status-pph-bertentangan
+  pokok: surat keterangan UMKM, padahal usaha non-kecil
+  salah: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': surat keterangan UMKM, 'penyedia[1].skala': non-kecil}}
+  boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {'penyedia[1].status_pph': surat keterangan UMKM, 'penyedia[1].skala': kecil}, karena: usaha kecil}
 - pemeriksaan: pemutusan-tanpa-usulan-daftar-hitam
   salah: {kasus: kontrak-diputus, hapus: [isian.usulan-daftar-hitam]}
   boleh: {kasus: kontrak-diputus, hapus: [isian.usulan-daftar-hitam, 'isian.pemutusan-kontrak[2]'], karena: baru diberitahukan}
