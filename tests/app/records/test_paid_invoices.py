@@ -1,0 +1,381 @@
+"""An invoice that was paid before is noticed, in its own package and in any other."""
+
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from datetime import date
+from pathlib import Path
+from random import Random
+from threading import Barrier, BrokenBarrierError
+
+import pytest
+from attrs import evolve
+from lxml import html
+from sqlalchemy import insert, select
+from starlette.testclient import TestClient
+
+from pbj_rules import Desk, Office
+from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
+from pbj_rules.documents.fields.payments import Payment
+from pbj_rules.documents.finals.invoices import identify_invoice
+from pbj_rules.inputs.places import with_values
+from pbj_rules.office.store.payments.queries import PaymentQueries
+from pbj_rules.office.store.payments.table import save_invoice
+from pbj_rules.office.store.tables import ISSUED
+from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.records.purchases import buy, date_purchase
+from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
+from tests.staff import staff_office
+from tests.yaml_files import load_yaml
+
+TWICE = Path(__file__).with_name("inputs") / "termin-dobel.yaml"
+NOTICED = "Yang terdahulu"
+CITED = "isian.kuitansi.bukti_pembelian"
+PRICE = "isian.nota-pesanan.rincian[1].harga_satuan"
+# The spellings of each supplier's name, and of its tax number.
+SUPPLIERS = [
+    (
+        ("CV Tunggal Jaya", "cv. tunggal  jaya", "TUNGGAL JAYA, CV", "CV Tungal Jaya"),
+        ("07.234.567.1-735.000", "072345671735000", "0072345671735000"),
+    ),
+    (("Toko Pasar Dua", "TOKO PASAR DUA", "Pasar Dua"), ("06.234.567.3-735.000", "0062345673735000")),
+]
+NUMBERS = ("F-{}", "f-{}", "F - {}", "No. F-{}", "Nomor: F-{}", "Nota no.f-{}")
+DATES = (" tanggal 3 Oktober {}", " tgl. 03/10/{}", ", 3 Okt {}", " tanggal {}-10-03", " (3-10-{})", "")
+
+
+@pytest.fixture
+def desk(desk):
+    return evolve(desk, now=lambda: NOW)
+
+
+@pytest.fixture
+def stored_desk(same_path, address):
+    """A desk on each kind of store."""
+    write_office(same_path / "kantor")
+    office = Office.open(same_path / "kantor", register=address)
+    return Desk(lambda: office, lambda: NOW)
+
+
+def pay(desk, name, changes):
+    """Return the receipt of a new purchase."""
+    return desk.issue(buy(desk, name, changes, issue=False), WHO, "kuitansi")
+
+
+def begin_contract(desk, changes):
+    """Return the package of two instalments, with the papers issued that its payments cite."""
+    contract = desk.begin(with_values(load_yaml(TWICE.read_bytes()), changes), WHO).id
+    for name in ("spk", "spmk", "ba-pemeriksaan-termin"):
+        desk.issue(contract, WHO, name)
+    return contract
+
+
+def identify(cited, day=date(2026, 12, 10), name="CV Tunggal Jaya", npwp="", amount=1_000_000):
+    return identify_invoice(Payment(bruto=amount, penyedia=name, npwp=npwp, tagihan=cited), day)
+
+
+def is_found(first, second):
+    """Return whether the index leads from one invoice to the other, and the comparison agrees."""
+    return bool(set(first.list_keys()) & set(second.list_keys())) and first.is_same(second)
+
+
+def spell(random, supplier, number, year):
+    """Return the values of a purchase that cites an invoice in one of its spellings."""
+    names, tax_numbers = SUPPLIERS[supplier]
+    return date_purchase(year) | {
+        "penyedia[1].nama": random.choice(names),
+        "penyedia[1].npwp": random.choice(tax_numbers),
+        CITED: random.choice(NUMBERS).format(number) + random.choice(DATES).format(year),
+        PRICE: random.choice((2_000_000, 2_220_000)),
+        "isian.kuitansi.tanggal": f"{year}-10-{random.randint(13, 15)}",
+    }
+
+
+@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 6))])
+def test_every_repeat_is_noticed_and_nothing_else(stored_desk, seed):
+    desk, random = stored_desk, Random(seed)
+    invoices, receipts, outcomes = {}, {}, set()  # by package, of the payments that count
+    acts = ["pay"] * 9 + ["respell", "correct", "cancel", "cancel paid"]
+    random.shuffle(acts)
+    open_packages = []
+    for step, act in enumerate(["pay"] * 3 + acts):
+        invoice = (random.randrange(2), random.choice((1, 19)), random.choice((2026, 2026, 2027)))
+        if act == "pay":
+            values = spell(random, *invoice)
+            package = buy(desk, f"beli-{step}", values, issue=False)
+            open_packages.append(package)
+        elif act.startswith("cancel"):
+            package = open_packages.pop(random.randrange(len(open_packages)))
+            desk.closing.cancel(package, WHO, "Toko tutup", paid=act == "cancel paid")
+            if act == "cancel":
+                del invoices[package]
+            continue
+        else:
+            package = random.choice(open_packages)
+            year = invoices[package][2]
+            invoice = invoices[package] if act == "respell" else (*invoice[:2], year)
+            values = spell(random, *invoice)
+            desk.corrections.begin(package, WHO, "kuitansi", "Salah ketik")
+            desk.fill(package, WHO, values)
+        is_new = invoices.get(package) != invoice
+        earlier = {receipts[other] for other in invoices if is_new and invoices[other] == invoice}
+
+        paper = desk.issue(package, WHO, "kuitansi")
+
+        named = paper.catatan.partition(NOTICED)[2]
+        assert named.count("Kuitansi nomor") == len(earlier), (act, values, paper.catatan)
+        assert all(f"nomor {number} tanggal" in named for number in earlier), (act, values, paper.catatan)
+        invoices[package], receipts[package] = invoice, paper.nomor
+        outcomes.add(bool(earlier))
+    assert outcomes == {True, False}
+
+
+@pytest.mark.parametrize(
+    "cited",
+    [
+        "f-19 TANGGAL 3 DESEMBER 2026",
+        " F - 19  tanggal 03-12-2026",
+        "F 19",
+        "F19",
+        "No.F-19, tgl 3/12/26",
+        "Faktur No: F-19 tertanggal 3 Des. 2026",
+        "Invoice #F-19",
+        "F-19 tanggal 3.12.2026",
+        "F-19 tanggal Kamis, 3 Desember 2026",
+        "F-19 tanggal 3-Des-2026",
+        "F-19 tgl 3 Desember",
+        "F-19, 3 Desember",
+        "F-19 tgl3/12/2026",
+        "F-19 3/12/2026",
+        "tanggal 3 Desember 2026 nomor F-19",
+        "Nota tanggal 3 Desember 2026, No. F-19",
+        "Nota pembelian No. F-19 tanggal 3 Desember 2026",
+        "Faktur penjualan Nomor F-19",
+    ],
+)
+def test_a_spelling_does_not_hide_an_invoice(cited):
+    assert is_found(identify("F-19 tanggal 3 Desember 2026"), identify(cited, amount=500_000))
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("F-19", "F-190"),
+        ("F-19", "G-19"),
+        ("1/12/KU", "11/2/KU"),
+        ("F-19 tanggal 3 Desember 2025", "F-19 tanggal 3 Desember 2026"),
+        ("INV/01/12/2026", "INV/02/12/2026"),
+        ("INV-2026-12-01", "INV-2026-12-02"),
+        ("A1/01/12/2026", "A1/02/12/2026"),
+    ],
+)
+def test_other_invoices_are_told_apart(first, second):
+    assert not is_found(identify(first), identify(second))
+
+
+@pytest.mark.parametrize("cited", ["INV/01/12/2026", "INV-2026-12-01", "12/10/2026 tanggal 3 Desember 2026"])
+def test_a_number_that_looks_like_a_date_is_still_a_number(cited):
+    assert is_found(identify(cited), identify(cited, date(2026, 12, 17)))
+
+
+@pytest.mark.parametrize("cited", ["F-19 tanggal 28 Desember 2026", "F-19 tgl 28/12/26", "19/KU/2026"])
+def test_decembers_invoice_is_the_same_in_january(cited):
+    assert is_found(identify(cited, date(2026, 12, 29)), identify(cited, date(2027, 1, 4)))
+
+
+def test_the_name_decides_only_where_a_tax_number_is_missing():
+    first = identify("F-19", npwp="07.234.567.1-735.000")
+    assert is_found(first, identify("F-19", name="tunggal jaya, cv"))
+    assert not is_found(first, identify("F-19", name="CV Lain"))
+    assert not is_found(first, identify("F-19", npwp="06.234.567.3-735.000"))
+
+
+def test_without_a_number_supplier_day_and_amount_must_all_match(desk):
+    first = pay(desk, "pertama", {})
+    other_supplier = {"penyedia[1].nama": "CV Lain", "penyedia[1].npwp": "06.234.567.3-735.000"}
+    assert NOTICED not in pay(desk, "toko", other_supplier).catatan
+    assert NOTICED not in pay(desk, "hari", {"isian.kuitansi.tanggal": "2026-10-14"}).catatan
+    assert NOTICED not in pay(desk, "jumlah", {PRICE: 2_000_000}).catatan
+    assert first.nomor in pay(desk, "sama", {}).catatan.partition(NOTICED)[2]
+
+
+@pytest.mark.parametrize(
+    ("paper", "cited"),
+    [("ba-uang-muka", "7/KU/2026"), ("ba-pembayaran", "10/ku/2026 tgl 8/9/2026")],
+)
+@pytest.mark.parametrize("is_receipt_first", [True, False])
+def test_a_contracts_payments_are_compared_with_other_packages(desk, paper, cited, is_receipt_first):
+    contract = begin_contract(desk, {})
+    if paper == "ba-pembayaran":
+        desk.issue(contract, WHO, "ba-uang-muka")
+    firm = {"penyedia[1].nama": "Karya Ulin", "penyedia[1].npwp": "0042345678735000", CITED: cited}
+    payments = [(contract, paper), (buy(desk, "beli", firm, issue=False), "kuitansi")]
+    if is_receipt_first:
+        payments.reverse()
+
+    first, second = [desk.issue(package, WHO, name) for package, name in payments]
+
+    assert NOTICED not in first.catatan
+    assert first.nomor in second.catatan.partition(NOTICED)[2]
+
+
+@pytest.mark.parametrize(("cited", "is_repeat"), [("No. 10/ku/2026", True), ("7/KU/2026", True), ("11/KU/2026", False)])
+def test_an_instalment_is_compared_with_its_own_package(desk, cited, is_repeat):
+    contract = begin_contract(desk, {"isian.ba-pembayaran[2].tagihan": f"{cited} tanggal 8/9/2026"})
+    for name in ("ba-uang-muka", "ba-pembayaran"):
+        assert NOTICED not in desk.issue(contract, WHO, name).catatan
+    assert (NOTICED in desk.issue(contract, WHO, "ba-pembayaran.2").catatan) == is_repeat
+
+
+def test_funds_for_swakelola_are_compared_by_day_and_amount(desk):
+    case = load_unnumbered("swakelola/swakelola-tipe-iii-lengkap")
+    receipts = []
+    for name, code in (("satu", "71000001"), ("dua", "71000002")):
+        papers = desk.office().render(with_values(case, {"kasus": name, "paket.kode_rup": code}), final=True)
+        receipts.append(next(paper for paper in papers if paper.id == "pembayaran-swakelola"))
+
+    first, second = receipts
+    assert NOTICED not in first.catatan
+    assert first.nomor in second.catatan.partition(NOTICED)[2]
+
+
+@pytest.mark.parametrize("has_store", [True, False])
+def test_the_library_warns_of_two_instalments_on_one_invoice(desk, has_store):
+    papers = ("kontrak", "ba-uang-muka", "ba-pemeriksaan-termin[1]", "ba-pembayaran[1]", "ba-pembayaran[2]")
+    numbers = {f"isian.{paper}.nomor": f"{position}/PPK/2026" for position, paper in enumerate(papers, 1)}
+    office = desk.office() if has_store else Office.open()
+    case = with_values(load_yaml(TWICE.read_bytes()), numbers)
+
+    first, second = office.render(case, only=["ba-pembayaran"], final=True)
+
+    assert NOTICED not in first.catatan
+    assert "tagihan-sudah-dibayar" in [warning.kode for warning in second.peringatan]
+
+
+def test_the_command_warns_of_them_and_issues_both(desk, tmp_path, capsys):
+    status = main(["run", str(TWICE), "--kantor", str(desk.office().folder), "--final", "--out", str(tmp_path)])
+    said = " ".join(capsys.readouterr().err.split())
+    assert status == 0
+    assert said.count("10/KU/2026 tanggal 8 September 2026 dari CV Karya Ulin tampaknya sudah pernah dibayar") == 1
+    assert len(list(tmp_path.glob("*ba-pembayaran*.docx"))) == 2
+
+
+def test_the_earlier_payment_is_named_only_to_those_who_see_it(desk, monkeypatch):
+    desk = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
+    first = pay(desk, "pertama", {CITED: "F-19", "paket.nama": "Paket Tertutup"})
+    other_unit = list(desk.office().profile.perangkat_daerah)
+    other_unit.remove("Dinas Kesehatan")
+    near = buy(desk, "dekat", {CITED: "F-19"}, issue=False)
+    far = buy(desk, "jauh", {CITED: "F-19", "paket.perangkat_daerah": other_unit[0]}, issue=False)
+    desk.accounts.separate_duties(WHO)
+
+    def read_doubt(login, package):
+        doubts = desk.as_account(login).paper_sets.preview(package, ["kuitansi"]).doubts
+        (text,) = [doubt.text for doubt in doubts if doubt.kind == "tagihan-sudah-dibayar"]
+        return text
+
+    assert f"{first.nomor} tanggal 13 Oktober 2026 sebesar Rp22.200.000,00 (Paket Tertutup)" in read_doubt("ppk", near)
+    assert read_doubt("ppk-lain", far).endswith("Yang terdahulu: pembayaran yang tidak dapat Anda lihat")
+
+
+def connect(desk):
+    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+
+
+def fill_purchase(client, changes=()):
+    values = FIRST | {"tempelan": "", CITED: "F-19 tanggal 3 Desember 2026"} | row("Tinta", "1 dus", "4.440.000")
+    return Screen(client).fill(values | dict(changes))
+
+
+@pytest.mark.parametrize("route", ["purchase", "paper page", "program"])
+def test_the_history_does_not_keep_the_earlier_payment(desk, route):
+    client = connect(desk)
+    fill_purchase(client, {"paket.nama": "Paket Tertutup"}).issue()
+    (first,) = desk.recap.read(2026).pembayaran
+    if route == "purchase":
+        screen = fill_purchase(client)
+        (reason,) = screen.tree.xpath("//*[@id='temuan']//input/@name")
+        package = screen.issue({reason: "Dibayar sebagian"})
+    else:
+        package = buy(desk, "kedua", {CITED: "F-19"}, issue=False)
+    if route == "paper page":
+        client.post(f"/paket/{package}/naskah/kuitansi/terbit?beralasan=1", data={"alasan_terbit": "Dibayar sebagian"})
+    if route == "program":
+        client.post(f"/api/kasus/{package}/naskah/kuitansi/terbit")
+
+    history = repr(desk.history(package))
+    assert len(desk.recap.read(2026).pembayaran) == 2
+    assert ("Dibayar sebagian" in history) == (route != "program")
+    for kept in (history, repr(desk.package(package).stored.file), repr(desk.events())):
+        assert NOTICED not in kept
+    assert first.nomor not in history
+    assert "Paket Tertutup" not in history
+
+
+@pytest.mark.parametrize("route", ["purchase", "paper page"])
+def test_two_clerks_at_once_do_not_both_pass_unasked(stored_desk, monkeypatch, route):
+    client = connect(stored_desk)
+    units = ("Dinas Kesehatan", "Dinas Pendidikan")  # their numbers share no lock
+    official = {"nama": "Nama PPK", "nip": "000000000000000177", "pangkat": "Penata (III/c)", "jabatan": "Kepala"}
+    posts = []
+    for unit, name in zip(units, ("Toko Contoh", "TOKO CONTOH"), strict=True):
+        values = {"paket.perangkat_daerah": unit, "paket.nama": f"Tinta {unit}", "penyedia[1].nama": name}
+        if route == "purchase":
+            screen = fill_purchase(client, values)
+            blanks = screen.tree.xpath("//main//*[@class='kurang']/@name")
+            screen.fill({place: official[place.rpartition(".")[2]] for place in blanks})
+            posts.append(("/belanja", screen.fields | {"aksi": "terbit"}))
+        else:
+            package = buy(stored_desk, unit, values | {CITED: "F-19", "pejabat.ppk": official}, issue=False)
+            page = html.fromstring(client.get(f"/paket/{package}/naskah/kuitansi").text)
+            (form,) = page.xpath("//form[contains(@action, '/terbit')]")
+            ticks = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
+            posts.append((form.action, dict(form.form_values()) | ticks))
+    both, find = Barrier(2), PaymentQueries.find_same_invoice
+
+    def find_and_wait(queries, invoice):
+        found = find(queries, invoice)
+        with suppress(BrokenBarrierError):  # under the lock the other cannot get here
+            both.wait(1)
+        return found
+
+    monkeypatch.setattr(PaymentQueries, "find_same_invoice", find_and_wait)
+    with ThreadPoolExecutor(2) as pool:
+        answers = list(pool.map(lambda post: client.post(post[0], data=post[1]), posts))
+
+    (asked,) = [answer for answer in answers if answer.status_code != 200]
+    assert "sudah pernah dibayar" in asked.text
+    assert len(stored_desk.recap.read(2026).pembayaran) == 1
+
+
+def test_the_look_up_does_not_grow_with_the_payments(desk):
+    buy(desk, "pertama", {CITED: "F-19"})
+    store, day = desk.office().store, date(2026, 10, 13)
+    payment = Payment(bruto=22_200_000, penyedia="CV Contoh Mebel", npwp="00.222.333.4-735.000", tagihan="F-19")
+
+    def add_payments(positions):
+        """Half are other invoices of this supplier, and half are other suppliers' invoices of this number."""
+        with store.writing() as kept:
+            original = kept.connection.execute(select(ISSUED).limit(1)).mappings().one()
+            for position in positions:
+                copy = dict(original) | {"id": position, "pembuatan": position, "isi": b""}
+                kept.connection.execute(insert(ISSUED), copy)
+                other = evolve(payment, bruto=position, tagihan=f"G-{position}")
+                if position % 2:
+                    other = evolve(payment, penyedia=f"Toko {position}", npwp="")
+                save_invoice(kept.connection, position, other, day)
+
+    def count_steps():
+        steps = []
+        with store.reading() as kept:
+            queries = PaymentQueries(kept.connection, ["kuitansi"], None)
+            kept.connection.connection.set_progress_handler(lambda: steps.append(1), 1)
+            assert len(queries.list_by_id(queries.find_same_invoice(identify_invoice(payment, day)))) == 1
+            kept.connection.connection.set_progress_handler(None, 1)
+        return len(steps)
+
+    add_payments(range(100, 150))
+    few = count_steps()
+    add_payments(range(150, 600))
+    assert 0 < count_steps() <= few * 1.1
