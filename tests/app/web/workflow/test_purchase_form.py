@@ -1,0 +1,253 @@
+"""The purchase form asks what a payment rests on: its invoice, what arrived, the tax status and the year."""
+
+import json
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+from attrs import evolve
+
+from tests.app.issuing.stages import Screen as Stage
+from tests.app.packages_in_work import WHO, read_words
+from tests.app.web.places import KIND
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued, row
+
+NOW = datetime(2027, 1, 4, 3, tzinfo=UTC)
+NPWP, PKP, STATUS = "penyedia[1].npwp", "penyedia[1].pkp", "penyedia[1].status_pph"
+DATES = ("tanggal", "isian.bast-pembelian.tanggal", "isian.kuitansi.tanggal")
+CHAIRS, CABINETS = "isian.bast-pembelian.rincian[1].volume", "isian.bast-pembelian.rincian[2].volume"
+YEAR_CHARGED = "isian.kuitansi.tahun_beban"
+FURNITURE = row("Kursi", "10 unit", "1.250.000") | row("Lemari", "2 unit", "3.400.000", 2)
+PRICES = {"isian.hps.rincian[1].harga_satuan": "1.150.000", "isian.hps.rincian[2].harga_satuan": "3.100.000"}
+ESTIMATE = PRICES | {"isian.hps.sumber_data[1].uraian": "Harga dua toko", "paket.kode_rup": "71000009"}
+TAX_BOXES = (PKP, STATUS, "penyedia[1].perorangan", "isian.kuitansi.pph_persen", "isian.kuitansi.pajak_daerah")
+# The fields of the furniture's form, as 0.10.0 posted them.
+OLD_POST = json.loads(Path(__file__).with_name("belanja-0.10.0.json").read_text("utf-8"))
+
+
+@pytest.fixture
+def desk(desk):
+    return evolve(desk, now=lambda: NOW)
+
+
+def fill(client, day, values):
+    usual = FIRST | {"tempelan": "", "paket.sumber_dana": "APBD"} | dict.fromkeys(DATES, day)
+    return Screen(client).fill(usual | values)
+
+
+def fill_ink(client, day, price, values=()):
+    return fill(client, day, row("Tinta", "1 dus", price) | dict(values))
+
+
+def fill_furniture(client, values=()):
+    return fill(client, "22/12/2026", FURNITURE | dict(values)).fill(ESTIMATE)
+
+
+def list_reasons(screen):
+    return screen.tree.xpath("//*[@id='temuan']//input/@name")
+
+
+def list_required(screen):
+    return screen.tree.xpath("//main//*[@class='kurang']/@name")
+
+
+def read_last_payment(desk):
+    payments = desk.recap.read(2026).pembayaran + desk.recap.read(2027).pembayaran
+    return payments[-1]
+
+
+def test_a_second_purchase_on_one_invoice_needs_one_reason(client, desk):
+    invoice = {"isian.kuitansi.bukti_pembelian": "F-19 tanggal 3 Desember 2026"}
+    fill_ink(client, "3/12/2026", "4440000", invoice).issue()
+    first = read_last_payment(desk)
+
+    screen = fill_ink(client, "3/12/2026", "4440000", invoice).send("terbit")
+
+    assert (screen.answer.status_code, len(desk.packages())) == (422, 1)
+    assert screen.text.count("sudah pernah dibayar") == 1
+    assert first.nomor in screen.text
+    (reason,) = list_reasons(screen)
+    screen.issue({reason: "Dibayar dua tahap"})
+    assert desk.recap.read(2026).jumlah.bruto == 8_880_000
+
+
+# ======== the tax status
+
+
+@pytest.mark.parametrize(("answer", "pph"), [("tarif umum", 112_500), ("surat keterangan bebas", 0)])
+def test_last_years_exemption_is_asked_again_once(client, desk, answer, pph):
+    fill_ink(client, "9/12/2026", "5550000", {STATUS: "surat keterangan bebas"}).issue()
+
+    screen = fill_ink(client, "4/1/2027", "8325000").send("terbit")
+
+    assert (screen.answer.status_code, list_required(screen)) == (422, [STATUS])
+    assert "Pada 2026: surat keterangan bebas" in screen.text
+    screen.fill({STATUS: answer}).issue()
+    assert read_last_payment(desk).pph == pph
+    assert list_required(fill_ink(client, "4/1/2027", "3330000")) == []
+
+
+def test_an_exemption_is_remembered_within_its_year(client, desk):
+    fill_ink(client, "9/12/2026", "5550000", {STATUS: "surat keterangan bebas"}).issue()
+    fill_ink(client, "15/12/2026", "8325000").issue()
+    assert read_last_payment(desk).pph == 0
+
+
+def test_a_shop_that_gives_its_nik_is_no_longer_without_one(client, desk):
+    fill_ink(client, "8/12/2026", "3100000", {NPWP: "", PKP: "tidak", STATUS: "tanpa NPWP"}).issue()
+    assert read_last_payment(desk).pph == 93_000
+    fill_ink(client, "15/12/2026", "3200000", {NPWP: "0000000000000009", PKP: "tidak"}).issue()
+    assert read_last_payment(desk).pph == 48_000
+
+
+def test_a_status_that_contradicts_the_number_is_asked_about(client, desk):
+    screen = fill_ink(client, "8/12/2026", "3100000", {PKP: "tidak", STATUS: "tanpa NPWP"}).send("terbit")
+    assert (screen.answer.status_code, desk.packages()) == (422, ())
+    assert "padahal NPWP atau NIK-nya tertulis" in screen.text
+
+
+def test_the_contradiction_is_said_once(client):
+    screen = fill_ink(client, "8/12/2026", "3100000", {PKP: "tidak", STATUS: "tanpa NPWP"})
+    assert screen.text.count("padahal NPWP atau NIK-nya tertulis") == 1
+
+
+def test_both_forms_of_an_npwp_are_one_shop(client, desk):
+    for number in ("00.222.333.4-735.000", "0002223334735000"):
+        fill_ink(client, "8/12/2026", "3100000", {NPWP: number}).send("konsep")
+
+    screen = Screen(client).fill({"penyedia[1].nama": "Toko Contoh"})
+
+    assert "Ada beberapa toko" not in screen.text
+    assert screen.read_fallback(NPWP)[0] == "Diingat"
+    for text in ("Toko Contoh", "00.222.333.4-735.000", "002223334735000", "0002223334735000"):
+        assert len(desk.parties.search("penyedia", text)) == 1, text
+
+
+@pytest.mark.parametrize(
+    ("values", "shown"),
+    [
+        ({}, {PKP, STATUS}),
+        ({"paket.jenis": "jasa-lainnya", KIND: "jasa biasa"}, {PKP, STATUS, "penyedia[1].perorangan"}),
+        (
+            {"paket.jenis": "jasa-lainnya", KIND: "jasa boga", PKP: ""},
+            {STATUS, "penyedia[1].perorangan", "isian.kuitansi.pajak_daerah"},
+        ),
+    ],
+    ids=["goods", "service", "catering"],
+)
+def test_tax_boxes_show_only_where_they_matter(client, values, shown):
+    tree = fill_ink(client, "8/12/2026", "3000000", values).tree
+    assert {place for place in TAX_BOXES if tree.get_element_by_id(f"{place}-isian").get("hidden") is None} == shown
+
+
+# ======== December's bill
+
+
+def test_decembers_bill_asks_one_question_and_has_the_year_charged(client):
+    screen = fill_ink(client, "28/12/2026", "4200000", {"isian.kuitansi.tanggal": "4/1/2027"})
+    assert len(list_reasons(screen)) == 1
+    assert YEAR_CHARGED in screen.fields
+
+
+def test_the_receipt_prints_the_year_charged(client, desk):
+    screen = fill_ink(client, "28/12/2026", "4200000", {"isian.kuitansi.tanggal": "4/1/2027"})
+    screen.fill({YEAR_CHARGED: "2027"})
+    number = screen.issue()
+    assert "Beban Tahun Anggaran : 2027" in " ".join(read_words(desk, number, "kuitansi").split())
+
+
+# ======== what arrived
+
+
+def test_only_what_arrived_is_paid(client, desk):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "7"})
+    assert list_required(screen) == [CABINETS]
+    screen.fill({CABINETS: "2 unit"})
+    assert "datang 7 unit" in screen.text
+
+    number = screen.issue(dict.fromkeys(list_reasons(screen), "Sisanya menyusul"))
+
+    assert list_issued(desk, number) == ["hps", *PAPERS]
+    assert "7 unit" in read_words(desk, number, "bast-pembelian")
+    assert read_last_payment(desk).bruto == 15_550_000
+
+
+def test_an_item_that_did_not_arrive_is_not_paid(client, desk):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "10", CABINETS: "0"})
+    screen.issue(dict.fromkeys(list_reasons(screen), "Sisanya menyusul"))
+    assert read_last_payment(desk).bruto == 12_500_000
+
+
+def test_quantities_are_dropped_when_all_arrived_after_all(client, desk):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "7", CABINETS: "1"})
+    screen.fill({"diterima": "ya"}).issue()
+    assert read_last_payment(desk).bruto == 19_300_000
+
+
+@pytest.mark.parametrize("text", ["banyak", "-3"])
+def test_an_impossible_quantity_is_not_paid_unasked(client, desk, text):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: text, CABINETS: "2"}).send("terbit")
+    assert (screen.answer.status_code, desk.packages()) == (422, ())
+
+
+def test_more_than_was_ordered_is_pointed_out_and_not_paid(client, desk):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "11", CABINETS: "2"})
+    assert "kurang dari nilai yang diterima, Rp20.550.000" in screen.text
+    screen.issue()
+    assert read_last_payment(desk).bruto == 19_300_000
+
+
+@pytest.mark.parametrize("typed", [{}, {CHAIRS: "0", CABINETS: "0"}], ids=["nothing typed", "nothing arrived"])
+def test_the_stage_form_asks_the_quantities_that_the_purchase_left_open(client, desk, typed):
+    number = fill_furniture(client, {"diterima": "tidak"}).fill(typed).issue()
+    assert list_issued(desk, number) == ["hps", PAPERS[0]]
+    stage = Stage(client, client.get(f"/paket/{number}/tahap"))
+    asked = set(stage.page.xpath("//*[@id='tahap']//input[not(@type='hidden')]/@name"))
+    assert {CHAIRS, CABINETS} <= asked, stage.text
+    days = dict.fromkeys(asked.intersection(DATES), "23/12/2026")
+
+    unanswered = stage.send(typed=days)
+    assert list_issued(desk, number) == ["hps", PAPERS[0]]
+
+    check = unanswered.check(days | {CHAIRS: "7 unit", CABINETS: "2 unit"})
+    attested = check.page.get_element_by_id("diserahkan").text_content()
+    assert "Kursi: 7 unit" in attested
+    assert "Lemari: 2 unit" in attested
+    assert "Rp15.550.000,00" in check.text
+
+
+def test_the_check_page_shows_quantities_that_were_copied(client, desk):
+    number = int(fill_furniture(client).send("konsep").answer.url.path.split("/")[2])
+    desk.paper_sets.issue(number, WHO, ["hps", PAPERS[0]])
+    check = Stage(client, client.get(f"/paket/{number}/tahap?hanya=bast-pembelian")).check()
+    attested = check.page.get_element_by_id("diserahkan").text_content()
+    assert "Kursi: 10 unit" in attested
+    assert "Lemari: 2 unit" in attested
+
+
+@pytest.mark.parametrize(("received", "issued"), [("ya", PAPERS), ("tidak", PAPERS[:1])])
+def test_a_post_of_the_last_release_still_works(client, desk, received, issued):
+    screen = Screen(client)
+    screen.answer = client.post("/belanja", data=OLD_POST | {"diterima": received, "tanggal": "22/12/2026"})
+    sent = OLD_POST | {name: screen.fields[name] for name in ("diterima", "tanggal", "dilihat", "hari_dibuka")}
+    assert client.post("/belanja", data=sent | {"aksi": "terbit"}).url.path == "/paket/1/belanja"
+    assert list_issued(desk, 1) == ["hps", *issued]
+
+
+# ======== the estimate
+
+
+def test_the_estimate_asks_only_unit_prices_in_the_table_of_items(client):
+    screen = fill(client, "22/12/2026", FURNITURE)
+    assert {name for name in screen.fields if name.startswith("isian.hps.")} == ESTIMATE.keys() - {"paket.kode_rup"}
+    assert set(list_required(screen)) == ESTIMATE.keys()
+    for position, place in enumerate(PRICES, 1):
+        assert place in screen.tree.xpath(f"//*[@id='butir-{position}']//input/@name")
+
+
+def test_the_estimates_total_is_shown_and_named_as_the_budgets_source(client):
+    screen = fill_furniture(client)
+    (total,) = screen.tree.xpath("//dt[.='HPS termasuk PPN']/following-sibling::dd/text()")
+    assert total == "Rp19.647.000,00"
+    assert screen.read_fallback("paket.pagu")[0] == "Sebesar HPS"
+    assert list_required(screen) == []
