@@ -42,7 +42,10 @@ def test_a_moved_sample_gains_no_finding(office, name, day):
     place, texts = list_edits(office, card)
     for text in texts:
         before = list_findings(office, move(office, card, "", {place: text}).case)
-        after = list_findings(office, move(office, card, day, {place: text}).case)
+        moved = move(office, card, day, {place: text})
+        if moved.question and day < "2026":  # older law asks what the sample does not answer, and makes no case
+            continue
+        after = list_findings(office, moved.case)
         assert {check: after[check] for check in after.keys() - before.keys() - {UNREVIEWED}} == {}, text
 
 
