@@ -143,6 +143,7 @@ turunan:
     tabel: {baris: [{bila: {pungutan_ppn.dipungut: 1}, maka: "{ppn}"}, {maka: "{ppn_terutang}"}]}
   pajak_daerah_bertarif: {hitung: {tambah: [jumlah_pembayaran], kali: [pajak_daerah_persen], bagi: [100]}}
   pajak_daerah: {tabel: {baris: [{bila: {pajak_daerah_persen: {ada: ya}}, maka: "{pajak_daerah_bertarif}"}]}}
+  dasar_ppn: {judul: dasar PPN, hitung: {tambah: [jumlah_pembayaran], kurang: [ppn_dalam_harga, ppnbm], paling_sedikit: 0}} # untuk rekap
   dasar_pajak:
     judul: dasar pengenaan pajak
     hitung: {tambah: [jumlah_pembayaran], kurang: [ppn_dalam_harga, ppnbm, pajak_daerah], paling_sedikit: 0}

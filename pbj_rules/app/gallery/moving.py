@@ -23,7 +23,6 @@ _CITED_DAY: Final = re.compile(rf"(?:(?P<number>\S+/\d{{4}}) tanggal )?(?P<day>\
 _NUMBER_END: Final = re.compile(r"(?P<month>/[IVX]{1,4})?/\d{4}$")
 _YEAR_WEEKS: Final = 52
 _TRIED_WEEKS: Final = 4
-_LONG: Final = timedelta(days=90)  # across a new year, so long a span looks like a mistyped year
 
 
 def move_sample(file: dict[str, Any], start: date, calendar: Calendar, model: Mapping[str, Any]) -> dict[str, Any]:
@@ -35,10 +34,12 @@ def move_sample(file: dict[str, Any], start: date, calendar: Calendar, model: Ma
     if old_start is None or old_start == start:
         return file
     values = dict(values_at_places(file))
-    earlier, later = _choose_shifts(model, old_start, start, calendar)
-    days = {old_start: calendar.open_from(start)}
-    for old in _list_days(values) - {old_start}:
-        shifted = old + (earlier if old < old_start else later)
+    shift = _choose_shift(model, old_start, start, calendar)
+    days = {}
+    for old in _list_days(values):
+        shifted = old + shift
+        if old <= old_start and not file.get("paket"):  # a registration is decided on its first day
+            shifted = _keep_before(old, old_start, start)
         days[old] = shifted if calendar.closed(old) else calendar.open_from(shifted)
     # A budget year is that of the last paper, as a tender may begin in the year before.
     last = max(day for place, value in values.items() if place.endswith("tanggal") and (day := read_day(value)))
@@ -77,20 +78,21 @@ def _list_days(values: Mapping[str, Any]) -> set[date]:
     return days
 
 
-def _choose_shifts(
-    file: Mapping[str, Any], old_start: date, start: date, calendar: Calendar
-) -> tuple[timedelta, timedelta]:
-    """Return how far the dates before the start move, and those after it. They stay on their side of it."""
-    days = _list_days(dict(values_at_places(file.get("isian") or {}, "isian")))
-    earlier = [day for day in days if day < old_start]
-    later = [day for day in days if day > old_start]
-    most = floor((start - old_start).days / 7)
+def _choose_shift(file: Mapping[str, Any], old_start: date, start: date, calendar: Calendar) -> timedelta:
+    """Return how far the dates move: all alike, so that every period keeps its length."""
+    values = dict(values_at_places(file.get("isian") or {}, "isian"))
     fewest = ceil((calendar.open_from(start) - old_start).days / 7)
-    is_long = bool(later) and max(later) - min(later) > _LONG
-    if is_long or value_at(file, "paket.tahun_anggaran"):
-        fewest = _keep_years(later, fewest)
-    back = _avoid_holidays(earlier, range(most, most - _TRIED_WEEKS, -1), calendar)
-    return back, _avoid_holidays(later, range(fewest, fewest + _TRIED_WEEKS), calendar)
+    if value_at(file, "paket.tahun_anggaran"):
+        dated = {place: value for place, value in values.items() if place.endswith(("tanggal", "selesai"))}
+        fewest = _keep_years([day for day in _list_days(dated) if day >= old_start], fewest)
+    return _avoid_holidays(_list_days(values), range(fewest, fewest + _TRIED_WEEKS), calendar)
+
+
+def _keep_before(day: date, old_start: date, start: date) -> date:
+    """Return a date that is not after the start, moved so that it stays so."""
+    if day == old_start:
+        return start
+    return day + timedelta(weeks=floor((start - old_start).days / 7))
 
 
 def _keep_years(days: Collection[date], fewest: int) -> int:

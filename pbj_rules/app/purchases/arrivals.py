@@ -8,6 +8,7 @@ from typing import Any, Final
 from pbj_rules.app.editor.inputs import Input
 from pbj_rules.app.purchases.form import Form
 from pbj_rules.documents.fields.formulas.operands import is_same
+from pbj_rules.errors import Problem
 from pbj_rules.values.quantities import find_figures, quantity_amount, quantity_unit
 
 __all__ = ["ARRIVED", "ask_arrivals", "describe_surplus"]
@@ -30,6 +31,11 @@ def _ask_row(form: Form, place: str, item: Mapping[str, Any], *, is_required: bo
     field = Input(f"{place}.volume", name, "ukuran", ARRIVED, hint=f"Dipesan {ordered}")
     typed = form.ask(field, required=is_required)
     if typed is None:
+        return {}
+    is_count = quantity_amount(typed) is not None and not typed.startswith(("-", "\u2212"))
+    if quantity_amount(ordered) is not None and not is_count:
+        message = f"{name}: “{typed:.60}” bukan jumlah yang datang"
+        form.problems.append(Problem(message, path=field.place, remedy="tulis angkanya, atau 0", kode="bukan-bilangan"))
         return {}
     row = {"volume": _add_unit(typed, ordered)}
     unit, ordered_unit = quantity_unit(row["volume"]), quantity_unit(ordered)

@@ -49,8 +49,8 @@ def describe_correction(row: PaymentRow, number: str, *earlier: int | None) -> d
 def recover_details(row: PaymentRow, variables: Mapping[str, str], values: Mapping[str, Any]) -> dict[str, Any]:
     """Return the details of a payment from before version 12, from the ``values`` that were stored with its paper."""
     details = {name: values[variable] for name, variable in variables.items() if values.get(variable) is not None}
-    if "dasar_pph" in details and row.ppn:  # the base of the PPN was not stored, but its two parts were
-        base = details["dasar_pph"] + details.get("dasar_pph_bahan", 0)
+    if "dasar_pph" in details and row.ppn:  # the base of the PPN was not stored, but its parts were
+        base = details["dasar_pph"] + details.get("dasar_pph_bahan", 0) + details.get("pajak_daerah", 0)
         details["dasar_ppn"] = base
         if base:
             details["ppn_persen"] = round(Decimal(row.ppn) / base, 2)

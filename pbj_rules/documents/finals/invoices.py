@@ -13,14 +13,19 @@ from attrs import frozen
 from pbj_rules.documents.fields.payments import Payment
 from pbj_rules.engine.sanctions.names import normalize_name
 from pbj_rules.values.dates import drop_dates, find_date
+from pbj_rules.values.formatting import MONTHS
 from pbj_rules.values.names import fold_number
 from pbj_rules.values.npwp import parse_npwp
+from pbj_rules.values.text import normalize_text
 
 __all__ = ["Invoice", "identify_invoice"]
 
-_DATE_WORD: Final = re.compile(r"\b(?:tertanggal|tanggal|tgl)\b")
+_DATE_WORD: Final = re.compile(r"\b(?:tertanggal|tanggal|tgl)(?![a-z])\.?")
+_DAY_AND_MONTH: Final = re.compile(rf"[ ,(][0-9]{{1,2}} (?:{'|'.join(MONTHS).lower()})\W*$")
+_BEFORE_NUMBER: Final = re.compile(r"^[a-z ]*? (?:nomor|nomer|no)[ .:]")  # as in "faktur penjualan no. 5"
 _WEEKDAY: Final = re.compile(r"\b(?:hari )?(?:senin|selasa|rabu|kamis|jum'?at|sabtu|minggu)\b")
-_HEADING: Final = re.compile(r"^\W*(?:(?:nomor|nomer|no|nota|faktur|invoice|bon|kuitansi|tagihan|surat)(?![a-z])\W*)+")
+_HEADING_WORDS: Final = "nomor|nomer|no|nota|faktur|invoice|bon|kuitansi|tagihan|surat|pembelian|penjualan"
+_HEADING: Final = re.compile(rf"^\W*(?:(?:{_HEADING_WORDS})(?![a-z])\W*)+")
 _YEAR: Final = re.compile(r"(?<![0-9])20[0-9]{2}(?![0-9])")
 
 
@@ -86,17 +91,25 @@ def identify_invoice(payment: Payment, day: date) -> Invoice:
 
 def _fold_invoice_number(cited: str) -> str:
     """Return the number in a text such as "Nota No. F-19 tanggal 3 Desember 2026"; empty if it has no digit."""
-    undated = _WEEKDAY.sub(" ", drop_dates(cited))
-    for part in _DATE_WORD.split(undated):
-        number = fold_number("".join(_HEADING.sub("", part).split()))
+    head, *dated = _DATE_WORD.split(normalize_text(cited))
+    for part in (head, *dated):
+        undated = _DAY_AND_MONTH.sub("", _WEEKDAY.sub(" ", drop_dates(f" {part}")))
+        number = _fold_bare_number(undated)
+        if not number and part is head and dated:  # a number may look like a date, if the date follows it
+            number = _fold_bare_number(head)
         if number:
             return number
     return ""
 
 
+def _fold_bare_number(text: str) -> str:
+    bare = _HEADING.sub("", _BEFORE_NUMBER.sub("", text.strip()))
+    return fold_number("".join(bare.split()))
+
+
 def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:
     """Return the year of the invoice's date, else the one in its number, else those of the delivery and the payment."""
-    dated = find_date(cited).day
+    dated = find_date(_DATE_WORD.split(normalize_text(cited))[-1]).day
     if dated is not None:
         return dated.year, dated.year
     for year in (paid.year, paid.year - 1):

@@ -391,7 +391,8 @@ class TestRaces:
 
     def test_two_corrections(self, work, monkeypatch):
         line = work.plan(10_000_000)
-        numbers = [work.fill(line, diterima="ya").issue() for _ in range(2)]
+        bills = [{"diterima": "ya", "isian.kuitansi.bukti_pembelian": bill} for bill in ("N-1", "N-2")]
+        numbers = [work.fill(line, **bill).issue() for bill in bills]
         for number in numbers:
             work.desk.corrections.begin(number, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
             work.desk.fill(number, WHO, {f"{ORDER}.rincian[1].harga_satuan": 5_500_000, "paket.pagu": 5_500_000})

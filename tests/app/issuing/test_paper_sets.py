@@ -67,7 +67,8 @@ def test_the_preview_has_each_item_once(desk, names):
     assert (blank.item, blank.papers) == ("penyedia[1].nama", tuple(names[2:]))
     desk.undo(1, WHO)
     issued = desk.paper_sets.issue(1, WHO, names, confirmed_dates=[one.item.day for one in shown.date_warnings])
-    assert {at for one in issued for at in one.usulan} == {at for one in shown.proposals for at in one.item.places}
+    confirmed = {at for one in issued for at in one.usulan} - {"isian.hps.batas_akhir"}  # which only says "none"
+    assert confirmed == {at for one in shown.proposals for at in one.item.places}
 
 
 def test_a_program_issues_a_set(program, names):

@@ -13,6 +13,8 @@ pytestmark = pytest.mark.needs("Chromium")
 
 def test_a_repeat_purchase_takes_at_most_4_clicks_and_3_page_loads(page, tmp_path):
     fill_screen(page, EVERY_TIME | FIRST_TIME)
+    page.get_by_label("Tanggal pesanan").fill("1/10/2026")  # the same amount on one day would be asked about
+    expect(page.locator("#hasil")).not_to_have_attribute("aria-busy", "true")
     page.get_by_role("button", name="Terbitkan").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("3 naskah terbit")
 

@@ -18,7 +18,7 @@ from tests.app.web.workflow.purchases import draw
 from tests.app.workflow.cases import load_tender
 from tests.app.workflow.money import CLERICAL, WHO, Story, contract
 from tests.documents.reading_word import whole_text
-from tests.office.issuing.cases import find_doubts
+from tests.office.issuing.cases import OFFICE, find_doubts
 
 EARLY = "pekerjaan-sebelum-tahun-anggaran"
 OLD_BUDGET = {"paket.sumber_dana": "DAK Fisik Tahun Anggaran 2026", "paket.kode_rup": None}
@@ -197,4 +197,6 @@ def test_a_tender_may_be_announced_one_year_early(year, is_doubted):
 def test_only_a_multi_year_contract_pays_outside_its_year_without_a_doubt(changes, day, is_doubted):
     payment = {"isian.ba-pembayaran": CLERICAL["ba-pembayaran"] | {"tanggal": day, "kemajuan": 30}}
     case = contract("Gedung", 177_600_000, changes | payment, kind="konstruksi", start="2026-11-05", end="2028-03-20")
-    assert bool(find_doubts(DATE, case, "ba-pembayaran")) is is_doubted
+    errors = [finding.id for finding in OFFICE.prepare(case).findings if finding.id.endswith("-tahun-anggaran")]
+    errors = [check for check in errors if check.startswith("pembayaran-")]
+    assert len(errors) + len(find_doubts(DATE, case, "ba-pembayaran")) == is_doubted  # never both

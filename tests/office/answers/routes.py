@@ -42,7 +42,10 @@ class Page:
         return words_of(self.client.get(f"/paket/1{path}").text, "main")
 
     def read_doubts(self, paper):
-        return words_of(self.client.get(f"/paket/1/tahap?hanya={paper}").text, "ragu")
+        """A doubt that only quotes a finding points to it, so that finding is read too."""
+        page = self.client.get(f"/paket/1/tahap?hanya={paper}").text
+        doubts = words_of(page, "ragu")
+        return f"{doubts} {words_of(page, 'temuan')}" if "Periksa lagi yang diragukan" in doubts else doubts
 
     def issue(self, paper, **typed):
         """Send a paper's form as a browser would, and return whether it was issued."""
