@@ -60,6 +60,8 @@ turunan:
                 maka: "{volume}"
                 menduga: {setara: sebanyak angka yang tertulis}
               - maka: "{volume}"
+        datang: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 6}}
+        berlebih: {tabel: {baris: [{bila: {naskah_ke: 1, datang: {ada: ya, di_atas: dipesan}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
         hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai]}}
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`
   nilai: {judul: nilai yang diserahterimakan, jumlah: {dari: rincian, kolom: jumlah}}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from pbj_rules.app.editor.inputs import Input
@@ -11,7 +11,7 @@ from pbj_rules.documents.fields.formulas.operands import is_same
 from pbj_rules.errors import Problem
 from pbj_rules.values.quantities import find_figures, quantity_amount, quantity_unit
 
-__all__ = ["ARRIVED", "ask_arrivals", "describe_surplus"]
+__all__ = ["ARRIVED", "ask_arrivals"]
 
 ARRIVED: Final = "datang"
 
@@ -45,18 +45,6 @@ def _ask_row(form: Form, place: str, item: Mapping[str, Any], *, is_required: bo
         if converted is not None:
             row["setara"] = converted
     return row
-
-
-def describe_surplus(items: Sequence[Mapping[str, Any]], arrived: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield a sentence for each item of which more arrived than was ordered."""
-    for item, row in zip(items, arrived, strict=False):
-        ordered = quantity_amount(str(item.get("volume", "")))
-        counted = quantity_amount(str(row.get("setara", row.get("volume", ""))))
-        if ordered is not None and counted is not None and counted > ordered:
-            yield (
-                f"{item.get('uraian')} datang {row['volume']}, lebih dari yang dipesan, {item['volume']}. "
-                "Bila kelebihannya juga dibeli, ubah volume pesanannya"
-            )
 
 
 def _add_unit(volume: str, ordered: str) -> str:

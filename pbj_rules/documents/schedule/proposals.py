@@ -169,11 +169,13 @@ class Proposals:
 def list_new_round(dates: Dates) -> tuple[list[Key], Mapping[str, Any]]:
     """Return the dates of a new round's papers and stages, and its first proposal. There are none in a first round."""
     for proposal in list_proposed_days(dates.case.isian):
-        positions = [position for position, _ in dates.periods.get(proposal["untuk"], ())]
+        moment = dates.regulation.hari_naskah.get(proposal["untuk"])
+        rows = moment.names if moment else (proposal["untuk"],)
+        positions = [position for row in rows for position, _ in dates.periods.get(row, ())]
         positions += [dates.wishes[key].position for key in dates.select(proposal["untuk"]) if key in dates.wishes]
         if not positions or not proposal.get(END):
             continue
-        later = [key for key, wish in dates.wishes.items() if wish.position >= positions[0]]
+        later = [key for key, wish in dates.wishes.items() if wish.position >= min(positions)]
         return [key for key in later if key.entry == DATE or key.owner == STAGE], proposal
     return [], {}
 

@@ -71,7 +71,7 @@ def test_api_page_and_workbook_total_each_kind_and_the_fines(desk, program):
         ("Jumlah", 1_980_000, 160_000, 2_000_000, FINE),
     ]
     titles, *_, late = book["Pembayaran"].values
-    assert (titles[-2:], late[-2:]) == (("Jenis PPh", "Denda dalam potongan lain"), ("PPh 22", FINE))
+    assert (titles[14:16], late[14:16]) == (("Jenis PPh", "Denda dalam potongan lain"), ("PPh 22", FINE))
 
 
 def test_a_year_without_payments_has_no_kinds(desk, program):

@@ -8,10 +8,11 @@ import pytest
 from attrs import evolve
 
 from pbj_rules.app.packages.endings import ROUND, load_endings
+from pbj_rules.app.packages.windows import find_package_windows
 from pbj_rules.app.workflow.restart import plan_restart
 from pbj_rules.inputs.places import value_at, values_at_places
 from tests.app.issuing.stages import Screen
-from tests.app.packages_in_work import WHO
+from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.workflow.cases import FAILED, SAMPLES
 from tests.yaml_files import load_yaml
 
@@ -125,3 +126,16 @@ def test_the_list_says_nothing_of_what_it_has_not_counted(desk, program):
     page = program.get("/").text
     assert page.count(file["paket"]["nama"]) >= 8
     assert "belum dihitung" not in page
+
+
+def test_a_new_round_waits_for_the_papers_of_the_old_one(desk):
+    case = load_unnumbered("mulai/kuorum-gagal")
+    earlier = evolve(desk, now=lambda: datetime(2020, 6, 10, 3, tzinfo=UTC))
+    number = earlier.begin(case, WHO).id
+    failed_on = earlier.issue(number, WHO, "ba-tender-gagal").tanggal
+
+    package = earlier.rounds.start(number, WHO, "tender-ulang")
+
+    window = find_package_windows(package, {})["pengumuman-tender", 1]
+    assert failed_on > date(2020, 6, 10)
+    assert window.earliest.day == failed_on

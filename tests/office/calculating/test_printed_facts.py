@@ -3,6 +3,7 @@
 import pytest
 
 from pbj_rules import Office
+from pbj_rules.engine.analysis.needs import missing
 from tests.documents.reading_word import whole_text
 from tests.office.calculating.offices import build_claim, read_paper, write_small_office
 from tests.office.one_view.hosts import Host
@@ -88,3 +89,8 @@ def test_a_fact_that_is_printed_for_another_branch_is_not_awaited(office):
 
 def test_an_undated_file_says_on_which_day_a_letter_falls(office):
     assert "pesanan.tanggal" in office.engine.regulation.hari_naskah
+
+
+def test_what_only_a_letter_awaits_is_among_the_missing_facts(office):
+    needs = missing(office.engine, {"kasus": "rapat", "sop": "rapat", "tanggal": "2026-10-05"})
+    assert [needed.fakta.id for needed in needs.kurang] == ["orang"]

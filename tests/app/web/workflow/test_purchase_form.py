@@ -192,7 +192,8 @@ def test_an_impossible_quantity_is_not_paid_unasked(client, desk, text):
 
 def test_more_than_was_ordered_is_pointed_out_and_not_paid(client, desk):
     screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "11", CABINETS: "2"})
-    assert "kurang dari nilai yang diterima, Rp20.550.000" in screen.text
+    assert screen.text.count("Kursi diterima 11 unit, lebih dari yang dipesan") == 1
+    assert "potongan harga" not in screen.text
     screen.issue()
     assert read_last_payment(desk).bruto == 19_300_000
 
@@ -251,3 +252,35 @@ def test_the_estimates_total_is_shown_and_named_as_the_budgets_source(client):
     assert total == "Rp19.647.000,00"
     assert screen.read_fallback("paket.pagu")[0] == "Sebesar HPS"
     assert list_required(screen) == []
+
+
+def test_an_arrival_in_another_unit_is_converted_by_the_clerk(client, desk):
+    converted = "isian.bast-pembelian.rincian[1].setara"
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "2 dus", CABINETS: "2"})
+    assert list_required(screen) == [converted]
+    assert screen.send("terbit").answer.status_code == 422
+
+    screen.fill({converted: "8"}).issue()
+
+    assert read_last_payment(desk).bruto == 8 * 1_250_000 + 2 * 3_400_000
+
+
+@pytest.mark.parametrize(("first", "second"), [("5", "5"), ("77 tanggal 21 Desember 2026", "77")])
+def test_an_undated_invoice_of_december_is_recognised_in_january(client, first, second):
+    invoice = "isian.kuitansi.bukti_pembelian"
+    fill_ink(client, "21/12/2026", "3996000", {invoice: first}).issue()
+    screen = fill_ink(client, "21/12/2026", "3996000", {invoice: second, "isian.kuitansi.tanggal": "4/1/2027"})
+    assert "sudah pernah dibayar" in screen.text
+
+
+def test_a_status_for_decembers_bill_is_asked_again_in_january(client):
+    values = {STATUS: "surat keterangan bebas", "isian.kuitansi.tanggal": "4/1/2027"}
+    screen = fill_ink(client, "21/12/2026", "3996000", values).fill({YEAR_CHARGED: "2027"})
+    assert list_reasons(screen) == []
+    screen.issue()
+    assert STATUS in list_required(fill_ink(client, "4/1/2027", "5000000"))
+
+
+def test_a_receipt_that_waits_for_its_goods_has_no_finding_yet(client):
+    screen = fill_ink(client, "", "3996000", {"tanggal": "30/12/2026", "diterima": "tidak"})
+    assert "Pembayaran tanggal" not in screen.text
