@@ -34,6 +34,7 @@ def test_every_page_of_a_journey_is_plain(reader, name, titles):
             assert not {"tempel:penyedia", "paket.konsultansi_konstruksi"} & reader.fields.keys()
         elif reader.page.xpath("//*[@id='periksa']"):
             headings = reader.page.xpath("//*[@id='periksa']//h2/text()")
+            headings = [heading for heading in headings if heading != "Yang diterima"]  # only a handover has it
             assert headings[:2] == ["Jawaban yang diberikan", "Uang, tenggat, dan pihak"]
             headings = [heading for heading in headings if heading != "Diputuskan menurut aturan"]
             assert headings[2:] in (["Diusulkan program", "Naskah"], ["Naskah"])
