@@ -25,6 +25,7 @@ EXCEPTIONS = {
     ("rivals.py", "hps"): "the amount `paket.hps`, not the paper",
     ("case_reader.py", "pa-kpa"): "the case format accepts `pa` and `kpa` for this role",
     ("letters.py", "auditor"): "identifies a case in stored registers, so it must not be configurable",
+    ("invoices.py", "kuitansi"): "a word before an invoice's number; the store keeps the keys, so it must not change",
     ("statements.py", "kontrak"): "the meaning of `hitungan: menurut-kontrak`",
     ("beginning.py", "proses-utama"): "the path of the sample that the page opens",
     ("paper_states.py", "nomor-ganda"): "a key of the HTTP API, not the check",

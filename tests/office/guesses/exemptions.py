@@ -13,6 +13,7 @@ EXEMPTIONS = {
     "metode_pemilihan: dua *": "It proposes how bids are submitted, also in an open field.",
     "paket.jenis": "The kind is what a person asks for with 'like this one'.",
     "paket.metode": "So is the method, which has a page of its own.",
+    "penyedia.penawaran.nilai_teknis": "It only says that there is no score. Where one counts, a check asks for it.",
     "isian.*.satu_lembar": "It only says how the sheets are arranged.",
 }
 

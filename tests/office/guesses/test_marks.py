@@ -81,6 +81,7 @@ def test_a_supplier_of_services_is_asked_once_whether_it_is_a_person(desk, clien
         "Servis AC", "1 paket", "3.330.000"
     )
     Screen(client).fill(FIRST | service | {"penyedia[1].perorangan": "tidak"}).issue()
-    number = Screen(client).fill(FIRST | service | {"paket.nama": "Servis lagi"}).issue()
+    again = {"paket.nama": "Servis lagi", "butir.1.harga_satuan": "4.440.000"}
+    number = Screen(client).fill(FIRST | service | again).issue()
     assert len(desk.list_issued(number)) == 3
     assert desk.package(number).typed.penyedia[0]["perorangan"] is False
