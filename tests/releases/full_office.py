@@ -178,14 +178,14 @@ def add_plan_line(desk):
     return desk.begin({"kasus": "rencana-atk", "sop": "proses-utama", "tanggal": "2027-01-04", "paket": about}, WHO).id
 
 
-def buy_on_plan_line(desk, line):
+def buy_on_plan_line(desk, line, reasons=None):
     """Issue a small purchase on its screen, the only public way. Return the page of the plan line afterwards."""
     client = TestClient(create_app(desk, KEY, owner=WHO), "http://127.0.0.1")
     client.get(f"/?kunci={KEY}")
     page = client.get(f"/belanja?rencana={line}")
     for act in ("periksa", "terbit"):
         form = html.fromstring(page.text).xpath("//main//form")[0]
-        page = client.post("/belanja", data=dict(form.form_values()) | PURCHASE | {"aksi": act})
+        page = client.post("/belanja", data=dict(form.form_values()) | PURCHASE | (reasons or {}) | {"aksi": act})
         page.raise_for_status()
     return client.get(f"/paket/{line}").text
 

@@ -184,7 +184,8 @@ def test_own_dated_rule_template_field_and_block_serve_a_new_package(folder):
 
 def test_a_second_purchase_draws_on_what_is_left_of_the_plan_line(home):
     desk = open_desk(home / "kantor", LATER)
-    assert "Rp2.500.000,00" in buy_on_plan_line(desk, PLAN_LINE)
+    reasons = {"tagihan-sudah-dibayar": "Belanja lain"}  # its shop, day and amount are those of the stored one
+    assert "Rp2.500.000,00" in buy_on_plan_line(desk, PLAN_LINE, reasons)
     payments = desk.recap.read(2027).to_dict()["pembayaran"]
     assert sorted(one["nomor"].split("/")[1] for one in payments) == ["41", "42"]
 

@@ -25,7 +25,7 @@ from tests.values.conventions import infer_convention
         ("ukuran", "Volume", [1.125, "1.200"], "1,125", "periksa"),
         ("tanggal", "", ["6/1/2026", "6/15/2026"], date(2026, 6, 1), "bulan/hari"),
         ("tanggal", "", ["6/1/2026", "15/1/2026"], date(2026, 1, 6), ""),
-        ("tanggal", "", ["6/1/2026"], date(2026, 1, 6), "periksa"),
+        ("tanggal", "", ["6/1/2026"], date(2026, 1, 6), "bila maksudnya 1 Juni 2026"),
         ("tanggal", "", [43922], date(2020, 4, 1), ""),
         ("teks", "Kode", [23456789.0], "23456789", ""),
     ],

@@ -131,7 +131,7 @@ def test_only_whole_numbers_have_words(value: object) -> None:
         formatting.terbilang(value)  # type: ignore[arg-type]  # the wrong type is what is tested
 
 
-@pytest.mark.parametrize("value", [-1, 10**15 + 1])
+@pytest.mark.parametrize("value", [-(10**15) - 1, 10**15 + 1])
 def test_a_number_beyond_the_words_is_refused(value: int) -> None:
     with pytest.raises(ValueError, match="terbilang"):
         formatting.terbilang(value)

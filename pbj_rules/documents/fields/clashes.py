@@ -59,4 +59,4 @@ def _list_values(regulation: Regulation) -> Iterator[tuple[str, Position]]:
 
 def _describe_clash(name: str, position: Position) -> Problem:
     message = f"nama `{name}` sudah dipakai pemeriksaan atau naskah bawaan"
-    return Problem(message, *position, remedy=f"pakai nama lain, mis. `{name}_kantor`", kode="nama-sudah-dipakai")
+    return Problem(message, *position, remedy=f"pakai nama lain, mis. `{name}_kantor`", kode="nama-bertabrakan")

@@ -47,7 +47,7 @@ def test_a_name_that_clashes_gives_one_error_at_its_line(rules, line, pbj, tmp_p
             method(Office.open(folder), case)
         (problem,) = refusal.value.problems
         assert (problem.file, problem.line) == (str(folder / "aturan/sendiri.yaml"), line)
-        assert problem.kode == "nama-sudah-dipakai"
+        assert problem.kode == "nama-bertabrakan"
     printed = pbj("check", "--kantor", folder, status=2)
     assert f"sendiri.yaml:{line}" in printed
     assert " 1 kesalahan" in printed
