@@ -31,6 +31,7 @@ __all__ = [
     "hari",
     "hari_tanggal",
     "hari_tanggal_terbilang",
+    "jam",
     "jumlah_terbilang",
     "kapital_awal",
     "nip",
@@ -72,6 +73,9 @@ MONTHS: Final = (
     "Januari", "Februari", "Maret", "April", "Mei", "Juni",
     "Juli", "Agustus", "September", "Oktober", "November", "Desember",
 )  # fmt: skip
+_HOUR: Final = re.compile(r"\b[0-9]{1,2}(?:[.:][0-9]{2}){1,2}\b")
+_NAMED_ZONE: Final = re.compile(r"(?<![a-z])(?:WIB|WITA?|UTC|GMT|waktu Indonesia)\b", re.IGNORECASE)
+_LOCAL_TIME: Final = re.compile("waktu setempat", re.IGNORECASE)
 _SIGNS: Final = str.maketrans(",.", ".,")
 _ROMAN: Final = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII")
 
@@ -256,8 +260,28 @@ def keep_digits(text: str) -> str:
     return "".join(sign for sign in text if sign in "0123456789")
 
 
+def jam(text: str, zone: str | None = None) -> str:
+    """Put a time zone after the last hour of a text, unless the text names one.
+
+    >>> [jam(text, "WITA") for text in ("09.00-11.00", "10.00 waktu setempat", "9.00 sampai selesai", "08.00 WIB")]
+    ['09.00-11.00 WITA', '10.00 WITA', '9.00 WITA sampai selesai', '08.00 WIB']
+    """
+    text = str(text)
+    if not zone or _NAMED_ZONE.search(text):
+        return text
+    if _LOCAL_TIME.search(text):
+        return _LOCAL_TIME.sub(zone, text)
+    hours = list(_HOUR.finditer(text))
+    if not hours:
+        return f"{text} {zone}" if re.search("[0-9]", text) else text
+    end = hours[-1].end()
+    return f"{text[:end]} {zone}{text[end:]}"
+
+
 def nip(text: str) -> str:
-    """A civil servant's number in its printed groups 8 6 1 3."""
+    """A civil servant's number in its printed groups 8 6 1 3. The dash of an official who has none stays."""
+    if text.strip() == NO_NIP:
+        return NO_NIP
     digits = keep_digits(text)
     if len(digits) != NIP_DIGITS:
         raise ValueError(f"NIP harus {NIP_DIGITS} angka, bukan {len(digits)}: {text}")
@@ -315,5 +339,5 @@ FILTERS: Final[dict[str, Callable[..., Any]]] = {function.__name__: function for
     angka, bulan, bulan_romawi, hari, hari_tanggal_terbilang, jumlah_terbilang, nip, npwp, pilih, rangkai, rupiah,
     rupiah_terbilang, tanggal_angka, tanggal_panjang, terbilang, ya_tidak,
     hari_tanggal, rupiah_huruf, tahun, tahun_terbilang, tanggal_saja, tanggal_terbilang,
-    angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku, tanpa_plt,
+    angka_sen, kapital_awal, tanggal_pola, title, ditambah, selaku, tanpa_plt, jam,
 )} | {"tanggal": tanggal}  # fmt: skip

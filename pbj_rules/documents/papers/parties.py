@@ -21,7 +21,7 @@ from pbj_rules.engine.case.bids import ORIGIN, PASSED_OVER, choose_price, find_w
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.terms import TEAM, Post, has_terms
 from pbj_rules.errors import Problem
-from pbj_rules.values.formatting import tanggal_panjang
+from pbj_rules.values.formatting import NO_NIP, tanggal_panjang
 
 __all__ = [
     "FIRST_RANK",
@@ -75,7 +75,10 @@ def add_appointers_capacity(signer: dict[str, Any], people: Mapping[str, Any], d
         return
     for role, capacity in defined.appointers.items():
         number = people[role].get("nip")
-        if isinstance(number, str) and number == own_number:
+        is_same_person = isinstance(number, str) and number == own_number
+        if own_number.strip() == NO_NIP:
+            is_same_person = is_same_person and people[role].get("nama") == signer.get("nama")
+        if is_same_person:
             if _lacks_capacity(signer.get("jabatan"), defined.list_capacity_names(role, capacity)):
                 signer["selaku"] = capacity
             return

@@ -2,23 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from attrs import evolve
 
 from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS
 from pbj_rules.errors import InputError, OfficeError
 from pbj_rules.inputs import Node, read_file
+from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import Flag
 from pbj_rules.runtime.cache import get_or_build, make_key
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.values.zones import ZONES
 
-__all__ = ["ZONE", "complete_zone", "locate_printed_zone", "read_zone_and_law"]
+__all__ = ["ZONE", "choose_zone", "complete_zone", "locate_printed_zone", "read_zone_and_law"]
 
 ZONE: Final = "zona_waktu"
 
@@ -27,6 +29,15 @@ ZONE: Final = "zona_waktu"
 def locate_printed_zone() -> tuple[str, ...]:
     """Return the keys that lead to the zone among a profile's usual wordings."""
     return tuple(read_file(default_profile().with_name("penyiapan.yaml")).plain()[ZONE]["tempat"].split("."))
+
+
+def choose_zone(office_zone: str | None, entries: Mapping[str, Any]) -> str | None:
+    """Return the zone of the hours of a case: its schedule may state another. None if the office has no zone."""
+    if office_zone is None:
+        return None
+    paper, name = locate_printed_zone()[-2:]
+    stated = str(value_at(entries, f"{paper}.{name}")).upper()
+    return stated if stated in ZONES else office_zone
 
 
 def read_zone_and_law(profile: Path) -> tuple[str | None, str | None, bool]:
