@@ -20,6 +20,7 @@ from pbj_rules.app.permissions.loading import load_case, load_visible, parse_id
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.drafting import LINE, Draft
 from pbj_rules.app.purchases.form import Form
+from pbj_rules.app.purchases.item_order import ORDER
 from pbj_rules.app.purchases.plan_lines import PlanLine, find_line
 from pbj_rules.app.purchases.renamed_shops import OWNERS, RENAMED
 from pbj_rules.app.purchases.screen import Screen, name_owner, review_draft
@@ -37,7 +38,7 @@ KEY: Final = "kunci"
 USED_KEY: Final = "kunci-ulang-sudah-dipakai"
 _KEY_FORM: Final = re.compile(r"[\w-]{16,64}", re.ASCII)
 _SHOWN: Final = "dilihat"
-_NOT_CONTENT: Final = (KEY, _SHOWN, SHOWN_ON, OWNERS, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
+_NOT_CONTENT: Final = (KEY, _SHOWN, SHOWN_ON, OWNERS, ORDER, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
 
 
 @frozen

@@ -53,10 +53,10 @@ class Shop:
         with Refusal():  # the field itself reports an unusable name
             found[:0] = self.parties.search(place, name) if name else ()
         same = {
-            one.kunci: one.isi
-            for one in found
-            if name and fold_name(one.isi.get("nama", "")) == fold_name(name)
-            if not number or re.sub(r"\D", "", one.isi.get("npwp", number)).lstrip("0") == number.lstrip("0")
+            party.kunci: party.isi
+            for party in found
+            if name and fold_name(party.isi.get("nama", "")) == fold_name(name)
+            if not number or re.sub(r"\D", "", party.isi.get("npwp", number)).lstrip("0") == number.lstrip("0")
         }
         key = next(iter(same)) if len(same) == 1 else form.get_text(SHOP)
         shop = same.get(key, {})
@@ -67,8 +67,8 @@ class Shop:
             for at, value in values_at_places(shop, place)
             if find_entry(self.office.templates.fields, at)
         }
-        namesakes = {key: one.get("npwp") or one.get("alamat") or one["nama"] for key, one in same.items()}
-        return tuple(dict.fromkeys(one.isi["nama"] for one in found if "nama" in one.isi)), namesakes
+        namesakes = {key: firm.get("npwp") or firm.get("alamat") or firm["nama"] for key, firm in same.items()}
+        return tuple(dict.fromkeys(party.isi["nama"] for party in found if "nama" in party.isi)), namesakes
 
     def _recall_answers(self, file: Mapping[str, Any]) -> None:
         """Take over what was answered at the last purchase from the shop, unless this one is of another kind."""
@@ -99,18 +99,18 @@ class Shop:
         form, shop, changes = self.form, load_definition()["penyedia"], []
         for place, field in form.fields.items():
             if field.origin == "diingat" and place != f"{shop}.nama" and values.get(place) is not None:
-                old, new = (format_value(field.kind, one) for one in (form.known[place][0], values[place]))
+                old, new = (format_value(field.kind, value) for value in (form.known[place][0], values[place]))
                 simplify = parse_npwp if field.kind == "npwp" else _fold
                 if simplify(old) != simplify(new):
                     changes.append(f"{field.title.rstrip('?')}: dahulu {old}, kini {new}")
         for name, source in self.office.templates.definitions.known.supplier.items():
             if (typed := form.fields.get(f"isian.{source}")) and typed.text:
-                places = [one for one in form.known if one.startswith(f"{shop}.{name.partition('.')[0]}.")]
-                parts = [str(form.known.pop(one)[0]) for one in places]
+                places = [known for known in form.known if known.startswith(f"{shop}.{name.partition('.')[0]}.")]
+                parts = [str(form.known.pop(known)[0]) for known in places]
                 values |= dict.fromkeys(places)
-                if any(_fold(one) not in _fold(typed.text) for one in parts):
+                if any(_fold(part) not in _fold(typed.text) for part in parts):
                     changes.append(f"{typed.title}: dahulu {', '.join(parts)}, kini {typed.text}")
-        self.doubts += (Doubt(SHOP, Level.NOTE, f"Berbeda dari belanja sebelumnya: {one}") for one in changes)
+        self.doubts += (Doubt(SHOP, Level.NOTE, f"Berbeda dari belanja sebelumnya: {change}") for change in changes)
 
     def _check_rename(self) -> None:
         form, shop = self.form, load_definition()["penyedia"]
@@ -129,9 +129,9 @@ class Shop:
             return
         with Refusal():  # the fields themselves report what is unusable
             texts = dict.fromkeys((name, number.zfill(15), number.zfill(16)))
-            known = [one.isi for text in texts for one in self.parties.search(shop, text)]
-            owners = [one["nama"] for one in known if parse_npwp(one.get("npwp")) == number]
-            others = [one["npwp"] for one in known if "npwp" in one and fold_name(one["nama"]) == fold_name(name)]
+            known = [party.isi for text in texts for party in self.parties.search(shop, text)]
+            owners = [firm["nama"] for firm in known if parse_npwp(firm.get("npwp")) == number]
+            others = [firm["npwp"] for firm in known if "npwp" in firm and fold_name(firm["nama"]) == fold_name(name)]
             if fold_name(name) in map(fold_name, owners):
                 return
             if owners and (others or not any(is_same_name(name, owner) for owner in owners)):

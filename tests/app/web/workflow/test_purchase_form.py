@@ -163,7 +163,7 @@ def test_only_what_arrived_is_paid(client, desk):
     screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "7"})
     assert list_required(screen) == [CABINETS]
     screen.fill({CABINETS: "2 unit"})
-    assert "datang 7 unit" in screen.text
+    assert "datang 7" in screen.text
 
     number = screen.issue(dict.fromkeys(list_reasons(screen), "Sisanya menyusul"))
 
@@ -190,9 +190,41 @@ def test_an_impossible_quantity_is_not_paid_unasked(client, desk, text):
     assert (screen.answer.status_code, desk.packages()) == (422, ())
 
 
+def test_a_draft_with_an_open_question_keeps_what_arrived_and_the_estimate(client, desk):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "7", CABINETS: "2"})
+    screen.fill({"fakta.katalog_elektronik": ""}).send("konsep")
+
+    entries = desk.package(1).stored.file["isian"]
+    assert entries["bast-pembelian"]["lengkap"] is False
+    assert entries["bast-pembelian"]["rincian"] == [{"volume": "7"}, {"volume": "2"}]
+    assert [item["harga_satuan"] for item in entries["hps"]["rincian"]] == [1_150_000, 3_100_000]
+    assert entries["hps"]["sumber_data"] == [{"uraian": "Harga dua toko"}]
+
+
+def test_an_item_keeps_its_quantity_and_price_when_an_earlier_one_is_removed(client):
+    screen = fill_furniture(client, {"diterima": "tidak"} | row("Lemari", "5 unit", "3.400.000", 2))
+    screen.fill({CHAIRS: "7", CABINETS: "2"})
+
+    fields = screen.fill(row("", "", "")).fields
+
+    assert (fields[CHAIRS], fields["isian.hps.rincian[1].harga_satuan"]) == ("2", "3.100.000")
+    assert CABINETS not in fields
+
+
+def test_an_item_keeps_its_quantity_when_others_are_pasted_before_it(client):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "7", CABINETS: "2"})
+    arrivals = [f"isian.bast-pembelian.rincian[{position}].volume" for position in (1, 2, 3, 4)]
+
+    screen.fill({"tempelan": "Meja\t3 unit\t900.000"})
+    assert [screen.fields[place] for place in arrivals[:3]] == ["", "7", "2"]
+
+    screen.fill({arrivals[0]: "1"}).fill({"tempelan": "Rak\t4 unit\t500.000\nMeja\t3 unit\t900.000"})
+    assert [screen.fields[place] for place in arrivals] == ["", "1", "7", "2"]
+
+
 def test_more_than_was_ordered_is_pointed_out_and_not_paid(client, desk):
     screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "11", CABINETS: "2"})
-    assert screen.text.count("Kursi diterima 11 unit, lebih dari yang dipesan") == 1
+    assert screen.text.count("Kursi diterima 11, lebih dari yang dipesan") == 1
     assert "potongan harga" not in screen.text
     screen.issue()
     assert read_last_payment(desk).bruto == 19_300_000
