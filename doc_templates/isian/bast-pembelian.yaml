@@ -61,6 +61,11 @@ turunan:
                 menduga: {setara: sebanyak angka yang tertulis}
               - maka: "{volume}"
         datang: {hitung: {tambah: [1], kali: [volume_dinilai], desimal: 6}}
+        # Angka tanpa satuan menghitung apa yang dipesan: 7 dari "10 unit" dicetak "7 unit".
+        tertulis_bersatuan: {kalimat: {bunyi: "{volume} {satuan_pesanan}"}}
+        satuan_gabungan: {satuan: {dari: tertulis_bersatuan}}
+        satuan_tersirat: {tabel: {baris: [{bila: {satuan_gabungan: {seperti: satuan_pesanan}}, maka: "{satuan_pesanan}"}]}}
+        tak_terhitung: {tabel: {baris: [{bila: {volume: {ada: ya}, datang: {ada: tidak}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
         berlebih: {tabel: {baris: [{bila: {naskah_ke: 1, datang: {ada: ya, di_atas: dipesan}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
         hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai]}}
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`

@@ -19,6 +19,7 @@ __all__ = ["describe_ambiguity", "find_figures", "normalize_quantity", "quantity
 _NUMBER: Final = (
     r"(?<![\w.,^])(?:[1-9][0-9]{0,2}(?:\s[0-9]{3})+(?![0-9])|[0-9]+)(?>(?:[.,][0-9]+)*)(?:[eE][-+][0-9]{1,2})?"
 )
+_MINUS: Final = r"[-\u2212][0-9]"
 _TIMES: Final = r"(?<![^\W\d])[xX\u00d7*](?![^\W\d])"
 
 
@@ -41,7 +42,7 @@ def quantity_amount(text: str) -> Decimal | None:
         return None
     try:
         return prod(
-            (parse_figures(found[0], ",") for found in factors), start=Decimal(-1 if re.match("-[0-9]", text) else 1)
+            (parse_figures(found[0], ",") for found in factors), start=Decimal(-1 if re.match(_MINUS, text) else 1)
         )
     except ParseError:
         return None

@@ -73,6 +73,7 @@ tempat:
   jaminan-pesanan-kurang: [isian.surat-pesanan.jaminan_nilai]
   jaminan-sanggah-banding-bukan-satu-persen: [isian.jawaban-sanggah-banding.jaminan_nilai]
   jaminan-tidak-benar: [isian.kontrak.jaminan]
+  jumlah-datang-tak-terhitung: [isian.bast-pembelian.rincian.volume]
   jumlah-lulus-tidak-cocok: [fakta.jumlah_lulus]
   jumlah-penawaran-tidak-cocok: [fakta.jumlah_penawaran]
   jumlah-peserta-tidak-cocok: [fakta.jumlah_peserta]
@@ -201,6 +202,7 @@ contoh:
   - {pemeriksaan: pesanan-salah-kali, kasus: pembelian-lengkap-kuitansi, ubah: {'isian.nota-pesanan.rincian[1].jumlah': 20000000}}
   - {pemeriksaan: pesanan-melebihi-anggaran, kasus: pembelian-lengkap-kuitansi, ubah: {paket.pagu: 20000000}}
   - {pemeriksaan: pesanan-di-atas-batas-kuitansi, kasus: pembelian-lengkap-kuitansi, ubah: {isian.nota-pesanan.nilai: 60000000}}
+  - {pemeriksaan: jumlah-datang-tak-terhitung, kasus: pembelian-lengkap-kuitansi, ubah: {isian.bast-pembelian.rincian: [{volume: "-3"}]}}
   - {pemeriksaan: kuitansi-bukan-nilai-pesanan, kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.jumlah_pembayaran: 24000000}}
   - pemeriksaan: pesanan-kepada-daftar-hitam
     kasus: pembelian-lengkap-kuitansi
