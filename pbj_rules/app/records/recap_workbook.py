@@ -60,10 +60,18 @@ def write_recap(recap: Recap, today: date, filters: Mapping[str, str], owed: Seq
     return pack_sheets(sheets, f"Rekap pembayaran {recap.period}", today)
 
 
-def _list_cells(one: RecapEntry) -> tuple[Any, ...]:
-    about = (one.tanggal, one.nomor, one.judul, one.paket, one.perangkat_daerah, one.kode_rekening, one.penyedia)
-    amounts = (*get_amounts(one), REASONS.get(one.sebab, one.catatan), one.jenis_pph, one.denda)
-    return *about, one.npwp, *amounts, *_get_details(one), *map(one.selisih.get, CHANGED_AMOUNTS)
+def _list_cells(payment: RecapEntry) -> tuple[Any, ...]:
+    about = (
+        payment.tanggal,
+        payment.nomor,
+        payment.judul,
+        payment.paket,
+        payment.perangkat_daerah,
+        payment.kode_rekening,
+        payment.penyedia,
+    )
+    amounts = (*get_amounts(payment), REASONS.get(payment.sebab, payment.catatan), payment.jenis_pph, payment.denda)
+    return *about, payment.npwp, *amounts, *_get_details(payment), *map(payment.selisih.get, CHANGED_AMOUNTS)
 
 
 def _build_outstanding_sheet(owed: Sequence[Outstanding], today: date) -> LongSheet:

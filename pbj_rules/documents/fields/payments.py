@@ -158,14 +158,14 @@ def _read_amounts(forms: tuple[PaymentForm, ...], printed: Collection[str], valu
             return 0
         return read(path, (int, Decimal)) if path.partition(".")[0] in printed else None
 
-    form = next((one for one in forms if all(read(name, (int,)) == one.when[name] for name in one.when)), None)
+    form = next((known for known in forms if all(read(name, (int,)) == known.when[name] for name in known.when)), None)
     texts: dict[str, Any] = {name: str(read(getattr(form or forms[0], name), (str,)) or "") for name in TEXTS}
     if form is not None:
         amounts = {name: read_amount(getattr(form, name)) for name in AMOUNTS}
         texts["jenis_pph"] = name_pph(read(form.jenis_pph, (str,)) or "")
         texts["jenis_pph_bahan"] = name_pph(read(form.jenis_pph_bahan, (str,)) or "")
         return Payment(**amounts, **texts, pph_bahan=read(form.pph_bahan, (int, Decimal)))
-    is_known = all(read(name, (int,)) is not None for one in forms for name in one.when)
+    is_known = all(read(name, (int,)) is not None for known in forms for name in known.when)
     nothing: dict[str, Any] = dict.fromkeys(AMOUNTS, 0 if is_known else None)
     return Payment(**nothing, **texts)
 

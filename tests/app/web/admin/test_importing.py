@@ -266,3 +266,11 @@ def test_a_long_table_may_be_pasted(program: TestClient) -> None:
     long = "Nama Paket\tLokasi\n" + "".join(f"Meja Contoh {number}\t{'Desa Contoh ' * 80}\n" for number in range(1500))
     page = program.post("/impor", data={"tabel": long}, files={"berkas": ("", b"")})
     assert "1500 paket baru" in page.text
+
+
+def test_one_row_too_many_is_refused_before_any_row_is_read(program, monkeypatch):
+    monkeypatch.setattr("pbj_rules.office.importing.incoming.guess_rows", lambda *_: pytest.fail("a row was read"))
+    rows = "".join(f"Paket {number};1000000;barang\n" for number in range(50_001))
+    refused = program.post("/impor", files={"berkas": ("paket.csv", f"Nama paket;Pagu;Jenis\n{rows}".encode())})
+    assert refused.status_code == 422
+    assert "50.000" in words_of(refused.text, "isi")
