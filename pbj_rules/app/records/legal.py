@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import cached_property
+from operator import attrgetter
 from typing import Any, Final
 
 from attrs import asdict, astuple, evolve, field, frozen
@@ -24,6 +25,7 @@ from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
 from pbj_rules.app.permissions.redaction import HIDDEN, PUBLIC_SUMMARY
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.records.edit_previews import EditPreview, preview_edits
 from pbj_rules.app.records.points import Point, read_points
 from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied
 from pbj_rules.app.workflow.decided import Decided, decisions
@@ -131,6 +133,11 @@ class LegalReview:
     def arrivals(self) -> dict[int, bool]:
         """By the id of each edit, whether its paper now reads so."""
         return check_arrivals(self.package, self.points)
+
+    @cached_property
+    def previews(self) -> dict[int, EditPreview]:
+        """By the id of each open edit, what its paper would print if it were accepted in its place."""
+        return preview_edits(self.package, self.points)
 
     @property
     def findings(self) -> list[Pemeriksaan]:
@@ -455,6 +462,17 @@ def margin_notes(sheet: Sheet) -> tuple[MarginNote, ...]:
     for note in sheet.form.notes:
         numbers.setdefault((note.row, note.decision), []).append(note.number)
     return tuple(MarginNote(tuple(found), decided.get(key), key[1]) for key, found in numbers.items())
+
+
+def list_causes(sheet: Sheet) -> list[Decided]:
+    """Return the decisions that call for a paper."""
+    key = PaperKey.from_name(sheet.name)
+    paper = next(paper for paper in sheet.prepared.productions if paper.key == key)
+    standing = paper.conclusions.standing
+    identify = attrgetter("baris", "id", "nilai")
+    causes = {identify(standing[name]) for name in standing if name in paper.causes}
+    told = {identify(decided.decision): decided for decided in decisions(sheet.package)}
+    return [decided for identity, decided in told.items() if identity in causes]
 
 
 def _said(value: str | None) -> str:

@@ -15,6 +15,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in
 from pbj_rules.app.permissions.access import Access, Note, require_reason
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.records.edit_previews import preview_edits
 from pbj_rules.app.records.file_types import clean_name
 from pbj_rules.app.records.legal import require_whole
 from pbj_rules.app.records.points import ACT, Point, describe_act, read_points
@@ -92,7 +93,7 @@ class Remarks:
                 details = describe_act(f"{len(added)} catatan dari “{found.berkas}”", added) | {"sha256": digest}
                 self.session.record_act(access, package, ACT, details)
                 access.kept.listing.mark_stale(package.id)
-            return found, added
+        return _add_effects(found, package, added), added
 
     def add(self, number: int | str, who: str, text: str, *, paper: str = "", quote: str = "") -> Point:
         """Write a remark on the package, on a paper, or on the words ``quote`` in it. Raises InputError."""
@@ -133,9 +134,9 @@ class Remarks:
     ) -> Point:
         """Put an edited value into the case, or changed words into their paper. Raises InputError.
 
-        Words that were typed beside a value stay there, unless ``as_value`` makes them part of it. A new sentence of
-        a contract or decree becomes its last clause, unless ``only_here`` keeps it in place. While an issued paper
-        holds the old value, the point's ``alasan`` names the correction that is needed.
+        Words that were typed beside a value stay there, unless ``as_value`` makes them part of it. A new paragraph or
+        sentence among the terms of a contract or decree becomes its last clause, unless ``only_here`` keeps it in
+        place. While an issued paper holds the old value, the point's ``alasan`` names the correction that is needed.
         """
         with self._edit(number, who) as (access, package):
             found = _find_open(read_points(access.kept.cases.history(package.id)), point)
@@ -245,6 +246,15 @@ class Remarks:
         with self.session.edit(number, who, seen, right=right) as (access, package):
             access.require(right, package.stored.file)
             yield access, require_whole(access.view(package))
+
+
+def _add_effects(found: Returned, package: Package, points: Sequence[Point]) -> Returned:
+    """Return an upload with a warning for each edit that would also concern other papers."""
+    warnings = []
+    for number, preview in preview_edits(package, points).items():
+        if preview.elsewhere:
+            warnings.append(f"Catatan {number}, bila diterima: {' '.join(preview.elsewhere)}")
+    return evolve(found, peringatan=(*warnings, *found.peringatan))
 
 
 def _validate_upload(found: Returned) -> None:

@@ -35,6 +35,9 @@ from pbj_rules.runtime.resources import BLOCKS, rules_directory, templates_direc
 __all__ = ["check_office", "check_rule_folder"]
 
 # An editor added its own ending to a file that was meant to apply. Other unread files may be notes or backups.
+_NO_ZONE: Final = (
+    "profil.yaml: `zona_waktu` belum diisi, jadi jam dalam naskah tercetak tanpa zona. Tulis WIB, WITA, atau WIT."
+)
 _MISSAVED: Final = re.compile(r"\.ya?ml\.(txt|rtf|docx?|odt)$", re.IGNORECASE)
 _LAW: Final = re.compile(r"^menurut `[^`]+`, ")
 
@@ -141,6 +144,8 @@ def _check_papers(office: Office, papers: Collection[str], report: Report, *, ha
         own_files = [*office.templates.own_files.values(), office.folder / BLOCKS]
         report.adjustments += list_adjustments(own_files)
     report.warnings += _check_chosen_law(office)
+    if office.profile.zona_waktu is None:
+        report.warnings.append(_NO_ZONE)
     report.warnings += (f"profil.yaml: {doubt}" for doubt in list_profile_doubts(office.profile))
     with collect_problems(report.problems):
         report.problems += list_mapping_problems(office)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from attrs import define
@@ -25,13 +25,14 @@ from pbj_rules.inputs.paper_keys import PaperKey
 class PaperVocabulary:
     """The `printout.Vocabulary` of one paper. ``context``: the variables of its template.
 
-    ``wording``: its words after the latest rendering that guarded its values.
+    ``wording``: its words after the latest rendering that guarded its values. ``body``: what that rendering gave.
     """
 
     graph: ValueGraph
     paper: Production
     context: Mapping[str, Any]
     wording: Wording | None = None
+    body: str = ""
 
     @property
     def is_reworded(self) -> bool:
@@ -41,13 +42,19 @@ class PaperVocabulary:
 
     def reword(self, body: str) -> str:
         """Return the body with those changes, and without its guards."""
+        self.body = body
+        self.wording = self.change_words(())
+        return self.wording.write()
+
+    def change_words(self, proposed: Sequence[Rewording]) -> Wording:
+        """Return the words of the latest rendering as they would be if the case also held some changes."""
         locked = LockedWords(self.graph.profile.templates.definitions.papers.fixed_sentences)
-        wording = Wording(read_paragraphs(body), locked)
-        wording.apply_all(_parse_rewordings(self.context.get(REWORDINGS)))
+        wording = Wording(read_paragraphs(self.body), locked)
+        own = _parse_rewordings(self.context.get(REWORDINGS))
+        wording.apply_all([*own, *(change for change in proposed if change not in own)])
         if shared := list_shared_rewordings(self.graph, self.paper):
             wording.apply_shared(shared)
-        self.wording = wording
-        return wording.write()
+        return wording
 
     def is_decided(self, names: tuple[str, ...]) -> bool:
         """Return whether a decision that the case took is among the names, or behind them."""
@@ -115,5 +122,4 @@ def list_shared_rewordings(graph: ValueGraph, paper: Production) -> list[Rewordi
 
 def _parse_rewordings(rows: Iterable[Mapping[str, Any]] | None) -> list[Rewording]:
     """A row without its old words is a blank of the paper."""
-    complete = [row for row in rows or () if row["semula"]]
-    return [Rewording(row["semula"], row["menjadi"], row["ke"], row.get("jangkar")) for row in complete]
+    return [Rewording.from_row(row) for row in rows or () if row["semula"]]

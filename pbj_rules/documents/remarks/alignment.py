@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Hashable, Iterator, Sequence
 from difflib import SequenceMatcher
-from itertools import groupby
+from itertools import chain, groupby
 from typing import Final, NamedTuple
 
 from attrs import evolve
@@ -125,6 +125,8 @@ def _match_words(original: list[Char], chars: list[Char]) -> Iterator[tuple[_Wor
     """Match whole paragraphs first, so that a word is never taken for the same word elsewhere."""
     columns = any(one.place.column for one in original)
     old, new = _split_lines(original, columns=columns), _split_lines(chars, columns=columns)
+    if columns:
+        old, new = _drop_lone_rows(old, original, new, chars)
     old_keys, new_keys = ([tuple(word.key for word in line) for line in lines] for lines in (old, new))
     for _, a, b, c, d in _compare(old_keys, new_keys).get_opcodes():
         left, right = old[a:b], new[c:d]
@@ -134,6 +136,42 @@ def _match_words(original: list[Char], chars: list[Char]) -> Iterator[tuple[_Wor
             matcher = _compare([word.key for word in before], [word.key for word in after])
             for i, j, size in matcher.get_matching_blocks():
                 yield from zip(before[i : i + size], after[j : j + size], strict=True)
+
+
+def _drop_lone_rows(
+    old: list[list[_Word]], original: list[Char], new: list[list[_Word]], chars: list[Char]
+) -> tuple[list[list[_Word]], list[list[_Word]]]:
+    """Leave out the rows that only one side has, whose labels and colons would be taken for their neighbours'."""
+    old_rows, new_rows = _group_rows(old, original), _group_rows(new, chars)
+    old_kept: list[list[_Word]] = []
+    new_kept: list[list[_Word]] = []
+    matcher = _compare([_identify_row(row) for row in old_rows], [_identify_row(row) for row in new_rows])
+    for action, a, b, c, d in matcher.get_opcodes():
+        if action in ("equal", "replace"):
+            old_kept += chain.from_iterable(old_rows[a:b])
+            new_kept += chain.from_iterable(new_rows[c:d])
+        else:  # a paragraph outside tables may have been split from its neighbour, or joined to it
+            old_kept += (row[0] for row in old_rows[a:b] if len(row) == 1)
+            new_kept += (row[0] for row in new_rows[c:d] if len(row) == 1)
+    return old_kept, new_kept
+
+
+def _group_rows(lines: list[list[_Word]], chars: list[Char]) -> list[list[list[_Word]]]:
+    """Return the paragraphs of each row that has several cells with words. Any other paragraph stands alone."""
+    rows = []
+    for row, group in groupby(lines, lambda line: chars[line[0].at[0]].place.table_row):
+        row_lines = list(group)
+        columns = {line[0].key[1] for line in row_lines}
+        if row and len(columns) > 1:
+            rows.append(row_lines)
+        else:
+            rows += ([line] for line in row_lines)
+    return rows
+
+
+def _identify_row(lines: list[list[_Word]]) -> tuple[tuple[str, int], ...]:
+    """A row goes by its longest paragraph, since its label may have been renumbered."""
+    return tuple(word.key for word in max(lines, key=len))
 
 
 def _compare(old: Sequence[Hashable], new: Sequence[Hashable]) -> SequenceMatcher[Hashable]:

@@ -9,11 +9,13 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.documents.remarks.alignment import WORD, narrow_revisions
+from pbj_rules.documents.remarks.clauses import find_clause, propose_clause
+from pbj_rules.documents.remarks.lines import Line, list_additions, split_lines
 from pbj_rules.documents.remarks.model import Remark, Source, shorten
 from pbj_rules.documents.remarks.originals import Original
 from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
 from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
-from pbj_rules.documents.remarks.wording import is_between_sentences, is_in_preamble, propose_clause, propose_rewording
+from pbj_rules.documents.remarks.wording import propose_rewording
 
 __all__ = ["Bind", "list_edits"]
 
@@ -26,18 +28,20 @@ def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]
     """Yield the edits of an aligned story. ``bind`` finds the field of an edited value."""
     chars, restored = list(narrow_revisions(story.chars)), []
     edits: list[tuple[Remark, list[Char]]] = []
-    sentences = set()
-    for start, end in _find_spans(chars):
+    clauses = {}
+    lines = split_lines(chars)
+    for start, end in _find_spans(chars, lines):
         span = chars[start:end]
         if join_old(span) != join_new(span) or len({one.place.column for one in span}) > 1:
             remark = _describe_edit(span, chars[max(start - 2, 0) : end + 2], original, bind)
-            if is_between_sentences(chars, start, end) and not is_in_preamble(chars, start, original.openings):
-                sentences.add(len(edits))
-            edits.append((propose_rewording(remark, original, story.kind, chars, start, end), span))
+            edited = slice(start, end)
+            additions = list_additions(lines, chars, start, end)
+            clauses[len(edits)] = "" if story.kind else find_clause(original, lines, additions, chars, edited)
+            edits.append((propose_rewording(remark, original, story.kind, lines, additions, chars, edited), span))
         elif not any(map(_is_withdrawn, span)) and any(one.deleted and one.text.strip() for one in span):
             restored.append(_describe_cancelled(span, "dihapus, lalu diketik lagi", original))
     for at, remark in _join_moves(edits).items():
-        yield propose_clause(remark, original) if at in sentences else remark
+        yield propose_clause(remark, original, clauses[at])
     yield from restored
     for span in _find_withdrawn(story.chars):
         yield _describe_cancelled(span, "ditambahkan, lalu dihapus lagi", original)
@@ -102,7 +106,7 @@ def _find_values(chars: Sequence[Char]) -> dict[int, tuple[int, int]]:
     return spans
 
 
-def _find_spans(chars: list[Char]) -> list[tuple[int, int]]:
+def _find_spans(chars: list[Char], lines: Sequence[Line]) -> list[tuple[int, int]]:
     """Widen each revision to whole words and values, and join those that make one edit."""
     if not _list_revisions(chars):
         return []
@@ -111,6 +115,7 @@ def _find_spans(chars: list[Char]) -> list[tuple[int, int]]:
     # Words typed directly before or after a value belong to it.
     glued |= {a for a, _ in values if a and chars[a - 1].inserted and text[a - 1] != "\n"}
     glued |= {b for _, b in values if b < len(chars) and chars[b].inserted and text[b] != "\n"}
+    glued |= {at for line in lines if line.is_new for at in range(line.start + 1, line.end)}  # whoever typed in it
     cuts = [at for at in range(len(chars) + 1) if at not in glued]
     spans: list[tuple[int, int]] = []
     previous: list[Char] = []

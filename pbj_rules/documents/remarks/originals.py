@@ -52,6 +52,7 @@ class Original:
 
     ``clauses``: the table that takes a sentence which a reviewer inserts. ``files``: its template, then its blocks.
     ``openings``: the paragraphs with which clauses may begin, such as a decree's "MEMUTUSKAN".
+    ``closings``: how the paragraphs begin that follow them.
     """
 
     name: str = ""
@@ -64,6 +65,7 @@ class Original:
     files: Sequence[Path] = ()
     wording: Wording | None = None
     openings: Sequence[str] = ()
+    closings: Sequence[str] = ()
 
     def find_sources(self, chars: Sequence[Char]) -> tuple[Source, ...]:
         """Return the values, rules and template sentence beneath some characters."""
@@ -158,8 +160,20 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     template = made.compiled.path
     files = (template, *used_blocks(template, state.profile.templates.blocks_of(template)))
     clauses = _find_clauses(state, made)
-    openings = state.profile.templates.definitions.papers.clause_openings
-    return Original(name, files[0].name, stories, values, rules, notes, clauses, files, made.read_wording(), openings)
+    terms = state.profile.templates.definitions.papers
+    return Original(
+        name=name,
+        template=files[0].name,
+        stories=stories,
+        values=values,
+        rules=rules,
+        notes=notes,
+        clauses=clauses,
+        files=files,
+        wording=made.read_wording(),
+        openings=terms.clause_openings,
+        closings=terms.clause_closings,
+    )
 
 
 def _word_as_released(note: str, explainer: Explainer) -> str:

@@ -14,6 +14,7 @@ from pbj_rules.documents.ooxml.page_text import COUNTED
 from pbj_rules.documents.ooxml.styles import StyleSheet
 from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED
 from pbj_rules.documents.review.clean_copy import is_watermark
+from pbj_rules.documents.templates.looks import name_look
 from pbj_rules.errors import InputError
 
 __all__ = ["Char", "Place", "Revision", "Story", "join_new", "join_old", "list_parts", "read_comment", "read_stories"]
@@ -42,12 +43,32 @@ class Revision(NamedTuple):
 
 @define(eq=False)
 class Place:
-    """A paragraph: where a reader finds it, its row and column in a table, and its words before any revision."""
+    """A paragraph: where a reader finds it, its row and column in a table, and its words before any revision.
+
+    ``look``: its style and level of numbering. ``list_id``: the list that numbers it.
+    """
 
     label: str = ""
     row: int = 0
     column: int = 0
     text: str = ""
+    look: str = ""
+    list_id: str = ""
+
+    @property
+    def cell(self) -> str:
+        """The label of its cell; empty outside tables."""
+        return self.label if self.row else ""
+
+    @property
+    def table_row(self) -> str:
+        """The label of its row; empty outside tables."""
+        return self.cell.rpartition(", kolom")[0]
+
+    @property
+    def table(self) -> str:
+        """The label of its table; empty outside tables."""
+        return self.cell.rpartition(", baris")[0]
 
 
 class Char(NamedTuple):
@@ -162,6 +183,11 @@ def _find_numbering(paragraph: Element) -> Revision | None:
     return next((_read_revision(one)._replace(is_numbering=True) for one in marks), None)
 
 
+def _read_setting(paragraph: Element, path: str) -> str:
+    setting = paragraph.find(f"{{*}}pPr/{{*}}{path}")
+    return "" if setting is None else str(setting.get(w("val"), ""))
+
+
 @define
 class _Reader:
     story: Story
@@ -221,6 +247,9 @@ class _Reader:
     def _read_paragraph(self, element: Element, style: Char) -> None:
         outer, start = style.place, len(self.story.chars)
         place = Place(outer.label or f"alinea {self.counts['p'] + 1}", outer.row, outer.column)
+        place.list_id = _read_setting(element, "numPr/{*}numId")
+        level = _read_setting(element, "numPr/{*}ilvl")
+        place.look = name_look(_read_setting(element, "pStyle"), place.list_id, level)
         style = style._replace(place=place, formatted=_find_numbering(element) or style.formatted)
         for child in element:
             self.read(child, style)

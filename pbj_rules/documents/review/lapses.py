@@ -21,8 +21,8 @@ from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.review.basis import Basis, Change, basis_of, changes, list_templates
 from pbj_rules.documents.review.current_text import CurrentText
-from pbj_rules.documents.review.open_text import squeeze
 from pbj_rules.documents.review.reviewed_text import ReviewedText
+from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result

@@ -9,12 +9,11 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.documents.fields.blanks import DOTS
+from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.documents.templates.jinja.date_formats import ENGLISH_DAYS, ENGLISH_MONTHS
 from pbj_rules.values.formatting import DAYS, MONTHS, ONES
 from pbj_rules.values.provisional import END, START
 
-_BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
 _NUMBER_WORDS: Final = (*ONES, "belas", "puluh", "seratus", "ratus", "seribu", "ribu")
 _MONTH_NAMES: Final = (*MONTHS, *ENGLISH_MONTHS)  # `strftime` prints the English ones
 _DAY_NAMES: Final = (*DAYS, *ENGLISH_DAYS)
@@ -28,11 +27,6 @@ _PARTS_OF_DAYS: Final = (
     "(?-i:[IVX]+)",
 )
 _PART_OF_DAY: Final = re.compile("|".join(f"({part})" for part in _PARTS_OF_DAYS), re.IGNORECASE)
-
-
-def squeeze(text: str) -> str:
-    """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
-    return "".join(_BLANK.sub("[]", text).split())
 
 
 def drop_marks(text: str) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
-from pbj_rules.documents.review.open_text import squeeze
+from pbj_rules.documents.templates.body_words import squeeze
 
 _MOST_WORDS = 3000  # in one passage; comparing them costs their square
 _CONTEXT = 6  # the unchanged words that a quotation keeps on each side of a change

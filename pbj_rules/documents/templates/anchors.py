@@ -55,6 +55,8 @@ class Landmarks:
         return self._digest(paragraph, anchor.depth) == anchor.digest
 
     def _digest(self, paragraph: Paragraph, depth: int) -> str:
+        if paragraph.origin:
+            return sha256(paragraph.origin.encode()).hexdigest()[:12]
         end = self._positions[paragraph] + 1
         texts = self._texts[max(end - 1 - depth, 0) : end]
         return sha256("\n".join(texts).encode()).hexdigest()[:12]

@@ -9,11 +9,14 @@ from typing import Final
 
 from attrs import Factory, define
 
+from pbj_rules.documents.fields.blanks import DOTS
 from pbj_rules.documents.templates.jinja.printout import GUARD
+from pbj_rules.documents.templates.labels import DICTUM, read_label
 
 VALUE_SIGN: Final = "…"
 EMBEDDED: Final = "_pbj_dimuat"  # the bookmark at which another paper's template begins
-_LEGAL_BASIS: Final = "dasar_hukum"
+_PLAIN_LISTS: Final = ("dasar_hukum", "tembusan")
+_BLANK: Final = re.compile(rf"\[[^\[\]\n]* {re.escape(DOTS)}\]")
 WORD: Final = re.compile(r"\w+|\s+|.", re.DOTALL)
 _TOKEN: Final = re.compile(r"<[^<>]*>|[^<]+")
 _GUARD: Final = re.compile(re.escape(GUARD).replace(r"\{\}", r"(\w+)( diputuskan)?( berulang)?(?: =(.*))?"))
@@ -45,11 +48,24 @@ class Piece:
 
 @define(eq=False)
 class Paragraph:
-    """``versions``: its words after each change, the template's first. ``is_whole``: it holds no other paragraph."""
+    """``versions``: its words after each change, the template's first. ``is_whole``: it holds no other paragraph.
+
+    ``origin``: for one that a change inserted, what tells it from others with its words.
+    """
 
     pieces: list[Piece] = Factory(list)
     versions: list[list[Piece]] = Factory(list)
     is_whole: bool = False
+    origin: str = ""
+
+    @property
+    def text(self) -> str:
+        """What it prints now."""
+        return "".join(word.text for word in self.versions[-1])
+
+    def write(self) -> str:
+        """Return its XML."""
+        return "".join(piece.xml for piece in self.pieces if not piece.is_deleted)
 
     def add_version(self) -> None:
         """Note its present words, with single spaces between them."""
@@ -61,18 +77,34 @@ class Paragraph:
         self.versions.append(words)
 
 
-def open_legal_bases(paragraphs: Iterable[Paragraph]) -> bool:
-    """Turn each legal basis from one value into words, like the template's own. Return whether there was any."""
+def open_plain_values(paragraphs: Iterable[Paragraph]) -> bool:
+    """Turn legal bases, copy recipients and the labels of dicta into words, like the template's own.
+
+    Nothing is computed from these values. Return whether there was any.
+    """
     is_opened = False
     for paragraph in paragraphs:
-        for basis in [piece for piece in paragraph.pieces if piece.is_value and piece.names == _LEGAL_BASIS]:
-            words = split_words(basis.text, is_decided=basis.is_decided)
+        values = [piece for piece in paragraph.pieces if piece.is_value]
+        if not (values and _is_dictum_label(paragraph)):
+            values = [value for value in values if value.names in _PLAIN_LISTS]
+        for value in values:
+            words = split_words(value.text, is_decided=value.is_decided)
             for pieces in (paragraph.pieces, *paragraph.versions):
-                if basis in pieces:
-                    position = pieces.index(basis)
+                if value in pieces:
+                    position = pieces.index(value)
                     pieces[position : position + 1] = words
             is_opened = True
     return is_opened
+
+
+def _is_dictum_label(paragraph: Paragraph) -> bool:
+    label = read_label(paragraph.text)
+    return label is not None and label.kind == DICTUM and label.text == paragraph.text.strip()
+
+
+def squeeze(text: str) -> str:
+    """Leave out what nobody approves: where lines and cells break, and what a blank is called."""
+    return "".join(_BLANK.sub("[]", text).split())
 
 
 def spell(words: Iterable[Piece]) -> str:

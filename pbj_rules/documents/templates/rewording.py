@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
 from itertools import accumulate
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
-from attrs import Factory, define, evolve, field, frozen
+from attrs import Factory, define, evolve, field, fields_dict, frozen
 
 from pbj_rules.documents.templates.anchors import Landmarks, parse_anchor
 from pbj_rules.documents.templates.body_words import (
@@ -18,12 +19,17 @@ from pbj_rules.documents.templates.body_words import (
     WORD,
     Paragraph,
     Piece,
-    open_legal_bases,
+    open_plain_values,
     spell,
     split_words,
+    squeeze,
 )
+from pbj_rules.documents.templates.body_writing import is_simple, list_printed, write_body
+from pbj_rules.documents.templates.insertions import AFTER, BEFORE, NoPlaceError, insert_text, list_lines
 from pbj_rules.documents.templates.jinja.printing import properties_at
+from pbj_rules.documents.templates.labels import list_breaks, read_label
 from pbj_rules.documents.templates.locked_words import LockedWords
+from pbj_rules.documents.templates.looks import copy_properties, read_look
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _UNANCHORED: Final = "tempat ia diketik tidak ada lagi dalam naskah, atau kini ada lebih dari satu"
@@ -34,9 +40,6 @@ _LAYOUT: Final = "letaknya di luar kalimat isi naskah; ubah di halaman Templat"
 _CONTEXT: Final = 8  # words and spaces that a change quotes on either side
 # How the draft contract of 0.8.0 spelt an open value in its own words.
 _TYPED_DOTS: Final = re.compile(r"(?:Rp)?…{2,}(?: \(…{2,} rupiah\))?")
-_PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
-# A paragraph with one of these cannot be removed or split.
-_STRUCTURE: Final = re.compile(r"<w:(?:hyperlink|sdt|fld|ins |smartTag|sectPr|drawing|pict|bookmark|\w+Reference|br w)")
 
 
 class NotChangeableError(Exception):
@@ -52,14 +55,26 @@ class Rewording:
     """A passage and what it becomes; ``…`` stands for a value.
 
     If the passage is repeated, ``jangkar`` says which one is meant. Without it, ``ke`` counts them from 1.
+
+    With ``sisip``, the passage stays, and ``menjadi`` is inserted beside its paragraph, row or table. ``gaya`` then
+    names the look of each new paragraph.
     """
 
     semula: str
     menjadi: str | None = None
     ke: int | None = None
     jangkar: str | None = field(default=None, eq=False)
+    sisip: str | None = None
+    gaya: str | None = None
+
+    @classmethod
+    def from_row(cls, row: Mapping[str, Any]) -> Rewording:
+        """Return the change that a case stores."""
+        return cls(**{name: row.get(name) for name in fields_dict(cls)})  # type: ignore[arg-type]
 
     def __str__(self) -> str:
+        if self.sisip:
+            return f"“{' '.join(list_lines(self.menjadi or '', self.sisip))}” disisipkan"
         if not self.menjadi:
             return f"“{self.semula}” dihapus"
         if self.semula.strip(" .,;") == VALUE_SIGN:
@@ -100,37 +115,71 @@ class Wording:
     locked: LockedWords
     outcomes: list[tuple[Rewording, str]] = Factory(list)
     shared: list[tuple[Rewording, str]] = Factory(list)
+    _added: dict[Rewording, list[Piece]] = Factory(dict)  # the words that each change brought
     _landmarks: Landmarks = field(init=False)
 
     def __attrs_post_init__(self) -> None:
         self._landmarks = Landmarks(self.paragraphs)  # now, so that opening the legal bases moves no anchor
 
     def apply_all(self, changes: Iterable[Rewording]) -> None:
-        """Make a paper's own changes. A legal basis counts as one value, until a change quotes its words."""
+        """Make a paper's own changes. A legal basis or its like is one value, until a change quotes its words."""
         for change in changes:
             self.apply(change)
-        if any(fault for _, fault in self.outcomes) and open_legal_bases(self.paragraphs):
+        if any(fault for _, fault in self.outcomes) and open_plain_values(self.paragraphs):
             self._retry_failed()
 
     def apply(self, change: Rewording) -> None:
         """Make a change whole, or not at all."""
         try:
-            edits = self._plan(change)
+            self._added[change] = self._insert(change) if change.sisip else self._reword(change)
         except NotChangeableError as error:
             self.outcomes.append((change, str(error)))
             return
+        self.outcomes.append((change, ""))
+
+    def _reword(self, change: Rewording) -> list[Piece]:
+        edits = self._plan(change)
+        added = []
         for passage, text in edits:
-            _replace(passage, text)
+            added += _replace(passage, text)
         if edits:
             edits[0][0].paragraph.add_version()
-        self.outcomes.append((change, ""))
+        return added
+
+    def _insert(self, change: Rewording) -> list[Piece]:
+        position, inserted = self._plan_insertion(change)
+        added = []
+        for number, paragraph in enumerate(inserted):
+            if paragraph.versions[0]:
+                added += paragraph.versions[0]
+                paragraph.versions.insert(0, [])  # the template has no words here
+                paragraph.origin = f"{change.semula} {change.ke} {change.sisip} {change.menjadi} {number}"
+        self.paragraphs[position:position] = inserted
+        return added
+
+    def _plan_insertion(self, change: Rewording) -> tuple[int, list[Paragraph]]:
+        """Return where new paragraphs belong, and those paragraphs. Raises NotChangeableError."""
+        neighbour = self._locate(change).paragraph
+        side, text = change.sisip or AFTER, change.menjadi or ""
+        lines = list_lines(text, side)
+        if not lines or not neighbour.is_whole:
+            raise NotChangeableError(_LAYOUT)
+        for line in lines:
+            if refusal := self.locked.find_refusal("", line, is_decided=False, adds_clause=False):
+                raise NotChangeableError(refusal)
+        try:
+            return insert_text(self.paragraphs, neighbour, side, text, (change.gaya or "").split())
+        except NoPlaceError as error:
+            raise NotChangeableError(str(error)) from None
 
     def apply_shared(self, changes: Sequence[Rewording]) -> None:
         """Make other papers' changes outside the cover, unless this paper made the same ones itself."""
-        terms = Wording(self.paragraphs[self._count_cover() :], self.locked)
+        cover = self._count_cover()
+        terms = Wording(self.paragraphs[cover:], self.locked, added=self._added)
         for change in changes:
-            if (change, "") not in self.outcomes and not terms.reads_as(change):
+            if change not in self._added and not terms.reads_as(change):
                 terms.apply(change)
+        self.paragraphs[cover:] = terms.paragraphs
         self.shared = terms.outcomes
         self._retry_failed()  # they may quote words that the other paper brought
 
@@ -162,16 +211,12 @@ class Wording:
         try:
             return self._describe_edit(before, old, after, new, twins)
         except ValueEditError:
-            if not open_legal_bases(self.paragraphs):
+            if not open_plain_values(self.paragraphs):
                 raise
         return self._describe_edit(before, old, after, new, twins)
 
     def _describe_edit(self, before: str, old: str, after: str, new: str, twins: int) -> Rewording:
-        printed = _squeeze(before + old + after)
-        same = [paragraph for paragraph in self.paragraphs if _squeeze(_print(paragraph.versions[-1])) == printed]
-        if not printed or twins >= len(same):
-            raise NotChangeableError(_LAYOUT)
-        words = same[twins].versions[-1]
+        words = self._find_printed(before + old + after, twins).versions[-1]
         ends = list(accumulate(len(_squeeze(word.text)) for word in words))
         first, last = len(_squeeze(before)), len(_squeeze(before + old))
         start = max(sum(end <= first for end in ends) - _CONTEXT, 0)
@@ -179,44 +224,102 @@ class Wording:
         lead, tail = (len(_squeeze(_print(part))) for part in (words[:start], words[end:]))
         wanted = _drop_letters(before, lead) + new + _drop_letters(after[::-1], tail)[::-1]
         change = Rewording(spell(words[start:end]).strip(), _hide_values(wanted, words[start:end]).strip() or None)
-        found = list(self._find(change.semula))
-        if len(found) > 1:
-            own = (at for at, passage in enumerate(found, 1) if passage.words is words and passage.start >= start)
-            change = evolve(change, ke=next(own, None))
+        change = self._count_passage(change, words, start)
         if not self._plan(change):
             raise NotChangeableError(_LAYOUT)
-        # Values alone do not tell one passage from another, even while the paper has no second one.
-        if change.is_counted or not any(map(str.isalpha, change.semula)):
+        return self._add_anchor(change, words)
+
+    def describe_insertion(self, neighbour: str, twins: int, side: str, text: str, looks: Sequence[str]) -> Rewording:
+        """Return the change that puts a text beside a printed paragraph. Raises NotChangeableError."""
+        paragraph = self._find_printed(neighbour, twins)
+        words = paragraph.versions[-1]
+        is_like_neighbour = side in (AFTER, BEFORE) and set(looks) == {read_look(paragraph)}
+        change = Rewording(
+            semula=spell(words[: 2 * _CONTEXT]).strip(),
+            menjadi=text,
+            sisip=side,
+            gaya=None if is_like_neighbour else " ".join(looks),
+        )
+        change = self._count_passage(change, words, 0)
+        self._plan_insertion(change)
+        return self._add_anchor(change, words)
+
+    def _find_printed(self, text: str, twins: int) -> Paragraph:
+        printed = _squeeze(text)
+        same = [paragraph for paragraph in self.paragraphs if _squeeze(paragraph.text) == printed]
+        if not printed or twins >= len(same):
+            raise NotChangeableError(_LAYOUT)
+        return same[twins]
+
+    def _count_passage(self, change: Rewording, words: list[Piece], start: int) -> Rewording:
+        """Return a change with the count of its passage, which begins at ``start`` of ``words``, if that repeats."""
+        found = list(self._find(change.semula))
+        if len(found) < 2:
+            return change
+        own = (at for at, passage in enumerate(found, 1) if passage.words is words and passage.start >= start)
+        return evolve(change, ke=next(own, None))
+
+    def _add_anchor(self, change: Rewording, words: Sequence[Piece]) -> Rewording:
+        """Values and labels alone do not tell one passage from another, even while the paper has no second one."""
+        has_words = any(map(str.isalpha, change.semula))
+        if change.is_counted or not has_words or read_label(_print(words)) is not None:
             return evolve(change, jangkar=self._make_anchor(change))
         return change
 
     def reads_as(self, change: Rewording) -> bool:
-        """Return whether the paper has a change's new words, be it from its template."""
-        if (change, "") in self.outcomes:
-            return True
-        text = _squeeze("".join(spell(paragraph.versions[-1]) for paragraph in self.paragraphs))
-        old, new = _squeeze(change.semula), _squeeze(change.menjadi or "")
-        return new in text and (old in new or old not in text)
+        """Return whether the paper prints a change's new words in their place, be it from its template."""
+        if change in self._added:
+            return not any(word.is_deleted for word in self._added[change] if word.text.strip())
+        if change.sisip:
+            return self._has_beside(change)
+        lines = [squeeze(line) for line in self._list_lines_at(change)]
+        if change.menjadi is None:
+            return not _has_passage(lines, change.semula)
+        is_extended = squeeze(change.semula) in squeeze(change.menjadi)
+        has_new = all(_has_passage(lines, line) for line in change.menjadi.splitlines())
+        return has_new and (is_extended or not _has_passage(lines, change.semula))
+
+    def _has_beside(self, change: Rewording) -> bool:
+        """Return whether the words of an insertion already stand where it would put them."""
+        try:
+            position, inserted = self._plan_insertion(change)
+        except NotChangeableError:
+            return False
+        wanted = _join_printed(inserted)
+        above, below = _join_printed(self.paragraphs[:position]), _join_printed(self.paragraphs[position:])
+        return above.endswith(wanted) if str(change.sisip).startswith(BEFORE) else below.startswith(wanted)
+
+    def _list_lines_at(self, change: Rewording) -> list[str]:
+        """Return the printed paragraphs that a change is about; all of them if its old words cannot be told."""
+        try:
+            position = self.paragraphs.index(self._locate(change).paragraph)
+        except NotChangeableError:
+            return self.list_lines()
+        lines = [text for line in list_printed(self.paragraphs[position:]) for text in line]
+        return lines[: len((change.menjadi or change.semula).splitlines())]
+
+    def list_lines(self) -> list[str]:
+        """Return the paragraphs that it prints."""
+        return [text for line in list_printed(self.paragraphs) for text in line]
+
+    def list_new_breaks(self) -> list[str]:
+        """Return where its articles or dicta are out of sequence. An own template may number them in its own way."""
+        unchanged = Counter(list_breaks(_print(paragraph.versions[0]) for paragraph in self.paragraphs))
+        return list(Counter(list_breaks(self.list_lines())) - unchanged)
 
     def list_changed(self, heading_style: str) -> Iterator[ChangedParagraph]:
         """Yield the paragraphs that a change has touched."""
         heading = ""
         for paragraph in self.paragraphs:
             original = _print(paragraph.versions[0])
-            if f'<w:pStyle w:val="{heading_style}"' in _write(paragraph):
-                heading = original
+            if f'<w:pStyle w:val="{heading_style}"' in paragraph.write():
+                heading = original or paragraph.text
             if len(paragraph.versions) > 1:
                 yield ChangedParagraph(heading, original, _print(paragraph.versions[-1]))
 
     def write(self) -> str:
-        """Return the body's XML. A paragraph that lost all its words goes, unless it ends a cell."""
-        written: list[str] = []
-        for paragraph, following in zip(self.paragraphs, [*self.paragraphs[1:], Paragraph()], strict=True):
-            xml = _write(paragraph)
-            is_emptied = len(paragraph.versions) > 1 and not paragraph.versions[-1]
-            is_dropped = is_emptied and _is_simple(paragraph) and "</w:tc>" not in _write(following)
-            written += re.findall(r"<\?.*?\?>", xml) if is_dropped else [xml]
-        return "".join(written)
+        """Return the body's XML."""
+        return write_body(self.paragraphs)
 
     def _find(self, quoted: str) -> Iterator[_Passage]:
         """Changes from one draft quote each other's old words, so earlier versions are searched too."""
@@ -242,7 +345,9 @@ class Wording:
         if len(found) < (change.ke or 1):
             raise NotChangeableError(_GONE)
         if len(found) > 1 and not change.ke:
-            raise NotChangeableError(_REPEATED)
+            found = [passage for passage in found if not passage.paragraph.origin]  # an insertion may repeat it
+            if len(found) != 1:
+                raise NotChangeableError(_REPEATED)
         return found[(change.ke or 1) - 1]
 
     def _follow_anchor(self, text: str, found: Sequence[_Passage]) -> _Passage:
@@ -364,7 +469,8 @@ def _find_neighbour(passage: _Passage) -> tuple[Piece, int] | None:
     return next((choice for choice in choices if choice[0].in_run), None)
 
 
-def _replace(passage: _Passage, text: str) -> None:
+def _replace(passage: _Passage, text: str) -> list[Piece]:
+    """Put a text in the place of a passage, and return its words."""
     pieces, neighbour = passage.paragraph.pieces, _find_neighbour(passage)
     assert neighbour is not None  # checked while planning
     at = pieces.index(neighbour[0]) + neighbour[1]
@@ -375,14 +481,15 @@ def _replace(passage: _Passage, text: str) -> None:
     pieces[at:at] = added
     for word in passage.words[passage.start : passage.end]:
         word.is_deleted = True
+    return added
 
 
 def _write_break(paragraph: Paragraph, at: int) -> str:
     """Return what ends a paragraph within a run and begins another like it; else only a line."""
-    if not _is_simple(paragraph):
+    if not is_simple(paragraph):
         return '</w:t><w:br/><w:t xml:space="preserve">'
     before = "".join(piece.xml for piece in paragraph.pieces[:at])
-    look = "".join(_PROPERTIES.findall(before)[:1]).replace("<w:pageBreakBefore/>", "")
+    look = copy_properties(paragraph)
     return f'</w:t></w:r></w:p><w:p>{look}<w:r>{properties_at(before, len(before))}<w:t xml:space="preserve">'
 
 
@@ -413,12 +520,23 @@ def _drop_letters(text: str, count: int) -> str:
     return re.sub(rf"\A(?:\s*\S){{{count}}}", "", text)
 
 
-def _is_simple(paragraph: Paragraph) -> bool:
-    return paragraph.is_whole and not _STRUCTURE.search(_write(paragraph))
+def _has_passage(lines: Iterable[str], quoted: str) -> bool:
+    """Return whether one of some squeezed paragraphs has a passage, whatever its values are."""
+    parts = [squeeze(part) for part in quoted.split(VALUE_SIGN)]
+    for line in lines:
+        position = 0
+        for part in parts:
+            position = line.find(part, position)
+            if position < 0:
+                break
+            position += len(part)
+        else:
+            return True
+    return False
 
 
-def _write(paragraph: Paragraph) -> str:
-    return "".join(piece.xml for piece in paragraph.pieces if not piece.is_deleted)
+def _join_printed(paragraphs: Iterable[Paragraph]) -> str:
+    return "".join(f"\n{squeeze(paragraph.text)}\n" for paragraph in paragraphs if paragraph.text)
 
 
 def _print(words: Sequence[Piece]) -> str:

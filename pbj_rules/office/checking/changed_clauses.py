@@ -38,8 +38,8 @@ def find_changed_clauses(values: CheckedGraph, issued: Collection[PaperKey]) -> 
         return
     clauses = list(_list_clauses(graph, terms))
     for paper in drafts if clauses else ():
-        topics = [topic for use in terms.uses if _applies(use, paper, values) for topic in use.topics]
-        changed = [clause.said for clause in clauses if any(topic in clause.words.casefold() for topic in topics)]
+        uses = [use for use in terms.uses if _applies(use, paper, values)]
+        changed = [clause.said for clause in clauses if any(use.concerns(clause.words) for use in uses)]
         if changed:
             clauses_said = " ".join(dict.fromkeys(changed))
             message = (

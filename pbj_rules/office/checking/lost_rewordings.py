@@ -1,4 +1,4 @@
-"""Finds the changes of wording that a case holds and its papers do not print, or may print in another place."""
+"""Finds the changes of wording that a paper does not print, may print elsewhere, or that upset its numbering."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
 from pbj_rules.documents.papers.vocabulary import list_shared_rewordings
 from pbj_rules.documents.templates.rewording import Rewording, Wording
-from pbj_rules.engine.result import COUNTED_REWORDING, LOST_REWORDING, Pemeriksaan
+from pbj_rules.engine.result import BROKEN_SEQUENCE, COUNTED_REWORDING, LOST_REWORDING, Pemeriksaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 
@@ -37,7 +37,16 @@ def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Ite
         is_issued = paper.key in issued and not (given or {}).get("koreksi")
         if is_issued or not is_reworded(graph, paper):
             continue
-        for change, fault in _list_outcomes(graph, paper):
+        wording = read_wording(graph, paper)
+        if wording is None:
+            continue
+        if breaks := wording.list_new_breaks():
+            message = (
+                f"Sesudah kata-katanya diubah, penomoran dalam {paper.title} tidak berurutan: {'; '.join(breaks)}. "
+                "Betulkan nomornya pada draf yang baru, atau urungkan perubahan itu."
+            )
+            yield Pemeriksaan(BROKEN_SEQUENCE, "periksa", message, (place,), (), None)
+        for change, fault in _list_outcomes(graph, paper, wording):
             if fault:
                 message = f"Perubahan kata pada {paper.title}, {change}, tidak tercetak: {fault}."
                 yield Pemeriksaan(LOST_REWORDING, "periksa", message, (place,), (), None)
@@ -49,11 +58,8 @@ def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Ite
                 yield Pemeriksaan(COUNTED_REWORDING, "periksa", message, (place,), (), None)
 
 
-def _list_outcomes(graph: ValueGraph, paper: Production) -> list[tuple[Rewording, str]]:
+def _list_outcomes(graph: ValueGraph, paper: Production, wording: Wording) -> list[tuple[Rewording, str]]:
     """Return the changes that a paper should print. One on the cover of a draft contract concerns that draft alone."""
-    wording = read_wording(graph, paper)
-    if wording is None:
-        return []
     shared = wording.shared
     if any(fault for _, fault in shared):
         embedder = graph.fields.find_embedder(paper.id)

@@ -10,6 +10,7 @@ from fastapi import APIRouter, File, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 from markupsafe import Markup, escape
 
+from pbj_rules.app.admin.template_effects import list_effects_elsewhere
 from pbj_rules.app.admin.template_names import list_template_names
 from pbj_rules.app.admin.templates import Template, declare_use, put_back, take_in, templates_of
 from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
@@ -73,7 +74,8 @@ def restore(request: Request, _: Managing, name: str) -> Response:
 def _render(request: Request, template: Template, problems: Sequence[Problem]) -> Response:
     names = {} if template.shared else list_template_names(template.office, template.name)
     faults = [*map(_in_place, problems)]
-    return page(request, "satu_templat.html", 422 if problems else 200, templat=template, salah=faults, nama=names)
+    shown = {"templat": template, "salah": faults, "nama": names, "akibat": list_effects_elsewhere(template)}
+    return page(request, "satu_templat.html", 422 if problems else 200, **shown)
 
 
 def _found(request: Request, name: str) -> Template:

@@ -9,7 +9,7 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.permissions.loading import StaleError
-from pbj_rules.app.records.legal import margin_notes, sign
+from pbj_rules.app.records.legal import list_causes, margin_notes, sign
 from pbj_rules.app.web.access import Asking, Reviewing, SignedIn, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
@@ -72,4 +72,4 @@ def margin(request: Request, _: Asking, number: int, paper: str) -> Response:
         return show_copy(request, number, sheet.copy, outdated=True)
     (draft,) = sheet.prepared.render_drafts([PaperKey.from_name(sheet.name).name])
     notes = {"tak_dicetak": list_review_notes(draft), "sementara": describe_provisional(draft)}
-    return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet), **notes)
+    return page(request, "tinjau.html", lembar=sheet, catatan=margin_notes(sheet), sebab=list_causes(sheet), **notes)

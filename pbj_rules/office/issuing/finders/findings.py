@@ -10,6 +10,7 @@ from pbj_rules.documents.papers.homes import select_findings
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import (
     AWAITED_ANSWER,
+    BROKEN_SEQUENCE,
     CHANGED_CLAUSE,
     COUNTED_REWORDING,
     LOST_REWORDING,
@@ -52,7 +53,7 @@ def _weigh_open_finding(finding: Pemeriksaan, paper: PaperKey, definitions: Defi
         return Level.FIX if paper.id in definitions.papers.awaits else Level.EXPLAIN
     if finding.id in definitions.findings.need_tick:
         return _ask_unless_explained(finding)
-    if finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, CHANGED_CLAUSE):
+    if finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, BROKEN_SEQUENCE, CHANGED_CLAUSE):
         return Level.CONFIRM
     if finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
         return Level.NOTE if finding.alasan else Level.EXPLAIN
