@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
+from pbj_rules.documents.remarks.stories import Char, Place, Revision, Story, join_new, join_old
 
 __all__ = ["WORD", "align_stories", "delete_struck", "measure_likeness", "narrow_revisions"]
 
@@ -92,7 +92,12 @@ def _align(chars: list[Char], original: list[Char], editor: Revision | None) -> 
     merged: list[Char] = []
     old_end = new_end = 0
     for old, new in _match_words(original, chars):
-        merged += _merge_gap(original[old_end : old.at[0]], chars[new_end : new.at[0]], editor)
+        old_gap, new_gap = original[old_end : old.at[0]], chars[new_end : new.at[0]]
+        rows_end = _skip_added_rows(old_gap, original[old.at[0]].place, new_gap, chars[new.at[0]].place)
+        if rows_end:
+            merged += [new_gap[0], *_merge_gap([], new_gap[1:rows_end], editor)]
+            old_gap, new_gap = old_gap[1:], new_gap[rows_end:]
+        merged += _merge_gap(old_gap, new_gap, editor)
         sources = {at: original[source] for at, source in zip(new.at, old.at, strict=True)}
         old_end, new_end = old.at[-1] + 1, new.at[-1] + 1
         for at in range(new.at[0], new_end):
@@ -103,6 +108,19 @@ def _align(chars: list[Char], original: list[Char], editor: Revision | None) -> 
                 )
             merged.append(one)
     return merged + _merge_gap(original[old_end:], chars[new_end:], editor)
+
+
+def _skip_added_rows(old: list[Char], old_following: Place, new: list[Char], new_following: Place) -> int:
+    """Return how much of a gap precedes the row of the word after it, if only that row lost words.
+
+    A renumbered label is then replaced in its own row, and not in a row that was added above it.
+    """
+    lost_rows = {char.place.table_row for char in old if char.text.strip()}
+    if not old_following.row or lost_rows != {old_following.table_row} or old[0].text != "\n":
+        return 0
+    rows = [char.place.table_row for char in new]
+    start = rows.index(new_following.table_row) if new_following.table_row in rows else 0
+    return start if join_old(new[:start]).strip() else 0
 
 
 def _merge_gap(old: list[Char], new: list[Char], editor: Revision | None) -> list[Char]:

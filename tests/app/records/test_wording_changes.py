@@ -42,10 +42,9 @@ def test_an_inserted_sentence_becomes_a_clause(desk):
     assert approve(desk) == "Setuju"
 
 
-def test_a_sentence_that_refers_back_names_what_it_followed(desk):
+def test_an_additional_term_is_the_sentence_as_it_was_typed(desk):
     clause = return_draft(desk, END, ". Denda tersebut paling tinggi lima persen.").remark.usulan
-    assert clause.startswith("Sesudah ketentuan yang berbunyi “Pada pemutusan karena kesalahan Penyedia")
-    assert clause.endswith("ditambahkan: Denda tersebut paling tinggi lima persen.")
+    assert clause == "Denda tersebut paling tinggi lima persen."
 
 
 def test_a_question_is_no_clause(desk):

@@ -134,7 +134,7 @@ def test_an_added_recipient_stays_in_the_list(folder):
     recipient.add_r().text = "Bupati Balangan"
     paragraphs[-1].addnext(recipient)
     (point,) = accept(desk, document)
-    assert str(point.remark.ubah_kata[0]) == "“Bupati Balangan” di samping sebuah nilai"
+    assert str(point.remark.ubah_kata[0]) == "“Bupati Balangan” disisipkan"
     desk.fill(1, "Staf", ACTIVITY)
     assert read_draft(desk, "sppbj")[-2:] == ["Inspektorat Kabupaten Balangan", "Bupati Balangan"]
     assert list_findings(desk, LOST) == list_findings(desk, COUNTED) == []

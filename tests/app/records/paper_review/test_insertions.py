@@ -1,0 +1,301 @@
+"""A paragraph or row that a reviewer adds prints where it was typed, and can be taken out again."""
+
+import pytest
+from lxml import html
+
+from tests.app.records.paper_review.typing_in_word import WordDraft, list_paragraphs
+from tests.app.records.paper_review.wordings import SPK
+from tests.app.web.forms import load_sample
+from tests.staff import load_tender
+from tests.trials import subset
+
+# For each paper: where a paragraph is added after one, and beside which row a row with so many cells is added.
+PLACES = {
+    "kontrak": (
+        {
+            "preamble": "Penyedia menyatakan memiliki keahlian",
+            "article": "Penyedia berhak menerima pembayaran",
+            "list": "menghentikan pekerjaan tanpa persetujuan",
+            "closing": "Demikian Kontrak ini",
+        },
+        {"Jabatan": 3, "Penyesuaian harga": 2},
+    ),
+    "spk": (
+        {
+            "preamble": "Pejabat Penandatangan Kontrak, yang bertindak",
+            "article": "Syarat umum dalam lampiran",
+            "list": "dinyatakan pailit",
+            "closing": "Demikian SPK ini",
+        },
+        {"Satuan Kerja": 3},
+    ),
+    "sk-pokja": (
+        {
+            "preamble": "bahwa untuk melaksanakan persiapan",
+            "list": "Undang-Undang Nomor 30 Tahun 2014",
+            "dictum": "Dalam melaksanakan tugasnya",
+            "closing": "Keputusan ini mulai berlaku",
+            "copies": "Sekretaris Daerah Kabupaten Balangan",
+        },
+        {"Memperhatikan": 3, "KETIGA": 3, "Kode RUP": 3},
+    ),
+    "sppbj": (
+        {"preamble": "Yth.", "article": "Dengan ini kami beritahukan", "closing": "Demikian", "copies": "Tembusan:"},
+        {"Sifat": 3, "Kode RUP": 3},
+    ),
+    "bahp": (
+        {"preamble": "Pada hari ini", "article": "B. Dasar", "list": "Dokumen Pemilihan Nomor", "closing": "Demikian"},
+        {"Nama Paket": 3},
+    ),
+}
+TRIED = [(paper, is_tracked) for paper in PLACES for is_tracked in (True, False)]
+ARTICLE = ("Pasal 6", "Tenaga Kerja Lokal", "Penyedia mengutamakan tenaga kerja dari Kabupaten Balangan.")
+DICTUM = "Kelompok Kerja melaporkan tugasnya setiap bulan."
+SEQUENCE = "pasal-atau-diktum-tidak-berurutan"
+
+
+@pytest.fixture
+def tender(desk):
+    desk.begin(load_tender(), "Staf")
+
+
+def download(desk, paper, **options):
+    return WordDraft(desk.download(1, paper, draft=True), **options)
+
+
+def read_lines(desk, paper):
+    return list_paragraphs(desk.download(1, paper, draft=True))
+
+
+def upload(desk, draft):
+    return desk.remarks.upload(1, "Sari", "draf.docx", draft.save())[1]
+
+
+def accept_in_place(desk, draft):
+    for point in upload(desk, draft):
+        desk.remarks.accept(1, "Sari", point.id, only_here=True)
+
+
+def show_point(client, paper, point):
+    page = html.fromstring(client.get(f"/paket/1/tinjauan?hanya={paper}").text)
+    return page.get_element_by_id(f"butir-{point.id}")
+
+
+def read_state(shown):
+    return shown.xpath("string(h3/span)")
+
+
+def read_passage(shown):
+    return [
+        " ".join(line.text_content().split()) for line in shown.xpath("(div[@class='hasil-ubahan'])[1]//blockquote/p")
+    ]
+
+
+def press_main_button(client, shown):
+    (button,) = shown.xpath(".//button[contains(@class, 'utama')]")
+    answer = client.post(button.getparent().get("action"), data={button.get("name"): button.get("value")})
+    assert answer.status_code == 200
+    return html.fromstring(answer.text).get_element_by_id(shown.get("id"))
+
+
+def accept_as_shown(client, desk, paper, point):
+    """Press the page's main button, and hold the paper to what the page showed."""
+    shown = show_point(client, paper, point)
+    assert read_state(shown) == "Belum tercetak", point.remark
+    passage = "".join("".join(read_passage(shown)).split())
+    assert read_state(press_main_button(client, shown)) == "Sudah tercetak"
+    assert passage
+    assert passage in "".join("".join(read_lines(desk, paper)).split())
+
+
+def add_everywhere(draft, paper):
+    """Return the words that identify each paragraph and each row that was added."""
+    paragraphs, rows = PLACES[paper]
+    for kind, words in paragraphs.items():
+        draft.enter(words, f"Sisipan peninjau di {kind}.")
+    for number, (words, width) in enumerate(rows.items(), 1):
+        draft.add_row(words, *["Catatan", ":"][: width - 1], f"Baris peninjau {number}", below=number % 2)
+    return [f"peninjau di {kind}." for kind in paragraphs], [f"Baris peninjau {at}" for at in range(1, len(rows) + 1)]
+
+
+@pytest.mark.parametrize(
+    ("paper", "is_tracked"), subset(TRIED, [("kontrak", True), ("sk-pokja", True), ("sppbj", False)])
+)
+def test_an_insertion_prints_between_its_neighbours_until_it_is_deleted(desk, client, paper, is_tracked):
+    desk.begin(load_sample(SPK) if paper == "spk" else load_tender(), "Staf")
+    original = read_lines(desk, paper)
+    draft, wanted = download(desk, paper, is_tracked=is_tracked), download(desk, paper, is_tracked=False)
+    add_everywhere(wanted, paper)
+    paragraphs, rows = add_everywhere(draft, paper)
+
+    insertions = upload(desk, draft)
+    for point in insertions:
+        accept_as_shown(client, desk, paper, point)
+
+    assert read_lines(desk, paper) == list_paragraphs(wanted.save())
+
+    draft = download(desk, paper, is_tracked=is_tracked).strike(*paragraphs)
+    for words in rows:
+        draft.strike_row(words)
+    for point in upload(desk, draft):
+        accept_as_shown(client, desk, paper, point)
+
+    assert read_lines(desk, paper) == original
+    assert not any(desk.review(1).arrivals[point.id] for point in insertions)
+
+
+@pytest.mark.parametrize("is_tracked", [True, False])
+@pytest.mark.usefixtures("tender")
+def test_a_basis_and_a_recipient_can_be_struck_but_not_a_dictum_with_values(desk, client, is_tracked):
+    struck = ("Undang-Undang Nomor 30 Tahun 2014", "Sekretaris Daerah Kabupaten Balangan")
+    draft = download(desk, "sk-pokja", is_tracked=is_tracked).strike(*struck).strike_row("KEEMPAT")
+    basis, dictum, recipient = upload(desk, draft)
+    for point in (basis, recipient):
+        accept_as_shown(client, desk, "sk-pokja", point)
+    assert not [line for line in read_lines(desk, "sk-pokja") if line.startswith(struck)]
+    assert "sebuah nilai" in dictum.remark.keterangan
+    assert read_state(show_point(client, "sk-pokja", dictum)) == "Belum tercetak"
+
+
+def list_sequence_findings(desk):
+    return [finding.pesan for finding in desk.package(1).result.pemeriksaan if finding.id == SEQUENCE]
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_new_ground_for_termination_stays_in_its_list_also_for_a_program(desk):
+    ground = "mengalihkan seluruh pekerjaan kepada pihak lain."
+    (point,) = upload(desk, download(desk, "kontrak").enter("menghentikan pekerjaan tanpa", f"h. {ground}"))
+    desk.remarks.accept(1, "Staf", point.id)
+    lines = read_lines(desk, "kontrak")
+    assert lines[lines.index(ground) - 1].startswith("menghentikan pekerjaan tanpa")
+
+
+@pytest.mark.parametrize(
+    ("paper", "words", "is_offered"),
+    [
+        ("kontrak", "Penyedia berhak menerima pembayaran", True),
+        ("kontrak", "Penyedia menyatakan memiliki keahlian", False),
+        ("kontrak", "Demikian Kontrak ini", False),
+        ("sk-pokja", "Dalam melaksanakan tugasnya", True),
+        ("sk-pokja", "Sekretaris Daerah Kabupaten Balangan", False),
+    ],
+)
+@pytest.mark.usefixtures("tender")
+def test_only_its_place_makes_a_paragraph_an_additional_term(desk, paper, words, is_offered):
+    for text in ("Kepala Bagian Hukum menerima laporannya.", "cukup jelas"):
+        draft = download(desk, paper).enter(words, text)
+        (remark,) = desk.remarks.read(1, "draf.docx", draft.save()).catatan
+        assert (remark.adds_clause, bool(remark.ubah_kata)) == (is_offered, True)
+
+
+@pytest.mark.usefixtures("tender")
+def test_the_page_shows_an_additional_term_where_it_would_print(desk, client):
+    (point,) = upload(desk, download(desk, "sk-pokja").enter("Dalam melaksanakan tugasnya", f"KELIMA: {DICTUM}"))
+    second = show_point(client, "sk-pokja", point).xpath("div[@class='hasil-ubahan']")[1]
+    assert f"KELIMA : {DICTUM}" in second.xpath(".//ins/text()")
+
+
+@pytest.mark.parametrize("is_tracked", [True, False])
+@pytest.mark.parametrize("only_here", [True, False])
+@pytest.mark.usefixtures("tender")
+def test_a_new_dictum_and_its_renumbering_are_one_edit(desk, only_here, is_tracked):
+    draft = download(desk, "sk-pokja", is_tracked=is_tracked)
+    label = draft.find("KELIMA")
+    (point,) = upload(desk, draft.add_row(label, "KELIMA", ":", DICTUM).retype(label, "KEENAM"))
+    desk.remarks.accept(1, "Staf", point.id, only_here=only_here)
+    lines = read_lines(desk, "sk-pokja")
+    assert lines[lines.index("KELIMA") :][:4] == ["KELIMA", ":", DICTUM, "KEENAM"]
+    assert desk.review(1).arrivals == {point.id: True}
+    assert list_sequence_findings(desk) == []
+
+
+@pytest.mark.usefixtures("tender")
+def test_articles_keep_the_numbers_that_the_lawyer_gave_them(desk):
+    draft = download(desk, "kontrak")
+    fourth, fifth = draft.find("Pasal 4"), draft.find("Pasal 5")
+    draft.type_above(fourth, "Pasal 4", *ARTICLE[1:]).retype(fourth, "Pasal 5").retype(fifth, "Pasal 6")
+    accept_in_place(desk, draft)
+    lines = read_lines(desk, "kontrak")
+    titles = [lines[lines.index(f"Pasal {number}") + 1] for number in (4, 5, 6)]
+    assert titles == [ARTICLE[1], "Hak dan Kewajiban", "Masa Kontrak dan Pembayaran"]
+    assert list_sequence_findings(desk) == []
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_repeated_article_is_told_to_the_reviewer_and_the_signer(desk, client):
+    (point,) = upload(desk, download(desk, "kontrak").type_above("Demikian Kontrak ini", *ARTICLE))
+    desk.remarks.accept(1, "Staf", point.id)
+    draft = download(desk, "kontrak")
+    assert draft.find("Pasal 6").style == draft.find("Pasal 5").style
+    assert list_sequence_findings(desk) == []
+
+    desk.fill(1, "Staf", {"isian.kontrak.ketentuan_tambahan": ["Penyedia memasang papan nama proyek."]})
+
+    for page in ("/paket/1/tinjauan?hanya=kontrak", "/paket/1/naskah/kontrak"):
+        assert "Pasal 6 tercetak dua kali" in client.get(page).text
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_deleted_article_leaves_a_finding(desk):
+    article = (
+        "Pasal 4",
+        "Hak dan Kewajiban",
+        "Pejabat Penandatangan Kontrak berhak mengawasi",
+        "Penyedia berhak mener",
+    )
+    accept_in_place(desk, download(desk, "kontrak").strike(*article))
+    (finding,) = list_sequence_findings(desk)
+    assert "sesudah Pasal 3 tercetak Pasal 5" in finding
+
+
+@pytest.mark.usefixtures("tender")
+def test_what_is_inserted_in_a_draft_contract_reaches_the_contract(desk):
+    desk.fill(1, "Staf", {"isian.rancangan-kontrak.diminta": True})
+    draft = download(desk, "rancangan-kontrak").type_above("Demikian Kontrak ini", *ARTICLE)
+    draft.add_row("Penyesuaian harga", "Bahasa", "Bahasa Indonesia")
+
+    found, points = desk.remarks.upload(1, "Sari", "draf.docx", draft.save())
+    for point in points:
+        desk.remarks.accept(1, "Sari", point.id, only_here=True)
+
+    assert "juga tercetak dalam kontraknya" in found.peringatan[0]
+    lines = read_lines(desk, "kontrak")
+    assert tuple(lines[lines.index("Pasal 6") :][:3]) == ARTICLE
+    assert lines[lines.index("Bahasa Indonesia") + 1] == "Penyesuaian harga"
+
+
+@pytest.mark.usefixtures("tender")
+def test_an_upload_names_the_papers_that_compute_by_an_edited_term(desk):
+    draft = download(desk, "kontrak").enter("Penyedia berhak menerima pembayaran", "Denda paling tinggi lima persen.")
+    found, _ = desk.remarks.upload(1, "Sari", "draf.docx", draft.save())
+    assert "pengenaan denda keterlambatan" in found.peringatan[0]
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_row_of_a_filled_table_is_left_to_its_form(desk):
+    (point,) = upload(desk, download(desk, "sk-pokja").add_row("Nama Anggota Pokja Satu", "4.", "Nama Anggota Baru"))
+    assert not point.remark.ubah_kata
+    assert "tambahkan barisnya di isian naskah" in point.remark.keterangan
+    assert desk.review(1).arrivals == {point.id: False}
+
+
+def show_reason(client, paper):
+    return html.fromstring(client.get(f"/paket/1/naskah/{paper}/tinjau").text).get_element_by_id("mengapa-ada")
+
+
+@pytest.mark.usefixtures("tender")
+def test_the_margin_says_why_a_paper_exists(desk, client):
+    desk.fill(1, "Staf", {"isian.daftar-hadir.tanggal": "2020-03-02"})
+    assert "staf memintanya" in show_reason(client, "daftar-hadir").text_content()
+    assert show_reason(client, "sppbj").xpath(".//a[@class='rujukan']")
+
+
+def test_the_margin_names_the_decision_that_calls_for_a_paper(desk, client):
+    case = {"kasus": "gagal", "sop": "persiapan-pemilihan", "tanggal": "2020-03-02", "fakta": {"dpp_lengkap": False}}
+    desk.begin(case, "Staf")
+    assert "Dibuat karena keputusan" in show_reason(client, "nota-pengembalian").text_content()
+
+
+def test_the_page_of_the_general_terms_names_what_an_own_version_changes(client):
+    warning = html.fromstring(client.get("/templat/syarat_umum").text).get_element_by_id("naskah-lain").text_content()
+    assert "pemutusan kontrak" in warning.partition("Karena itu")[2].lower()
