@@ -67,7 +67,7 @@ turunan:
         satuan_tersirat: {tabel: {baris: [{bila: {satuan_gabungan: {seperti: satuan_pesanan}}, maka: "{satuan_pesanan}"}]}}
         tak_terhitung: {tabel: {baris: [{bila: {volume: {ada: ya}, datang: {ada: tidak}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
         berlebih: {tabel: {baris: [{bila: {naskah_ke: 1, datang: {ada: ya, di_atas: dipesan}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
-        hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai]}}
+        hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai], paling_sedikit: 0}}
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`
   nilai: {judul: nilai yang diserahterimakan, jumlah: {dari: rincian, kolom: jumlah}}
   nilai_terdahulu: {judul: nilai serah terima sebelumnya, jumlah: {dari: butir_terdahulu, kolom: jumlah}}

@@ -81,7 +81,9 @@ angka_bila_ada: [hps.jumlah_seluruhnya, kuitansi.pajak_daerah]
 # Belanja yang ternyata bukan belanja kecil dilanjutkan sebagai paket tanpa metode.
 biasa:
   tabel: isian.hps.rincian
-  catatan: Butirnya disalin ke rincian HPS apa adanya. HPS memakai harga sebelum PPN, jadi periksa harganya di sana.
+  catatan: >-
+    Butirnya disalin ke rincian HPS. HPS memakai harga sebelum PPN, jadi periksa harganya di sana.
+    Tanggal diterima dan dibayar tidak ikut disimpan.
 
 rencana:
   diwarisi: [nama, perangkat_daerah, jenis, kode_rup, tahun_anggaran, sumber_dana, kode_rekening, kegiatan, lokasi]

@@ -13,6 +13,7 @@ from hashlib import sha256
 from typing import Final
 
 from pbj_rules.app.purchases.form import Items
+from pbj_rules.documents.fields.declared import MAX_ROWS
 
 __all__ = ["ORDER", "follow_items", "name_items"]
 
@@ -21,14 +22,13 @@ _CELL: Final = re.compile(r"(.+)\[([1-9][0-9]{0,3})\](\.\w+)")
 
 
 def name_items(items: Items) -> list[str]:
-    """Return a lasting name for each item: a pasted one is known by its description, a typed one by its row."""
+    """Return a lasting name for each item: a typed one is known by its row, a pasted one by what it says."""
     names = []
     seen: Counter[str] = Counter()
     for row in items.pasted:
-        description = ascii(row.get(items.columns[0].name))
-        seen[description] += 1
-        digest = sha256(description.encode()).hexdigest()[:8]
-        names.append(f"{digest}-{seen[description]}")
+        name = f"{_digest(row.get(items.columns[0].name))}-{_digest(row)}"
+        seen[name] += 1
+        names.append(f"{name}-{seen[name]}")
     return names + [str(number) for number in items.used]
 
 
@@ -37,8 +37,8 @@ def follow_items(texts: Mapping[str, str], names: Sequence[str], tables: Sequenc
 
     The cells of a removed item go with it. A post that does not say what was shown counts by position.
     """
-    shown = texts.get(ORDER, "").split()
-    positions = {name: position for position, name in enumerate(names, 1)}
+    shown = texts.get(ORDER, "").split()[: 2 * MAX_ROWS]  # pasted and typed
+    positions = _find_positions(shown, names)
     followed = {}
     moved = {}
     for place, text in texts.items():
@@ -51,3 +51,18 @@ def follow_items(texts: Mapping[str, str], names: Sequence[str], tables: Sequenc
         if position is not None:
             moved[f"{table}[{position}]{column}"] = text
     return followed | moved
+
+
+def _find_positions(shown: Sequence[str], names: Sequence[str]) -> dict[str, int]:
+    """Return where each item stands now. A pasted one may change its volume or price, unless it has a namesake."""
+    positions = {name: position for position, name in enumerate(names, 1)}
+    old_descriptions = [name.partition("-")[0] for name in shown]
+    new_descriptions = [name.partition("-")[0] for name in names]
+    for name, description in zip(shown, old_descriptions, strict=True):
+        if name not in positions and old_descriptions.count(description) == new_descriptions.count(description) == 1:
+            positions[name] = new_descriptions.index(description) + 1
+    return positions
+
+
+def _digest(value: object) -> str:
+    return sha256(ascii(value).encode()).hexdigest()[:8]

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 import yaml
 
-from pbj_rules import Office
+from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
 from tests.covering_samples import SAMPLES
 
@@ -38,3 +38,8 @@ def test_a_receipt_for_the_first_of_two_handovers_is_no_discount(paid, is_asked)
     case = with_values(PURCHASE, {"isian.bast-pembelian": handovers, "isian.kuitansi.jumlah_pembayaran": paid})
     findings = Office().evaluate(case).pemeriksaan
     assert any("kurang dari nilai yang diterima" in finding.pesan for finding in findings) == is_asked
+
+
+def test_a_negative_quantity_holds_the_handover_back():
+    with pytest.raises(InputError, match=UNCOUNTED):
+        Office().prepare(deliver("-3")).render(["bast-pembelian"], final=True)

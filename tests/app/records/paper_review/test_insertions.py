@@ -6,8 +6,10 @@ from lxml import html
 from tests.app.records.paper_review.typing_in_word import WordDraft, list_paragraphs
 from tests.app.records.paper_review.wordings import SPK
 from tests.app.web.forms import load_sample
+from tests.covering_samples import SAMPLES
 from tests.staff import load_tender
 from tests.trials import subset
+from tests.yaml_files import load_yaml
 
 # For each paper: where a paragraph is added after one, and beside which row a row with so many cells is added.
 PLACES = {
@@ -291,8 +293,7 @@ def test_the_margin_says_why_a_paper_exists(desk, client):
 
 
 def test_the_margin_names_the_decision_that_calls_for_a_paper(desk, client):
-    case = {"kasus": "gagal", "sop": "persiapan-pemilihan", "tanggal": "2020-03-02", "fakta": {"dpp_lengkap": False}}
-    desk.begin(case, "Staf")
+    desk.begin(load_yaml(SAMPLES["naskah-perubahan-ditolak-ppk"].read_bytes()), "Staf")
     assert "Dibuat karena keputusan" in show_reason(client, "nota-pengembalian").text_content()
 
 

@@ -198,7 +198,30 @@ def test_a_draft_with_an_open_question_keeps_what_arrived_and_the_estimate(clien
     assert entries["bast-pembelian"]["lengkap"] is False
     assert entries["bast-pembelian"]["rincian"] == [{"volume": "7"}, {"volume": "2"}]
     assert [item["harga_satuan"] for item in entries["hps"]["rincian"]] == [1_150_000, 3_100_000]
+    assert desk.package(1).typed.paket["hps"] == desk.package(1).typed.paket["pagu"] == 19_647_000
     assert entries["hps"]["sumber_data"] == [{"uraian": "Harga dua toko"}]
+
+
+def test_a_draft_keeps_what_arrived_while_the_question_is_open_again(client, desk):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "7", CABINETS: "2"})
+    screen.fill({"diterima": ""}).send("konsep")
+    assert desk.package(1).stored.file["isian"]["bast-pembelian"]["rincian"] == [{"volume": "7"}, {"volume": "2"}]
+
+
+def test_pasted_namesakes_keep_their_own_quantities(client):
+    lines = ["Kursi\t10 unit\t50.000", "Kursi\t4 unit\t300.000", "Meja\t3 unit\t90.000"]
+    screen = fill(client, "22/12/2026", {"tempelan": "\n".join(lines), "diterima": "tidak"})
+    screen.fill({CHAIRS: "9", CABINETS: "2", "isian.bast-pembelian.rincian[3].volume": "1"})
+
+    fields = screen.fill({"tempelan": f"{lines[1]}\nMeja\t5 unit\t90.000"}).fields
+
+    assert (fields[CHAIRS], fields[CABINETS]) == ("2", "1")
+
+
+def test_a_stand_in_of_another_unit_does_not_cost_the_form(client):
+    screen = fill_furniture(client, {"paket.perangkat_daerah": ""})
+    answer = client.post("/belanja", data=screen.fields | {"pejabat.bendahara[2].nama": "Nama Pengganti"})
+    assert 'value="Lemari"' in answer.text
 
 
 def test_an_item_keeps_its_quantity_and_price_when_an_earlier_one_is_removed(client):
