@@ -227,8 +227,13 @@ turunan:
   jaminan_awal: {ambil: {dari: baris_pelaksanaan, kolom: selesai}}
   berjaminan: {saring: {dari: sebelumnya.adendum_kontrak, kolom: jaminan_baru, ada: true}} # kontrak boleh tanpa jaminan
   jaminan_lebih_lama: {tabel: {baris: [{bila: {jaminan_awal: {ada: ya, sejak: berjaminan.jaminan_baru}}, maka: "{jaminan_awal}"}]}}
-  jaminan_semula: {pakai: {yang_ada: [jaminan_lebih_lama, berjaminan.jaminan_baru, jaminan_awal]}}
-  jaminan_baru: {tanggal: {sesudah: jaminan_semula, hari: tambahan_hari}}
+  # Yang baru diminta adendum terdahulu belum dipegang: ia hanya menjadi titik tolak bila jaminannya perlu diperpanjang lagi.
+  jaminan_semula: {pakai: {yang_ada: [jaminan_awal]}}
+  jaminan_disyaratkan: {pakai: {yang_ada: [jaminan_lebih_lama, berjaminan.jaminan_baru, jaminan_awal]}}
+  jaminan_diundur: {tanggal: {sesudah: jaminan_disyaratkan, hari: tambahan_hari}}
+  jaminan_mencakup: {tabel: {baris: [{bila: {jaminan_semula: {ada: ya, sejak: selesai_baru}}, maka: "{jaminan_semula}"}]}}
+  jaminan_baru: {pakai: {yang_ada: [jaminan_mencakup, jaminan_diundur]}}
+  jaminan_cukup: {tabel: {baris: [{bila: {jaminan_mencakup: {ada: ya, sejak: jaminan_baru}}, maka: 1}, {maka: 0}]}}
   # Bila perpanjangannya diketik sebagai jaminan tersendiri, setiap jaminan tetap menyebut masanya sendiri.
   banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}
   masa_jaminan:
@@ -300,9 +305,9 @@ turunan:
     tabel:
       baris:
         - {bila: {jaminan_tersisa: {ada: ya}}, maka: "{jaminan_tersisa}"}
-        - {bila: {nilai_jaminan_awal: {ada: ya, di_atas: jaminan_terdahulu.nilai_jaminan_baru}}, maka: "{nilai_jaminan_awal}"}
-        - {bila: {jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: 0}}, maka: "{jaminan_terdahulu.nilai_jaminan_baru}"}
         - {bila: {nilai_jaminan_awal: {ada: ya}}, maka: "{nilai_jaminan_awal}"}
+        # Tanpa jaminan yang tercatat, yang diketahui hanya nilai yang disyaratkan.
+        - {bila: {jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: 0}}, maka: "{jaminan_terdahulu.nilai_jaminan_baru}"}
         - {bila: {sebelumnya.sppbj.jaminan_nilai: {ada: ya, di_atas: 0}}, maka: "{sebelumnya.sppbj.jaminan_nilai}"}
   jaminan_sebanding: {hitung: {tambah: [nilai_baru], kali: [menurut_aturan.jaminan_pelaksanaan_persen], bagi: [100]}}
   mungkin_berjaminan:
@@ -316,6 +321,10 @@ turunan:
     tabel:
       baris:
         - {bila: {beda_nilai: {ada: ya, di_atas: 0}, jaminan_sebanding: {ada: ya, di_atas: nilai_jaminan_semula}}, maka: ditambah}
+        - bila: # tambahan yang diminta adendum terdahulu belum tercatat
+            jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: nilai_jaminan_semula}
+            jaminan_sebanding: {ada: ya, di_atas: nilai_jaminan_semula}
+          maka: ditambah
         - {bila: {nilai_jaminan_semula: {ada: ya}}, maka: tetap}
         - {bila: {beda_nilai: {ada: ya, di_atas: 0}, mungkin_berjaminan: 1}, maka: disesuaikan}
         - maka: tidak disebut
