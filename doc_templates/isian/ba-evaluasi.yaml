@@ -125,3 +125,4 @@ turunan:
         - {bila: {semua_gugur: ya}, maka: false}
         - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: false}
         - {maka: true}
+  zona_tenggat: {sertakan: zona-tenggat}

@@ -36,3 +36,4 @@ turunan: # dengan dua file, harga dibuka pada pembukaan kedua
         - {bila: {keputusan.kuorum_penawaran_perpanjangan: {ada: ya}}, maka: false}
         - {bila: {keputusan.kuorum_penawaran: kurang}, maka: false}
         - {maka: true}
+  zona_tenggat: {sertakan: zona-tenggat}

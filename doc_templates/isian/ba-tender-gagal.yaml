@@ -174,3 +174,4 @@ turunan:
         - {bila: {banyak_bernama: {bukan: penawaran_masuk}}, maka: false}
         - {bila: {banyak_bernama: {ada: ya, di_atas: 0}}, maka: true}
         - {maka: false}
+  zona_tenggat: {sertakan: zona-tenggat}
