@@ -27,3 +27,19 @@ turunan:
   tertinggal: {hitung: {tambah: [rencana], kurang: [kemajuan]}}
   rapat: {pakai: {yang_ada: [tanggal]}}
   pedoman: {menurut: {nilai: tanggal, sejak: {2026-09-22: Lampiran II angka 6.11 Peraturan LKPP Nomor 3 Tahun 2026}}}
+  # Peringatan sebelumnya disebut sejauh kasus memuatnya; yang tidak ada tidak ditanyakan di sini.
+  tanggal_lalu: {tabel: {baris: [{bila: {sebelumnya.surat_peringatan.tanggal: {ada: ya}}, maka: "{sebelumnya.surat_peringatan.tanggal}"}]}}
+  nomor_lalu: {judul: nomor peringatan sebelumnya, pakai: {yang_ada: [sebelumnya.surat_peringatan.nomor]}}
+  urutan_lalu: {menurut: {nilai: ke, isi: {"2": pertama, "3": kedua, "4": ketiga}, lain: sebelumnya}}
+  sasaran_lalu:
+    tabel:
+      baris:
+        - bila: {sebelumnya.surat_peringatan.sasaran: {ada: ya}, sebelumnya.surat_peringatan.batas: {ada: ya}}
+          maka: "{sebelumnya.surat_peringatan.sasaran}"
+  batas_lalu: {tabel: {baris: [{bila: {sasaran_lalu: {ada: ya}}, maka: "{sebelumnya.surat_peringatan.batas}"}]}}
+  sasaran_terlewat: # menurut capaian yang dicatat, atau kemajuan sesudah masa uji coba itu
+    tabel:
+      baris:
+        - {bila: {sebelumnya.surat_peringatan.capaian: {ada: ya}, sasaran_lalu: {ada: ya, di_atas: sebelumnya.surat_peringatan.capaian}}, maka: 1}
+        - {bila: {sasaran_lalu: {ada: ya, di_atas: kemajuan}, batas_lalu: {ada: ya, sebelum: rapat}}, maka: 1}
+        - maka: 0
