@@ -126,3 +126,4 @@ turunan:
         - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: false}
         - {maka: true}
   zona_tenggat: {sertakan: zona-tenggat}
+  semula_nihil: {tabel: {baris: [{bila: {fakta.jumlah_penawaran: {ada: ya, sama: [0]}}, maka: 1}, {maka: 0}]}}
