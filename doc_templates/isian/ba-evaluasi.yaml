@@ -127,3 +127,5 @@ turunan:
         - {maka: true}
   zona_tenggat: {sertakan: zona-tenggat}
   semula_nihil: {tabel: {baris: [{bila: {fakta.jumlah_penawaran: {ada: ya, sama: [0]}}, maka: 1}, {maka: 0}]}}
+  semuanya: # tanpa persaingan hanya calon penyedia yang dimuat, bila sudah ada
+    tabel: {baris: [{bila: {bersaing: {ada: ya, selain: [0]}}, maka: 1}, {bila: {pemenang.nama: {ada: tidak}}, maka: 1}, {maka: 0}]}
