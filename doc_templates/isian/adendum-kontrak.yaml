@@ -322,15 +322,16 @@ turunan:
       baris:
         - {bila: {beda_nilai: {ada: ya, di_atas: 0}, jaminan_sebanding: {ada: ya, di_atas: nilai_jaminan_semula}}, maka: ditambah}
         - bila: # tambahan yang diminta adendum terdahulu belum tercatat
+            jaminan_tersisa: {ada: tidak}
             jaminan_terdahulu.nilai_jaminan_baru: {ada: ya, di_atas: nilai_jaminan_semula}
             jaminan_sebanding: {ada: ya, di_atas: nilai_jaminan_semula}
-          maka: ditambah
+          maka: belum ditambah
         - {bila: {nilai_jaminan_semula: {ada: ya}}, maka: tetap}
         - {bila: {beda_nilai: {ada: ya, di_atas: 0}, mungkin_berjaminan: 1}, maka: disesuaikan}
         - maka: tidak disebut
   nilai_jaminan_baru:
     judul: nilai jaminan pelaksanaan setelah adendum
-    tabel: {baris: [{bila: {nasib_jaminan: ditambah}, maka: "{jaminan_sebanding}"}, {maka: "{nilai_jaminan_semula}"}]}
+    tabel: {baris: [{bila: {nasib_jaminan: [ditambah, belum ditambah]}, maka: "{jaminan_sebanding}"}, {maka: "{nilai_jaminan_semula}"}]}
   isian_dipagari: {kalimat: {bunyi: nilai jaminan pelaksanaan yang masih dipegang}}
   jenis_dipagari: # dibaca pemeriksaan: jaminan yang jumlahnya disebut tanpa diketik
     tabel: {baris: [{bila: {jaminan_tersisa: {ada: tidak}, nilai_jaminan_semula: {ada: ya}}, maka: pelaksanaan}]}
