@@ -80,4 +80,3 @@ turunan:
   tanpa_masa_sanggah:
     tabel: {baris: [{bila: {keputusan.masa_sanggah: ditiadakan, sebelumnya.pengumuman_pemenang.sanggah_akhir: {ada: tidak}}, maka: 1}, {maka: 0}]}
   jabatan_penerima: {judul: jabatan penerima, pakai: {yang_ada: [pejabat_penandatangan_kontrak.jabatan]}}
-  banyak_sanggah: {judul: sanggah, banyak: {dari: sanggah}}
