@@ -29,7 +29,8 @@ turunan:
   pedoman: {menurut: {nilai: tanggal, sejak: {2026-09-22: Lampiran II angka 6.11 Peraturan LKPP Nomor 3 Tahun 2026}}}
   # Peringatan sebelumnya disebut sejauh kasus memuatnya; yang tidak ada tidak ditanyakan di sini.
   tanggal_lalu: {tabel: {baris: [{bila: {sebelumnya.surat_peringatan.tanggal: {ada: ya}}, maka: "{sebelumnya.surat_peringatan.tanggal}"}]}}
-  nomor_lalu: {judul: nomor peringatan sebelumnya, pakai: {yang_ada: [sebelumnya.surat_peringatan.nomor]}}
+  # Templat hanya mencetak nomor yang sudah utuh (`is string`), supaya nomor yang belum diberikan tidak menjadi tempat kosong.
+  nomor_lalu: {tabel: {baris: [{bila: {sebelumnya.surat_peringatan.nomor: {ada: ya}}, maka: "Nomor {sebelumnya.surat_peringatan.nomor}"}]}}
   urutan_lalu: {menurut: {nilai: ke, isi: {"2": pertama, "3": kedua, "4": ketiga}, lain: sebelumnya}}
   sasaran_lalu:
     tabel:
