@@ -143,6 +143,10 @@ def test_an_addendum_restates_instalments_retention_and_bond_as_they_are_paid():
     assert "Retensi sebesar 5% dihitung dari nilai kontrak yang baru, sehingga menjadi Rp139.755.000,00" in text
     assert "Retensi yang dibayarkan kembali\nRp139.755.000,00" in read(case, "ba-pembayaran.3")
     assert "jaminan pelaksanaan dari Rp138.435.000,00 menjadi sekurang-kurangnya Rp139.755.000,00" in text
+    owed = "dipegang adalah Rp138.435.000,00, dan Penyedia tetap wajib menambahnya menjadi sekurang-kurangnya Rp139.755"
+    assert owed in read(case, "adendum-kontrak.2")
+    added = {"jenis": "pelaksanaan", "sifat": "tambahan", "nomor": "JP-2", "nilai": 1_320_000, "mulai": "2020-06-26"}
+    case["isian"]["kontrak"]["jaminan"].append(added | {"penerbit": "Bank Contoh", "selesai": "2020-10-21"})
     assert "Nilai jaminan pelaksanaan tetap Rp139.755.000,00" in read(case, "adendum-kontrak.2")
 
 
@@ -271,7 +275,7 @@ def test_a_failed_tender_says_that_the_extension_has_ended():
     assert "18 Juni 2020, dan perpanjangan waktu tersebut telah berakhir." in read(case, "ba-tender-gagal")
     extension = {"tahap": "Perpanjangan pemasukan penawaran", "mulai": "2020-06-16", "selesai": "2020-06-18"}
     case["isian"]["jadwal-pemilihan"]["tahapan"].append(extension | {"jam_selesai": "10.00"})
-    assert "18 Juni 2020 pukul 10.00, dan perpanjangan" in read(case, "ba-tender-gagal")
+    assert "18 Juni 2020 pukul 10.00 WITA, dan perpanjangan" in read(case, "ba-tender-gagal")
 
 
 @pytest.mark.parametrize(

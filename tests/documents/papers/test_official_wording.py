@@ -1,0 +1,181 @@
+"""Papers say only what is so, as an official would write it."""
+
+import docx
+import pytest
+
+from pbj_rules import Desk, Office
+from pbj_rules.cli.init import write_office
+from pbj_rules.inputs.places import with_values
+from tests.documents.papers.samples import load_input, load_sample, open_office
+from tests.documents.reading_word import whole_text
+from tests.reviewer import Draft
+from tests.together.office import read_profile, write_profile
+
+REGENT = {"nama": "Nama Bupati", "nip": "-", "jabatan": "Bupati Balangan"}
+SIGNER = REGENT | {"sk": "Keputusan Nomor 1", "alamat": "Jalan Satu"}
+
+
+def render(case, paper, values=None, office=None):
+    return (office or open_office()).render(with_values(case, values or {}), only=[paper])[0]
+
+
+def read(case, paper, values=None, office=None):
+    return whole_text(render(case, paper, values, office).content)
+
+
+@pytest.fixture
+def folder(tmp_path):
+    write_office(tmp_path)
+    return tmp_path
+
+
+# ======== guarantees
+
+
+@pytest.mark.parametrize("paper", ["adendum-kontrak.1", "adendum-kontrak.2"])
+def test_a_guarantee_that_outlasts_the_new_deadline_need_not_be_extended(paper):
+    text = read(load_input("gedung-kahar"), paper)
+    assert "Jaminan pelaksanaan berlaku sampai dengan 31 Desember 2026" in text
+    assert "memperpanjang" not in text
+
+
+def test_an_extension_that_was_only_demanded_is_not_held():
+    case = with_values(load_input("gedung-kahar"), {"isian.kontrak.jaminan[1].selesai": "2026-09-20"})
+    assert "dari 20 September 2026 menjadi sekurang-kurangnya 27 September 2026" in read(case, "adendum-kontrak.1")
+    assert "dari 20 September 2026 menjadi sekurang-kurangnya 27 Oktober 2026" in read(case, "adendum-kontrak.2")
+
+
+def test_an_extension_that_was_received_is_held():
+    case = with_values(load_input("gedung-kahar"), {"isian.kontrak.jaminan[1].selesai": "2026-09-20"})
+    bonds = case["isian"]["kontrak"]["jaminan"]
+    bonds.append(bonds[0] | {"sifat": "pengganti", "nomor": "JP-2", "mulai": "2026-06-15", "selesai": "2026-09-30"})
+    assert "dari 30 September 2026 menjadi sekurang-kurangnya 30 Oktober 2026" in read(case, "adendum-kontrak.2")
+
+
+def test_the_parties_may_agree_on_an_extension_that_is_not_needed():
+    agreed = {"isian.adendum-kontrak[2].jaminan_baru": "2027-01-31"}
+    text = read(load_input("gedung-kahar"), "adendum-kontrak.2", agreed)
+    assert "dari 31 Desember 2026 menjadi sekurang-kurangnya 31 Januari 2027" in text
+
+
+# ======== hours
+
+
+def test_the_bid_deadline_has_its_zone():
+    case = load_input("usg-gagal")
+    assert "sampai 10.00 WITA" in read(case, "pengumuman-tender")
+    assert "pukul 09.00-11.00 WITA, " in read(case, "bapp")
+    assert "pukul 10.00 WITA." in read(load_sample("pengadaan-lengkap-barang"), "bahp")
+
+
+def test_an_office_without_a_zone_prints_hours_as_typed(folder):
+    profile = read_profile(folder)
+    del profile["zona_waktu"]
+    write_profile(folder, profile)
+    assert "pukul 09.00-11.00, " in read(load_input("usg-gagal"), "bapp", office=Office.open(folder))
+
+
+def test_a_deadline_that_is_only_a_day_has_no_zone():
+    text = read(load_input("usg-gagal"), "ba-evaluasi")
+    assert "Batas akhir pemasukan penawaran adalah tanggal 15 Oktober 2026." in text
+
+
+def test_a_missing_hour_is_still_asked():
+    case = with_values(load_input("usg-gagal"), {"isian.daftar-hadir": {"acara": "Rapat"}})
+    paper = render(case, "daftar-hadir")
+    assert "isian.daftar-hadir.waktu" in paper.kosong
+    assert "WITA" not in whole_text(paper.content)
+
+
+def test_a_reviewer_can_change_an_hour(folder):
+    desk = Desk.open(folder)
+    package = desk.begin(load_input("usg-gagal"), "Staf").id
+    draft = Draft(desk.download(package, "bapp", draft=True)).edit("09.00-<11.00> WITA", "12.00")
+    (point,) = desk.remarks.upload(package, "Sari", "draf.docx", draft.save())[1]
+    desk.remarks.accept(package, "Staf", point.id)
+    assert "pukul 09.00-12.00 WITA, " in whole_text(desk.download(package, "bapp"))
+
+
+# ======== warnings
+
+
+def test_a_warning_cites_the_one_before_and_its_missed_target():
+    case = with_values(load_input("gedung-putus"), {"isian.surat-peringatan[1].nomor": "1/SP/2026"})
+    assert "telah diberi" not in read(case, "surat-peringatan.1")
+    assert (
+        "Saudara telah diberi peringatan pertama dengan surat Nomor 1/SP/2026 tanggal 15 Juni 2026, yang mewajibkan "
+        "kemajuan 30% paling lambat tanggal 29 Juni 2026. Sasaran itu tidak tercapai."
+    ) in read(case, "surat-peringatan.2")
+    assert "peringatan kedua dengan surat tanggal 30 Juni 2026" in read(case, "surat-peringatan.3")
+
+
+def test_a_target_that_may_have_been_met_is_not_called_missed():
+    text = read(load_input("gedung-putus"), "surat-peringatan.2", {"isian.surat-peringatan[2].kemajuan": 31})
+    assert "paling lambat tanggal 29 Juni 2026.\n" in text
+
+
+@pytest.mark.parametrize("missing", ["nomor", "tanggal", "sasaran", "batas"])
+def test_what_the_earlier_warning_lacks_is_no_blank_in_the_next(missing):
+    lacking = {f"isian.surat-peringatan[1].{missing}": None}
+    assert render(load_sample("kontrak-diputus"), "surat-peringatan.2", lacking).kosong == ()
+
+
+# ======== an official without a NIP
+
+
+def test_no_paper_asks_for_the_rank_of_a_signer_without_a_nip():
+    case = with_values(load_sample("kontrak-sampai-pembayaran"), {"pejabat.ppk": SIGNER, "pejabat.pa": SIGNER})
+    for paper in open_office().render(case):
+        text = whole_text(paper.content)
+        assert not [place for place in paper.kosong if place.startswith("pejabat.")], paper.name
+        assert "NIP -" not in text, paper.name
+        assert "NIP\n:\n-" not in text, paper.name
+
+
+def test_a_regent_signs_an_offices_own_letter(folder):
+    fields = "pelengkap: {judul: Surat bupati, kapan: bila perlu}\ntahap: bebas\n"
+    letter = docx.Document()
+    letter.add_paragraph("{{p bertanggal(bupati) }}")
+    letter.sections[0].footer.paragraphs[0].text = "{{p kaki }}"
+    for name in ("aturan", "isian", "naskah"):
+        (folder / name).mkdir(exist_ok=True)
+    letter.save(folder / "naskah" / "surat-bupati.docx")
+    (folder / "isian" / "surat-bupati.yaml").write_text(fields, "utf-8")
+    (folder / "aturan" / "peran.yaml").write_text("peran: [{id: bupati, nama: Bupati}]\n", "utf-8")
+    profile = read_profile(folder)
+    profile["pejabat"]["bupati"] = REGENT
+    write_profile(folder, profile)
+    values = {"isian.surat-bupati": {"nomor": "1", "tanggal": "2026-10-05"}}
+    paper = render(load_input("usg-gagal"), "surat-bupati", values, Office.open(folder))
+    assert paper.kosong == ()
+    assert "Nama Bupati" in whole_text(paper.content)
+    assert "NIP" not in whole_text(paper.content)
+
+
+# ======== sections and sentences
+
+
+def test_a_report_without_attachments_has_no_such_section():
+    text = read(load_input("gedung-kahar"), "laporan-hasil-pemilihan")
+    assert "E. Sanggah\nTidak ada sanggah dari peserta." in text
+    assert "Lampiran" not in text
+
+
+@pytest.mark.parametrize("typed", ["Anggaran dialihkan", "Anggaran dialihkan."])
+def test_a_typed_sentence_ends_in_one_full_stop(typed):
+    values = {"fakta.anggaran_tersedia": False, "isian.ba-pembatalan": {"keterangan": typed}}
+    assert "\nAnggaran dialihkan.\n" in read(load_input("gedung-putus"), "ba-pembatalan", values)
+
+
+def test_the_receipt_of_an_advance_has_no_number_of_its_own():
+    text = read(load_input("gedung-kahar"), "ba-uang-muka")
+    assert "KUITANSI\nLampiran Berita Acara Pembayaran Uang Muka Nomor" in text
+
+
+def test_the_catalogue_assessment_cites_both_amendments():
+    text = read(load_sample("katalog-lengkap-tanpa-hps"), "penilaian-katalog")
+    assert "telah beberapa kali diubah, terakhir dengan Peraturan Presiden Nomor 46 Tahun 2025" in text
+
+
+def test_the_contract_for_a_building_design_has_the_clause_on_building_failure():
+    assert "Kegagalan Bangunan" in read(load_sample("seleksi-yang-diketik"), "kontrak")
