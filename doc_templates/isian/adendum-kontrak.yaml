@@ -230,9 +230,10 @@ turunan:
   # Yang baru diminta adendum terdahulu belum dipegang: ia hanya menjadi titik tolak bila jaminannya perlu diperpanjang lagi.
   jaminan_semula: {pakai: {yang_ada: [jaminan_awal]}}
   jaminan_disyaratkan: {pakai: {yang_ada: [jaminan_lebih_lama, berjaminan.jaminan_baru, jaminan_awal]}}
-  jaminan_diundur: {tanggal: {sesudah: jaminan_disyaratkan, hari: tambahan_hari}}
   jaminan_mencakup: {tabel: {baris: [{bila: {jaminan_semula: {ada: ya, sejak: selesai_baru}}, maka: "{jaminan_semula}"}]}}
-  jaminan_baru: {pakai: {yang_ada: [jaminan_mencakup, jaminan_diundur]}}
+  titik_tolak: {pakai: {yang_ada: [jaminan_mencakup, jaminan_disyaratkan]}}
+  hari_jaminan: {tabel: {baris: [{bila: {jaminan_mencakup: {ada: ya}}, maka: 0}, {maka: "{tambahan_hari}"}]}}
+  jaminan_baru: {tanggal: {sesudah: titik_tolak, hari: hari_jaminan}}
   jaminan_cukup: {tabel: {baris: [{bila: {jaminan_mencakup: {ada: ya, sejak: jaminan_baru}}, maka: 1}, {maka: 0}]}}
   # Bila perpanjangannya diketik sebagai jaminan tersendiri, setiap jaminan tetap menyebut masanya sendiri.
   banyak_jaminan: {banyak: {dari: jaminan_pelaksanaan}}
