@@ -136,7 +136,7 @@ def test_the_handovers_print_the_retention_of_the_contract(stored, printed):
 
 def test_an_invitation_closes_at_an_hour():
     case = load_sample("spk-lengkap-barang")
-    assert re.search(r"2026 pukul 10.00 waktu setempat", read(case, "undangan-langsung"))
+    assert re.search(r"2026 pukul 10.00 WITA", read(case, "undangan-langsung"))
     case["isian"]["undangan-langsung"]["pukul"] = "14.00 WITA"
     assert "2026 pukul 14.00 WITA" in read(case, "undangan-langsung")
 

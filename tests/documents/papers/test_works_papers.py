@@ -28,12 +28,12 @@ def test_the_first_addendum_takes_the_volumes_that_were_measured(road: dict[str,
     assert "Mobilisasi" not in text  # its volume is as it was
 
 
-def test_days_lost_to_a_flood_prolong_the_contract_and_its_bond(road: dict[str, Any], render: Render) -> None:
+def test_days_lost_to_a_flood_prolong_the_contract_within_its_bond(road: dict[str, Any], render: Render) -> None:
     papers = render(road, final=True)
     assert "10 (sepuluh) hari kalender" in text_of_paper(papers, "ba-keadaan-kahar")
     second = text_of_paper(papers, "adendum-kontrak", 2)
     assert "17 Oktober 2020 (bertambah 10 hari)" in second
-    assert "dari 21 Oktober 2020 menjadi sekurang-kurangnya 31 Oktober 2020" in second
+    assert "Jaminan pelaksanaan berlaku sampai dengan 21 Oktober 2020" in second
 
 
 @pytest.mark.parametrize(("reason", "days"), [("perubahan jadwal", 5), ("pemberian kesempatan", 20)])

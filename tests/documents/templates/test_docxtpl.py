@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -37,6 +38,8 @@ def canonical(data: bytes) -> bytes:
     """The XML without the white space between its elements; lists of relations and types in one order."""
     root = etree.fromstring(data, etree.XMLParser(remove_blank_text=True))
     etree.strip_elements(root, f"{W}keepNext")  # what goes along with a signature depends on the lines that a paper has
+    for text in root.iter(f"{W}t"):  # plain docxtpl repeats the full stop of a value that ends with one
+        text.text = text.text and re.sub(r"(?<!\.)\.\.$", ".", text.text)
     if root.tag.endswith(("}Relationships", "}Types")):
         root[:] = sorted(root, key=lambda item: sorted(map(str, item.attrib.values())))
         for item in root:

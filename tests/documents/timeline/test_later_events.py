@@ -26,7 +26,7 @@ def test_bids_are_opened_when_their_extension_ends(run):
     counts = {"fakta.jumlah_penawaran": 0, "fakta.jumlah_penawaran_perpanjangan": 3}
     minutes = run(load("afternoon-opening", {**counts, "isian.jadwal": extension})).read("ba-pembukaan-penawaran")
     assert read_day(minutes) == date(2026, 9, 18)
-    assert "pukul 15.00, bertempat" in minutes
+    assert "pukul 15.00 WITA, bertempat" in minutes
 
 
 def test_prices_are_opened_on_the_day_of_the_second_file(run):
