@@ -5,11 +5,13 @@ from collections import Counter
 
 import pytest
 
+from pbj_rules.inputs.places import with_values
 from tests.covering_samples import SAMPLES
 from tests.documents.cases import name_papers
 from tests.documents.papers.samples import open_office
 from tests.documents.reading_word import W, body_of, text_of
 from tests.documents.writing_word import line, row, run, table, word_file
+from tests.yaml_files import load_yaml
 
 CLOCK = r"(?<![\d.,/])(?:[01]\d|2[0-4])[.:][0-5]\d(?![\d/]|[.,]\d)"
 HOUR_WITHOUT_ZONE = re.compile(rf"{CLOCK}(?! WITA|(?:-| s\.d\. |, sampai ){CLOCK})|waktu setempat|WITA WITA")
@@ -57,3 +59,9 @@ def test_no_paper_of_any_sample_has_a_slip():
 )
 def test_each_kind_of_slip_is_found(body, tmp_path):
     assert list(find_slips(word_file(tmp_path / "naskah.docx", body).read_bytes()))
+
+
+def test_a_list_that_was_typed_empty_leaves_no_bare_header():
+    case = with_values(load_yaml(SAMPLES["tender-yang-diketik"].read_bytes()), {"isian.ba-reviu-dpp.butir_reviu": []})
+    (paper,) = open_office().prepare(case).render(["ba-reviu-dpp"])
+    assert list(find_slips(paper.content)) == []

@@ -117,8 +117,8 @@ class Printout:
         return xml
 
     def stop(self) -> str:
-        """Prints the full stop that follows a value, unless the value ends with one."""
-        return "" if self._values and self._values[-1][1].endswith(".") else "."
+        """Prints the full stop that follows a value, unless the value ends its sentence itself."""
+        return "" if self._values and self._values[-1][1].endswith((".", "?", "!")) else "."
 
     def lead(self, words: str, value: Any) -> str:
         """Prints the words before a value, unless the value begins with them."""
