@@ -8,6 +8,7 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.documents.fields.declared import key_of
+from pbj_rules.documents.papers.grounds import find_grounds, list_read_names
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.review.placing import TITLE, Anchor
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
@@ -58,20 +59,13 @@ class Explainer:
     def titles(self, names: Sequence[str]) -> str:
         """What the names stand for, in the regulation's words; of numbers not used by any decision nothing is said."""
         ruled = [name for name in names if is_ruled(name)]
-        used = {name for decision in self.decisions(ruled) for name in _names(decision)}
+        used = {name for decision in self.decisions(ruled) for name in list_read_names(decision)}
         chosen = [name for name in ruled if name in used] or ruled
         return ", ".join(dict.fromkeys(map(self._title, chosen)))
 
     def decisions(self, names: Iterable[str]) -> Iterator[Keputusan]:
         """The decisions that stood when the paper was made and that these names speak of."""
-        wanted = set(names)
-        for name, decision in self.production.conclusions.standing.items():
-            if wanted & (_names(decision) if name == decision.id else {f"keputusan.{key_of(name)}"}):
-                yield decision
-
-    def list_undecided(self, anchors: Mapping[int, tuple[str, ...]]) -> list[int]:
-        """Return the anchors that rest on no decision of this case, so that there is nothing to explain."""
-        return [number for number, names in anchors.items() if not any(self.decisions(names))]
+        return find_grounds(self.production, names)
 
     def cite_paper(self) -> list[str]:
         """Return the line that names the article which calls for the paper; none if its row does."""
@@ -164,14 +158,3 @@ def _list_decisions(regulation: Regulation, result: Result) -> Iterator[str]:
 
 def _abolishes(one: Perbedaan, paper: Dokumen) -> bool:
     return one.nilai_berlaku is None and (one.baris, one.kunjungan) == (paper.baris, paper.kunjungan)
-
-
-def _names(decision: Keputusan) -> set[str]:
-    """The names under which templates read a decision and what it rests on."""
-    return {
-        f"keputusan.{key_of(decision.id)}",
-        f"pasal.{key_of(decision.id)}",
-        *(f"fakta.{name}" for name in decision.fakta),
-        *(f"parameter.{name}" for name in decision.parameter),
-        *(f"hasil.{name}" for name in decision.hasil),
-    }
