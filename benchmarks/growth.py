@@ -15,10 +15,10 @@ import yaml
 from benchmarks.cases import cases
 from benchmarks.measuring import ROOT, Measurement, grows, here
 from pbj_rules import Engine, Office
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows
-from pbj_rules.office.importing.targets import Target, target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import Target, target_named
 
 BOUGHT: Final = ROOT / "samples" / "proses-utama" / "tender-yang-diketik.yaml"
 DECIDED: Final = {"kasus": "contoh", "sop": "panjang", "tanggal": "2020-04-01", "fakta": {"jumlah": 3}}

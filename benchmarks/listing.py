@@ -22,8 +22,8 @@ from pbj_rules import Case, Desk
 from pbj_rules.app.web.app import application
 from pbj_rules.app.workflow.beginning import example
 from pbj_rules.cli.init import write_office
-from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS
-from pbj_rules.office.store.package_list.totals import update_totals
+from pbj_rules.store.package_list.listing_tables import LISTING, TOTALS
+from pbj_rules.store.package_list.totals import update_totals
 
 SIZES: Final = (200, 20_000)
 FULL: Final = 12  # the newest packages have all their papers filled in

@@ -14,9 +14,9 @@ from sqlalchemy import insert, select
 
 from benchmarks.listing import VIEW, Site
 from benchmarks.measuring import Measurement, costs, here
-from pbj_rules.office.store.payments.table import PAYMENTS
-from pbj_rules.office.store.tables import ISSUED
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store.payments.table import PAYMENTS
+from pbj_rules.store.tables import ISSUED
 
 SIZE: Final = 20_000
 MONTH: Final = "tahun=2026&bulan=10"

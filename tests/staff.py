@@ -10,8 +10,8 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.layout import STORE
-from pbj_rules.office.store import people
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store import people
 from tests.app.offices import restore_store
 from tests.yaml_files import load_yaml
 

@@ -12,8 +12,8 @@ from pbj_rules.bulk.case_headings import CaseHeadings
 from pbj_rules.bulk.case_rows import parse_convention
 from pbj_rules.bulk.evaluating import evaluate_case, read_case
 from pbj_rules.bulk.refusing import escape_surrogates, refused
-from pbj_rules.documents.tables.cells import Row
 from pbj_rules.errors import reraise_outage
+from pbj_rules.importing.tables.cells import Row
 from pbj_rules.office.model import Office
 from pbj_rules.office.registers import list_issued_cases
 

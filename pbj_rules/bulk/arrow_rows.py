@@ -13,11 +13,11 @@ from pbj_rules.bulk.case_headings import REQUIRED, CaseHeadings
 from pbj_rules.bulk.case_rows import RowReader, describe_unread, name_case
 from pbj_rules.bulk.case_sheets import read_typed_table
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row, Sheet
-from pbj_rules.documents.tables.parquet import has_bare_nanoseconds, read_batch
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rivals import Choice
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Row, Sheet
+from pbj_rules.importing.tables.parquet import has_bare_nanoseconds, read_batch
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.formatting import tanggal_panjang

@@ -10,13 +10,13 @@ from typing import Final
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.bulk.columns import CaseColumns, is_nested
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.headings import SEARCHED_ROWS
-from pbj_rules.documents.tables.layout import Field, find_alias, normalize_heading
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, is_blank, load_aliases, read_alias_file
 from pbj_rules.errors import Problem
-from pbj_rules.office.importing.exports import PACKAGE_HELPERS, RECORDED, complete_portal_columns
+from pbj_rules.importing.exports import PACKAGE_HELPERS, RECORDED, complete_portal_columns
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.headings import SEARCHED_ROWS
+from pbj_rules.importing.tables.layout import Field, find_alias, normalize_heading
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.vocabulary import ALIAS_FILE, UNUSED, is_blank, load_aliases, read_alias_file
 from pbj_rules.office.model import Office
 
 __all__ = ["CODES", "FIRM_NAME", "REQUIRED", "CaseHeadings", "describes_cases"]
@@ -60,7 +60,7 @@ class CaseHeadings:
     @cached_property
     def aliases(self) -> Mapping[str, str]:
         """Places by the normalized headings of exports; empty for a known heading that cases do not use."""
-        from pbj_rules.office.importing.headings import headings_of_packages  # a clean typed table needs none of it
+        from pbj_rules.importing.headings import headings_of_packages  # a clean typed table needs none of it
 
         folder = self.office.folder
         firms = {heading: _FIRM.get(place, "") for heading, place in load_aliases("penyedia", folder).items()}

@@ -12,11 +12,8 @@ from attrs import evolve, frozen
 from pbj_rules.bulk.case_headings import CODES, FIRM_NAME, CaseHeadings
 from pbj_rules.bulk.columns import WHOLE_CASE
 from pbj_rules.documents.guards.amounts import question_unit
-from pbj_rules.documents.tables.conversion import Converter, Record
-from pbj_rules.documents.tables.reader import Table
 from pbj_rules.errors import InputError
-from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.importing.exports import (
+from pbj_rules.importing.exports import (
     Spellings,
     adjust_package,
     excuse_mixed_kind,
@@ -24,6 +21,9 @@ from pbj_rules.office.importing.exports import (
     is_too_small,
     list_method_spellings,
 )
+from pbj_rules.importing.tables.conversion import Converter, Record
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.values.convention import DAY_FIRST, MONTH_FIRST, Convention
 from pbj_rules.values.parse import parse_value
 

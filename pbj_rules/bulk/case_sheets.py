@@ -9,15 +9,15 @@ from attrs import evolve
 
 from pbj_rules.bulk.case_headings import CODES, FIRM_NAME, REQUIRED, CaseHeadings, describes_cases
 from pbj_rules.bulk.whole_cases import find_whole_cases
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Sheet
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.layout import Field, Layout
-from pbj_rules.documents.tables.reader import Table, find_tables
-from pbj_rules.documents.tables.rivals import Choice, find_qualified_field, settle_rivals
-from pbj_rules.documents.tables.sources import Source
-from pbj_rules.documents.tables.vocabulary import matches
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Sheet
+from pbj_rules.importing.tables.headings import Header
+from pbj_rules.importing.tables.layout import Field, Layout
+from pbj_rules.importing.tables.reader import Table, find_tables
+from pbj_rules.importing.tables.rivals import Choice, find_qualified_field, settle_rivals
+from pbj_rules.importing.tables.sources import Source
+from pbj_rules.importing.tables.vocabulary import matches
 
 __all__ = ["find_case_tables", "list_required", "read_typed_table", "require_sound"]
 

@@ -16,16 +16,16 @@ from pbj_rules.bulk.case_sheets import find_case_tables, list_required, read_typ
 from pbj_rules.bulk.columns import LIMITS, WHOLE_CASE
 from pbj_rules.bulk.parquet_files import open_part
 from pbj_rules.bulk.refusing import SHEET_SUFFIX, refused
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row, Sheet
-from pbj_rules.documents.tables.conversion import Record
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rivals import Choice
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import SCHEMA
-from pbj_rules.office.importing.exports import adjust_package
-from pbj_rules.office.importing.package_rows import read_package_rows
+from pbj_rules.importing.exports import adjust_package
+from pbj_rules.importing.package_rows import read_package_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Row, Sheet
+from pbj_rules.importing.tables.conversion import Record
+from pbj_rules.importing.tables.headings import Header
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rivals import Choice
+from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.office.model import Office
 from pbj_rules.values.convention import FILE, Convention
 

@@ -11,10 +11,10 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.documents.tables.cells import Limits, cell_text
-from pbj_rules.documents.tables.layout import RAW, Field, find_alias, normalize_heading
-from pbj_rules.documents.tables.vocabulary import choice_spellings
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.cells import Limits, cell_text
+from pbj_rules.importing.tables.layout import RAW, Field, find_alias, normalize_heading
+from pbj_rules.importing.tables.vocabulary import choice_spellings
 from pbj_rules.inputs import MAX_BYTES, read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
 from pbj_rules.inputs.places import steps_to

@@ -17,19 +17,19 @@ from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.listed_marks import MARKS, REVOKED_ON, RowMarks
 from pbj_rules.bulk.listed_periods import PERIOD, Periods
 from pbj_rules.bulk.sources import Lines
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row, Sheet, cell_text
-from pbj_rules.documents.tables.dittos import fill_dittos
-from pbj_rules.documents.tables.layout import RAW, Field, Layout
-from pbj_rules.documents.tables.reader import Record, find_tables
-from pbj_rules.documents.tables.sources import SUFFIXES, Source, open_source
-from pbj_rules.documents.tables.vocabulary import load_aliases
 from pbj_rules.engine.case.blacklist_entries import ENTRY, Entry
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.identity import split_npwps
 from pbj_rules.engine.sanctions.names import has_legal_form
 from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Row, Sheet, cell_text
+from pbj_rules.importing.tables.dittos import fill_dittos
+from pbj_rules.importing.tables.layout import RAW, Field, Layout
+from pbj_rules.importing.tables.reader import Record, find_tables
+from pbj_rules.importing.tables.sources import SUFFIXES, Source, open_source
+from pbj_rules.importing.tables.vocabulary import load_aliases
 from pbj_rules.inputs import Node, node_from_python, read_file
 from pbj_rules.inputs.shapes import Day, TupleOf, parse_shape, read_shape
 from pbj_rules.runtime.file_names import is_litter

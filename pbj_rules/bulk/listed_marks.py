@@ -9,12 +9,12 @@ from typing import Any, Final
 from attrs import frozen
 
 from pbj_rules.bulk.listed_periods import PERIOD
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Cell, Row, cell_text
-from pbj_rules.documents.tables.layout import find_alias
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import UNUSED, is_blank, mentions
 from pbj_rules.engine.sanctions.revocations import mentions_revocation
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Cell, Row, cell_text
+from pbj_rules.importing.tables.layout import find_alias
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.vocabulary import UNUSED, is_blank, mentions
 from pbj_rules.inputs.shapes import Flag
 from pbj_rules.values.dates import find_date
 

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from attrs import frozen
 
-from pbj_rules.documents.tables.reader import Table
+from pbj_rules.importing.tables.reader import Table
 from pbj_rules.values.columns import ColumnScanner
 from pbj_rules.values.convention import DAY_FIRST, Convention, ParseError
 from pbj_rules.values.dates import find_date, parse_date

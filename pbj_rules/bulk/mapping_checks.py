@@ -9,10 +9,10 @@ from typing import Final
 from pbj_rules.bulk.case_headings import CaseHeadings
 from pbj_rules.bulk.listed import PLACES as BLACKLIST_PLACES
 from pbj_rules.documents.fields.declared import Entry
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, read_alias_file
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.importing.targets import PACKAGES_PLACE, target_named
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.vocabulary import ALIAS_FILE, UNUSED, read_alias_file
+from pbj_rules.importing.targets import PACKAGES_PLACE, target_named
 from pbj_rules.office.model import Office
 
 __all__ = ["list_mapping_problems"]

@@ -9,10 +9,10 @@ from typing import Final
 from urllib.parse import unquote
 
 from pbj_rules.bulk.columns import LIMITS
-from pbj_rules.documents.tables.cells import Doubt, Row, Sheet
-from pbj_rules.documents.tables.sources import open_parquet
-from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.cells import Doubt, Row, Sheet
+from pbj_rules.importing.tables.sources import open_parquet
+from pbj_rules.importing.tables.vocabulary import is_blank
 from pbj_rules.runtime.open_files import open_to_read
 from pbj_rules.runtime.resources import sort_paths
 

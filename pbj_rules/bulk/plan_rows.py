@@ -14,10 +14,6 @@ from attrs import Factory, evolve, frozen
 
 from pbj_rules.bulk.plan_rules import PlanRules, load_plan_rules
 from pbj_rules.bulk.walk_cache import WalkCache
-from pbj_rules.documents.tables.cells import BadCell
-from pbj_rules.documents.tables.conversion import Record, restore_code
-from pbj_rules.documents.tables.layout import normalize_heading
-from pbj_rules.documents.tables.vocabulary import choice_spellings
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.language.tree import symbols_of
 from pbj_rules.engine.model import Engine
@@ -25,7 +21,11 @@ from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import refusal_of
-from pbj_rules.office.importing.exports import Spellings, adjust_package, is_too_small, list_method_spellings
+from pbj_rules.importing.exports import Spellings, adjust_package, is_too_small, list_method_spellings
+from pbj_rules.importing.tables.cells import BadCell
+from pbj_rules.importing.tables.conversion import Record, restore_code
+from pbj_rules.importing.tables.layout import normalize_heading
+from pbj_rules.importing.tables.vocabulary import choice_spellings
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.spellings import describe_uncovered, match_spelling
 

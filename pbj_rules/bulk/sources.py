@@ -15,8 +15,8 @@ from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.columns import case_of_json
 from pbj_rules.bulk.parquet_files import is_parquet, list_data_files, refuse_logged_table
 from pbj_rules.bulk.whole_cases import is_case
-from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.inputs import MAX_BYTES, read_file
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.open_files import open_to_read

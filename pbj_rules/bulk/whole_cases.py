@@ -9,9 +9,9 @@ from typing import Final
 
 from pbj_rules.bulk.case_headings import CaseHeadings
 from pbj_rules.bulk.columns import WHOLE_CASE
-from pbj_rules.documents.tables.cells import Cell, Row, Sheet
-from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header
-from pbj_rules.documents.tables.reader import Table
+from pbj_rules.importing.tables.cells import Cell, Row, Sheet
+from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header
+from pbj_rules.importing.tables.reader import Table
 
 __all__ = ["find_whole_cases", "is_case"]
 

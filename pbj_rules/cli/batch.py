@@ -32,9 +32,9 @@ from pbj_rules.bulk.working import Workers, cores
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.plan_summary import print_plan
 from pbj_rules.cli.screen import plain_table, screen
-from pbj_rules.documents.tables.rivals import Choice
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.importing.tables.rivals import Choice
+from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
 from pbj_rules.office.registers import list_issued_cases

@@ -11,7 +11,7 @@ from pbj_rules.cli.naming import name_user
 from pbj_rules.engine.sanctions.notices import list_warnings
 from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.events import Actor
+from pbj_rules.store.events import Actor
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["arguments", "run"]

@@ -14,12 +14,12 @@ from pbj_rules.cli.naming import kind_of, prepare_stored
 from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.properties import read_property
-from pbj_rules.documents.remarks.model import Remark, Returned
-from pbj_rules.documents.remarks.reader import Versions, read_returned
-from pbj_rules.documents.review.cover_sheet import SHEET
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import printable
 from pbj_rules.office.model import Office
+from pbj_rules.review.approval.cover_sheet import SHEET
+from pbj_rules.review.remarks.model import Remark, Returned
+from pbj_rules.review.remarks.reader import Versions, read_returned
 from pbj_rules.runtime.resources import sort_paths
 
 __all__ = ["list_remarks", "read_files", "show_returned"]
@@ -66,7 +66,7 @@ def _load_versions(office: Office, case: str) -> Versions | None:
         return None
     from pbj_rules.app.packages.package import Package
     from pbj_rules.app.records.versions import list_versions
-    from pbj_rules.office.store.lookup import find_package
+    from pbj_rules.store.lookup import find_package
 
     with office.store.inspecting() as kept:
         number = find_package(kept.connection, case) or 0

@@ -15,7 +15,6 @@ from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over, pars
 from pbj_rules.cli.run import tell_kept
 from pbj_rules.cli.screen import print_json, screen
 from pbj_rules.documents import to_pdf, write_papers
-from pbj_rules.documents.filing.keeping import free_name
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import count_pages
 from pbj_rules.engine.explanation.departures import Departures
@@ -23,6 +22,7 @@ from pbj_rules.engine.regulation.layers import read_layers
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
+from pbj_rules.review.filing.keeping import free_name
 
 __all__ = ["arguments", "run"]
 

@@ -13,7 +13,7 @@ from pbj_rules.cli.screen import plain_table, screen
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
-from pbj_rules.office.store.events import Actor
+from pbj_rules.store.events import Actor
 
 __all__ = ["add_options", "apply_options", "read_report", "show_series"]
 

@@ -11,10 +11,10 @@ from pbj_rules.cli.naming import name_user
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.events import Actor
 from pbj_rules.runtime.file_names import is_safe_name
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import BLOCKS, list_files, templates_directory
+from pbj_rules.store.events import Actor
 
 __all__ = ["arguments", "run"]
 

@@ -1,4 +1,4 @@
-"""``pbj_rules.office.store.copying`` as it was before a backup held the office's files."""
+"""``pbj_rules.store.copying`` as it was before a backup held the office's files."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from pathlib import Path
 
 from pbj_rules.office import backup
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 
 __all__ = ["back_up", "restore"]
 

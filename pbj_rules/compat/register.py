@@ -11,8 +11,8 @@ from attrs import field, frozen
 
 from pbj_rules.documents.papers.letters import Letter, NumberSource
 from pbj_rules.errors import PbjError
-from pbj_rules.office.store.opening import Store
 from pbj_rules.runtime.deprecation import warn_deprecated
+from pbj_rules.store.opening import Store
 
 __all__ = ["RegisterLine", "SqliteRegister"]
 

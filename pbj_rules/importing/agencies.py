@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from itertools import takewhile
 from typing import Final
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row, cell_text
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import matches
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Row, cell_text
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.vocabulary import matches
 
 __all__ = ["find_title_agency", "is_agency"]
 

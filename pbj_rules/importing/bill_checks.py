@@ -7,17 +7,17 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.tables.account import FileTotal
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import mentions
-from pbj_rules.office.importing.bill_columns import list_rivals, locate_roles
-from pbj_rules.office.importing.bill_taxes import check_tax, find_tax
-from pbj_rules.office.importing.file_totals import adds_up
-from pbj_rules.office.importing.item_values import BillColumns, compute_amount, multiply
-from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals import Line, Stated, Sums
-from pbj_rules.office.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.bill_columns import list_rivals, locate_roles
+from pbj_rules.importing.bill_taxes import check_tax, find_tax
+from pbj_rules.importing.file_totals import adds_up
+from pbj_rules.importing.item_values import BillColumns, compute_amount, multiply
+from pbj_rules.importing.products import includes_tax
+from pbj_rules.importing.subtotals import Line, Stated, Sums
+from pbj_rules.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.tables.account import FileTotal
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.vocabulary import mentions
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 

@@ -8,12 +8,12 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.tables.cells import Cell, Row, cell_text, trim_cells
-from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rows import is_figure, is_ordinal
-from pbj_rules.documents.tables.vocabulary import is_blank
-from pbj_rules.office.importing.products import Figures, Product, includes_tax, mentions_tax
+from pbj_rules.importing.products import Figures, Product, includes_tax, mentions_tax
+from pbj_rules.importing.tables.cells import Cell, Row, cell_text, trim_cells
+from pbj_rules.importing.tables.layout import Field, Layout, Role, is_unit
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rows import is_figure, is_ordinal
+from pbj_rules.importing.tables.vocabulary import is_blank
 from pbj_rules.values.money import Money
 
 __all__ = [

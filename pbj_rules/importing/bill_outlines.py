@@ -8,9 +8,9 @@ from math import inf
 
 from attrs import frozen
 
-from pbj_rules.documents.tables.layout import normalize_heading
-from pbj_rules.office.importing.bill_reader import Bill
-from pbj_rules.office.importing.subtotals import Line, is_near
+from pbj_rules.importing.bill_reader import Bill
+from pbj_rules.importing.subtotals import Line, is_near
+from pbj_rules.importing.tables.layout import normalize_heading
 from pbj_rules.values.money import Money
 
 __all__ = ["Outline"]

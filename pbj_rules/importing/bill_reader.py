@@ -9,26 +9,26 @@ from typing import Final, NamedTuple
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import Doubt, cell_text
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import HIDDEN_ROWS, Record, Table
-from pbj_rules.documents.tables.rows import SECTION, is_section_number
-from pbj_rules.office.importing import bill_checks
-from pbj_rules.office.importing.bill_columns import locate_roles, map_places
-from pbj_rules.office.importing.bill_rows import BillRows, Skips, classify_rows, read_row_numbers
-from pbj_rules.office.importing.bill_taxes import check_tax, find_tax
-from pbj_rules.office.importing.descriptions import Label, join_descriptions
-from pbj_rules.office.importing.file_totals import adds_up, find_total, find_uncharged, list_hidden, list_unpriced
-from pbj_rules.office.importing.item_values import (
+from pbj_rules.importing import bill_checks
+from pbj_rules.importing.bill_columns import locate_roles, map_places
+from pbj_rules.importing.bill_rows import BillRows, Skips, classify_rows, read_row_numbers
+from pbj_rules.importing.bill_taxes import check_tax, find_tax
+from pbj_rules.importing.descriptions import Label, join_descriptions
+from pbj_rules.importing.file_totals import adds_up, find_total, find_uncharged, list_hidden, list_unpriced
+from pbj_rules.importing.item_values import (
     BillColumns,
     complete_lump_sum,
     merge_helpers,
     prove_columns,
     store_item,
 )
-from pbj_rules.office.importing.sections import find_sections
-from pbj_rules.office.importing.subtotals import Line, Stated, Sums, find_items
+from pbj_rules.importing.sections import find_sections
+from pbj_rules.importing.subtotals import Line, Stated, Sums, find_items
+from pbj_rules.importing.tables.account import Account, FileTotal
+from pbj_rules.importing.tables.cells import Doubt, cell_text
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import HIDDEN_ROWS, Record, Table
+from pbj_rules.importing.tables.rows import SECTION, is_section_number
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 

@@ -8,17 +8,17 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import BadCell, Cell, Row, cell_text
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.rows import TOTAL, is_figure, is_ordinal
-from pbj_rules.documents.tables.vocabulary import is_blank, matches
-from pbj_rules.office.importing.bill_columns import locate_roles, map_places, read_amount
-from pbj_rules.office.importing.discounts import find_discounts
-from pbj_rules.office.importing.item_values import BillColumns, StoredItem, complete_lump_sum, merge_helpers, store_item
-from pbj_rules.office.importing.products import Product, read_number
-from pbj_rules.office.importing.subtotals import Line, Stated
+from pbj_rules.importing.bill_columns import locate_roles, map_places, read_amount
+from pbj_rules.importing.discounts import find_discounts
+from pbj_rules.importing.item_values import BillColumns, StoredItem, complete_lump_sum, merge_helpers, store_item
+from pbj_rules.importing.products import Product, read_number
+from pbj_rules.importing.subtotals import Line, Stated
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import BadCell, Cell, Row, cell_text
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Record, Table
+from pbj_rules.importing.tables.rows import TOTAL, is_figure, is_ordinal
+from pbj_rules.importing.tables.vocabulary import is_blank, matches
 from pbj_rules.values.money import Money
 
 __all__ = ["BillRows", "Skips", "classify_rows", "read_row_numbers"]

@@ -14,17 +14,17 @@ from typing import Final, NamedTuple
 from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.declared import MAX_ROWS
-from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import name_sheet
-from pbj_rules.documents.tables.layout import Layout, Role
-from pbj_rules.documents.tables.reader import Table, find_tables
-from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError
-from pbj_rules.office.importing.bill_columns import locate_roles
-from pbj_rules.office.importing.bill_outlines import Outline
-from pbj_rules.office.importing.bill_reader import Bill, read_bill
-from pbj_rules.office.importing.file_totals import adds_up
-from pbj_rules.office.importing.sheet_parts import cut_at_summary
+from pbj_rules.importing.bill_columns import locate_roles
+from pbj_rules.importing.bill_outlines import Outline
+from pbj_rules.importing.bill_reader import Bill, read_bill
+from pbj_rules.importing.file_totals import adds_up
+from pbj_rules.importing.sheet_parts import cut_at_summary
+from pbj_rules.importing.tables.account import Account, FileTotal
+from pbj_rules.importing.tables.cells import name_sheet
+from pbj_rules.importing.tables.layout import Layout, Role
+from pbj_rules.importing.tables.reader import Table, find_tables
+from pbj_rules.importing.tables.sources import Source
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 

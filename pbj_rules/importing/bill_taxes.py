@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.office.importing.bill_columns import locate_roles
-from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals import Stated, Sums, is_near
-from pbj_rules.office.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.bill_columns import locate_roles
+from pbj_rules.importing.products import includes_tax
+from pbj_rules.importing.subtotals import Stated, Sums, is_near
+from pbj_rules.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Table
 from pbj_rules.values.money import Money, round_money
 
 __all__ = ["check_tax", "find_tax"]

@@ -11,16 +11,16 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import Row, cell_text
-from pbj_rules.documents.tables.layout import Field, Role
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.rows import SECTION, is_figure
-from pbj_rules.documents.tables.vocabulary import matches
-from pbj_rules.office.importing.bill_columns import locate_roles
-from pbj_rules.office.importing.bill_reader import Bill, read_bill
-from pbj_rules.office.importing.bill_sheets import check_overlap
-from pbj_rules.office.importing.subtotals import is_near
+from pbj_rules.importing.bill_columns import locate_roles
+from pbj_rules.importing.bill_reader import Bill, read_bill
+from pbj_rules.importing.bill_sheets import check_overlap
+from pbj_rules.importing.subtotals import is_near
+from pbj_rules.importing.tables.account import Account, FileTotal
+from pbj_rules.importing.tables.cells import Row, cell_text
+from pbj_rules.importing.tables.layout import Field, Role
+from pbj_rules.importing.tables.reader import Record, Table
+from pbj_rules.importing.tables.rows import SECTION, is_figure
+from pbj_rules.importing.tables.vocabulary import matches
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 

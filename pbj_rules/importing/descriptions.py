@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from itertools import zip_longest
 from typing import Final, NamedTuple
 
-from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals import number_style
+from pbj_rules.importing.products import includes_tax
+from pbj_rules.importing.subtotals import number_style
 
 __all__ = ["Label", "join_descriptions"]
 

@@ -9,11 +9,11 @@ from typing import Final, NamedTuple
 
 from attrs import Factory, define
 
-from pbj_rules.documents.tables.cells import cell_text
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.office.importing.bill_columns import locate_roles, map_places, read_amount
-from pbj_rules.office.importing.subtotals import Line, Stated, is_near
+from pbj_rules.importing.bill_columns import locate_roles, map_places, read_amount
+from pbj_rules.importing.subtotals import Line, Stated, is_near
+from pbj_rules.importing.tables.cells import cell_text
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Table
 from pbj_rules.values.money import Money
 
 __all__ = ["Discounts", "find_discounts"]

@@ -10,13 +10,13 @@ from typing import Any, Final
 from attrs import evolve
 
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Cell, cell_text
-from pbj_rules.documents.tables.layout import Field, find_alias, normalize_heading
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.documents.tables.vocabulary import get_implied_methods, matches
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Cell, cell_text
+from pbj_rules.importing.tables.layout import Field, find_alias, normalize_heading
+from pbj_rules.importing.tables.reader import Record, Table
+from pbj_rules.importing.tables.vocabulary import get_implied_methods, matches
 from pbj_rules.values.npwp import parse_npwp, restore_npwp
 from pbj_rules.values.spellings import match_spelling
 

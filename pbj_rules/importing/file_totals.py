@@ -6,11 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from decimal import Decimal
 from typing import Final
 
-from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import BadCell, Doubt
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.office.importing.subtotals import (
+from pbj_rules.importing.subtotals import (
     Line,
     Stated,
     Sums,
@@ -20,7 +16,11 @@ from pbj_rules.office.importing.subtotals import (
     is_rounded,
     list_taxes,
 )
-from pbj_rules.office.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.tables.account import Account, FileTotal
+from pbj_rules.importing.tables.cells import BadCell, Doubt
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Table
 from pbj_rules.values.money import Money
 
 __all__ = ["adds_up", "describe_gap", "find_total", "find_uncharged", "list_hidden", "list_unpriced"]

@@ -10,25 +10,25 @@ from typing import Final, NamedTuple
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.layout import Field, Layout, Role, find_alias, normalize_heading
-from pbj_rules.documents.tables.reader import Table, find_tables
-from pbj_rules.documents.tables.shared_columns import can_share
-from pbj_rules.documents.tables.sources import Source
-from pbj_rules.documents.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
 from pbj_rules.engine.case.writer import case_text
-from pbj_rules.office.importing.bill_columns import fit_columns, is_volume_proved, list_roles
-from pbj_rules.office.importing.bill_sheets import find_unnamed_bills, rank_sheets
-from pbj_rules.office.importing.bills import (
+from pbj_rules.importing.bill_columns import fit_columns, is_volume_proved, list_roles
+from pbj_rules.importing.bill_sheets import find_unnamed_bills, rank_sheets
+from pbj_rules.importing.bills import (
     SECTION_PLACE,
     bill_aliases,
     correct_fields,
     guess_description,
     prefer_details,
 )
-from pbj_rules.office.importing.exports import complete_portal_columns
-from pbj_rules.office.importing.sheet_parts import cut_at_headings
-from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target, target_named
+from pbj_rules.importing.exports import complete_portal_columns
+from pbj_rules.importing.sheet_parts import cut_at_headings
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.layout import Field, Layout, Role, find_alias, normalize_heading
+from pbj_rules.importing.tables.reader import Table, find_tables
+from pbj_rules.importing.tables.shared_columns import can_share
+from pbj_rules.importing.tables.sources import Source
+from pbj_rules.importing.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
+from pbj_rules.importing.targets import PACKAGES_PLACE, Target, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.arithmetic import use_own_arithmetic

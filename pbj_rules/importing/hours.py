@@ -8,11 +8,11 @@ from contextlib import suppress
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row
-from pbj_rules.documents.tables.layout import Field
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.office.importing.targets import Target
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Row
+from pbj_rules.importing.tables.layout import Field
+from pbj_rules.importing.tables.reader import Record, Table
+from pbj_rules.importing.targets import Target
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.dates import find_time, parse_clock
 from pbj_rules.values.zones import ZONES, Clock

@@ -10,25 +10,25 @@ from typing import Any, Final, NamedTuple
 from attrs import Factory, evolve, frozen
 
 from pbj_rules.documents.fields.declared import MAX_ROWS as MAX_PAPER_ROWS
-from pbj_rules.documents.tables import reader
-from pbj_rules.documents.tables.account import Account, FileTotal, RowKey
-from pbj_rules.documents.tables.cells import Limits, Sheet, cell_text
-from pbj_rules.documents.tables.conversion import restore_code
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rows import UNUSED_CELLS
-from pbj_rules.documents.tables.sources import Source, open_source
-from pbj_rules.documents.tables.vocabulary import matches
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.bill_columns import map_places
+from pbj_rules.importing.exports import RECORDED, START, TENDER, adjust_bidder, adjust_package, is_cancelled
+from pbj_rules.importing.file_totals import describe_gap
+from pbj_rules.importing.hours import add_hours
+from pbj_rules.importing.item_values import compute_amount
+from pbj_rules.importing.package_rows.lines import AGENCY
+from pbj_rules.importing.tables import reader
+from pbj_rules.importing.tables.account import Account, FileTotal, RowKey
+from pbj_rules.importing.tables.cells import Limits, Sheet, cell_text
+from pbj_rules.importing.tables.conversion import restore_code
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rows import UNUSED_CELLS
+from pbj_rules.importing.tables.sources import Source, open_source
+from pbj_rules.importing.tables.vocabulary import matches
+from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
+from pbj_rules.importing.ticks import MAX_ROWS, DataRow, apply_ticks, guess_rows
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.importing.bill_columns import map_places
-from pbj_rules.office.importing.exports import RECORDED, START, TENDER, adjust_bidder, adjust_package, is_cancelled
-from pbj_rules.office.importing.file_totals import describe_gap
-from pbj_rules.office.importing.hours import add_hours
-from pbj_rules.office.importing.item_values import compute_amount
-from pbj_rules.office.importing.package_rows.lines import AGENCY
-from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
-from pbj_rules.office.importing.ticks import MAX_ROWS, DataRow, apply_ticks, guess_rows
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
 from pbj_rules.values.arithmetic import use_own_arithmetic

@@ -10,10 +10,10 @@ from typing import Any, Final, NamedTuple
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.layout import Field, Role
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.office.importing.bill_columns import find_product, join_split_cells, locate_roles, names_units
-from pbj_rules.office.importing.products import Figures, Product
+from pbj_rules.importing.bill_columns import find_product, join_split_cells, locate_roles, names_units
+from pbj_rules.importing.products import Figures, Product
+from pbj_rules.importing.tables.layout import Field, Role
+from pbj_rules.importing.tables.reader import Record, Table
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.numbers import format_number
 from pbj_rules.values.parse import parse_value

@@ -7,10 +7,10 @@ from typing import Any, NamedTuple
 
 from attrs import field, frozen
 
-from pbj_rules.documents.tables.account import RowKey
 from pbj_rules.errors import Problem
+from pbj_rules.importing.incoming import Fault, Record
+from pbj_rules.importing.tables.account import RowKey
 from pbj_rules.inputs.places import values_at_places, with_values
-from pbj_rules.office.importing.incoming import Fault, Record
 from pbj_rules.values.npwp import canonical_npwp
 
 __all__ = ["Arrival", "Identity", "Row", "identify_bidder", "identify_package", "match_rows", "read_update"]

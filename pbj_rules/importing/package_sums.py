@@ -12,9 +12,9 @@ from typing import Final, NamedTuple
 
 from attrs import Factory, define
 
-from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import Row
 from pbj_rules.errors import Problem
+from pbj_rules.importing.tables.account import Account, FileTotal
+from pbj_rules.importing.tables.cells import Row
 from pbj_rules.values.formatting import rupiah
 
 __all__ = ["SUB_LEVEL", "Amount", "Package", "Sums", "Total", "find_level"]

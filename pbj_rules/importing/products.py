@@ -11,11 +11,11 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.cells import BadCell, Cell, cell_text
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rows import is_figure
-from pbj_rules.documents.tables.vocabulary import matches
+from pbj_rules.importing.tables.cells import BadCell, Cell, cell_text
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rows import is_figure
+from pbj_rules.importing.tables.vocabulary import matches
 from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["Figures", "Product", "includes_tax", "mentions_tax", "read_number"]

@@ -9,10 +9,10 @@ from itertools import islice
 from typing import Final, NamedTuple
 from unicodedata import normalize
 
-from pbj_rules.documents.tables.cells import Doubt, Row, cell_text
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import matches, mentions, remove_mentions
-from pbj_rules.office.importing.package_sums import Amount, Package, Total
+from pbj_rules.importing.package_sums import Amount, Package, Total
+from pbj_rules.importing.tables.cells import Doubt, Row, cell_text
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.vocabulary import matches, mentions, remove_mentions
 
 __all__ = ["find_doubt", "list_remark_columns", "mark_sums"]
 

@@ -7,14 +7,14 @@ from collections.abc import Collection, Mapping, Sequence
 from itertools import pairwise
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.tables.cells import Cell, cell_text
-from pbj_rules.documents.tables.layout import Role, is_unit
-from pbj_rules.documents.tables.reader import ABOVE_HEADINGS, Table
-from pbj_rules.documents.tables.rows import REPEATED_HEADINGS, SECTION, TOTAL, UNUSED_CELLS, is_figure, is_ordinal
-from pbj_rules.documents.tables.vocabulary import matches
-from pbj_rules.office.importing.bill_columns import locate_roles
-from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals import number_style
+from pbj_rules.importing.bill_columns import locate_roles
+from pbj_rules.importing.products import includes_tax
+from pbj_rules.importing.subtotals import number_style
+from pbj_rules.importing.tables.cells import Cell, cell_text
+from pbj_rules.importing.tables.layout import Role, is_unit
+from pbj_rules.importing.tables.reader import ABOVE_HEADINGS, Table
+from pbj_rules.importing.tables.rows import REPEATED_HEADINGS, SECTION, TOTAL, UNUSED_CELLS, is_figure, is_ordinal
+from pbj_rules.importing.tables.vocabulary import matches
 
 __all__ = ["find_sections"]
 

@@ -9,14 +9,14 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.tables.cells import Row, Sheet, cell_text, name_part
-from pbj_rules.documents.tables.headings import Header, list_headers
-from pbj_rules.documents.tables.layout import Layout
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rows import fold_row, is_figure, is_ordinal
-from pbj_rules.office.importing.bill_outlines import Outline
-from pbj_rules.office.importing.bill_reader import Bill
-from pbj_rules.office.importing.file_totals import adds_up
+from pbj_rules.importing.bill_outlines import Outline
+from pbj_rules.importing.bill_reader import Bill
+from pbj_rules.importing.file_totals import adds_up
+from pbj_rules.importing.tables.cells import Row, Sheet, cell_text, name_part
+from pbj_rules.importing.tables.headings import Header, list_headers
+from pbj_rules.importing.tables.layout import Layout
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rows import fold_row, is_figure, is_ordinal
 
 __all__ = ["cut_at_headings", "cut_at_summary"]
 

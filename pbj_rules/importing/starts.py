@@ -13,10 +13,10 @@ from typing import Final, NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.documents.tables.account import Account
 from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.errors import InputError
-from pbj_rules.office.importing.incoming import Record
+from pbj_rules.importing.incoming import Record
+from pbj_rules.importing.tables.account import Account
 from pbj_rules.office.model import Office
 from pbj_rules.values.convention import FORM, ParseError
 from pbj_rules.values.dates import parse_date

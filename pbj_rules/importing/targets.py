@@ -9,12 +9,12 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.declared import BIDDERS, Entry, entry_at
-from pbj_rules.documents.tables.layout import Field
-from pbj_rules.documents.tables.vocabulary import choice_spellings
 from pbj_rules.errors import InputError
+from pbj_rules.importing.bills import TaxRule, assign_roles
+from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
+from pbj_rules.importing.tables.layout import Field
+from pbj_rules.importing.tables.vocabulary import choice_spellings
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.office.importing.bills import TaxRule, assign_roles
-from pbj_rules.office.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellings, list_method_spellings
 from pbj_rules.office.model import Office
 
 __all__ = ["BIDDERS_PLACE", "DISCOUNT", "PACKAGES_PLACE", "Target", "build_target", "target_named"]

@@ -8,16 +8,16 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.tables.account import Account, RowKey
-from pbj_rules.documents.tables.cells import Doubt
-from pbj_rules.documents.tables.reader import Record, Table
-from pbj_rules.office.importing.bill_reader import Bill, read_as_items
-from pbj_rules.office.importing.bills import SECTION_PLACE, add_section, describe_sections, read_bills
-from pbj_rules.office.importing.exports import excuse_mixed_kind
-from pbj_rules.office.importing.package_rows import read_package_rows
-from pbj_rules.office.importing.package_rows.lines import AGENCY
-from pbj_rules.office.importing.row_doubts import find_doubt, list_remark_columns
-from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target
+from pbj_rules.importing.bill_reader import Bill, read_as_items
+from pbj_rules.importing.bills import SECTION_PLACE, add_section, describe_sections, read_bills
+from pbj_rules.importing.exports import excuse_mixed_kind
+from pbj_rules.importing.package_rows import read_package_rows
+from pbj_rules.importing.package_rows.lines import AGENCY
+from pbj_rules.importing.row_doubts import find_doubt, list_remark_columns
+from pbj_rules.importing.tables.account import Account, RowKey
+from pbj_rules.importing.tables.cells import Doubt
+from pbj_rules.importing.tables.reader import Record, Table
+from pbj_rules.importing.targets import PACKAGES_PLACE, Target
 
 __all__ = ["MAX_ROWS", "DataRow", "apply_ticks", "guess_rows"]
 

@@ -40,23 +40,23 @@ from pbj_rules.office.restoring import (
     require_unused,
 )
 from pbj_rules.office.retention import label_scheduled, name_backup, prune_backups
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.attachments import ATTACHMENTS
-from pbj_rules.office.store.backup_file import Backup, open_backup, refuse_backup, sum_contents, write_backup
-from pbj_rules.office.store.callers import Credential
-from pbj_rules.office.store.copying import clear_tables, copy_tables, count_rows
-from pbj_rules.office.store.counting.listing import SeriesListing
-from pbj_rules.office.store.events import LIBRARY, EventLog
-from pbj_rules.office.store.faults import missing_store
-from pbj_rules.office.store.number_doubts import record_restore
-from pbj_rules.office.store.series import Series
-from pbj_rules.office.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
-from pbj_rules.office.store.units import Roster
 from pbj_rules.runtime.file_names import is_litter, require_usable_path
 from pbj_rules.runtime.files import open_scratch, publish_file, write_files
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.resources import default_profile
 from pbj_rules.runtime.sqlite_files import strip_sidecar
+from pbj_rules.store import Store
+from pbj_rules.store.attachments import ATTACHMENTS
+from pbj_rules.store.backup_file import Backup, open_backup, refuse_backup, sum_contents, write_backup
+from pbj_rules.store.callers import Credential
+from pbj_rules.store.copying import clear_tables, copy_tables, count_rows
+from pbj_rules.store.counting.listing import SeriesListing
+from pbj_rules.store.events import LIBRARY, EventLog
+from pbj_rules.store.faults import missing_store
+from pbj_rules.store.number_doubts import record_restore
+from pbj_rules.store.series import Series
+from pbj_rules.store.tables import FILES, HISTORY, ISSUED, NUMBERS, PEOPLE, SIGNOFFS
+from pbj_rules.store.units import Roster
 from pbj_rules.values.zones import ZONES
 
 if TYPE_CHECKING:

@@ -13,9 +13,9 @@ from typing import Final
 from sqlalchemy import false, update
 
 from pbj_rules.errors import reason_of
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.faults import LAST_WRITABLE, refused
-from pbj_rules.office.store.tables import LAYOUT
+from pbj_rules.store import Store
+from pbj_rules.store.faults import LAST_WRITABLE, refused
+from pbj_rules.store.tables import LAYOUT
 
 __all__ = ["require_writable"]
 

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
     from pbj_rules.engine.sanctions.blacklist import Blacklist
-    from pbj_rules.office.store import Store
+    from pbj_rules.store import Store
 
 __all__ = ["PinnedOffice"]
 

@@ -10,14 +10,14 @@ from attrs import define, evolve, field, frozen
 from pbj_rules.documents.papers.letters import NumberSource
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.review import cover_sheet, reviewing
-from pbj_rules.documents.verification import by_case
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.in_use import find_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 from pbj_rules.office.model import Office
 from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.review.approval import cover_sheet, reviewing
+from pbj_rules.review.verification import by_case
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 
 __all__ = ["CaseReference", "render_papers", "review_papers", "review_sheet"]

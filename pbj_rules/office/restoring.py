@@ -15,16 +15,16 @@ from sqlalchemy import Connection
 from pbj_rules.errors import InputError, Problem, StoreUnavailableError, reason_of
 from pbj_rules.office.layout import BASELINE, PROFILE, UNFINISHED, is_office, is_portable, walk_office
 from pbj_rules.office.location import locate_store
-from pbj_rules.office.store import Kept, Store
-from pbj_rules.office.store.copying import count_rows, require_empty
-from pbj_rules.office.store.events import commit_events, notify
-from pbj_rules.office.store.locks import lock_office
-from pbj_rules.office.store.number_doubts import find_last_restore
-from pbj_rules.office.store.tables import FILES, ISSUED, NUMBERS
-from pbj_rules.office.store.upgrading import upgrade
 from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import open_scratch, publish_file
 from pbj_rules.runtime.open_files import FileInUseError, delete_file, describe_in_use, move_aside
+from pbj_rules.store import Kept, Store
+from pbj_rules.store.copying import count_rows, require_empty
+from pbj_rules.store.events import commit_events, notify
+from pbj_rules.store.locks import lock_office
+from pbj_rules.store.number_doubts import find_last_restore
+from pbj_rules.store.tables import FILES, ISSUED, NUMBERS
+from pbj_rules.store.upgrading import upgrade
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["describe_accounts", "fill_store", "guard_folder", "is_filled", "is_untouched", "require_unused"]

@@ -10,9 +10,9 @@ from os.path import lexists
 from pathlib import Path
 
 from pbj_rules.errors import reason_of
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.backup_file import read_label
 from pbj_rules.runtime.open_files import delete_file
+from pbj_rules.store import Store
+from pbj_rules.store.backup_file import read_label
 
 __all__ = ["label_scheduled", "name_backup", "prune_backups"]
 

@@ -9,23 +9,23 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.filing.adoption import is_first_release
-from pbj_rules.documents.filing.verifying import RecordStatus, Verification, mention_remarks, verify_opened
 from pbj_rules.documents.finals.records import Record
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper, refuse_broken_xml
 from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.ooxml.seal import SEAL_PART, have_same_words, read_seal
 from pbj_rules.documents.ooxml.wording import likeness, paragraphs_in
 from pbj_rules.documents.papers.letters import find_successor
-from pbj_rules.documents.remarks.rejection import drop_comments
-from pbj_rules.documents.review.clean_copy import paper_under_review
-from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.verification.by_case import CaseReference
-from pbj_rules.documents.verification.by_seal import CODE, Verdict, by_seal
-from pbj_rules.documents.verification.codes import parse_code
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.lookup import Lookup, Match
-from pbj_rules.office.store.number_doubts import find_last_restore
+from pbj_rules.review.approval.clean_copy import paper_under_review
+from pbj_rules.review.approval.cover_sheet import SHEET
+from pbj_rules.review.filing.adoption import is_first_release
+from pbj_rules.review.filing.verifying import RecordStatus, Verification, mention_remarks, verify_opened
+from pbj_rules.review.remarks.rejection import drop_comments
+from pbj_rules.review.verification.by_case import CaseReference
+from pbj_rules.review.verification.by_seal import CODE, Verdict, by_seal
+from pbj_rules.review.verification.codes import parse_code
+from pbj_rules.store import Store
+from pbj_rules.store.lookup import Lookup, Match
+from pbj_rules.store.number_doubts import find_last_restore
 
 __all__ = ["Verifier", "verify_recorded"]
 

@@ -4,12 +4,12 @@ Official numbers, issued papers, cases with their history, signed reviews and pe
 SQLAlchemy, so it is imported only where a store is used.
 """
 
-from pbj_rules.office.store.cases import Change, StoredCase
-from pbj_rules.office.store.events import Event, EventPage
-from pbj_rules.office.store.numbers import GivenNumber, Numbering
-from pbj_rules.office.store.opening import Kept, Store
-from pbj_rules.office.store.people import Person
-from pbj_rules.office.store.signoffs import SignOff
+from pbj_rules.store.cases import Change, StoredCase
+from pbj_rules.store.events import Event, EventPage
+from pbj_rules.store.numbers import GivenNumber, Numbering
+from pbj_rules.store.opening import Kept, Store
+from pbj_rules.store.people import Person
+from pbj_rules.store.signoffs import SignOff
 
 __all__ = [
     "Change",

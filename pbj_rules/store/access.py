@@ -21,7 +21,7 @@ from sqlalchemy import (
     select,
 )
 
-from pbj_rules.office.store.tables import PEOPLE, TABLES
+from pbj_rules.store.tables import PEOPLE, TABLES
 
 __all__ = ["AccessRecords", "Membership", "Switch"]
 

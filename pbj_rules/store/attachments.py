@@ -21,9 +21,9 @@ from sqlalchemy import (
     select,
 )
 
-from pbj_rules.office.store.copying import read_blob, stream_blob
-from pbj_rules.office.store.rounds import RoundBook
-from pbj_rules.office.store.tables import CASES, TABLES
+from pbj_rules.store.copying import read_blob, stream_blob
+from pbj_rules.store.rounds import RoundBook
+from pbj_rules.store.tables import CASES, TABLES
 
 __all__ = ["ATTACHMENTS", "Attachment", "AttachmentRecords", "find_named"]
 

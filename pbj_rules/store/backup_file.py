@@ -17,13 +17,13 @@ from attrs import frozen
 from sqlalchemy.exc import DBAPIError
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.copying import copy_tables, sum_rows
-from pbj_rules.office.store.faults import REASONS, saying
-from pbj_rules.office.store.opening import CHECKSUMS, Store
-from pbj_rules.office.store.tables import HISTORY, ISSUED, NUMBERS
 from pbj_rules.runtime.files import open_scratch
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 from pbj_rules.runtime.sqlite_files import build_uri, copy_pages, open_database
+from pbj_rules.store.copying import copy_tables, sum_rows
+from pbj_rules.store.faults import REASONS, saying
+from pbj_rules.store.opening import CHECKSUMS, Store
+from pbj_rules.store.tables import HISTORY, ISSUED, NUMBERS
 
 __all__ = ["Backup", "open_backup", "read_label", "refuse_backup", "sum_contents", "write_backup"]
 

@@ -15,14 +15,14 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem
 from pbj_rules.inputs import UNPRINTABLE
 from pbj_rules.inputs.places import values_at_places, with_values
-from pbj_rules.office.store.callers import Credential, dump_credential, get_caller, load_credential
-from pbj_rules.office.store.events import EventLog
-from pbj_rules.office.store.locks import Lock, is_shared, lock
-from pbj_rules.office.store.numbers import NAME_TAKEN, Numbering
-from pbj_rules.office.store.package_list.listing import Listing
-from pbj_rules.office.store.package_list.purchases import PurchaseBook
-from pbj_rules.office.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
 from pbj_rules.runtime.differences import differing
+from pbj_rules.store.callers import Credential, dump_credential, get_caller, load_credential
+from pbj_rules.store.events import EventLog
+from pbj_rules.store.locks import Lock, is_shared, lock
+from pbj_rules.store.numbers import NAME_TAKEN, Numbering
+from pbj_rules.store.package_list.listing import Listing
+from pbj_rules.store.package_list.purchases import PurchaseBook
+from pbj_rules.store.tables import ACTS, CASES, CLOSED, FILES, HISTORY, PINS
 from pbj_rules.values.budget_years import find_budget_year
 
 __all__ = ["CaseFiles", "CaseHead", "Change", "StoredCase"]

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from sqlalchemy import URL, Connection, Engine
 
-from pbj_rules.office.store import locks
+from pbj_rules.store import locks
 
 __all__ = ["connect", "find_held", "hold", "keep_alive", "share_connections"]
 

@@ -26,9 +26,9 @@ from sqlalchemy import (
 from sqlalchemy.exc import DBAPIError
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.faults import saying
-from pbj_rules.office.store.tables import LAYOUT, TABLES
 from pbj_rules.runtime.deprecation import forward_old_names
+from pbj_rules.store.faults import saying
+from pbj_rules.store.tables import LAYOUT, TABLES
 
 __all__ = [
     "advance_sequence",

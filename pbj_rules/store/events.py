@@ -38,9 +38,9 @@ from sqlalchemy import (
 )
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.callers import Credential, dump_credential, get_caller, load_credential
-from pbj_rules.office.store.locks import lock_commit
-from pbj_rules.office.store.tables import TABLES
+from pbj_rules.store.callers import Credential, dump_credential, get_caller, load_credential
+from pbj_rules.store.locks import lock_commit
+from pbj_rules.store.tables import TABLES
 
 __all__ = ["LIBRARY", "Actor", "Event", "EventLog", "EventPage", "Selection", "commit_events", "notify", "subscribe"]
 

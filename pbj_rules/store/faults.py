@@ -12,8 +12,8 @@ from sqlalchemy.exc import DataError, DBAPIError, IntegrityError, PendingRollbac
 from sqlalchemy.exc import TimeoutError as NoConnectionError
 
 from pbj_rules.errors import InputError, MissingStoreError, StoreUnavailableError
-from pbj_rules.office.store.addresses import describe_address
 from pbj_rules.runtime.credentials import redact
+from pbj_rules.store.addresses import describe_address
 
 __all__ = ["LAST_WRITABLE", "missing_store", "newer_store", "not_a_store", "refused", "saying"]
 

@@ -9,9 +9,9 @@ from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, select
 
 from pbj_rules.documents.papers.letters import IssuedPaper, find_successor
-from pbj_rules.office.store.numbers import Numbering
-from pbj_rules.office.store.package_list.filters import CANCELLED
-from pbj_rules.office.store.tables import CASES, CLOSED, FILES, ISSUED
+from pbj_rules.store.numbers import Numbering
+from pbj_rules.store.package_list.filters import CANCELLED
+from pbj_rules.store.tables import CASES, CLOSED, FILES, ISSUED
 
 __all__ = ["IS_CANCELLED", "Lookup", "Match", "find_package", "list_cancelled"]
 

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, Any, Final
 from sqlalchemy import Column, ColumnElement, Connection, Integer, Row, Table, Text, exists, func, insert, select
 
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.office.store.counting.counters import SharedCounter, find_counter, read_starts
-from pbj_rules.office.store.positions import SAME_PAPER, find_corrected, find_position, is_far
-from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS, STARTS, TABLES
-from pbj_rules.office.store.units import Roster
+from pbj_rules.store.counting.counters import SharedCounter, find_counter, read_starts
+from pbj_rules.store.positions import SAME_PAPER, find_corrected, find_position, is_far
+from pbj_rules.store.tables import CASES, ISSUED, NUMBERS, STARTS, TABLES
+from pbj_rules.store.units import Roster
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.names import fold_name
 

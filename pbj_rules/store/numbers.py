@@ -30,17 +30,17 @@ from pbj_rules.documents.papers.letters import IssuedPaper, Letter, Package
 from pbj_rules.documents.papers.numbering import running_number
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.store.callers import get_caller
-from pbj_rules.office.store.counting.case_numbers import CaseNumbers
-from pbj_rules.office.store.counting.counters import SharedCounter, find_counter
-from pbj_rules.office.store.events import LIBRARY, Event, EventLog, commit_events
-from pbj_rules.office.store.faults import not_a_store
-from pbj_rules.office.store.locks import Lock, lock_briefly
-from pbj_rules.office.store.number_doubts import describe_doubts
-from pbj_rules.office.store.payments.table import save_invoice, save_payment
-from pbj_rules.office.store.series import MISSING_ORIGINAL, describe_printed
-from pbj_rules.office.store.tables import CASES, FILES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
-from pbj_rules.office.store.units import Roster, ensure_unit, find_unit, lock_series, sync_profile
+from pbj_rules.store.callers import get_caller
+from pbj_rules.store.counting.case_numbers import CaseNumbers
+from pbj_rules.store.counting.counters import SharedCounter, find_counter
+from pbj_rules.store.events import LIBRARY, Event, EventLog, commit_events
+from pbj_rules.store.faults import not_a_store
+from pbj_rules.store.locks import Lock, lock_briefly
+from pbj_rules.store.number_doubts import describe_doubts
+from pbj_rules.store.payments.table import save_invoice, save_payment
+from pbj_rules.store.series import MISSING_ORIGINAL, describe_printed
+from pbj_rules.store.tables import CASES, FILES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED
+from pbj_rules.store.units import Roster, ensure_unit, find_unit, lock_series, sync_profile
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile

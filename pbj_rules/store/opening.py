@@ -19,27 +19,27 @@ from sqlalchemy.exc import OperationalError
 
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import InputError, explain_missing_extra
-from pbj_rules.office.store.access import AccessRecords
-from pbj_rules.office.store.addresses import describe_address, parse_address
-from pbj_rules.office.store.attachments import AttachmentRecords
-from pbj_rules.office.store.cases import CaseFiles
-from pbj_rules.office.store.connections import connect, find_held, hold, keep_alive
-from pbj_rules.office.store.events import Event, EventLog, commit_events, notify, subscribe
-from pbj_rules.office.store.faults import busy, missing_store, saying
-from pbj_rules.office.store.locks import MOST_NAMES, Lock, lock, lock_commit, lock_office, lock_unshared, try_lock
-from pbj_rules.office.store.numbers import GivenNumber, Numbering
-from pbj_rules.office.store.package_list.listing import Listing
-from pbj_rules.office.store.package_list.purchases import PurchaseBook
-from pbj_rules.office.store.people import People
-from pbj_rules.office.store.requests import Requests
-from pbj_rules.office.store.rule_changes import RuleChangeRecords
-from pbj_rules.office.store.signoffs import SignOffs
-from pbj_rules.office.store.snapshots import Snapshots
-from pbj_rules.office.store.upgrading import is_current, upgrade
 from pbj_rules.runtime.files import HALF_WRITTEN
 from pbj_rules.runtime.open_files import IN_USE
 from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sqlite_files import build_uri, create_private, guard_file, is_on_network
+from pbj_rules.store.access import AccessRecords
+from pbj_rules.store.addresses import describe_address, parse_address
+from pbj_rules.store.attachments import AttachmentRecords
+from pbj_rules.store.cases import CaseFiles
+from pbj_rules.store.connections import connect, find_held, hold, keep_alive
+from pbj_rules.store.events import Event, EventLog, commit_events, notify, subscribe
+from pbj_rules.store.faults import busy, missing_store, saying
+from pbj_rules.store.locks import MOST_NAMES, Lock, lock, lock_commit, lock_office, lock_unshared, try_lock
+from pbj_rules.store.numbers import GivenNumber, Numbering
+from pbj_rules.store.package_list.listing import Listing
+from pbj_rules.store.package_list.purchases import PurchaseBook
+from pbj_rules.store.people import People
+from pbj_rules.store.requests import Requests
+from pbj_rules.store.rule_changes import RuleChangeRecords
+from pbj_rules.store.signoffs import SignOffs
+from pbj_rules.store.snapshots import Snapshots
+from pbj_rules.store.upgrading import is_current, upgrade
 
 __all__ = ["CHECKSUMS", "Kept", "Store"]
 

@@ -13,8 +13,8 @@ from attrs import evolve, frozen
 from sqlalchemy import Connection, Row, Select, bindparam, delete, insert, select, update
 
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.store.callers import Credential, load_credential
-from pbj_rules.office.store.tables import KEYS, PEOPLE
+from pbj_rules.store.callers import Credential, load_credential
+from pbj_rules.store.tables import KEYS, PEOPLE
 
 __all__ = ["Key", "People", "Person", "identify_key"]
 

@@ -9,7 +9,7 @@ from typing import Final
 from sqlalchemy import ColumnElement, Connection, and_, exists, func, select
 
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.office.store.tables import CASES, ISSUED, NUMBERS
+from pbj_rules.store.tables import CASES, ISSUED, NUMBERS
 
 __all__ = ["REPLACED", "SAME_PAPER", "find_corrected", "find_position", "is_far"]
 

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from typing import Any
 
 from pbj_rules.documents.papers.letters import IssuedPaper, Letter
-from pbj_rules.office.store.numbers import GivenNumber
+from pbj_rules.store.numbers import GivenNumber
 
 __all__ = ["format_register"]
 

@@ -10,9 +10,9 @@ from typing import Any
 from attrs import asdict, frozen
 from sqlalchemy import Connection, func, or_, select
 
-from pbj_rules.office.store.lookup import IS_CANCELLED
-from pbj_rules.office.store.package_list.search import match_number
-from pbj_rules.office.store.tables import CASES, FILES, ISSUED
+from pbj_rules.store.lookup import IS_CANCELLED
+from pbj_rules.store.package_list.search import match_number
+from pbj_rules.store.tables import CASES, FILES, ISSUED
 
 __all__ = ["RegisterEntry", "RegisterQuery", "search_register"]
 

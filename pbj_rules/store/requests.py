@@ -11,7 +11,7 @@ from attrs import frozen
 from sqlalchemy import JSON, Column, Connection, ForeignKey, Table, Text, insert, select
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.tables import CASES, TABLES
+from pbj_rules.store.tables import CASES, TABLES
 
 __all__ = ["KeyedRequest", "Requests"]
 

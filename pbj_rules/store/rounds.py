@@ -8,8 +8,8 @@ from typing import Any
 from attrs import asdict, field, frozen
 from sqlalchemy import Connection, and_, delete, insert, select, update
 
-from pbj_rules.office.store.locks import Lock, lock
-from pbj_rules.office.store.tables import ISSUED, NUMBERS, ROUNDS
+from pbj_rules.store.locks import Lock, lock
+from pbj_rules.store.tables import ISSUED, NUMBERS, ROUNDS
 
 __all__ = ["Round", "RoundBook"]
 

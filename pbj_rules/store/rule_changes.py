@@ -8,7 +8,7 @@ from typing import Any, Final
 from attrs import frozen
 from sqlalchemy import JSON, Column, Connection, Integer, LargeBinary, Table, insert, select, update
 
-from pbj_rules.office.store.tables import FILES, TABLES
+from pbj_rules.store.tables import FILES, TABLES
 
 __all__ = ["RuleChangeRecords"]
 

@@ -12,11 +12,11 @@ from sqlalchemy import Connection, Row, Table, and_, exists, func, insert, selec
 
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.printed_values import PrintedValues
-from pbj_rules.office.store.counting.counters import SharedCounter, read_starts
-from pbj_rules.office.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
-from pbj_rules.office.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED, STARTS
-from pbj_rules.office.store.units import Roster
 from pbj_rules.runtime.records import accept_old_pickles
+from pbj_rules.store.counting.counters import SharedCounter, read_starts
+from pbj_rules.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
+from pbj_rules.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED, STARTS
+from pbj_rules.store.units import Roster
 from pbj_rules.values.names import fold_name, fold_number
 
 __all__ = [

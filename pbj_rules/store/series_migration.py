@@ -15,9 +15,9 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.store.series import describe_printed
-from pbj_rules.office.store.tables import FILES, ISSUED, NUMBERS, PRINTED
-from pbj_rules.office.store.units import OFFICE, Roster, UnitName, insert_numbers
+from pbj_rules.store.series import describe_printed
+from pbj_rules.store.tables import FILES, ISSUED, NUMBERS, PRINTED
+from pbj_rules.store.units import OFFICE, Roster, UnitName, insert_numbers
 from pbj_rules.values.names import fold_name
 
 __all__ = ["migrate_series"]

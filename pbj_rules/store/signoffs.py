@@ -9,10 +9,10 @@ from typing import Final
 from attrs import asdict, field, frozen
 from sqlalchemy import Connection, insert, select
 
-from pbj_rules.documents.review.basis import Basis
-from pbj_rules.documents.review.reviewed_text import ReviewedText
-from pbj_rules.office.store.events import EventLog
-from pbj_rules.office.store.tables import SIGNOFFS
+from pbj_rules.review.approval.basis import Basis
+from pbj_rules.review.approval.reviewed_text import ReviewedText
+from pbj_rules.store.events import EventLog
+from pbj_rules.store.tables import SIGNOFFS
 
 __all__ = ["SignOff", "SignOffs"]
 

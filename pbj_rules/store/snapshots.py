@@ -11,8 +11,8 @@ from sqlalchemy import Connection, delete, insert, literal, select
 from pbj_rules.engine.regulation.snapshot import RuleSnapshot
 from pbj_rules.errors import RuleError
 from pbj_rules.inputs.characters import UNPRINTABLE
-from pbj_rules.office.store.locks import Lock, lock
-from pbj_rules.office.store.tables import CASES, FILES, PINS, RULE_FILES, SNAPSHOTS
+from pbj_rules.store.locks import Lock, lock
+from pbj_rules.store.tables import CASES, FILES, PINS, RULE_FILES, SNAPSHOTS
 
 __all__ = ["Snapshots"]
 

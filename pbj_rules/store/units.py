@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any, Final
 from attrs import asdict, define, evolve, frozen
 from sqlalchemy import Connection, Table, delete, insert, select
 
-from pbj_rules.office.store.locks import Lock, is_shared, lock
-from pbj_rules.office.store.tables import NUMBERS, PRINTED, UNIT_NAMES
+from pbj_rules.store.locks import Lock, is_shared, lock
+from pbj_rules.store.tables import NUMBERS, PRINTED, UNIT_NAMES
 from pbj_rules.values.names import fold_name
 
 if TYPE_CHECKING:

@@ -10,14 +10,14 @@ from sqlalchemy import Connection, delete, insert, inspect, select
 from sqlalchemy.schema import CreateColumn
 
 from pbj_rules.documents.papers.letters import Package
-from pbj_rules.office.store.copying import advance_sequence
-from pbj_rules.office.store.faults import newer_store, not_a_store
-from pbj_rules.office.store.numbers import Numbering
-from pbj_rules.office.store.package_list.listing import Listing
-from pbj_rules.office.store.package_list.listing_tables import TOTALS
-from pbj_rules.office.store.package_list.parties import PartyIndex
-from pbj_rules.office.store.shared.tables import SHARED
-from pbj_rules.office.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
+from pbj_rules.store.copying import advance_sequence
+from pbj_rules.store.faults import newer_store, not_a_store
+from pbj_rules.store.numbers import Numbering
+from pbj_rules.store.package_list.listing import Listing
+from pbj_rules.store.package_list.listing_tables import TOTALS
+from pbj_rules.store.package_list.parties import PartyIndex
+from pbj_rules.store.shared.tables import SHARED
+from pbj_rules.store.tables import ISSUED, LAYOUT, NUMBERS, TABLES, VERSION
 
 __all__ = ["STEPS", "extend_tables", "is_current", "upgrade"]
 
@@ -91,7 +91,7 @@ def _version(connection: Connection) -> int:
 
 def _migrate_to_7(connection: Connection) -> None:
     """Take any of versions 1 to 6: key the series by unit, and add rounds."""
-    from pbj_rules.office.store.series_migration import migrate_series  # loads the Word reader
+    from pbj_rules.store.series_migration import migrate_series  # loads the Word reader
 
     version, rows = _version(connection), _take_numbers(connection)
     if connection.dialect.has_table(connection, ISSUED.name):
@@ -109,7 +109,7 @@ def _migrate_to_11(connection: Connection) -> None:
 
 def _migrate_to_12(connection: Connection) -> None:
     """Index the invoices that were paid, and give a supplier's two forms of one tax number one key."""
-    from pbj_rules.office.store.payments.migration import index_invoices  # loads the Word reader
+    from pbj_rules.store.payments.migration import index_invoices  # loads the Word reader
 
     extend_tables(connection)
     index_invoices(connection)

@@ -10,8 +10,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.backup import locate_backups
 from pbj_rules.office.layout import STORE
 from pbj_rules.office.location import remember_store
-from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store import Store
 from tests.releases.fixtures import unpack
 
 

@@ -18,7 +18,7 @@ import yaml
 from pbj_rules import Office
 from pbj_rules.cli.commands import parse
 from pbj_rules.cli.main import main
-from pbj_rules.documents.tables.vocabulary import read_alias_file
+from pbj_rules.importing.tables.vocabulary import read_alias_file
 from pbj_rules.version import VERSION
 
 ROOT = Path(__file__).parents[2]

@@ -12,7 +12,7 @@ ROOT = Path(__file__).parents[2]
 CHILD = """
 import os, sys
 from pathlib import Path
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from pbj_rules.runtime.files import write_files
 from tests.office.store.letters import letter
 

@@ -19,8 +19,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents import Letter, Paper
 from pbj_rules.documents.lint import linting
 from pbj_rules.documents.lint.template_reading import ReadTemplate
-from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import samples_directory, templates_directory
+from pbj_rules.store import Store
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import every_text, parts_of, whole_text
 from tests.documents.writing_word import line, word_file

@@ -13,8 +13,8 @@ from pbj_rules import InputError, Office, restore
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.issuing.consent import Caller, Consent, Demand
-from pbj_rules.office.store.counting.listing import SeriesListing
-from pbj_rules.office.store.units import Roster
+from pbj_rules.store.counting.listing import SeriesListing
+from pbj_rules.store.units import Roster
 from tests.releases.fixtures import HERE, RELEASES, unpack
 from tests.releases.full_office import (
     LATER,

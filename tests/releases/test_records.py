@@ -13,9 +13,9 @@ from docx import Document
 from pbj_rules import Desk, Engine, InputError, Office, Result
 from pbj_rules.cli.main import main
 from pbj_rules.documents import read_sheet, verify_paper, write_papers
-from pbj_rules.documents.tables.vocabulary import read_alias_file
-from pbj_rules.office.store.tables import ISSUED, VERSION
+from pbj_rules.importing.tables.vocabulary import read_alias_file
 from pbj_rules.runtime.resources import default_profile
+from pbj_rules.store.tables import ISSUED, VERSION
 from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, load_results, unpack
 

@@ -15,9 +15,9 @@ import pytest
 
 from pbj_rules import InputError
 from pbj_rules.cli.main import main
-from pbj_rules.office.store import backup_file
 from pbj_rules.runtime import open_files, staging
 from pbj_rules.runtime.files import write_files
+from pbj_rules.store import backup_file
 from tests.runtime.held_files import HeldFileTests, make_files, read_tree
 
 

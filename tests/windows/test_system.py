@@ -14,8 +14,8 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.documents.papers.pdf import find_soffice, has_soffice
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.documents.templates.compiled import compile_template
+from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.runtime.processes import NO_WINDOW
 from pbj_rules.runtime.resources import cases_in, list_files
 from tests.documents.writing_word import line, word_file

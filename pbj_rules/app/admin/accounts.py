@@ -15,11 +15,11 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Text, nearest, parse_shape
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Kept, Person
-from pbj_rules.office.store.access import Membership, Switch
-from pbj_rules.office.store.callers import Credential
-from pbj_rules.office.store.people import Key, identify_key
 from pbj_rules.runtime.differences import differing
+from pbj_rules.store import Kept, Person
+from pbj_rules.store.access import Membership, Switch
+from pbj_rules.store.callers import Credential
+from pbj_rules.store.people import Key, identify_key
 from pbj_rules.values.names import fold_name
 
 __all__ = ["Account", "Accounts", "find_account", "name_account", "parse_group", "validate_account"]

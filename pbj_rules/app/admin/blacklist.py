@@ -11,8 +11,6 @@ from pathlib import Path
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.bulk.listed import read_blacklist
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.sources import Source
 from pbj_rules.engine.case.blacklist_entries import Entry
 from pbj_rules.engine.evaluation.blacklist_excerpt import derived_facts
 from pbj_rules.engine.sanctions.blacklist import Blacklist
@@ -21,11 +19,13 @@ from pbj_rules.engine.sanctions.notices import describe_source
 from pbj_rules.engine.sanctions.storage import serialize_blacklist
 from pbj_rules.engine.sanctions.vocabulary import parse_status
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.sources import Source
 from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.office.model import Office
 from pbj_rules.office.publishing import publish_with_commit
-from pbj_rules.office.store import Kept
-from pbj_rules.office.store.events import Actor
+from pbj_rules.store import Kept
+from pbj_rules.store.events import Actor
 from pbj_rules.values.formatting import angka, tanggal_panjang
 from pbj_rules.values.npwp import parse_npwp
 

@@ -14,13 +14,13 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.case.model import Case
-from pbj_rules.office.importing.exports import list_method_spellings
-from pbj_rules.office.importing.incoming import Record
-from pbj_rules.office.importing.matching import Arrival, Row, identify_package, match_rows
-from pbj_rules.office.importing.starts import Starts
-from pbj_rules.office.store import StoredCase
-from pbj_rules.office.store.cases import CaseHead
+from pbj_rules.importing.exports import list_method_spellings
+from pbj_rules.importing.incoming import Record
+from pbj_rules.importing.matching import Arrival, Row, identify_package, match_rows
+from pbj_rules.importing.starts import Starts
 from pbj_rules.runtime.jobs import Report
+from pbj_rules.store import StoredCase
+from pbj_rules.store.cases import CaseHead
 from pbj_rules.values.budget_years import find_budget_year
 
 __all__ = ["BatchWriter", "match_packages"]

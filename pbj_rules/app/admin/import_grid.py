@@ -10,16 +10,16 @@ from typing import Any, Final, NamedTuple
 
 from attrs import Factory, frozen
 
-from pbj_rules.documents.tables.account import Account, RowKey
-from pbj_rules.documents.tables.cells import Row, cell_text
-from pbj_rules.documents.tables.layout import Field, Role
-from pbj_rules.documents.tables.reader import Table
+from pbj_rules.importing.bill_columns import map_places
+from pbj_rules.importing.incoming import AGENCY, Fault, Record
+from pbj_rules.importing.item_values import compute_amount
+from pbj_rules.importing.matching import Arrival, read_update
+from pbj_rules.importing.tables.account import Account, RowKey
+from pbj_rules.importing.tables.cells import Row, cell_text
+from pbj_rules.importing.tables.layout import Field, Role
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.targets import PACKAGES_PLACE, Target
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.importing.bill_columns import map_places
-from pbj_rules.office.importing.incoming import AGENCY, Fault, Record
-from pbj_rules.office.importing.item_values import compute_amount
-from pbj_rules.office.importing.matching import Arrival, read_update
-from pbj_rules.office.importing.targets import PACKAGES_PLACE, Target
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.parse import format_value
 

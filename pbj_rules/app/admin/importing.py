@@ -15,17 +15,17 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.app.workflow.known_values import list_presets
 from pbj_rules.app.workflow.tables import DISCOUNT_DROPPED, locate_discount, replace_table
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.currencies import FOREIGN_CURRENCY
-from pbj_rules.documents.tables.reader import ABOVE_HEADINGS
-from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import AGENCY, Answers, Fault, Record, load_source, read_rows, validate_rows
+from pbj_rules.importing.matching import Arrival, identify_bidder, match_rows
+from pbj_rules.importing.starts import Starts, parse_start
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.currencies import FOREIGN_CURRENCY
+from pbj_rules.importing.tables.reader import ABOVE_HEADINGS
+from pbj_rules.importing.tables.rivals import Choice
+from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import AGENCY, Answers, Fault, Record, load_source, read_rows, validate_rows
-from pbj_rules.office.importing.matching import Arrival, identify_bidder, match_rows
-from pbj_rules.office.importing.starts import Starts, parse_start
-from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.jobs import Report, ignore_progress
 from pbj_rules.values.arithmetic import use_own_arithmetic

@@ -8,9 +8,9 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.app.admin.accounts import find_account, name_account
-from pbj_rules.office.store import Kept, Person
-from pbj_rules.office.store.events import Actor
-from pbj_rules.office.store.people import identify_key
+from pbj_rules.store import Kept, Person
+from pbj_rules.store.events import Actor
+from pbj_rules.store.people import identify_key
 
 __all__ = ["change_password", "end_session", "log_failure", "log_owner", "open_session"]
 

@@ -33,11 +33,11 @@ from pbj_rules.office.profile_file import apply_patch, parse_profile, rewrite_pr
 from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.series import YEARS, continue_series
 from pbj_rules.office.setup import apply_setup, follow_district, put_zone, remove_examples, unify_numbers
-from pbj_rules.office.store.numbers import LARGEST
-from pbj_rules.office.store.units import sync_profile
 from pbj_rules.runtime.differences import differing
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import default_profile
+from pbj_rules.store.numbers import LARGEST
+from pbj_rules.store.units import sync_profile
 
 __all__ = ["SETUP", "Settings", "ask_about_doubts"]
 

@@ -16,9 +16,9 @@ from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.meanings import Items, Meaning, Value, columns_of
 from pbj_rules.documents.fields.names import GROUPS, USUAL
 from pbj_rules.documents.lint.linting import read_template
-from pbj_rules.documents.remarks.model import shorten
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
+from pbj_rules.review.remarks.model import shorten
 from pbj_rules.runtime.resources import samples_directory, sort_paths
 from pbj_rules.values.formatting import FILTERS
 

@@ -24,8 +24,8 @@ from pbj_rules.office.checking.own_templates import is_new_extra, list_unread_de
 from pbj_rules.office.model import Office
 from pbj_rules.office.profile_file import apply_patch
 from pbj_rules.office.publishing import publish_with_commit
-from pbj_rules.office.store.events import Actor
 from pbj_rules.runtime.resources import BLOCKS, OWN_TEMPLATES
+from pbj_rules.store.events import Actor
 
 __all__ = [
     "Template",

@@ -10,7 +10,7 @@ from pbj_rules.inputs.files import read_file
 from pbj_rules.inputs.paper_entries import list_entries
 from pbj_rules.office.layout import PROFILE
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Kept, StoredCase
+from pbj_rules.store import Kept, StoredCase
 
 
 def list_draft_notes(office: Office) -> Iterator[str]:

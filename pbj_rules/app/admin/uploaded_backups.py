@@ -22,11 +22,11 @@ from pbj_rules.office.layout import PROFILE, STORE, UNFINISHED
 from pbj_rules.office.location import locate_store
 from pbj_rules.office.model import Office
 from pbj_rules.office.restoring import is_untouched, require_unused
-from pbj_rules.office.store.events import LIBRARY
-from pbj_rules.office.store.number_doubts import find_last_restore
 from pbj_rules.runtime.file_names import SERVER_STATE
 from pbj_rules.runtime.files import lock
 from pbj_rules.runtime.single_instance import open_state_file
+from pbj_rules.store.events import LIBRARY
+from pbj_rules.store.number_doubts import find_last_restore
 
 __all__ = ["restore_upload", "settle_restore"]
 

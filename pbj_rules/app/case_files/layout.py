@@ -12,8 +12,8 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.case_files.orders import CaseFile, Order
 from pbj_rules.documents import Paper
-from pbj_rules.documents.filing.keeping import free_name
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.review.filing.keeping import free_name
 from pbj_rules.runtime.file_names import make_safe_name
 from pbj_rules.runtime.open_files import read_whole
 
@@ -102,7 +102,7 @@ def _find_originals(order: Order, names: Sequence[str]) -> tuple[Original, ...]:
     """Find old final papers wherever an earlier run into the same folder may have put them."""
     if not order.is_final or not os.path.isdir(order.out):
         return ()
-    from pbj_rules.documents.filing.adoption import find_originals
+    from pbj_rules.review.filing.adoption import find_originals
 
     out = Path(order.out)
     places = [out]

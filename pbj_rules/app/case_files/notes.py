@@ -9,8 +9,8 @@ from typing import Final
 from pbj_rules.documents import Paper
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.places import find_entry
-from pbj_rules.documents.filing.keeping import BESIDE
 from pbj_rules.documents.papers.sources import is_calculated, is_listed
+from pbj_rules.review.filing.keeping import BESIDE
 
 __all__ = [
     "ISSUED_BEFORE_PDF",

@@ -17,7 +17,7 @@ from pbj_rules.office.model import Office
 
 if TYPE_CHECKING:
     from pbj_rules.office.issuing.gate import Request
-    from pbj_rules.office.store import Numbering
+    from pbj_rules.store import Numbering
 
 __all__ = ["CasePapers", "make_papers"]
 
@@ -55,7 +55,7 @@ def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbe
     If a package of its name is stored, that is the reported case, and its duties decide who may issue.
     """
     from pbj_rules.office.issuing.gate import issue
-    from pbj_rules.office.store import Kept
+    from pbj_rules.store import Kept
 
     kept = Kept(numbers.connection)
     stored = kept.cases.find(case.prepared.typed.kasus)

@@ -21,12 +21,12 @@ from pbj_rules.app.case_files.packing import (
 )
 from pbj_rules.app.case_files.rendering import CasePapers, make_papers
 from pbj_rules.documents import Paper, find_soffice, write_papers
-from pbj_rules.documents.filing.leftovers import find_leftovers
 from pbj_rules.engine.result import Result
 from pbj_rules.office.model import Office
+from pbj_rules.review.filing.leftovers import find_leftovers
 
 if TYPE_CHECKING:
-    from pbj_rules.office.store import Numbering
+    from pbj_rules.store import Numbering
 
 __all__ = ["Written", "write_cases"]
 

@@ -32,9 +32,9 @@ from pbj_rules.documents.fields.places import find_rate_place
 from pbj_rules.documents.fields.proposed_rows import FOLLOWS
 from pbj_rules.engine.case.terms import TEAM
 from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.importing.headings import Headings
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.store import Change
+from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value, parse_value
 
 _ROW: Final = re.compile(r"(.+)\[([1-9][0-9]{0,3})\]")

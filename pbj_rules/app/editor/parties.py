@@ -22,8 +22,8 @@ from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, w
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.issuing.winner_details import list_details, locate_ranked_winner
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.package_list.parties import PartyIndex, pick_identity
-from pbj_rules.office.store.package_list.search import fold_words
+from pbj_rules.store.package_list.parties import PartyIndex, pick_identity
+from pbj_rules.store.package_list.search import fold_words
 from pbj_rules.values.dates import find_date
 
 __all__ = ["Parties", "Party"]

@@ -14,21 +14,21 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.workflow.tables import DISCOUNT_DROPPED, locate_discount, replace_table
 from pbj_rules.documents.papers.zone import locate_printed_zone
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Limits, Row, Sheet
-from pbj_rules.documents.tables.conversion import Converter
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.layout import Field, Role, find_alias
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.rows import is_figure, is_ordinal
-from pbj_rules.documents.tables.sources import Source
-from pbj_rules.documents.tables.vocabulary import is_blank
 from pbj_rules.errors import InputError
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.hours import omit_hour_columns
+from pbj_rules.importing.incoming import Record, load_source, read_rows, row_limit
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Limits, Row, Sheet
+from pbj_rules.importing.tables.conversion import Converter
+from pbj_rules.importing.tables.headings import Header
+from pbj_rules.importing.tables.layout import Field, Role, find_alias
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.rows import is_figure, is_ordinal
+from pbj_rules.importing.tables.sources import Source
+from pbj_rules.importing.tables.vocabulary import is_blank
+from pbj_rules.importing.targets import Target, build_target
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.hours import omit_hour_columns
-from pbj_rules.office.importing.incoming import Record, load_source, read_rows, row_limit
-from pbj_rules.office.importing.targets import Target, build_target
 from pbj_rules.values.money import Money
 from pbj_rules.values.zones import ZONES
 

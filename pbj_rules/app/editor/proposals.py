@@ -12,8 +12,8 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.workflow.known_values import load_latest
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
-from pbj_rules.office.store import StoredCase
-from pbj_rules.office.store.package_list.filters import Filter
+from pbj_rules.store import StoredCase
+from pbj_rules.store.package_list.filters import Filter
 from pbj_rules.values.parse import format_value
 
 __all__ = ["list_models", "load_earlier", "proposals"]

@@ -23,8 +23,8 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.package_list.summaries import get_kind
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store.package_list.summaries import get_kind
 
 __all__ = [
     "Scenario",

@@ -11,7 +11,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.typed_dates import read_typed_papers
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.issuing.signed_package import FORM_DAY
-from pbj_rules.office.store import Kept
+from pbj_rules.store import Kept
 
 _ALIKE: Final = "sehari"
 

@@ -29,7 +29,7 @@ from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Kept, StoredCase
+from pbj_rules.store import Kept, StoredCase
 
 
 def issue_papers(

@@ -17,8 +17,8 @@ from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import GROUP
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_calculated, is_listed
-from pbj_rules.documents.tables.layout import Role
 from pbj_rules.engine.case.terms import TEAM
+from pbj_rules.importing.tables.layout import Role
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import list_enclosing, strip_indexes, value_at
 

@@ -12,9 +12,9 @@ from pbj_rules.documents.ooxml.packing import unpack
 from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.papers.letters import IssuedPaper, find_successor
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.lookup import list_cancelled
-from pbj_rules.office.store.tables import CASES
+from pbj_rules.store import Store
+from pbj_rules.store.lookup import list_cancelled
+from pbj_rules.store.tables import CASES
 
 __all__ = ["IssuedCopy", "load_copies"]
 

@@ -15,10 +15,10 @@ from pbj_rules.app.packages.summaries import CORRECTING, UNREADABLE, list_outdat
 from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.package_list.filters import ARCHIVED, NEWEST, ORDERS
-from pbj_rules.office.store.package_list.listing import Entry, Filter, Listing
-from pbj_rules.office.store.package_list.summaries import KINDS, Summary, format_method
-from pbj_rules.office.store.package_list.tasks import Task
+from pbj_rules.store.package_list.filters import ARCHIVED, NEWEST, ORDERS
+from pbj_rules.store.package_list.listing import Entry, Filter, Listing
+from pbj_rules.store.package_list.summaries import KINDS, Summary, format_method
+from pbj_rules.store.package_list.tasks import Task
 
 __all__ = [
     "CURSOR",

@@ -9,13 +9,13 @@ from typing import Any
 from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
-from pbj_rules.documents.review.current_text import CurrentText
-from pbj_rules.documents.review.provisional_days import describe_provisional
-from pbj_rules.documents.review.reviewed_text import ReviewedText
-from pbj_rules.documents.review.word_changes import Stretch, compare_words
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.texts import read_current
-from pbj_rules.office.store import SignOff
+from pbj_rules.review.approval.current_text import CurrentText
+from pbj_rules.review.approval.provisional_days import describe_provisional
+from pbj_rules.review.approval.reviewed_text import ReviewedText
+from pbj_rules.review.approval.word_changes import Stretch, compare_words
+from pbj_rules.store import SignOff
 
 
 @frozen(repr=False)

@@ -6,7 +6,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.office.issuing.plan_lines import load_purchases, read_budget
 from pbj_rules.office.purchase_terms import load_definition
-from pbj_rules.office.store.package_list.filters import CANCELLED
+from pbj_rules.store.package_list.filters import CANCELLED
 
 
 def is_plan(package: Package) -> bool:

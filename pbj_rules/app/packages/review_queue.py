@@ -15,7 +15,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_reviews import PaperReview, list_paper_reviews
 from pbj_rules.office.issuing.review_points import count_open_points
 from pbj_rules.office.issuing.signed_package import SignedPackage
-from pbj_rules.office.store import Kept, SignOff
+from pbj_rules.store import Kept, SignOff
 from pbj_rules.values.formatting import tanggal_panjang
 
 REQUESTED: Final = "tinjauan-diminta"

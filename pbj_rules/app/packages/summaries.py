@@ -21,7 +21,7 @@ from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.packages.work import CORRECTING, find_work
 from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError, reraise_outage
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Kept
+from pbj_rules.store import Kept
 
 __all__ = ["CORRECTING", "UNREADABLE", "evaluate_in_background", "list_outdated", "refresh_summaries", "save_summary"]
 

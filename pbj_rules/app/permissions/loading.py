@@ -8,7 +8,7 @@ from typing import Any
 
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.errors import PbjError
-from pbj_rules.office.store import Change, Kept, StoredCase
+from pbj_rules.store import Change, Kept, StoredCase
 
 __all__ = ["StaleError", "UnknownPackageError", "load_case", "load_visible", "parse_id", "read_history"]
 

@@ -21,10 +21,10 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.issuing.stored import require_open
 from pbj_rules.office.model import Office
 from pbj_rules.office.publishing import finish_publishing
-from pbj_rules.office.store import Change, Kept
-from pbj_rules.office.store.callers import Credential
-from pbj_rules.office.store.connections import find_held
-from pbj_rules.office.store.requests import KeyedRequest
+from pbj_rules.store import Change, Kept
+from pbj_rules.store.callers import Credential
+from pbj_rules.store.connections import find_held
+from pbj_rules.store.requests import KeyedRequest
 from pbj_rules.values.arithmetic import ARITHMETIC
 
 __all__ = ["Session", "store_recovered"]

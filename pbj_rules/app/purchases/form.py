@@ -15,9 +15,9 @@ from pbj_rules.documents.fields.declared import MAX_ROWS, Entry
 from pbj_rules.documents.fields.places import list_entries
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Problem, collect_problems
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.targets import build_target
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.targets import build_target
 from pbj_rules.office.model import Office
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.parse import format_value, parse_value

@@ -20,8 +20,8 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.plan_lines import compute_rest, load_purchases, read_budget, read_spent
 from pbj_rules.office.purchase_terms import load_definition
-from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, Filter
-from pbj_rules.office.store.package_list.purchases import PurchaseBook
+from pbj_rules.store.package_list.filters import ARCHIVED, CANCELLED, Filter
+from pbj_rules.store.package_list.purchases import PurchaseBook
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money

@@ -18,10 +18,10 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.package_files import PackageFiles
 from pbj_rules.app.records.points import read_points
 from pbj_rules.app.workflow.rounds import describe_decisions
-from pbj_rules.documents.filing.bundling import INDEX, index_page, load_page, stream_bundle
 from pbj_rules.engine.case.writer import case_text
-from pbj_rules.office.store.attachments import Attachment
-from pbj_rules.office.store.rounds import RoundBook
+from pbj_rules.review.filing.bundling import INDEX, index_page, load_page, stream_bundle
+from pbj_rules.store.attachments import Attachment
+from pbj_rules.store.rounds import RoundBook
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.parse import format_value
 

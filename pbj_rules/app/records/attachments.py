@@ -17,7 +17,7 @@ from pbj_rules.app.records.file_types import clean_name, validate_file
 from pbj_rules.app.records.package_files import Slot, load_files
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.store.attachments import Attachment, find_named
+from pbj_rules.store.attachments import Attachment, find_named
 
 MAX_PACKAGE_MB: Final = 2000
 

@@ -13,8 +13,8 @@ from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import load_case
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.events import Event, EventPage, Selection
-from pbj_rules.office.store.package_list.listing import Filter
+from pbj_rules.store.events import Event, EventPage, Selection
+from pbj_rules.store.package_list.listing import Filter
 
 __all__ = ["AUDITING", "TOPICS", "read_events", "read_latest"]
 

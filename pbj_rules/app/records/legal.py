@@ -31,9 +31,6 @@ from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapp
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.papers.production import chosen
-from pbj_rules.documents.review.basis import Basis, Change, digest_of_data
-from pbj_rules.documents.review.current_text import CurrentText
-from pbj_rules.documents.review.lapses import Comparison, key_papers, quote_change
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.national import by_visit
 from pbj_rules.engine.language.saying import say_value
@@ -43,8 +40,11 @@ from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.signed_package import SignedPackage, list_entered, list_form_days
-from pbj_rules.office.store import Change as Revision
-from pbj_rules.office.store import Kept, SignOff
+from pbj_rules.review.approval.basis import Basis, Change, digest_of_data
+from pbj_rules.review.approval.current_text import CurrentText
+from pbj_rules.review.approval.lapses import Comparison, key_papers, quote_change
+from pbj_rules.store import Change as Revision
+from pbj_rules.store import Kept, SignOff
 
 __all__ = [
     "Difference",

@@ -14,8 +14,8 @@ from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
 from pbj_rules.office.model import Office
 from pbj_rules.office.series import SeriesReport
-from pbj_rules.office.store.numbers import HIDDEN_CASE
-from pbj_rules.office.store.register_search import RegisterEntry, RegisterQuery, search_register
+from pbj_rules.store.numbers import HIDDEN_CASE
+from pbj_rules.store.register_search import RegisterEntry, RegisterQuery, search_register
 from pbj_rules.values.formatting import angka
 
 __all__ = ["Numbers", "name_papers", "redact_series"]

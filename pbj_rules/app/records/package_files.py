@@ -12,7 +12,7 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.redaction import Redaction
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.workflow.rounds import list_issued
-from pbj_rules.office.store.attachments import Attachment
+from pbj_rules.store.attachments import Attachment
 
 
 @frozen

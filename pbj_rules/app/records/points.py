@@ -8,10 +8,10 @@ from typing import Any
 from attrs import asdict, evolve, fields_dict, frozen
 
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY
-from pbj_rules.documents.remarks.model import Remark, Source
 from pbj_rules.documents.templates.rewording import Rewording
 from pbj_rules.office.issuing.review_points import ACT, read_stored_points
-from pbj_rules.office.store import Change
+from pbj_rules.review.remarks.model import Remark, Source
+from pbj_rules.store import Change
 
 __all__ = ["ACT", "Point", "count_open", "describe_act", "read_points"]
 

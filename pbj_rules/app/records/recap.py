@@ -22,11 +22,11 @@ from pbj_rules.documents.finals.printed_amounts import read_payment
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.package_list.filters import CANCELLED
-from pbj_rules.office.store.package_list.search import fold_words, join_words
-from pbj_rules.office.store.package_list.summaries import from_sen
-from pbj_rules.office.store.payments.queries import PaymentQueries, PaymentRow, load_file, load_own_values
-from pbj_rules.office.store.payments.table import complete_payment, save_details, save_payment
+from pbj_rules.store.package_list.filters import CANCELLED
+from pbj_rules.store.package_list.search import fold_words, join_words
+from pbj_rules.store.package_list.summaries import from_sen
+from pbj_rules.store.payments.queries import PaymentQueries, PaymentRow, load_file, load_own_values
+from pbj_rules.store.payments.table import complete_payment, save_details, save_payment
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.npwp import canonical_npwp, parse_npwp
 

@@ -7,8 +7,8 @@ from decimal import Decimal
 from typing import Any, Final
 
 from pbj_rules.app.records.recap_model import CHANGED_AMOUNTS
-from pbj_rules.office.store.package_list.summaries import from_sen
-from pbj_rules.office.store.payments.queries import PaymentRow
+from pbj_rules.store.package_list.summaries import from_sen
+from pbj_rules.store.payments.queries import PaymentRow
 
 __all__ = ["describe_correction", "describe_taxes", "recover_details"]
 

@@ -33,15 +33,15 @@ from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.tables import apply_values, list_rows
 from pbj_rules.documents.ooxml.opened import open_paper
-from pbj_rules.documents.remarks.model import Remark, Returned, shorten
-from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.reader import read_returned
 from pbj_rules.documents.templates.rewording import Rewording
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.shapes import Text, parse_shape
+from pbj_rules.review.remarks.model import Remark, Returned, shorten
+from pbj_rules.review.remarks.originals import Original
+from pbj_rules.review.remarks.reader import read_returned
 
 __all__ = ["MAX_TEXT", "Remarks"]
 

@@ -12,13 +12,13 @@ from attrs import evolve
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.recovery import MOVED, build_earlier, list_earlier
-from pbj_rules.documents.remarks.reader import Versions
-from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.store import Change
-from pbj_rules.office.store.lookup import find_package
+from pbj_rules.review.remarks.reader import Versions
+from pbj_rules.review.verification.by_case import CaseReference
+from pbj_rules.store import Change
+from pbj_rules.store.lookup import find_package
 
 __all__ = ["list_versions"]
 

@@ -23,10 +23,10 @@ from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import read_reasons
 from pbj_rules.errors import InputError
 from pbj_rules.office.model import Office
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.callers import Credential
-from pbj_rules.office.store.events import Actor
-from pbj_rules.office.store.people import Person as Account
+from pbj_rules.store import Store
+from pbj_rules.store.callers import Credential
+from pbj_rules.store.events import Actor
+from pbj_rules.store.people import Person as Account
 
 __all__ = [
     "READING",

@@ -14,7 +14,7 @@ from pbj_rules.app.web.access import entrance_of, get_office
 from pbj_rules.app.web.describing import OUTAGE, gives
 from pbj_rules.app.web.schema_parts import describe_object
 from pbj_rules.office.health import require_writable
-from pbj_rules.office.store.faults import refused
+from pbj_rules.store.faults import refused
 
 __all__ = ["ROUTES"]
 

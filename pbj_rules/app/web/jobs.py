@@ -22,8 +22,8 @@ from pbj_rules.app.web.schema_parts import (
     refer_to,
 )
 from pbj_rules.errors import InputError, reraise_outage
-from pbj_rules.office.store.shared.jobs import JobBoard, PublishedJob
 from pbj_rules.runtime.jobs import MAX_RUNNING, Job, Report, ignore_progress
+from pbj_rules.store.shared.jobs import JobBoard, PublishedJob
 
 __all__ = ["JOB", "ROUTES", "run_page", "start_job"]
 

@@ -14,8 +14,8 @@ from pbj_rules.app.web.access import READING, WithAccount, actor_of, address_of,
 from pbj_rules.app.web.prefix import remove_prefix
 from pbj_rules.app.web.rendering import page, rendered
 from pbj_rules.errors import InputError, Refusal
-from pbj_rules.office.store import Person as Account
-from pbj_rules.office.store.shared.attempts import Attempts
+from pbj_rules.store import Person as Account
+from pbj_rules.store.shared.attempts import Attempts
 
 __all__ = ["ROUTES", "Text", "ask_who"]
 

@@ -34,7 +34,7 @@ from pbj_rules.errors import (
     Problem,
     StoreUnavailableError,
 )
-from pbj_rules.office.store import Change
+from pbj_rules.store import Change
 from pbj_rules.values.parse import format_value
 
 __all__ = ["REFUSALS", "refusal"]

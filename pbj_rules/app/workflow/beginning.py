@@ -23,10 +23,10 @@ from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.regulation.snapshot import RuleSnapshot
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
+from pbj_rules.importing.starts import parse_start
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.importing.starts import parse_start
-from pbj_rules.office.store.package_list.summaries import get_kind
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store.package_list.summaries import get_kind
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["begin_named", "begin_package", "example", "new_package", "store_package"]

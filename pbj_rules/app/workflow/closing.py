@@ -18,7 +18,7 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
 from pbj_rules.office.issuing.plan_lines import describe_overdraft, load_purchases, read_spent
-from pbj_rules.office.store import Kept, StoredCase
+from pbj_rules.store import Kept, StoredCase
 from pbj_rules.values.formatting import rupiah
 
 REOPENED: Final = "dibuka"

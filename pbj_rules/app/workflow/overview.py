@@ -14,9 +14,9 @@ from pbj_rules.app.packages.listing import build_filter, iterate_packages, selec
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.office.model import Office
-from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
-from pbj_rules.office.store.package_list.tasks import pick_next
-from pbj_rules.office.store.package_list.totals import Total
+from pbj_rules.store.package_list.filters import CANCELLED, Filter
+from pbj_rules.store.package_list.tasks import pick_next
+from pbj_rules.store.package_list.totals import Total
 
 __all__ = ["Overview", "Totals", "export_list", "name_method", "name_status"]
 

@@ -29,10 +29,10 @@ from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.binding.verdicts import collect_screened
-from pbj_rules.office.store import Change
-from pbj_rules.office.store.package_list.filters import CANCELLED, Filter
-from pbj_rules.office.store.package_list.summaries import format_method
-from pbj_rules.office.store.rounds import Round, RoundBook
+from pbj_rules.store import Change
+from pbj_rules.store.package_list.filters import CANCELLED, Filter
+from pbj_rules.store.package_list.summaries import format_method
+from pbj_rules.store.rounds import Round, RoundBook
 from pbj_rules.values.formatting import bulan, tanggal_panjang
 
 __all__ = ["Reports", "describe_omitted", "list_periods", "load_definition"]

@@ -22,7 +22,7 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.store.rounds import Round, RoundBook
+from pbj_rules.store.rounds import Round, RoundBook
 
 __all__ = ["ROUND_ACTS", "RoundPreview", "Rounds", "describe_decisions", "filter_readable", "list_issued"]
 

@@ -22,8 +22,8 @@ from pbj_rules.documents.fields.names import CASE, COMPUTED, EITHER, NUMBERED, O
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.fields.revisions import Revised
+from pbj_rules.documents.forms.origins import Origins
 from pbj_rules.documents.papers.graph import ValueGraph
-from pbj_rules.documents.review.origins import Origins
 from pbj_rules.documents.templates.jinja.printout import BEGIN, END, Printout
 from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
 from pbj_rules.runtime.tracking import drop_origins

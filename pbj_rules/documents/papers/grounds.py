@@ -8,7 +8,7 @@ from pbj_rules.documents.fields.declared import key_of
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import Keputusan
 
-__all__ = ["find_grounds", "list_read_names", "list_groundless"]
+__all__ = ["find_grounds", "list_groundless", "list_read_names"]
 
 
 def find_grounds(paper: Production, names: Iterable[str]) -> Iterator[Keputusan]:

@@ -1,5 +1,5 @@
 """Reads a list of packages as people lay it out: agencies as sections, and one package over several rows."""
 
-from pbj_rules.office.importing.package_rows.reader import read_package_rows
+from pbj_rules.importing.package_rows.reader import read_package_rows
 
 __all__ = ["read_package_rows"]

@@ -6,14 +6,14 @@ import re
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.tables.cells import Row, cell_text
-from pbj_rules.documents.tables.reader import Record
 from pbj_rules.errors import Problem
-from pbj_rules.office.importing.exports import is_too_small
-from pbj_rules.office.importing.package_rows.grouping import is_under
-from pbj_rules.office.importing.package_rows.lines import AGENCY, AMOUNTS, FUNDING, LISTED, ListLine, PackageList
-from pbj_rules.office.importing.package_sums import Amount, Package
-from pbj_rules.office.importing.row_doubts import find_doubt
+from pbj_rules.importing.exports import is_too_small
+from pbj_rules.importing.package_rows.grouping import is_under
+from pbj_rules.importing.package_rows.lines import AGENCY, AMOUNTS, FUNDING, LISTED, ListLine, PackageList
+from pbj_rules.importing.package_sums import Amount, Package
+from pbj_rules.importing.row_doubts import find_doubt
+from pbj_rules.importing.tables.cells import Row, cell_text
+from pbj_rules.importing.tables.reader import Record
 
 __all__ = ["combine_group"]
 

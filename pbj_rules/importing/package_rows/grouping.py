@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from pbj_rules.office.importing.package_rows.lines import (
+from pbj_rules.importing.package_rows.lines import (
     AGENCY,
     AMOUNTS,
     FUNDING,

@@ -9,13 +9,13 @@ from typing import Any, Final
 
 from attrs import define, evolve, frozen
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Cell, Row, cell_text
-from pbj_rules.documents.tables.conversion import Converter
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.vocabulary import is_blank, matches
-from pbj_rules.office.importing.package_sums import Amount, find_level
-from pbj_rules.office.importing.row_doubts import list_remark_columns
+from pbj_rules.importing.package_sums import Amount, find_level
+from pbj_rules.importing.row_doubts import list_remark_columns
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Cell, Row, cell_text
+from pbj_rules.importing.tables.conversion import Converter
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.vocabulary import is_blank, matches
 
 __all__ = [
     "AGENCY",

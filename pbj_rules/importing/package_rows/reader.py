@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Row
-from pbj_rules.documents.tables.conversion import Converter
-from pbj_rules.documents.tables.dittos import fill_dittos
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.office.importing.agencies import find_title_agency
-from pbj_rules.office.importing.package_rows.combining import combine_group
-from pbj_rules.office.importing.package_rows.grouping import WINDOW, group_lines, join_names
-from pbj_rules.office.importing.package_rows.lines import AGENCY, AMOUNTS, NAME, ListLine, PackageList
-from pbj_rules.office.importing.package_rows.sections import select_packages
-from pbj_rules.office.importing.package_sums import Sums
-from pbj_rules.office.importing.row_doubts import mark_sums
+from pbj_rules.importing.agencies import find_title_agency
+from pbj_rules.importing.package_rows.combining import combine_group
+from pbj_rules.importing.package_rows.grouping import WINDOW, group_lines, join_names
+from pbj_rules.importing.package_rows.lines import AGENCY, AMOUNTS, NAME, ListLine, PackageList
+from pbj_rules.importing.package_rows.sections import select_packages
+from pbj_rules.importing.package_sums import Sums
+from pbj_rules.importing.row_doubts import mark_sums
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Row
+from pbj_rules.importing.tables.conversion import Converter
+from pbj_rules.importing.tables.dittos import fill_dittos
+from pbj_rules.importing.tables.reader import Table
 
 __all__ = ["read_package_rows"]
 

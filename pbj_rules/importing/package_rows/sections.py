@@ -7,12 +7,8 @@ from collections import deque
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
-from pbj_rules.documents.tables.cells import Cell, cell_text
-from pbj_rules.documents.tables.dittos import is_ditto
-from pbj_rules.documents.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
-from pbj_rules.documents.tables.vocabulary import matches
-from pbj_rules.office.importing.agencies import is_agency
-from pbj_rules.office.importing.package_rows.lines import (
+from pbj_rules.importing.agencies import is_agency
+from pbj_rules.importing.package_rows.lines import (
     AGENCY,
     LEADING_NUMBER,
     NAME,
@@ -21,7 +17,11 @@ from pbj_rules.office.importing.package_rows.lines import (
     PackageList,
     pair_with_following,
 )
-from pbj_rules.office.importing.package_sums import SUB_LEVEL, Total
+from pbj_rules.importing.package_sums import SUB_LEVEL, Total
+from pbj_rules.importing.tables.cells import Cell, cell_text
+from pbj_rules.importing.tables.dittos import is_ditto
+from pbj_rules.importing.tables.rows import SECTION, TOTAL, is_figure, is_ordinal, is_section_number
+from pbj_rules.importing.tables.vocabulary import matches
 
 __all__ = ["select_packages"]
 

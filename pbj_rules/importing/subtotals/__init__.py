@@ -1,9 +1,9 @@
 """Finds, by arithmetic, the rows of a bill that add up others, and compares its items with its own totals."""
 
-from pbj_rules.office.importing.subtotals.items import find_items
-from pbj_rules.office.importing.subtotals.lines import Line, Stated, Sums, list_taxes, number_style
-from pbj_rules.office.importing.subtotals.rounding import is_near, is_rounded
-from pbj_rules.office.importing.subtotals.verdicts import describe_difference
+from pbj_rules.importing.subtotals.items import find_items
+from pbj_rules.importing.subtotals.lines import Line, Stated, Sums, list_taxes, number_style
+from pbj_rules.importing.subtotals.rounding import is_near, is_rounded
+from pbj_rules.importing.subtotals.verdicts import describe_difference
 
 __all__ = [
     "Line",

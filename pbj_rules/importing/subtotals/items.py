@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple, TypeAlias
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.rows import TOTAL
-from pbj_rules.office.importing.subtotals.lines import Line, Stated, Sums, are_siblings, list_taxes
-from pbj_rules.office.importing.subtotals.summaries import find_summaries
-from pbj_rules.office.importing.subtotals.verdicts import judge_items
+from pbj_rules.importing.subtotals.lines import Line, Stated, Sums, are_siblings, list_taxes
+from pbj_rules.importing.subtotals.summaries import find_summaries
+from pbj_rules.importing.subtotals.verdicts import judge_items
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.rows import TOTAL
 
 __all__ = ["find_items"]
 

@@ -9,8 +9,8 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.documents.tables.layout import Role
-from pbj_rules.documents.tables.reader import Record
+from pbj_rules.importing.tables.layout import Role
+from pbj_rules.importing.tables.reader import Record
 from pbj_rules.values.money import Money, round_money
 from pbj_rules.values.quantities import quantity_amount
 

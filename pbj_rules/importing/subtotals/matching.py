@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.office.importing.products import includes_tax
-from pbj_rules.office.importing.subtotals.lines import Line, Stated, list_taxes
-from pbj_rules.office.importing.subtotals.rounding import THOUSAND, count_parts, is_near, is_rounded, measure_gap
+from pbj_rules.importing.products import includes_tax
+from pbj_rules.importing.subtotals.lines import Line, Stated, list_taxes
+from pbj_rules.importing.subtotals.rounding import THOUSAND, count_parts, is_near, is_rounded, measure_gap
 from pbj_rules.values.money import Money
 
 __all__ = ["Ledger", "Matches", "Run", "Stray", "match_totals"]

@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.documents.tables.rows import SECTION, TOTAL
-from pbj_rules.documents.tables.vocabulary import matches
-from pbj_rules.office.importing.subtotals.lines import Line, are_siblings
-from pbj_rules.office.importing.subtotals.rounding import count_parts, is_rounded
+from pbj_rules.importing.subtotals.lines import Line, are_siblings
+from pbj_rules.importing.subtotals.rounding import count_parts, is_rounded
+from pbj_rules.importing.tables.rows import SECTION, TOTAL
+from pbj_rules.importing.tables.vocabulary import matches
 from pbj_rules.values.money import Money
 
 __all__ = ["find_summaries"]

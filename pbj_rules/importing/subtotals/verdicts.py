@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import accumulate
 
-from pbj_rules.office.importing.subtotals.lines import Line, Stated, Sums
-from pbj_rules.office.importing.subtotals.matching import Ledger, Matches, Run, Stray, match_totals
-from pbj_rules.office.importing.subtotals.rounding import measure_gap
+from pbj_rules.importing.subtotals.lines import Line, Stated, Sums
+from pbj_rules.importing.subtotals.matching import Ledger, Matches, Run, Stray, match_totals
+from pbj_rules.importing.subtotals.rounding import measure_gap
 from pbj_rules.values.formatting import rupiah
 from pbj_rules.values.money import Money
 

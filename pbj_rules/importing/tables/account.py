@@ -8,8 +8,8 @@ from typing import Final, NamedTuple, TypeAlias
 
 from attrs import Factory, define
 
-from pbj_rules.documents.tables.cells import name_sheet
-from pbj_rules.documents.tables.currencies import find_currency
+from pbj_rules.importing.tables.cells import name_sheet
+from pbj_rules.importing.tables.currencies import find_currency
 from pbj_rules.values.formatting import angka
 from pbj_rules.values.money import Money
 

@@ -15,8 +15,8 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any, BinaryIO, Final
 
-from pbj_rules.documents.tables.cells import Cell, Limits, Merge, Row, Sheet, clean_text, trim_cells
 from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.importing.tables.cells import Cell, Limits, Merge, Row, Sheet, clean_text, trim_cells
 from pbj_rules.runtime.processes import NO_WINDOW
 
 __all__ = ["describe_limits", "read_sheets"]
@@ -61,7 +61,7 @@ def _list_merges(ranges: Sequence[Any]) -> tuple[Merge, ...]:
 
 
 def _read_rows(rows: Sequence[tuple[int, list[Any]]], limits: Limits) -> Iterator[Row]:
-    from pbj_rules.documents.tables.workbook import read_number, simplify_date
+    from pbj_rules.importing.tables.workbook import read_number, simplify_date
 
     def read_cell(value: Any, line: int, column: int) -> Cell:
         if isinstance(value, str):

@@ -8,13 +8,13 @@ from typing import Any, Final
 
 from attrs import Factory, evolve, frozen
 
-from pbj_rules.documents.tables.cells import BadCell, Cell, Row, cell_text
-from pbj_rules.documents.tables.currencies import find_currency, is_currency_column, read_currency, refuse_currency
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.layout import RAW, Field, normalize_heading
-from pbj_rules.documents.tables.scales import select_unit
-from pbj_rules.documents.tables.vocabulary import is_blank, mentions
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.tables.cells import BadCell, Cell, Row, cell_text
+from pbj_rules.importing.tables.currencies import find_currency, is_currency_column, read_currency, refuse_currency
+from pbj_rules.importing.tables.headings import Header
+from pbj_rules.importing.tables.layout import RAW, Field, normalize_heading
+from pbj_rules.importing.tables.scales import select_unit
+from pbj_rules.importing.tables.vocabulary import is_blank, mentions
 from pbj_rules.values.columns import SCANNED_KINDS, ColumnScanner, describe_guess, find_scale
 from pbj_rules.values.convention import Convention
 from pbj_rules.values.npwp import has_assumed_zeros

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from typing import Final
 
-from pbj_rules.documents.tables.cells import Cell, cell_text
-from pbj_rules.documents.tables.vocabulary import find_phrase, is_blank, matches, mentions
 from pbj_rules.errors import Problem
+from pbj_rules.importing.tables.cells import Cell, cell_text
+from pbj_rules.importing.tables.vocabulary import find_phrase, is_blank, matches, mentions
 
 __all__ = [
     "find_currency", "find_format_currency", "is_currency_column", "read_currency", "refuse_currency",

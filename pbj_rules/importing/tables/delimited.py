@@ -13,8 +13,8 @@ from contextlib import suppress
 from itertools import chain, islice
 from typing import BinaryIO, Final, TextIO
 
-from pbj_rules.documents.tables.cells import Limits, Row, clean_text, trim_cells
 from pbj_rules.errors import Problem
+from pbj_rules.importing.tables.cells import Limits, Row, clean_text, trim_cells
 from pbj_rules.values.formatting import angka
 
 __all__ = ["detect_encoding", "read_rows"]

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Final
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Cell, Row
-from pbj_rules.documents.tables.vocabulary import is_blank, matches
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Cell, Row
+from pbj_rules.importing.tables.vocabulary import is_blank, matches
 
 __all__ = ["fill_dittos", "is_ditto"]
 

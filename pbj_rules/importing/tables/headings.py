@@ -9,10 +9,10 @@ from typing import Final
 
 from attrs import Factory, evolve, frozen
 
-from pbj_rules.documents.tables.cells import Row, cell_text
-from pbj_rules.documents.tables.currencies import states_currency
-from pbj_rules.documents.tables.layout import Field, Layout, Role, is_unit, normalize_heading
-from pbj_rules.documents.tables.scales import find_unit
+from pbj_rules.importing.tables.cells import Row, cell_text
+from pbj_rules.importing.tables.currencies import states_currency
+from pbj_rules.importing.tables.layout import Field, Layout, Role, is_unit, normalize_heading
+from pbj_rules.importing.tables.scales import find_unit
 from pbj_rules.values.columns import find_scale
 from pbj_rules.values.convention import FILE, Convention
 

@@ -9,7 +9,7 @@ from typing import Any, BinaryIO, Final
 
 import pyarrow as pa
 
-from pbj_rules.documents.tables.cells import BadCell, Cell, Limits, Row, cell_name, clean_text, trim_cells
+from pbj_rules.importing.tables.cells import BadCell, Cell, Limits, Row, cell_name, clean_text, trim_cells
 
 __all__ = ["has_bare_nanoseconds", "read_batch", "read_rows"]
 

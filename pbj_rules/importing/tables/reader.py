@@ -9,18 +9,18 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account, FileTotal
-from pbj_rules.documents.tables.cells import Row, Sheet, cell_name, fill_merged
-from pbj_rules.documents.tables.conversion import Converter, Record
-from pbj_rules.documents.tables.currencies import is_currency_column
-from pbj_rules.documents.tables.headings import SEARCHED_ROWS, Header, find_header
-from pbj_rules.documents.tables.layout import Field, Layout
-from pbj_rules.documents.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
-from pbj_rules.documents.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
-from pbj_rules.documents.tables.scales import find_unit_note
-from pbj_rules.documents.tables.shared_columns import can_share, join_row
-from pbj_rules.documents.tables.sources import Source
 from pbj_rules.errors import InputError, Problem
+from pbj_rules.importing.tables.account import Account, FileTotal
+from pbj_rules.importing.tables.cells import Row, Sheet, cell_name, fill_merged
+from pbj_rules.importing.tables.conversion import Converter, Record
+from pbj_rules.importing.tables.currencies import is_currency_column
+from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header, find_header
+from pbj_rules.importing.tables.layout import Field, Layout
+from pbj_rules.importing.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
+from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
+from pbj_rules.importing.tables.scales import find_unit_note
+from pbj_rules.importing.tables.shared_columns import can_share, join_row
+from pbj_rules.importing.tables.sources import Source
 
 __all__ = ["ABOVE_HEADINGS", "HIDDEN_ROWS", "Record", "Table", "find_tables"]
 

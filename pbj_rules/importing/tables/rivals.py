@@ -8,12 +8,12 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Cell, Row, Sheet, cell_name, cell_text
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.layout import Field
-from pbj_rules.documents.tables.vocabulary import is_blank, matches, mentions, remove_mentions
 from pbj_rules.errors import Problem
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Cell, Row, Sheet, cell_name, cell_text
+from pbj_rules.importing.tables.headings import Header
+from pbj_rules.importing.tables.layout import Field
+from pbj_rules.importing.tables.vocabulary import is_blank, matches, mentions, remove_mentions
 
 __all__ = ["Choice", "ask_about_rivals", "find_qualified_field", "settle_rivals"]
 

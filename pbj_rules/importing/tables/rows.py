@@ -7,12 +7,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from string import ascii_lowercase
 from typing import Final
 
-from pbj_rules.documents.tables.cells import Cell, Row, cell_text
-from pbj_rules.documents.tables.headings import Header
-from pbj_rules.documents.tables.layout import Role, is_unit
-from pbj_rules.documents.tables.scales import find_unit_note
-from pbj_rules.documents.tables.vocabulary import is_blank, matches
 from pbj_rules.errors import Problem
+from pbj_rules.importing.tables.cells import Cell, Row, cell_text
+from pbj_rules.importing.tables.headings import Header
+from pbj_rules.importing.tables.layout import Role, is_unit
+from pbj_rules.importing.tables.scales import find_unit_note
+from pbj_rules.importing.tables.vocabulary import is_blank, matches
 from pbj_rules.values.parse import SIGNED
 
 __all__ = [

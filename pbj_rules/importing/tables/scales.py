@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
-from pbj_rules.documents.tables.cells import Row, cell_text
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.cells import Row, cell_text
 from pbj_rules.values.columns import find_scale
 
 __all__ = ["find_unit", "find_unit_note", "select_unit"]

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from pbj_rules.documents.tables.cells import BadCell, Cell, Row, cell_text, trim_cells
-from pbj_rules.documents.tables.layout import Field, Role
-from pbj_rules.documents.tables.vocabulary import is_blank
+from pbj_rules.importing.tables.cells import BadCell, Cell, Row, cell_text, trim_cells
+from pbj_rules.importing.tables.layout import Field, Role
+from pbj_rules.importing.tables.vocabulary import is_blank
 from pbj_rules.values.quantities import quantity_amount
 
 __all__ = ["can_share", "join_row"]

@@ -13,10 +13,10 @@ from zipfile import ZipFile
 
 from attrs import Factory, evolve, frozen
 
-from pbj_rules.documents.tables import calamine, delimited
-from pbj_rules.documents.tables.cells import Limits, Merge, Row, Sheet
-from pbj_rules.documents.tables.rivals import Choice
 from pbj_rules.errors import InputError, explain_missing_extra
+from pbj_rules.importing.tables import calamine, delimited
+from pbj_rules.importing.tables.cells import Limits, Merge, Row, Sheet
+from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use, open_to_read
 
 __all__ = ["SUFFIXES", "Source", "open_parquet", "open_source"]
@@ -78,7 +78,7 @@ def open_source(
 def open_parquet(path: Path, limits: Limits, on_blank: OnBlank | None = None) -> Sheet:
     """Open a Parquet file whose rows count from 1, as its writer's do. Its column names are line 0."""
     with _explain_errors(str(path), "parquet"):
-        from pbj_rules.documents.tables import parquet
+        from pbj_rules.importing.tables import parquet
 
     sheet = Sheet("", partial(parquet.read_rows, partial(open_to_read, path), limits, 1))
     return _guard_sheet(sheet, str(path), "parquet", limits, on_blank)
@@ -104,17 +104,17 @@ def _read_sheets(
     if kind in ("xls", "ods"):
         return calamine.read_sheets(open_file, kind, limits), calamine.describe_limits(kind)
     if kind == "xlsx":
-        from pbj_rules.documents.tables import workbook
+        from pbj_rules.importing.tables import workbook
 
         return workbook.read_sheets(open_file, limits), ""
     if kind == "parquet":
-        from pbj_rules.documents.tables import parquet
+        from pbj_rules.importing.tables import parquet
 
         return [Sheet("", partial(parquet.read_rows, open_file, limits))], ""
     other = next((what for signature, what in _UNSUPPORTED.items() if re.match(signature, head)), "")
     encoding = delimited.detect_encoding(head)
     if kind == "html" and encoding:
-        from pbj_rules.documents.tables import webpage
+        from pbj_rules.importing.tables import webpage
 
         return [webpage.read_sheet(open_file, encoding, limits)], webpage.LIMITATIONS
     if other or encoding is None:

@@ -8,8 +8,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from pbj_rules.documents.tables.layout import normalize_heading
 from pbj_rules.errors import blame_office
+from pbj_rules.importing.tables.layout import normalize_heading
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.formats import read_versioned
 from pbj_rules.inputs.shapes import MapOf, Text, parse_shape

@@ -8,8 +8,8 @@ from typing import Any, BinaryIO, Final
 
 from lxml import etree
 
-from pbj_rules.documents.tables.cells import Cell, Limits, Merge, Row, Sheet, clean_text, trim_cells
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.cells import Cell, Limits, Merge, Row, Sheet, clean_text, trim_cells
 
 __all__ = ["LIMITATIONS", "read_sheet"]
 

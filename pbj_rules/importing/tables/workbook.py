@@ -21,7 +21,8 @@ from openpyxl.utils.cell import column_index_from_string
 from openpyxl.utils.datetime import MAC_EPOCH, WINDOWS_EPOCH, from_excel, from_ISO8601
 
 from pbj_rules.documents.ooxml.packing import not_plain_xml
-from pbj_rules.documents.tables.cells import (
+from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.cells import (
     BadCell,
     Cell,
     Limits,
@@ -33,8 +34,7 @@ from pbj_rules.documents.tables.cells import (
     clean_text,
     trim_cells,
 )
-from pbj_rules.documents.tables.currencies import find_format_currency
-from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.currencies import find_format_currency
 
 __all__ = ["read_number", "read_sheets", "simplify_date"]
 

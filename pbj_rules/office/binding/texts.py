@@ -8,11 +8,11 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.review.current_text import CurrentText
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.case_view import CaseView
+from pbj_rules.review.approval.current_text import CurrentText
 
 
 def read_current(binding: Binding, load_content: Callable[[IssuedPaper], bytes], key: PaperKey) -> CurrentText | None:

@@ -7,11 +7,11 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.filing.verifying import Verification, verify_paper
-from pbj_rules.documents.verification.by_case import CaseReference, has_unknown_number
 from pbj_rules.errors import refuse_argument
 from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import RegisteredCase
+from pbj_rules.review.filing.verifying import Verification, verify_paper
+from pbj_rules.review.verification.by_case import CaseReference, has_unknown_number
 
 _NO_RECORD: Final = (
     "naskah bernomor ini tidak ada dalam rekaman kasusnya; bila baru terbit, "

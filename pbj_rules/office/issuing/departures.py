@@ -13,13 +13,13 @@ from pbj_rules.documents.ooxml.page_text import page_text
 from pbj_rules.documents.ooxml.shown_words import paragraphs_of
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import PrintedValues
-from pbj_rules.documents.review.word_changes import compare_words, quote_passage
 from pbj_rules.documents.templates.body_words import EMBEDDED
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import values_at_places
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.texts import read_draft
 from pbj_rules.office.issuing.corrected_values import say_value
+from pbj_rules.review.approval.word_changes import compare_words, quote_passage
 
 
 def find_latest_draft(fields: Fields, key: PaperKey, in_force: Iterable[IssuedPaper]) -> IssuedPaper | None:

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 if TYPE_CHECKING:
-    from pbj_rules.office.store import Change
+    from pbj_rules.store import Change
 
 ACT: Final = "catatan-tinjauan"
 

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Final
 from attrs import evolve, frozen
 
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.documents.review.current_text import CurrentText
-from pbj_rules.documents.review.lapses import Comparison, ReviewedCase
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.texts import read_current
+from pbj_rules.review.approval.current_text import CurrentText
+from pbj_rules.review.approval.lapses import Comparison, ReviewedCase
 
 if TYPE_CHECKING:
-    from pbj_rules.office.store import Change, Kept, SignOff
+    from pbj_rules.store import Change, Kept, SignOff
 
 FORM_DAY: Final = "hari_terbit"  # in the history: the change stores the day that a form gave its papers
 

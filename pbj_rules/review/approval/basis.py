@@ -14,7 +14,6 @@ from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.template_folder import name_of
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Rendered
-from pbj_rules.documents.review.reviewed_text import number_decisions, read_text
 from pbj_rules.documents.templates.blocks import used_blocks
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller, readings_used
@@ -23,6 +22,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Parameter
 from pbj_rules.engine.result import Result
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.review.approval.reviewed_text import number_decisions, read_text
 from pbj_rules.runtime.differences import differing
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import BLOCKS

@@ -12,10 +12,10 @@ from pbj_rules.documents.ooxml.package import STYLES, TYPES, Package, write
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal
 from pbj_rules.documents.ooxml.shown_words import words_of
-from pbj_rules.documents.review.marks import unmarked
-from pbj_rules.documents.review.parts import COMMENT_STYLES, COMMENTS, WATERMARK, WATERMARK_LINE, WATERMARK_RUN
-from pbj_rules.documents.review.reviewing import reseal_parts
 from pbj_rules.documents.templates.jinja.printing import without_empty_runs
+from pbj_rules.review.approval.marks import unmarked
+from pbj_rules.review.approval.parts import COMMENT_STYLES, COMMENTS, WATERMARK, WATERMARK_LINE, WATERMARK_RUN
+from pbj_rules.review.approval.reviewing import reseal_parts
 
 __all__ = ["clean_copy", "find_own_comments", "is_watermark", "paper_under_review"]
 

@@ -29,15 +29,15 @@ from pbj_rules.documents.ooxml.seal import (
 )
 from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.review.basis import basis_of, digest_of_data
-from pbj_rules.documents.review.reviewed_text import ReviewedText, number_decisions
-from pbj_rules.documents.review.reviewing import Review, select_reviewed
-from pbj_rules.documents.review.sheet_pages import SheetPages
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Pemeriksaan, Result
 from pbj_rules.inputs.formats import current_tag
+from pbj_rules.review.approval.basis import basis_of, digest_of_data
+from pbj_rules.review.approval.reviewed_text import ReviewedText, number_decisions
+from pbj_rules.review.approval.reviewing import Review, select_reviewed
+from pbj_rules.review.approval.sheet_pages import SheetPages
 
 __all__ = ["SCHEMA", "SHEET", "ReviewSheet", "review_sheet", "seal_of", "stated"]
 

@@ -17,15 +17,15 @@ from pbj_rules.documents.papers.case_papers import CasePapers
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place, write_places
 from pbj_rules.documents.papers.rendering import Rendered
-from pbj_rules.documents.review.decided_days import mark_counted
-from pbj_rules.documents.review.open_text import OpenText, drop_marks
-from pbj_rules.documents.review.reviewed_text import ReviewedText, read_text
 from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.engine.case.model import Case, PlannedValue
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import value_at, values_at_places
+from pbj_rules.review.approval.decided_days import mark_counted
+from pbj_rules.review.approval.open_text import OpenText, drop_marks
+from pbj_rules.review.approval.reviewed_text import ReviewedText, read_text
 from pbj_rules.values.provisional import START, ProvisionalDay
 
 _ROW: Final = re.compile(r"<w:tr[ >].*?</w:tr>", re.DOTALL)

@@ -10,13 +10,13 @@ from attrs import frozen
 from pbj_rules.documents.fields.declared import key_of
 from pbj_rules.documents.papers.grounds import find_grounds, list_read_names
 from pbj_rules.documents.papers.production import Production
-from pbj_rules.documents.review.placing import TITLE, Anchor
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, reading_of
 from pbj_rules.engine.explanation.national import difference
 from pbj_rules.engine.explanation.quotations import find_source
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
+from pbj_rules.review.approval.placing import TITLE, Anchor
 from pbj_rules.values.formatting import rangkai
 
 __all__ = ["Explainer", "find_foreign"]

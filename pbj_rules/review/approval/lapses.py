@@ -19,15 +19,15 @@ from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Rendered
-from pbj_rules.documents.review.basis import Basis, Change, basis_of, changes, list_templates
-from pbj_rules.documents.review.current_text import CurrentText
-from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.review.approval.basis import Basis, Change, basis_of, changes, list_templates
+from pbj_rules.review.approval.current_text import CurrentText
+from pbj_rules.review.approval.reviewed_text import ReviewedText
 
 __all__ = ["Comparison", "ReviewedCase", "key_papers"]
 

@@ -8,8 +8,8 @@ from html import unescape
 from typing import Final, NamedTuple
 
 from pbj_rules.documents.ooxml.text import strip_tags
-from pbj_rules.documents.review.marks import finish, in_runs, marks, renumbered, start, unmarked
 from pbj_rules.documents.templates.jinja.printout import Printout
+from pbj_rules.review.approval.marks import finish, in_runs, marks, renumbered, start, unmarked
 
 __all__ = ["TITLE", "Anchor", "placed", "words_of"]
 

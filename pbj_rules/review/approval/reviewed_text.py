@@ -19,8 +19,6 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.papers.sources import ValueSource
-from pbj_rules.documents.review.decided_days import record_counting
-from pbj_rules.documents.review.provisional_days import is_provisional
 from pbj_rules.documents.schedule.planning import get_length
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
 from pbj_rules.engine.case.model import Case
@@ -28,6 +26,8 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
+from pbj_rules.review.approval.decided_days import record_counting
+from pbj_rules.review.approval.provisional_days import is_provisional
 
 _LIMITS: Final = "menurut_aturan."
 

@@ -9,6 +9,7 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.declared import REWORDINGS
 from pbj_rules.documents.fields.names import CASE, PROGRAM
+from pbj_rules.documents.forms.origins import SCHEDULE, Origins
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.seal import (
     CODE_MARK,
@@ -26,16 +27,15 @@ from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.production import Production, productions
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import BoundTemplate, Rendered, describe_rewordings
-from pbj_rules.documents.review.explaining import Explainer, find_foreign
-from pbj_rules.documents.review.origins import SCHEDULE, Origins
-from pbj_rules.documents.review.parts import commented, first_number
-from pbj_rules.documents.review.placing import TITLE, Anchor, placed
-from pbj_rules.documents.review.provisional_days import describe_provisional
-from pbj_rules.documents.review.statements import Statement, statements_of
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Pemeriksaan, Result
+from pbj_rules.review.approval.explaining import Explainer, find_foreign
+from pbj_rules.review.approval.parts import commented, first_number
+from pbj_rules.review.approval.placing import TITLE, Anchor, placed
+from pbj_rules.review.approval.provisional_days import describe_provisional
+from pbj_rules.review.approval.statements import Statement, statements_of
 from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 
 __all__ = [

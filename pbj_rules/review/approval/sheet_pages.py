@@ -13,9 +13,6 @@ from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.ooxml.seal import VerificationCode
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.sources import Assumption, ValueSource
-from pbj_rules.documents.review.reviewing import Review, describe_terms
-from pbj_rules.documents.review.sheet_rows import SheetRow, sheet_rows
-from pbj_rules.documents.review.statements import Statement
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short, readings_used
 from pbj_rules.engine.explanation.national import difference, title
@@ -23,6 +20,9 @@ from pbj_rules.engine.explanation.quotations import name_procedure_kind
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Keputusan, Perbedaan, Result
+from pbj_rules.review.approval.reviewing import Review, describe_terms
+from pbj_rules.review.approval.sheet_rows import SheetRow, sheet_rows
+from pbj_rules.review.approval.statements import Statement
 
 # The first page must stay one page, whatever the case.
 _MOST_LINES: Final = 4

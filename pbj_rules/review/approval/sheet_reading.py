@@ -11,18 +11,18 @@ from typing import Any, Final
 
 from lxml import etree
 
+from pbj_rules.documents.forms.origins import SCHEDULE
 from pbj_rules.documents.ooxml.markup import parse
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.documents.ooxml.shown_words import paragraphs_of
 from pbj_rules.documents.ooxml.wording import quote_difference
 from pbj_rules.documents.papers.printed_values import index_place
-from pbj_rules.documents.review.cover_sheet import DATA_NAMESPACE, SCHEMA, SHEET, seal_of, stated
-from pbj_rules.documents.review.origins import SCHEDULE
-from pbj_rules.documents.review.sheet_rows import sheet_rows
-from pbj_rules.documents.review.statements import Statement
 from pbj_rules.errors import InputError, reason_of
 from pbj_rules.inputs.formats import parse_version
+from pbj_rules.review.approval.cover_sheet import DATA_NAMESPACE, SCHEMA, SHEET, seal_of, stated
+from pbj_rules.review.approval.sheet_rows import sheet_rows
+from pbj_rules.review.approval.statements import Statement
 from pbj_rules.runtime.open_files import read_whole
 
 __all__ = ["is_first_version", "is_whole", "read_embedded", "read_sheet", "sheet_data"]

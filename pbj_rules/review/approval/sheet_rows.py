@@ -9,7 +9,7 @@ from typing import Any, Final, TypeAlias
 
 from attrs import frozen
 
-from pbj_rules.documents.review.statements import Statement
+from pbj_rules.review.approval.statements import Statement
 
 __all__ = ["SheetRow", "breakable", "sheet_rows"]
 

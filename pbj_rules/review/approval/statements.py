@@ -9,11 +9,11 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.blanks import MARKED
 from pbj_rules.documents.fields.names import PROGRAM, RULES
-from pbj_rules.documents.review.explaining import Explainer
-from pbj_rules.documents.review.origins import UNFILLED, Origins
-from pbj_rules.documents.review.placing import TITLE, Anchor
+from pbj_rules.documents.forms.origins import UNFILLED, Origins
 from pbj_rules.documents.templates.jinja.printout import Item, Printed
 from pbj_rules.documents.templates.jinja.source_names import alternatives, is_ruled
+from pbj_rules.review.approval.explaining import Explainer
+from pbj_rules.review.approval.placing import TITLE, Anchor
 
 __all__ = ["Statement", "statements_of"]
 

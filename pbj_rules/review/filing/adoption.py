@@ -7,12 +7,12 @@ from contextlib import suppress
 from pathlib import Path
 from zipfile import BadZipFile, ZipFile
 
-from pbj_rules.documents.filing.verifying import verify_paper
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.documents.papers.issuing import Original
 from pbj_rules.documents.templates.signatures import lacks_company
 from pbj_rules.errors import InputError
+from pbj_rules.review.filing.verifying import verify_paper
 from pbj_rules.runtime.open_files import open_to_read, read_whole
 from pbj_rules.runtime.resources import sort_paths
 

@@ -12,7 +12,6 @@ from attrs import asdict
 from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.declared import OFFICIALS
 from pbj_rules.documents.fields.filling import Filler
-from pbj_rules.documents.filing.effects import Version
 from pbj_rules.documents.ooxml.properties import file_properties
 from pbj_rules.documents.ooxml.seal import VerificationCode
 from pbj_rules.documents.papers.paper import Paper
@@ -24,6 +23,7 @@ from pbj_rules.engine.explanation.amendments import Amendment, by_reason
 from pbj_rules.engine.explanation.marking import marked
 from pbj_rules.engine.explanation.rules import activity_in_short, short_title
 from pbj_rules.engine.regulation.model import Regulation
+from pbj_rules.review.filing.effects import Version
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["amendment_sheet"]

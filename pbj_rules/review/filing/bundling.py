@@ -13,7 +13,6 @@ from attrs import Factory, define, frozen
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
 from pbj_rules.documents.fields.template_folder import TemplateFolder
-from pbj_rules.documents.filing.keeping import avoid_original, sealed_page
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller, readings_used
@@ -22,6 +21,7 @@ from pbj_rules.engine.language.saying import say_value
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
+from pbj_rules.review.filing.keeping import avoid_original, sealed_page
 from pbj_rules.runtime.deprecation import accept_old_calls
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang

@@ -12,7 +12,6 @@ from attrs import evolve, frozen
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.documents.redlines.pairing import pair_papers
 from pbj_rules.engine.analysis.comparing import Comparison, compared
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller
@@ -20,6 +19,7 @@ from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import EvaluationError, InputError
+from pbj_rules.review.redlines.pairing import pair_papers
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["Effect", "Effects", "Version", "assign_laws", "describe_effect", "try_versions"]

@@ -38,7 +38,7 @@ def avoid_original(file: Path, content: bytes) -> Path:
     """Return the path to write to: another one where ``content`` would replace an old final paper."""
     if file.suffix != ".docx" or not isfile(file):
         return file
-    from pbj_rules.documents.filing.adoption import read_original
+    from pbj_rules.review.filing.adoption import read_original
 
     if (old := _read(file)) == content or read_original(file.name, old) is None:
         return file
@@ -66,10 +66,10 @@ def _read(file: Path) -> bytes:
 
 def _is_as_written(name: str, data: bytes) -> bool:
     # Needed only where papers are written a second time.
-    from pbj_rules.documents.filing.adoption import read_original
-    from pbj_rules.documents.filing.verifying import verify_paper
     from pbj_rules.documents.papers.pdf import is_as_made
-    from pbj_rules.documents.review.sheet_reading import is_whole
+    from pbj_rules.review.approval.sheet_reading import is_whole
+    from pbj_rules.review.filing.adoption import read_original
+    from pbj_rules.review.filing.verifying import verify_paper
 
     kind = PurePosixPath(name).suffix
     if kind == ".docx":

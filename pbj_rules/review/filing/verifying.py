@@ -16,14 +16,14 @@ from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper, refuse_bro
 from pbj_rules.documents.ooxml.seal import SEAL_PART, Seal, read_seal, short_code
 from pbj_rules.documents.ooxml.shown_words import marks_of
 from pbj_rules.documents.ooxml.wording import TOLD
-from pbj_rules.documents.remarks.rejection import drop_comments, is_intact
-from pbj_rules.documents.review.clean_copy import paper_under_review
-from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.review.sheet_reading import is_first_version, sheet_data
-from pbj_rules.documents.verification.by_case import CaseReference
-from pbj_rules.documents.verification.by_seal import Finding, Verdict, by_seal, worse
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import printable
+from pbj_rules.review.approval.clean_copy import paper_under_review
+from pbj_rules.review.approval.cover_sheet import SHEET
+from pbj_rules.review.approval.sheet_reading import is_first_version, sheet_data
+from pbj_rules.review.remarks.rejection import drop_comments, is_intact
+from pbj_rules.review.verification.by_case import CaseReference
+from pbj_rules.review.verification.by_seal import Finding, Verdict, by_seal, worse
 
 __all__ = ["RecordStatus", "Verification", "mention_remarks", "verify_opened", "verify_paper"]
 
@@ -89,7 +89,7 @@ def mention_remarks(found: Verification, file: OpenedPaper) -> Verification:
     """Add a reviewer's comments and tracked changes to the reasons. They quote only the file itself."""
     if found.putusan == "asli" or not found.naskah or not _has_marks(file, _TRACKED | {"commentReference"}):
         return found
-    from pbj_rules.documents.remarks.reader import read_returned
+    from pbj_rules.review.remarks.reader import read_returned
 
     remarks: list[str] = []
     with suppress(InputError):  # the verdict stands without them

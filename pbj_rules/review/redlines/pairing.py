@@ -11,9 +11,9 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.ooxml.packing import unpack
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.documents.redlines.redlining import blank, redline, same_pages
-from pbj_rules.documents.redlines.versions import changes_of
 from pbj_rules.errors import InputError, PbjError
+from pbj_rules.review.redlines.redlining import blank, redline, same_pages
+from pbj_rules.review.redlines.versions import changes_of
 
 __all__ = ["AUTHOR", "Difference", "Pair", "differences", "pair_papers"]
 

@@ -15,11 +15,11 @@ from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.documents.ooxml.package import Package, write
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.seal import SEAL_PART, empty_seal, read_seal
-from pbj_rules.documents.redlines.comparer import compare
-from pbj_rules.documents.redlines.table_grids import with_fitting_columns
-from pbj_rules.documents.redlines.versions import accepted_text, changes_of, pages_of, rejected_text
-from pbj_rules.documents.redlines.whole_rows import with_whole_rows
 from pbj_rules.errors import InputError, PbjError
+from pbj_rules.review.redlines.comparer import compare
+from pbj_rules.review.redlines.table_grids import with_fitting_columns
+from pbj_rules.review.redlines.versions import accepted_text, changes_of, pages_of, rejected_text
+from pbj_rules.review.redlines.whole_rows import with_whole_rows
 
 __all__ = ["blank", "check_version", "redline", "same_pages"]
 

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import Final
 
-from pbj_rules.documents.remarks.lines import Addition, Line
-from pbj_rules.documents.remarks.stories import BREAK
 from pbj_rules.documents.templates.insertions import AFTER, AFTER_ROW, AFTER_TABLE, BEFORE, BEFORE_ROW, join_cells
 from pbj_rules.documents.templates.labels import ARTICLE, drop_list_number, read_label
 from pbj_rules.documents.templates.looks import NUMBERED, drop_numbering
 from pbj_rules.documents.templates.rewording import NotChangeableError, Rewording, Wording
+from pbj_rules.review.remarks.lines import Addition, Line
+from pbj_rules.review.remarks.stories import BREAK
 
 __all__ = ["describe_additions", "is_article"]
 

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.stories import Char, Place, Revision, Story, join_new, join_old
+from pbj_rules.review.remarks.stories import Char, Place, Revision, Story, join_new, join_old
 
 __all__ = ["WORD", "align_stories", "delete_struck", "measure_likeness", "narrow_revisions"]
 

@@ -7,13 +7,13 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.additions import is_article
-from pbj_rules.documents.remarks.lines import Addition, Line
-from pbj_rules.documents.remarks.model import Remark
-from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.stories import Char, join_new, join_old
 from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.documents.templates.labels import DICTUM, drop_label, read_label
+from pbj_rules.review.remarks.additions import is_article
+from pbj_rules.review.remarks.lines import Addition, Line
+from pbj_rules.review.remarks.model import Remark
+from pbj_rules.review.remarks.originals import Original
+from pbj_rules.review.remarks.stories import Char, join_new, join_old
 
 __all__ = ["find_clause", "propose_clause"]
 

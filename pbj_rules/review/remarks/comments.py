@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from pbj_rules.documents.ooxml.markup import Element, parse, w
 from pbj_rules.documents.ooxml.opened import OpenedPaper
 from pbj_rules.documents.ooxml.package import Package
-from pbj_rules.documents.remarks.model import Remark, shorten
-from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.stories import Char, Place, Story, join_new, join_old, read_comment
-from pbj_rules.documents.review.clean_copy import find_own_comments
+from pbj_rules.review.approval.clean_copy import find_own_comments
+from pbj_rules.review.remarks.model import Remark, shorten
+from pbj_rules.review.remarks.originals import Original
+from pbj_rules.review.remarks.stories import Char, Place, Story, join_new, join_old, read_comment
 
 __all__ = ["list_comments"]
 

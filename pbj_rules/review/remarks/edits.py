@@ -8,14 +8,14 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.alignment import WORD, narrow_revisions
-from pbj_rules.documents.remarks.clauses import find_clause, propose_clause
-from pbj_rules.documents.remarks.lines import Line, list_additions, split_lines
-from pbj_rules.documents.remarks.model import Remark, Source, shorten
-from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.proposals import PrintedValue, propose_value
-from pbj_rules.documents.remarks.stories import Char, Revision, Story, join_new, join_old
-from pbj_rules.documents.remarks.wording import propose_rewording
+from pbj_rules.review.remarks.alignment import WORD, narrow_revisions
+from pbj_rules.review.remarks.clauses import find_clause, propose_clause
+from pbj_rules.review.remarks.lines import Line, list_additions, split_lines
+from pbj_rules.review.remarks.model import Remark, Source, shorten
+from pbj_rules.review.remarks.originals import Original
+from pbj_rules.review.remarks.proposals import PrintedValue, propose_value
+from pbj_rules.review.remarks.stories import Char, Revision, Story, join_new, join_old
+from pbj_rules.review.remarks.wording import propose_rewording
 
 __all__ = ["Bind", "list_edits"]
 

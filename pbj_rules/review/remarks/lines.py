@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.documents.remarks.stories import Char, Place, join_new, join_old
+from pbj_rules.review.remarks.stories import Char, Place, join_new, join_old
 
 __all__ = ["Addition", "Line", "list_additions", "split_lines"]
 

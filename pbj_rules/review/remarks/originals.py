@@ -14,28 +14,28 @@ from attrs import field, frozen
 
 from pbj_rules.documents.fields.names import COMPUTED, OFFICE, PROGRAM
 from pbj_rules.documents.forms.binding import VALUE, VALUE_END, Binder, Bound, FormPrintout, Row, unmarked
+from pbj_rules.documents.forms.origins import Origins
 from pbj_rules.documents.ooxml.markup import parse
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.seal import CODE_MARK, short_code, swapped
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.documents.papers.rendering import IN_BOTH, IN_THIS_PAPER, BoundTemplate
-from pbj_rules.documents.remarks.model import ADDED, Source, shorten
-from pbj_rules.documents.remarks.proposals import PrintedValue
-from pbj_rules.documents.remarks.stories import Char, Story, join_old, read_comment, read_stories
-from pbj_rules.documents.review.explaining import REQUESTED, Explainer
-from pbj_rules.documents.review.origins import Origins
-from pbj_rules.documents.review.parts import COMMENTS
-from pbj_rules.documents.review.placing import TITLE, Anchor, placed
-from pbj_rules.documents.review.provisional_days import describe_provisional
-from pbj_rules.documents.review.reviewing import explainer_of, list_findings, write_comments
 from pbj_rules.documents.templates.blocks import used_blocks
 from pbj_rules.documents.templates.jinja.printout import Printout
 from pbj_rules.documents.templates.rewording import Wording
-from pbj_rules.documents.verification.by_case import CaseReference
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at
+from pbj_rules.review.approval.explaining import REQUESTED, Explainer
+from pbj_rules.review.approval.parts import COMMENTS
+from pbj_rules.review.approval.placing import TITLE, Anchor, placed
+from pbj_rules.review.approval.provisional_days import describe_provisional
+from pbj_rules.review.approval.reviewing import explainer_of, list_findings, write_comments
+from pbj_rules.review.remarks.model import ADDED, Source, shorten
+from pbj_rules.review.remarks.proposals import PrintedValue
+from pbj_rules.review.remarks.stories import Char, Story, join_old, read_comment, read_stories
+from pbj_rules.review.verification.by_case import CaseReference
 from pbj_rules.runtime.resources import BLOCKS
 
 __all__ = ["Original", "compute_code", "render_original"]

@@ -11,8 +11,8 @@ from attrs import evolve, frozen
 
 from pbj_rules.documents.fields.blanks import Blank, PartlyBlank, Withheld
 from pbj_rules.documents.forms.binding import Bound
-from pbj_rules.documents.remarks.model import Remark, Source
 from pbj_rules.errors import InputError
+from pbj_rules.review.remarks.model import Remark, Source
 from pbj_rules.values.convention import ParseError
 from pbj_rules.values.number_words import parse_words, split_words
 from pbj_rules.values.numbers import format_number

@@ -16,21 +16,21 @@ from pbj_rules.documents.ooxml.opened import OpenedPaper, refuse_broken_xml
 from pbj_rules.documents.ooxml.properties import read_issued_count, read_property
 from pbj_rules.documents.ooxml.seal import SEAL_PART, read_seal, short_code
 from pbj_rules.documents.papers.rendering import BoundTemplate
-from pbj_rules.documents.remarks.alignment import align_stories, delete_struck, measure_likeness
-from pbj_rules.documents.remarks.comments import list_comments
-from pbj_rules.documents.remarks.edits import Bind, list_edits
-from pbj_rules.documents.remarks.model import Remark, Returned, State
-from pbj_rules.documents.remarks.originals import Original, compute_code, render_original
-from pbj_rules.documents.remarks.proposals import PrintedValue
-from pbj_rules.documents.remarks.rejection import is_intact
-from pbj_rules.documents.remarks.sheets import rebuild_sheet, split_sheet
-from pbj_rules.documents.remarks.stories import Revision, Story, join_old, read_stories
-from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.review.sheet_reading import read_embedded
-from pbj_rules.documents.verification.by_case import CaseReference
-from pbj_rules.documents.verification.by_seal import CODE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.review.approval.cover_sheet import SHEET
+from pbj_rules.review.approval.sheet_reading import read_embedded
+from pbj_rules.review.remarks.alignment import align_stories, delete_struck, measure_likeness
+from pbj_rules.review.remarks.comments import list_comments
+from pbj_rules.review.remarks.edits import Bind, list_edits
+from pbj_rules.review.remarks.model import Remark, Returned, State
+from pbj_rules.review.remarks.originals import Original, compute_code, render_original
+from pbj_rules.review.remarks.proposals import PrintedValue
+from pbj_rules.review.remarks.rejection import is_intact
+from pbj_rules.review.remarks.sheets import rebuild_sheet, split_sheet
+from pbj_rules.review.remarks.stories import Revision, Story, join_old, read_stories
+from pbj_rules.review.verification.by_case import CaseReference
+from pbj_rules.review.verification.by_seal import CODE
 
 __all__ = ["Versions", "read_returned"]
 

@@ -9,9 +9,9 @@ from pbj_rules.documents.ooxml.package import Package, write
 from pbj_rules.documents.ooxml.revisions import INSERTED, resolve_revisions
 from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.documents.ooxml.shown_words import without_comments, words_of
-from pbj_rules.documents.remarks.stories import list_parts
-from pbj_rules.documents.review.clean_copy import paper_under_review
-from pbj_rules.documents.verification.by_seal import digests_without
+from pbj_rules.review.approval.clean_copy import paper_under_review
+from pbj_rules.review.remarks.stories import list_parts
+from pbj_rules.review.verification.by_seal import digests_without
 
 __all__ = ["drop_comments", "is_intact"]
 

@@ -8,12 +8,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from pbj_rules.documents.fields.names import OFFICE, PROGRAM, RULES
-from pbj_rules.documents.remarks.model import Source
-from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.proposals import PrintedValue
-from pbj_rules.documents.remarks.stories import Char, Place, Story, join_old
-from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.review.statements import Statement
+from pbj_rules.review.approval.cover_sheet import SHEET
+from pbj_rules.review.approval.statements import Statement
+from pbj_rules.review.remarks.model import Source
+from pbj_rules.review.remarks.originals import Original
+from pbj_rules.review.remarks.proposals import PrintedValue
+from pbj_rules.review.remarks.stories import Char, Place, Story, join_old
 
 __all__ = ["rebuild_sheet", "split_sheet"]
 

@@ -12,10 +12,10 @@ from pbj_rules.documents.ooxml.markup import Element, parse, w
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.page_text import COUNTED
 from pbj_rules.documents.ooxml.styles import StyleSheet
-from pbj_rules.documents.redlines.versions import CHANGED, DELETED, INSERTED
-from pbj_rules.documents.review.clean_copy import is_watermark
 from pbj_rules.documents.templates.looks import name_look
 from pbj_rules.errors import InputError
+from pbj_rules.review.approval.clean_copy import is_watermark
+from pbj_rules.review.redlines.versions import CHANGED, DELETED, INSERTED
 
 __all__ = ["Char", "Place", "Revision", "Story", "join_new", "join_old", "list_parts", "read_comment", "read_stories"]
 

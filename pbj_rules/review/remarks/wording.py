@@ -8,13 +8,13 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.remarks.additions import describe_additions
-from pbj_rules.documents.remarks.lines import Addition, Line
-from pbj_rules.documents.remarks.model import Remark
-from pbj_rules.documents.remarks.originals import Original
-from pbj_rules.documents.remarks.stories import Char, join_new, join_old
 from pbj_rules.documents.templates.body_words import squeeze
 from pbj_rules.documents.templates.rewording import NotChangeableError, ValueEditError
+from pbj_rules.review.remarks.additions import describe_additions
+from pbj_rules.review.remarks.lines import Addition, Line
+from pbj_rules.review.remarks.model import Remark
+from pbj_rules.review.remarks.originals import Original
+from pbj_rules.review.remarks.stories import Char, join_new, join_old
 
 _FEWEST_WORDS: Final = 4  # fewer may stand anywhere by chance
 _OUTSIDE_BODY: Final = "kepala dan kaki halaman diubah pada isiannya atau di halaman Templat"

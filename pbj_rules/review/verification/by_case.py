@@ -29,20 +29,20 @@ from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.production import list_names
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.requests import plan_requests
-from pbj_rules.documents.review.basis import Change
-from pbj_rules.documents.review.clean_copy import paper_under_review
-from pbj_rules.documents.review.cover_sheet import SHEET, ReviewSheet, review_sheet
-from pbj_rules.documents.review.current_text import CurrentText
-from pbj_rules.documents.review.lapses import ReviewedCase, quote_change
-from pbj_rules.documents.review.reviewed_text import ReviewedText
-from pbj_rules.documents.review.reviewing import Review, review_drafts
-from pbj_rules.documents.review.sheet_reading import read_open_days, sheet_data
-from pbj_rules.documents.verification.by_seal import CODE, Finding
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.review.approval.basis import Change
+from pbj_rules.review.approval.clean_copy import paper_under_review
+from pbj_rules.review.approval.cover_sheet import SHEET, ReviewSheet, review_sheet
+from pbj_rules.review.approval.current_text import CurrentText
+from pbj_rules.review.approval.lapses import ReviewedCase, quote_change
+from pbj_rules.review.approval.reviewed_text import ReviewedText
+from pbj_rules.review.approval.reviewing import Review, review_drafts
+from pbj_rules.review.approval.sheet_reading import read_open_days, sheet_data
+from pbj_rules.review.verification.by_seal import CODE, Finding
 
 __all__ = ["CaseReference"]
 

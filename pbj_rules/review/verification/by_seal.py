@@ -29,9 +29,9 @@ from pbj_rules.documents.ooxml.seal import (
     short_code,
 )
 from pbj_rules.documents.ooxml.shown_words import hides_text, marks_of
-from pbj_rules.documents.review.cover_sheet import SHEET
-from pbj_rules.documents.review.sheet_reading import sheet_data
 from pbj_rules.inputs import printable
+from pbj_rules.review.approval.cover_sheet import SHEET
+from pbj_rules.review.approval.sheet_reading import sheet_data
 
 __all__ = ["CODE", "Finding", "Verdict", "by_seal", "digests_without", "worse"]
 

@@ -10,10 +10,10 @@ from sqlalchemy import Connection
 
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.inputs.paper_entries import list_entries
-from pbj_rules.office.store.counting.counters import SharedCounter, find_counter
-from pbj_rules.office.store.locks import Lock, lock
-from pbj_rules.office.store.series import find_next, select_printed
-from pbj_rules.office.store.units import Roster
+from pbj_rules.store.counting.counters import SharedCounter, find_counter
+from pbj_rules.store.locks import Lock, lock
+from pbj_rules.store.series import find_next, select_printed
+from pbj_rules.store.units import Roster
 from pbj_rules.values.names import fold_number
 
 if TYPE_CHECKING:

@@ -9,8 +9,8 @@ from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, Row, and_, bindparam, false, or_, select
 
 from pbj_rules.documents.papers.numbering import NumberForm, find_form, group_by_form
-from pbj_rules.office.store.tables import NUMBERS, STARTS
-from pbj_rules.office.store.units import OFFICE, Roster
+from pbj_rules.store.tables import NUMBERS, STARTS
+from pbj_rules.store.units import OFFICE, Roster
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile

@@ -13,18 +13,18 @@ from sqlalchemy import Connection, Row, and_, func, select, tuple_
 
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.numbering import describe_form
-from pbj_rules.office.store.counting.case_numbers import CaseNumbers
-from pbj_rules.office.store.counting.counters import (
+from pbj_rules.store.counting.case_numbers import CaseNumbers
+from pbj_rules.store.counting.counters import (
     SharedCounter,
     choose_start,
     find_counter,
     list_counters,
     read_starts,
 )
-from pbj_rules.office.store.positions import REPLACED, SAME_PAPER, find_position
-from pbj_rules.office.store.series import Series
-from pbj_rules.office.store.tables import ISSUED, NUMBERS
-from pbj_rules.office.store.units import Roster
+from pbj_rules.store.positions import REPLACED, SAME_PAPER, find_position
+from pbj_rules.store.series import Series
+from pbj_rules.store.tables import ISSUED, NUMBERS
+from pbj_rules.store.units import Roster
 
 if TYPE_CHECKING:
     from pbj_rules.documents.papers.profile import Profile

@@ -9,10 +9,10 @@ from typing import Final
 from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, Table, false, func, select
 
-from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.package_list.listing_tables import LISTING, TURNS
-from pbj_rules.office.store.package_list.search import is_rare, join_words, match_text
-from pbj_rules.office.store.package_list.summaries import make_key
+from pbj_rules.store.access import Membership
+from pbj_rules.store.package_list.listing_tables import LISTING, TURNS
+from pbj_rules.store.package_list.search import is_rare, join_words, match_text
+from pbj_rules.store.package_list.summaries import make_key
 
 __all__ = ["ARCHIVED", "CANCELLED", "NEWEST", "ORDERS", "Filter", "match_columns", "plan_conditions"]
 

@@ -23,8 +23,8 @@ from sqlalchemy import (
     update,
 )
 
-from pbj_rules.office.store.locks import defer, is_shared
-from pbj_rules.office.store.package_list.filters import (
+from pbj_rules.store.locks import defer, is_shared
+from pbj_rules.store.package_list.filters import (
     ARCHIVED,
     CANCELLED,
     NEWEST,
@@ -33,13 +33,13 @@ from pbj_rules.office.store.package_list.filters import (
     match_columns,
     plan_conditions,
 )
-from pbj_rules.office.store.package_list.listing_tables import LISTING, TOTALS, TURNS, WORDS
-from pbj_rules.office.store.package_list.parties import PartyIndex
-from pbj_rules.office.store.package_list.purchases import PurchaseBook
-from pbj_rules.office.store.package_list.summaries import Summary, extract_columns, load_summary
-from pbj_rules.office.store.package_list.tasks import Task, save_turns
-from pbj_rules.office.store.package_list.totals import Total, sum_totals, update_totals
-from pbj_rules.office.store.tables import FILES, ISSUED
+from pbj_rules.store.package_list.listing_tables import LISTING, TOTALS, TURNS, WORDS
+from pbj_rules.store.package_list.parties import PartyIndex
+from pbj_rules.store.package_list.purchases import PurchaseBook
+from pbj_rules.store.package_list.summaries import Summary, extract_columns, load_summary
+from pbj_rules.store.package_list.tasks import Task, save_turns
+from pbj_rules.store.package_list.totals import Total, sum_totals, update_totals
+from pbj_rules.store.tables import FILES, ISSUED
 
 __all__ = ["Entry", "Filter", "Listing"]
 

@@ -6,7 +6,7 @@ from typing import Final
 
 from sqlalchemy import JSON, BigInteger, Boolean, Column, Date, ForeignKey, Index, Integer, Table, Text, true
 
-from pbj_rules.office.store.tables import CASES, TABLES
+from pbj_rules.store.tables import CASES, TABLES
 
 __all__ = ["LISTING", "PARTIES", "PARTY_WORDS", "TOTALS", "TURNS", "WORDS"]
 

@@ -10,12 +10,12 @@ from typing import Any, Final
 from attrs import frozen
 from sqlalchemy import Connection, Select, delete, insert, select
 
-from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.locks import defer
-from pbj_rules.office.store.package_list.filters import Filter, match_columns
-from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS
-from pbj_rules.office.store.package_list.search import fold_words, match_prefix
-from pbj_rules.office.store.tables import FILES
+from pbj_rules.store.access import Membership
+from pbj_rules.store.locks import defer
+from pbj_rules.store.package_list.filters import Filter, match_columns
+from pbj_rules.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS
+from pbj_rules.store.package_list.search import fold_words, match_prefix
+from pbj_rules.store.tables import FILES
 from pbj_rules.values.npwp import parse_npwp
 
 __all__ = ["PartyIndex", "pick_identity"]

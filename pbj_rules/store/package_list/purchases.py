@@ -9,10 +9,10 @@ from attrs import frozen
 from sqlalchemy import Column, Connection, ForeignKey, Select, Table, Text, insert, select, update
 
 from pbj_rules.inputs import UNPRINTABLE
-from pbj_rules.office.store.locks import Lock, is_shared, lock
-from pbj_rules.office.store.package_list.filters import CANCELLED
-from pbj_rules.office.store.package_list.listing_tables import LISTING
-from pbj_rules.office.store.tables import CASES, TABLES
+from pbj_rules.store.locks import Lock, is_shared, lock
+from pbj_rules.store.package_list.filters import CANCELLED
+from pbj_rules.store.package_list.listing_tables import LISTING
+from pbj_rules.store.tables import CASES, TABLES
 
 _PURCHASES: Final = Table(
     "belanja",

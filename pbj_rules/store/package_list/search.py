@@ -9,9 +9,9 @@ from unicodedata import category, normalize
 
 from sqlalchemy import ColumnElement, Connection, Select, and_, false, func, or_, select, union_all
 
-from pbj_rules.office.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS, WORDS
-from pbj_rules.office.store.payments.table import PAYMENTS
-from pbj_rules.office.store.tables import ISSUED, PRINTED
+from pbj_rules.store.package_list.listing_tables import LISTING, PARTIES, PARTY_WORDS, WORDS
+from pbj_rules.store.payments.table import PAYMENTS
+from pbj_rules.store.tables import ISSUED, PRINTED
 from pbj_rules.values.names import fold_number
 
 __all__ = ["fold_words", "is_rare", "join_item_words", "join_words", "match_number", "match_prefix", "match_text"]

@@ -16,8 +16,8 @@ from pbj_rules.engine.case.model import written_value
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.paper_entries import list_entries
 from pbj_rules.inputs.places import value_at, values_at_places
-from pbj_rules.office.store.package_list.search import join_item_words, join_words
-from pbj_rules.office.store.package_list.tasks import Task, load_tasks
+from pbj_rules.store.package_list.search import join_item_words, join_words
+from pbj_rules.store.package_list.tasks import Task, load_tasks
 from pbj_rules.values.arithmetic import ARITHMETIC, use_own_arithmetic
 from pbj_rules.values.budget_years import find_budget_year
 from pbj_rules.values.names import fold_name

@@ -11,7 +11,7 @@ from attrs import asdict, frozen
 from sqlalchemy import Connection, delete, insert
 
 from pbj_rules.engine.case.model import written_value
-from pbj_rules.office.store.package_list.listing_tables import TURNS
+from pbj_rules.store.package_list.listing_tables import TURNS
 
 __all__ = ["Task", "load_tasks", "pick_next", "save_turns"]
 

@@ -9,8 +9,8 @@ from typing import Any, Final
 from attrs import frozen
 from sqlalchemy import ColumnElement, Connection, delete, func, insert, select, update
 
-from pbj_rules.office.store.package_list.listing_tables import TOTALS
-from pbj_rules.office.store.package_list.summaries import from_sen
+from pbj_rules.store.package_list.listing_tables import TOTALS
+from pbj_rules.store.package_list.summaries import from_sen
 
 __all__ = ["Total", "sum_totals", "update_totals"]
 

@@ -10,10 +10,10 @@ from sqlalchemy import Connection, Row, select
 from pbj_rules.documents.fields.payments import Payment, Payments
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.finals.printed_amounts import read_invoice, read_payment
-from pbj_rules.office.store.package_list.summaries import from_sen
-from pbj_rules.office.store.payments.queries import load_file, load_own_values
-from pbj_rules.office.store.payments.table import INVOICES, PAYMENTS, save_invoice
-from pbj_rules.office.store.tables import ISSUED
+from pbj_rules.store.package_list.summaries import from_sen
+from pbj_rules.store.payments.queries import load_file, load_own_values
+from pbj_rules.store.payments.table import INVOICES, PAYMENTS, save_invoice
+from pbj_rules.store.tables import ISSUED
 
 __all__ = ["index_invoices"]
 

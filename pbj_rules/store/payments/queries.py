@@ -13,12 +13,12 @@ from pbj_rules.documents.fields.payments import AMOUNTS
 from pbj_rules.documents.finals.invoices import Invoice
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.store.access import Membership
-from pbj_rules.office.store.package_list.filters import CANCELLED, Filter, match_columns
-from pbj_rules.office.store.package_list.listing_tables import LISTING
-from pbj_rules.office.store.package_list.summaries import from_sen
-from pbj_rules.office.store.payments.table import INVOICE_KEYS, INVOICES, PAYMENTS
-from pbj_rules.office.store.tables import CASES, CLOSED, ISSUED, ISSUED_VALUES
+from pbj_rules.store.access import Membership
+from pbj_rules.store.package_list.filters import CANCELLED, Filter, match_columns
+from pbj_rules.store.package_list.listing_tables import LISTING
+from pbj_rules.store.package_list.summaries import from_sen
+from pbj_rules.store.payments.table import INVOICE_KEYS, INVOICES, PAYMENTS
+from pbj_rules.store.tables import CASES, CLOSED, ISSUED, ISSUED_VALUES
 
 __all__ = ["PaymentQueries", "PaymentRow", "load_file", "load_own_values"]
 

@@ -24,8 +24,8 @@ from sqlalchemy import (
 
 from pbj_rules.documents.fields.payments import AMOUNTS, TEXTS, Payment
 from pbj_rules.documents.finals.invoices import identify_invoice
-from pbj_rules.office.store.locks import Lock, lock
-from pbj_rules.office.store.tables import ISSUED, TABLES
+from pbj_rules.store.locks import Lock, lock
+from pbj_rules.store.tables import ISSUED, TABLES
 
 __all__ = ["INVOICES", "INVOICE_KEYS", "PAYMENTS", "complete_payment", "save_details", "save_invoice", "save_payment"]
 

@@ -9,8 +9,8 @@ from typing import Final
 from attrs import frozen
 from sqlalchemy import Connection, delete, func, insert, select
 
-from pbj_rules.office.store.locks import Lock, lock
-from pbj_rules.office.store.shared.tables import ATTEMPTS
+from pbj_rules.store.locks import Lock, lock
+from pbj_rules.store.shared.tables import ATTEMPTS
 
 __all__ = ["Attempts"]
 

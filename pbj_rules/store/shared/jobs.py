@@ -14,9 +14,9 @@ from attrs import frozen
 from sqlalchemy import Connection, delete, insert, select
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.opening import Store
-from pbj_rules.office.store.shared.tables import JOBS
 from pbj_rules.runtime.jobs import KEPT_SECONDS, MAX_KEPT, MAX_RUNNING, Job, Report
+from pbj_rules.store.opening import Store
+from pbj_rules.store.shared.tables import JOBS
 
 __all__ = ["JobBoard", "PublishedJob"]
 

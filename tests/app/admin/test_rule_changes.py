@@ -12,7 +12,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.errors import PbjError
-from pbj_rules.office.store.tables import FILES
+from pbj_rules.store.tables import FILES
 from tests.app.admin.proposals import QUORUM, TERMS, approve, build_tender, change_signs
 from tests.app.offices import borrow_office
 from tests.app.rule_edits import NOW, WHO, open_desk, set_rules

@@ -18,7 +18,7 @@ from pbj_rules.office.issuing import doubts, plan_lines
 from pbj_rules.office.issuing.consent import DEMANDS, Caller
 from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.finders import listing
-from pbj_rules.office.store.number_doubts import record_restore
+from pbj_rules.store.number_doubts import record_restore
 from tests.app.issuing.stages import Screen as Stage
 from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office

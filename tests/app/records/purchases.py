@@ -3,7 +3,7 @@
 from sqlalchemy import delete
 
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.store.payments.table import PAYMENTS
+from pbj_rules.store.payments.table import PAYMENTS
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 
 

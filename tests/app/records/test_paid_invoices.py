@@ -19,9 +19,9 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.payments import Payment
 from pbj_rules.documents.finals.invoices import identify_invoice
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.store.payments.queries import PaymentQueries
-from pbj_rules.office.store.payments.table import save_invoice
-from pbj_rules.office.store.tables import ISSUED
+from pbj_rules.store.payments.queries import PaymentQueries
+from pbj_rules.store.payments.table import save_invoice
+from pbj_rules.store.tables import ISSUED
 from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.records.purchases import buy, date_purchase
 from tests.app.web.application import ADDRESS, KEY, create_app

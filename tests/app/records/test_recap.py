@@ -14,8 +14,8 @@ from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.records.recap_model import GROUPINGS
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.store.rounds import Round, RoundBook
-from pbj_rules.office.store.tables import ISSUED
+from pbj_rules.store.rounds import Round, RoundBook
+from pbj_rules.store.tables import ISSUED
 from tests.app.packages_in_work import WHO, issue_all, load_unnumbered
 from tests.app.records.purchases import buy, forget_payments
 from tests.app.web.application import NOW

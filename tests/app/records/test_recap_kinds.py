@@ -7,7 +7,7 @@ from contextlib import closing
 from openpyxl import load_workbook
 
 from pbj_rules import Desk
-from pbj_rules.office.store.tables import CLOSED
+from pbj_rules.store.tables import CLOSED
 from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy, forget_payments
 from tests.app.web.pages import words_of

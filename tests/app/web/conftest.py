@@ -11,7 +11,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
-from pbj_rules.office.store import people
+from pbj_rules.store import people
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.clock import fix_clock
 from tests.app.web.servers import serve, serving

@@ -17,9 +17,9 @@ from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.admin.upgrading import migrate_store, upgrade_files
 from pbj_rules.cli import desktop, serve
 from pbj_rules.cli.main import main
-from pbj_rules.office.store import upgrading
-from pbj_rules.office.store.tables import LAYOUT
 from pbj_rules.runtime.single_instance import Claim, claim_folder
+from pbj_rules.store import upgrading
+from pbj_rules.store.tables import LAYOUT
 from tests.releases.fixtures import read_archive, unpack
 from tests.releases.full_office import describe_office, open_desk
 from tests.trials import subset

@@ -9,9 +9,9 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk, Office
 from pbj_rules.app.admin.importing import Importing
 from pbj_rules.cli.init import write_office
-from pbj_rules.office.importing.incoming import Record
-from pbj_rules.office.store import Store
+from pbj_rules.importing.incoming import Record
 from pbj_rules.runtime.files import write_files
+from pbj_rules.store import Store
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, create_app
 from tests.office.series import print_units

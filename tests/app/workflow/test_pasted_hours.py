@@ -6,8 +6,8 @@ from attrs import evolve
 from pbj_rules import Office
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.pasting import parse_clipboard
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.targets import target_named
 from tests.app.packages_in_work import TENDER, WHO
 from tests.app.workflow.cases import STAGES, begin
 from tests.documents.reading_word import whole_text

@@ -11,8 +11,8 @@ from pbj_rules.app.workflow.questioning import asked_now
 from pbj_rules.app.workflow.restart import plan_restart
 from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.store import StoredCase
-from pbj_rules.office.store.package_list.listing import Filter
+from pbj_rules.store import StoredCase
+from pbj_rules.store.package_list.listing import Filter
 from tests.app.web.application import NOW
 from tests.app.workflow.cases import FAILED, SAMPLES
 

@@ -11,7 +11,7 @@ from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.workflow.copying import like_earlier
 from pbj_rules.app.workflow.tables import list_rows
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.store import StoredCase
+from pbj_rules.store import StoredCase
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered, read_words
 from tests.app.workflow.cases import ORDER, STAGES, begin
 from tests.reviewer import Draft

@@ -10,12 +10,12 @@ from attrs import evolve
 
 from pbj_rules import InputError, Office, RuleError
 from pbj_rules.cli.main import main
-from pbj_rules.documents.review.cover_sheet import review_sheet
 from pbj_rules.engine.language.check_parser import parse_expression, parse_statement
 from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Type
+from pbj_rules.review.approval.cover_sheet import review_sheet
 from tests.documents.checks.packages import OFFICE, changed, package
 from tests.trials import subset
 

@@ -9,8 +9,8 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.documents import Paper, Profile, render_papers
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store import Store
 from tests.documents.cases import full_case
 from tests.documents.conftest import text_of_paper
 from tests.office.store.letters import letter, numbers_in, take, unnumbered

@@ -9,9 +9,9 @@ from typing import Any
 
 import pytest
 
-from pbj_rules.documents.redlines import comparer
-from pbj_rules.documents.redlines.comparer import compare, find_comparer
 from pbj_rules.errors import InputError, PbjError
+from pbj_rules.review.redlines import comparer
+from pbj_rules.review.redlines.comparer import compare, find_comparer
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render
 

@@ -20,9 +20,9 @@ from pbj_rules import Engine
 from pbj_rules.documents import Paper, Profile, redline, render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack
-from pbj_rules.documents.redlines.pairing import pair_papers
-from pbj_rules.documents.redlines.redlining import blank, same_pages
 from pbj_rules.errors import InputError, PbjError
+from pbj_rules.review.redlines.pairing import pair_papers
+from pbj_rules.review.redlines.redlining import blank, same_pages
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.cases import CASES, full_case, minimal_case
 from tests.documents.conftest import Render, paper
@@ -362,7 +362,7 @@ def test_what_does_not_lead_from_a_to_b_is_never_given_out(
     wrong: int, tender: dict[str, bytes], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     versions = (tender["bapp"], edited(tender["bapp"], lambda text: text.replace("bertempat", "berada")))
-    monkeypatch.setattr("pbj_rules.documents.redlines.redlining.compare", lambda *_a, **_k: versions[wrong])
+    monkeypatch.setattr("pbj_rules.review.redlines.redlining.compare", lambda *_a, **_k: versions[wrong])
     with pytest.raises(PbjError, match="tidak mengembalikan teks kedua naskah"):
         redline(*versions, author="pbj-rules", day=DAY)
 

@@ -5,7 +5,7 @@ from docx.oxml.ns import nsdecls
 from lxml import etree
 
 from pbj_rules.documents.ooxml.markup import w
-from pbj_rules.documents.redlines.table_grids import with_fitting_columns
+from pbj_rules.review.redlines.table_grids import with_fitting_columns
 
 
 @pytest.mark.parametrize(("unit", "columns", "spans"), [("dxa", "100 100 100", "1 2 2 1"), ("pct", "300", "4 4 4 4")])

@@ -1,7 +1,7 @@
 """The remarks in a returned draft."""
 
 from pbj_rules.documents.ooxml.opened import open_paper
-from pbj_rules.documents.remarks.reader import Versions, read_returned
+from pbj_rules.review.remarks.reader import Versions, read_returned
 from tests.reviewer import Draft
 
 

@@ -20,9 +20,9 @@ from pbj_rules.documents.ooxml.markup import W, w
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
-from pbj_rules.documents.remarks.alignment import align_stories, delete_struck
-from pbj_rules.documents.remarks.reader import Versions, read_returned
-from pbj_rules.documents.remarks.stories import Char, Place, Revision, Story
+from pbj_rules.review.remarks.alignment import align_stories, delete_struck
+from pbj_rules.review.remarks.reader import Versions, read_returned
+from pbj_rules.review.remarks.stories import Char, Place, Revision, Story
 from tests.documents.remarks.drafts import read
 from tests.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
 from tests.staff import load_tender

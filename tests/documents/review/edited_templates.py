@@ -9,9 +9,9 @@ from typing import Any
 
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
-from pbj_rules.documents.review.parts import commented, first_number
-from pbj_rules.documents.review.placing import placed
 from pbj_rules.documents.templates.compiled import compile_template
+from pbj_rules.review.approval.parts import commented, first_number
+from pbj_rules.review.approval.placing import placed
 from tests.documents.templates.markup import line
 
 DAY = date(2020, 4, 1)

@@ -7,7 +7,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents import clean_copy
 from pbj_rules.documents.ooxml.package import TYPES
 from pbj_rules.documents.ooxml.packing import pack, unpack
-from pbj_rules.documents.review.parts import COMMENTS
+from pbj_rules.review.approval.parts import COMMENTS
 
 
 @pytest.fixture(scope="module")

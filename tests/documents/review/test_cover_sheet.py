@@ -21,8 +21,8 @@ from pbj_rules.documents.fields.names import PROGRAM
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.seal import short_code
-from pbj_rules.documents.review import cover_sheet
 from pbj_rules.engine.explanation.short_names import ShortNames
+from pbj_rules.review.approval import cover_sheet
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 from tests.documents.cases import CASES, TYPICAL, every_case, full_case
 from tests.documents.libreoffice import convert

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from pbj_rules.documents.review.open_text import OpenText, drop_marks
+from pbj_rules.review.approval.open_text import OpenText, drop_marks
 from pbj_rules.values.formatting import FILTERS, tanggal_pola
 from pbj_rules.values.provisional import ProvisionalDay
 

@@ -14,7 +14,7 @@ from pbj_rules import Engine
 from pbj_rules.documents import CaseReference, Profile, ReviewSheet, review_sheet
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
-from pbj_rules.documents.review.basis import Change
+from pbj_rules.review.approval.basis import Change
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed

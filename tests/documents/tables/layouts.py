@@ -1,10 +1,10 @@
 """The layout of a table, and the rows that are read with it."""
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.layout import Field, Layout
-from pbj_rules.documents.tables.reader import find_tables
-from pbj_rules.documents.tables.sources import open_source
-from pbj_rules.documents.tables.vocabulary import choice_spellings, load_aliases
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.layout import Field, Layout
+from pbj_rules.importing.tables.reader import find_tables
+from pbj_rules.importing.tables.sources import open_source
+from pbj_rules.importing.tables.vocabulary import choice_spellings, load_aliases
 
 FIELDS = [
     Field("nama"),

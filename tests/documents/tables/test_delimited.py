@@ -7,9 +7,9 @@ from decimal import Decimal
 
 import pytest
 
-from pbj_rules.documents.tables import delimited
-from pbj_rules.documents.tables.cells import BadCell
-from pbj_rules.documents.tables.sources import open_source
+from pbj_rules.importing.tables import delimited
+from pbj_rules.importing.tables.cells import BadCell
+from pbj_rules.importing.tables.sources import open_source
 
 
 def rows(content, **options):

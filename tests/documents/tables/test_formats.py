@@ -7,8 +7,8 @@ from zipfile import ZipFile
 
 import pytest
 
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.sources import open_source
 from tests.documents.tables.layouts import read
 
 INPUTS = Path(__file__).parents[2] / "office/importing/inputs"
@@ -45,7 +45,7 @@ def test_a_sheet_too_large_for_memory_is_refused():
 
 
 def test_the_missing_extra_is_named(monkeypatch):
-    monkeypatch.setattr("pbj_rules.documents.tables.calamine.find_spec", lambda _: None)
+    monkeypatch.setattr("pbj_rules.importing.tables.calamine.find_spec", lambda _: None)
     with pytest.raises(InputError, match=r"memerlukan python-calamine.*\[xlsx\]"):
         open_source(INPUTS / "rencana-lama.xls")
 

@@ -8,10 +8,10 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.reader import find_tables
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.reader import find_tables
+from pbj_rules.importing.tables.sources import open_source
 from tests.documents.tables.layouts import LAYOUT, read
 
 

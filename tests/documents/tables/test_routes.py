@@ -13,10 +13,10 @@ from pyarrow import parquet
 from pbj_rules import Office
 from pbj_rules.app.editor.pasting import parse_clipboard
 from pbj_rules.bulk.case_table import CaseTable
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import target_named
 
 HEADINGS = {
     "kode_rup": ["kd_rup", "Kode RUP", "ID RUP"],

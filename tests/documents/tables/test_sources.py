@@ -12,10 +12,10 @@ from openpyxl import Workbook
 from openpyxl.utils.datetime import MAC_EPOCH
 from pyarrow import parquet
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import Limits, Merge, fill_merged
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import Limits, Merge, fill_merged
+from pbj_rules.importing.tables.sources import open_source
 
 
 def workbook(*rows):

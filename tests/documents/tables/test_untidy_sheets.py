@@ -7,10 +7,10 @@ import pytest
 from openpyxl import Workbook
 
 from pbj_rules import InputError
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.layout import Field, Layout
-from pbj_rules.documents.tables.reader import find_tables
-from pbj_rules.documents.tables.sources import open_source
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.layout import Field, Layout
+from pbj_rules.importing.tables.reader import find_tables
+from pbj_rules.importing.tables.sources import open_source
 
 LAYOUT = Layout.from_fields([Field("nama"), Field("kode"), Field("pagu", "rupiah")], {}, ("nama",))
 

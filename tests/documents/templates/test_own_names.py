@@ -16,9 +16,9 @@ from pbj_rules.app.admin.templates import declare_use, templates_of
 from pbj_rules.cli.main import main
 from pbj_rules.documents import template_environment
 from pbj_rules.documents.ooxml.packing import BODY, unpack
-from pbj_rules.documents.review.reviewing import review_drafts
-from pbj_rules.office.store.events import Actor
+from pbj_rules.review.approval.reviewing import review_drafts
 from pbj_rules.runtime.resources import samples_directory, templates_directory
+from pbj_rules.store.events import Actor
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import whole_text
 from tests.trials import subset

@@ -25,8 +25,8 @@ from pbj_rules.documents.ooxml.seal import (  # fmt: skip
     short_code,
 )
 from pbj_rules.documents.ooxml.shown_words import words_of
-from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import templates_directory
+from pbj_rules.store import Store
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import bearing_qr
 from tests.documents.reading_word import parts_of, whole_text

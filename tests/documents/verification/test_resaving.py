@@ -10,12 +10,12 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import verify_paper
-from pbj_rules.documents.filing.keeping import free_name
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.seal import have_same_words, list_digests
 from pbj_rules.documents.ooxml.wording import likeness
-from pbj_rules.documents.review.parts import COMMENTS, WATERMARK
+from pbj_rules.review.approval.parts import COMMENTS, WATERMARK
+from pbj_rules.review.filing.keeping import free_name
 
 FILES = Path(__file__).parents[1] / "resaved"
 TEXT_BOX = "<w:drawing><w:txbxContent><w:p><w:r><w:t>DRAF</w:t></w:r></w:p></w:txbxContent></w:drawing>"

@@ -11,11 +11,11 @@ from rich.console import Console
 from pbj_rules import Keputusan, Office
 from pbj_rules.app.web.rendering import _PAGES
 from pbj_rules.cli.explain import _Story
-from pbj_rules.documents.review.sheet_pages import SheetPages
 from pbj_rules.engine.evaluation.assembling import _source
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.regulation.laws import read_law
 from pbj_rules.engine.regulation.quotes import list_cells, normal_text
+from pbj_rules.review.approval.sheet_pages import SheetPages
 from pbj_rules.runtime.resources import rules_directory, samples_directory
 
 OFFICE = Office.open()

@@ -9,7 +9,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.app.admin.blacklist import LostSanctionsError, import_blacklist
-from pbj_rules.documents.tables.sources import open_source
+from pbj_rules.importing.tables.sources import open_source
 from tests.engine.sanctions.firms import registration, verdict
 
 NAME = "CV Meranti Jaya Lestari"

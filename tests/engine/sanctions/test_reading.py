@@ -10,7 +10,7 @@ from attrs import evolve
 from pbj_rules import InputError
 from pbj_rules.bulk.listed import read_blacklist
 from pbj_rules.cli.main import main
-from pbj_rules.documents.tables.sources import open_source
+from pbj_rules.importing.tables.sources import open_source
 from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, OFFICE, OTHER, registration, verdict
 
 

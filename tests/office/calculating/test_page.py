@@ -7,7 +7,7 @@ import pytest
 from lxml.html import fromstring
 
 from pbj_rules.office.schemas import schemas
-from pbj_rules.office.store import people
+from pbj_rules.store import people
 from tests.app.web.accounts import PASSWORD, connect
 from tests.app.web.pages import words, words_of
 from tests.documents.reading_word import whole_text

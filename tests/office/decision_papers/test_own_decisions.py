@@ -7,9 +7,9 @@ from fastapi.testclient import TestClient
 
 from pbj_rules import Desk, Office
 from pbj_rules.cli.main import main
-from pbj_rules.documents.filing.effects import describe_effect
 from pbj_rules.engine.analysis.comparing import compared
 from pbj_rules.engine.result import FALSE_PREMISE
+from pbj_rules.review.filing.effects import describe_effect
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.office.own_material.offices import write_folder

@@ -7,10 +7,10 @@ from random import Random
 import pytest
 from openpyxl import Workbook
 
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import target_named
 from pbj_rules.values.formatting import angka, rupiah
 from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ORDER, ROW, add_up, paste, propose
 from tests.trials import draw

@@ -4,11 +4,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from pbj_rules.documents.tables.account import Account
 from pbj_rules.errors import InputError
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import target_named
 from pbj_rules.values.formatting import angka
 from tests.app.web.admin.imports import workbook
 from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ROW, SECTION, paste

@@ -4,10 +4,10 @@ import pytest
 
 from pbj_rules import InputError, Office
 from pbj_rules.app.editor.pasting import parse_clipboard
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows, validate_rows
-from pbj_rules.office.importing.targets import PACKAGES_PLACE, target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows, validate_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import PACKAGES_PLACE, target_named
 
 
 def paste(rows):

@@ -5,10 +5,10 @@ from random import Random
 import pytest
 
 from pbj_rules.app.editor.pasting import parse_clipboard
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import Answers, load_source, read_rows
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import Answers, load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import target_named
 from pbj_rules.values.formatting import rupiah
 from tests.office.importing.bills import HPS, OFFICE, add_up
 from tests.office.importing.workbooks import (

@@ -9,11 +9,11 @@ from openpyxl import Workbook, load_workbook
 from pbj_rules import Office
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.cli.main import main
-from pbj_rules.documents.tables.account import Account
 from pbj_rules.errors import InputError
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import target_named
 
 INPUTS = Path(__file__).with_name("inputs")
 JUTA = 1_000_000

@@ -1,6 +1,6 @@
 import pytest
 
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 
 
 @pytest.fixture(scope="package")

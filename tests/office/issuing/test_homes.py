@@ -11,8 +11,8 @@ from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.app.packages.awaiting import list_due_findings
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
-from pbj_rules.documents.review.reviewing import review_drafts
 from pbj_rules.office.issuing.doubts import DATE
+from pbj_rules.review.approval.reviewing import review_drafts
 from tests.app.workflow.money import CLERICAL, contract
 from tests.covering_samples import FILLED, SAMPLES
 from tests.docs.harness import ROOT

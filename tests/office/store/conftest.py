@@ -11,8 +11,8 @@ from sqlalchemy import LargeBinary, NullPool, create_engine, insert
 from pbj_rules import Desk, Engine, Office
 from pbj_rules.documents import NumberSource, Paper, Profile, render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import default_profile
+from pbj_rules.store import Store
 from tests.databases import STORE_KINDS
 from tests.office.stores import NOW, SPLIT, read_tables
 from tests.releases.fixtures import unpack

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 
 from pbj_rules.documents.papers.letters import Letter
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from tests.documents.cases import MADE, full_case
 
 

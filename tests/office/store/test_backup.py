@@ -16,8 +16,8 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.location import remember_store
-from pbj_rules.office.store import Store, copying
-from pbj_rules.office.store.tables import TABLES
+from pbj_rules.store import Store, copying
+from pbj_rules.store.tables import TABLES
 from tests.office.store.letters import letter, numbers_in, take, unnumbered
 
 OWN = (

@@ -11,7 +11,7 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.packages.package import Package
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from tests.office.store.conftest import quick_on
 from tests.office.store.letters import unnumbered
 

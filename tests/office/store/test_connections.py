@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy.exc import ResourceClosedError
 
 from pbj_rules.errors import StoreUnavailableError
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.connections import share_connections
+from pbj_rules.store import Store
+from pbj_rules.store.connections import share_connections
 from tests.office.store.letters import letter, numbers_in, take
 
 

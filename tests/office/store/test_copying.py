@@ -10,7 +10,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.main import main
-from pbj_rules.office.store import SignOff, Store
+from pbj_rules.store import SignOff, Store
 from tests.office.store.letters import letter, take, unnumbered
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)

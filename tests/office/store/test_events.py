@@ -9,10 +9,10 @@ import pytest
 from sqlalchemy import NullPool, create_engine, event
 
 from pbj_rules import InputError
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.callers import Credential
-from pbj_rules.office.store.copying import copy_tables
-from pbj_rules.office.store.events import EventLog, commit_events
+from pbj_rules.store import Store
+from pbj_rules.store.callers import Credential
+from pbj_rules.store.copying import copy_tables
+from pbj_rules.store.events import EventLog, commit_events
 from tests.office.store.conftest import quick_on
 
 KEY = Credential("program", nama="SIM")

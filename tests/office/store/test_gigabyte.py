@@ -19,7 +19,7 @@ import pytest
 from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.location import remember_store
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from tests.app.web.records.cases import CASE
 
 pytestmark = [

@@ -11,7 +11,7 @@ from pbj_rules.documents import Paper
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from tests.documents.cases import MADE
 from tests.documents.reading_word import whole_text
 from tests.office.processes import RENDER, child, finish, kill, until

@@ -11,9 +11,9 @@ from time import monotonic
 import pytest
 
 from pbj_rules import InputError, StoreUnavailableError
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.addresses import parse_address
 from pbj_rules.runtime.sqlite_files import copy_file
+from pbj_rules.store import Store
+from pbj_rules.store.addresses import parse_address
 from tests.office.store.letters import letter, numbers_in
 
 on_postgresql = pytest.mark.parametrize("address", ["postgresql"], indirect=True)

@@ -11,9 +11,9 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.errors import DuplicatePackageError, InputError
-from pbj_rules.office.store.locks import run_issue
-from pbj_rules.office.store.package_list.listing import Filter
-from pbj_rules.office.store.package_list.totals import Total
+from pbj_rules.store.locks import run_issue
+from pbj_rules.store.package_list.listing import Filter
+from pbj_rules.store.package_list.totals import Total
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 FIRM = {"nama": "CV Baru", "npwp": "01.234.567.8-901.000"}

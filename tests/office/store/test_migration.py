@@ -19,8 +19,8 @@ from tests.trials import sizes
 KILL = """
 import itertools, os, signal, sys
 from sqlalchemy import Engine, event
-import pbj_rules.office.store.series_migration
-from pbj_rules.office.store import Store
+import pbj_rules.store.series_migration
+from pbj_rules.store import Store
 
 if "://" in sys.argv[1]:
     import psycopg, sqlalchemy.dialects.postgresql

@@ -14,8 +14,8 @@ from attrs import define, evolve, field
 from pbj_rules.documents import Profile, write_papers
 from pbj_rules.documents.papers.letters import Letter, Package
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store import Store
 from tests.documents.cases import MADE, full_case
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import highlighted

@@ -19,8 +19,8 @@ from sqlalchemy import NullPool, create_engine, text
 from pbj_rules import Case
 from pbj_rules.documents.papers.letters import Package
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store, opening
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store import Store, opening
 from tests.office.store.letters import letter, numbers_in, take
 
 # Made by pbj-rules as it was: the second was killed before it could say that the papers of `jalan` were written.

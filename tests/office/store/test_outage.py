@@ -11,7 +11,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.location import remember_store
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.office.store.letters import letter, take
 

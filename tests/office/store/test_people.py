@@ -9,8 +9,8 @@ from attrs import evolve
 from sqlalchemy import select
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Person, Store
-from pbj_rules.office.store.tables import KEYS, PEOPLE
+from pbj_rules.store import Person, Store
+from pbj_rules.store.tables import KEYS, PEOPLE
 from tests.office.store.conftest import quick_on
 
 NOW, DAY = datetime(2020, 4, 1, 9, 30, tzinfo=UTC), timedelta(days=1)

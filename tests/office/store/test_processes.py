@@ -12,7 +12,7 @@ from attrs import evolve
 from pbj_rules import Engine
 from pbj_rules.documents import Profile, render_papers, write_papers
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Store
+from pbj_rules.store import Store
 from tests.documents.cases import MADE
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import whole_text

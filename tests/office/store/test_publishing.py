@@ -15,9 +15,9 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.errors import StoreUnavailableError
 from pbj_rules.office import health
-from pbj_rules.office.store import locks, opening
 from pbj_rules.runtime import files
 from pbj_rules.runtime.resources import JOURNAL, templates_directory
+from pbj_rules.store import locks, opening
 from tests.app.admin.proposals import QUORUM
 from tests.app.rule_edits import WHO, open_desk
 from tests.app.web.admin.letters import LETTER

@@ -18,9 +18,9 @@ from pbj_rules.cli.main import main
 from pbj_rules.office import backup
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.series import continue_series
-from pbj_rules.office.store import Store
 from pbj_rules.office.verification import Verifier
 from pbj_rules.runtime.files import open_scratch
+from pbj_rules.store import Store
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.records.cases import CASE
 from tests.office.series import HEALTH, issue, print_units

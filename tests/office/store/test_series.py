@@ -12,7 +12,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.office.series import add_unit_name, continue_series, report_series
-from pbj_rules.office.store.tables import NUMBERS
+from pbj_rules.store.tables import NUMBERS
 from pbj_rules.values.names import fold_name, fold_number
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, issue, print_units, take_next
 from tests.office.store.letters import letter, take

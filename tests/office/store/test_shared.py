@@ -11,9 +11,9 @@ from pbj_rules import Desk, Office, back_up, create_app
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.errors import StoreUnavailableError
-from pbj_rules.office.store.copying import count_rows
-from pbj_rules.office.store.shared.jobs import JobBoard
 from pbj_rules.runtime.jobs import MAX_RUNNING
+from pbj_rules.store.copying import count_rows
+from pbj_rules.store.shared.jobs import JobBoard
 from tests.app.web.admin.imports import SIRUP, fields
 from tests.office.store.conftest import quick_on
 from tests.office.stores import PATTERN, poll
@@ -137,7 +137,7 @@ def test_jobs_are_private_few_and_lapse_with_their_process(store, monkeypatch):
     assert (board.find("ani", first.id).result, board.find("budi", first.id), last) == (None, None, None)
     with monkeypatch.context() as patch:
         patch.setattr(JobBoard, "_publish", lambda *_: False)
-        patch.setattr("pbj_rules.office.store.shared.jobs.time", lambda: time() + 60)
+        patch.setattr("pbj_rules.store.shared.jobs.time", lambda: time() + 60)
         assert board.find("ani", first.id) is None
     gate.set()
     assert poll(lambda: board.find("ani", first.id).result) == b"ya"
@@ -145,7 +145,7 @@ def test_jobs_are_private_few_and_lapse_with_their_process(store, monkeypatch):
 
 @quick_on("postgresql")
 def test_wrong_passwords_add_up_over_servers(folder, address, monkeypatch):
-    monkeypatch.setattr("pbj_rules.office.store.shared.attempts._MOST", 2)
+    monkeypatch.setattr("pbj_rules.store.shared.attempts._MOST", 2)
     servers = [serve(folder, address) for _ in range(2)]
     answers = [one.post("/masuk", data={"nama": "ani", "sandi": "salah"}).text for one in servers * 2]
     assert ["banyak percobaan" in one for one in answers] == [False, False, True, True]

@@ -15,8 +15,8 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.series import continue_series, report_series
-from pbj_rules.office.store.counting.case_numbers import CaseNumbers
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store.counting.case_numbers import CaseNumbers
 from tests.office.series import HEALTH, take_next
 from tests.office.stores import NOW
 from tests.together.office import read_profile, write_profile

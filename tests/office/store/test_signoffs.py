@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from pbj_rules import Case
-from pbj_rules.office.store import SignOff, Store
+from pbj_rules.store import SignOff, Store
 
 
 def test_signed_reviews_of_a_package_are_kept_the_latest_first(store: Store) -> None:

@@ -3,8 +3,8 @@
 import pytest
 from sqlalchemy import Column, Index, Integer, Table, Text
 
-from pbj_rules.office.store import Store, upgrading
-from pbj_rules.office.store.tables import CASES, FILES, ISSUED, NUMBERS, TABLES, VERSION
+from pbj_rules.store import Store, upgrading
+from pbj_rules.store.tables import CASES, FILES, ISSUED, NUMBERS, TABLES, VERSION
 from tests.office.stores import read_tables
 from tests.releases.fixtures import unpack
 

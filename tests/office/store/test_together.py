@@ -19,7 +19,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
-from pbj_rules.office.store import Change
+from pbj_rules.store import Change
 from tests.databases import postgresql_program
 from tests.trials import scale
 

@@ -11,9 +11,9 @@ import pytest
 
 from pbj_rules import InputError, Office, back_up, restore
 from pbj_rules.inputs.migrations.folders import _copy_folders
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.connections import share_connections
 from pbj_rules.runtime import sqlite_files
+from pbj_rules.store import Store
+from pbj_rules.store.connections import share_connections
 from tests.office.store.letters import letter, take
 
 FILE = "k/berkas.sqlite"

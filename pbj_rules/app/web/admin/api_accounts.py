@@ -22,7 +22,7 @@ from pbj_rules.app.web.schema_parts import (
     refer_to,
 )
 from pbj_rules.inputs.shapes import Field, Flag, Record, Text, TupleOf
-from pbj_rules.office.store.people import identify_key
+from pbj_rules.store.people import identify_key
 
 __all__ = ["ROUTES"]
 

@@ -13,12 +13,12 @@ from pbj_rules.app.admin.blacklist import LostSanctionsError, import_blacklist, 
 from pbj_rules.app.web.access import Asking, Managing, actor_of, desk_of
 from pbj_rules.app.web.rendering import page
 from pbj_rules.app.workflow.screening import contest_screening, reset_screening
-from pbj_rules.documents.tables.cells import Limits
-from pbj_rules.documents.tables.rivals import Choice
-from pbj_rules.documents.tables.sources import open_source
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.notices import list_warnings
 from pbj_rules.errors import Refusal
+from pbj_rules.importing.tables.cells import Limits
+from pbj_rules.importing.tables.rivals import Choice
+from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["ROUTES"]

@@ -8,8 +8,8 @@ from typing import Final
 from fastapi import Request, Response
 
 from pbj_rules.app.web.uploads import pack_upload, unpack_upload
-from pbj_rules.documents.tables.account import Account
 from pbj_rules.errors import InputError
+from pbj_rules.importing.tables.account import Account
 
 __all__ = ["load_doubts", "save_doubts"]
 

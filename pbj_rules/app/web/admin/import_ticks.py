@@ -9,7 +9,7 @@ from typing import Final
 from starlette.datastructures import FormData
 
 from pbj_rules.app.admin.import_grid import GridRow
-from pbj_rules.documents.tables.account import RowKey
+from pbj_rules.importing.tables.account import RowKey
 
 __all__ = ["format_shown", "format_ticks", "read_ticks"]
 

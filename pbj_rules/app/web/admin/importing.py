@@ -27,17 +27,11 @@ from pbj_rules.app.web.reasons import ask_reason
 from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.web.uploads import MAX_TABLE_BYTES, pack_upload, unpack_upload
 from pbj_rules.app.workflow.tables import describe_table
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.cells import name_sheet
-from pbj_rules.documents.tables.reader import Table
-from pbj_rules.documents.tables.sources import SUFFIXES
 from pbj_rules.engine.case.writer import case_text
 from pbj_rules.errors import InputError, Problem, Refusal, reraise_outage
-from pbj_rules.inputs.files import read_text, text_in
-from pbj_rules.inputs.places import value_at
-from pbj_rules.office.importing.exports import TENDER
-from pbj_rules.office.importing.headings import Headings, choose_places, list_places
-from pbj_rules.office.importing.incoming import (
+from pbj_rules.importing.exports import TENDER
+from pbj_rules.importing.headings import Headings, choose_places, list_places
+from pbj_rules.importing.incoming import (
     AGENCY,
     Answers,
     Incoming,
@@ -47,8 +41,14 @@ from pbj_rules.office.importing.incoming import (
     row_limit,
     validate_rows,
 )
-from pbj_rules.office.importing.starts import parse_start
-from pbj_rules.office.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
+from pbj_rules.importing.starts import parse_start
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.cells import name_sheet
+from pbj_rules.importing.tables.reader import Table
+from pbj_rules.importing.tables.sources import SUFFIXES
+from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target, target_named
+from pbj_rules.inputs.files import read_text, text_in
+from pbj_rules.inputs.places import value_at
 from pbj_rules.runtime.jobs import Report
 from pbj_rules.values.formatting import angka, rupiah
 from pbj_rules.values.parse import format_value

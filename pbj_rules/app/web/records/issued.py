@@ -20,7 +20,7 @@ from pbj_rules.app.web.schema_parts import (
     describe_object,
 )
 from pbj_rules.documents.forms.stored_page import render_stored
-from pbj_rules.documents.verification.codes import read_code
+from pbj_rules.review.verification.codes import read_code
 
 __all__ = ["ROUTES", "show_copy"]
 

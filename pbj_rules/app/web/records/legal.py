@@ -15,10 +15,10 @@ from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.records.law_page import lead_to_review, list_chosen, render_law_page
 from pbj_rules.app.web.rendering import page
-from pbj_rules.documents.review.provisional_days import describe_provisional
-from pbj_rules.documents.review.reviewing import list_review_notes
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.review.approval.provisional_days import describe_provisional
+from pbj_rules.review.approval.reviewing import list_review_notes
 
 __all__ = ["ROUTES"]
 

@@ -30,7 +30,7 @@ from pbj_rules.errors import Refusal
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Field, Integer, Record, Text, parse_shape
 from pbj_rules.office.series import YEARS
-from pbj_rules.office.store.numbers import LARGEST
+from pbj_rules.store.numbers import LARGEST
 
 __all__ = ["ROUTES"]
 

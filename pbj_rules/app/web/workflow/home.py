@@ -22,10 +22,10 @@ from pbj_rules.app.web.workflow.gallery import show_gallery
 from pbj_rules.app.web.workflow.schedules import MEDIA_TYPES
 from pbj_rules.app.workflow.overview import export_list, name_method, name_status
 from pbj_rules.errors import InputError
-from pbj_rules.office.store.package_list.filters import ARCHIVED, CANCELLED, NEWEST, Filter
-from pbj_rules.office.store.package_list.tasks import pick_next
-from pbj_rules.office.store.package_list.totals import Total
-from pbj_rules.office.store.register_search import RegisterEntry
+from pbj_rules.store.package_list.filters import ARCHIVED, CANCELLED, NEWEST, Filter
+from pbj_rules.store.package_list.tasks import pick_next
+from pbj_rules.store.package_list.totals import Total
+from pbj_rules.store.register_search import RegisterEntry
 
 __all__ = ["ROUTES", "send_workbook"]
 

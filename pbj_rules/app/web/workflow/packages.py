@@ -52,9 +52,9 @@ from pbj_rules.documents.papers.profile_guards import GUARDED_PARTS
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.language.tree import Kind
 from pbj_rules.errors import Refusal
-from pbj_rules.office.store import Change
-from pbj_rules.office.store.package_list.summaries import KINDS, get_kind
-from pbj_rules.office.store.signoffs import SignOff
+from pbj_rules.store import Change
+from pbj_rules.store.package_list.summaries import KINDS, get_kind
+from pbj_rules.store.signoffs import SignOff
 from pbj_rules.values.parse import format_value
 
 __all__ = ["ROUTES"]

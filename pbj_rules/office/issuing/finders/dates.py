@@ -98,9 +98,9 @@ def _find_far_later_days(subject: Subject) -> dict[str, date]:
             old_days.append((paper, paper.day))
     if subject.kept is None or not old_days:
         return {}
-    from pbj_rules.office.store.counting.counters import find_counter  # a host's own register needs no store
-    from pbj_rules.office.store.series import find_latest_day
-    from pbj_rules.office.store.units import Roster
+    from pbj_rules.store.counting.counters import find_counter  # a host's own register needs no store
+    from pbj_rules.store.series import find_latest_day
+    from pbj_rules.store.units import Roster
 
     connection = subject.kept.connection
     roster = Roster.load(connection)

@@ -17,8 +17,8 @@ from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 if TYPE_CHECKING:  # the store is imported only where there is one
     from pbj_rules.documents.papers.graph import ValueGraph
-    from pbj_rules.office.store import Kept
-    from pbj_rules.office.store.payments.queries import PaymentRow
+    from pbj_rules.store import Kept
+    from pbj_rules.store.payments.queries import PaymentRow
 
 
 class PaperPayment(NamedTuple):
@@ -89,8 +89,8 @@ def _name_neighbours(graph: ValueGraph, terms: Payments, own: PaperPayment, neig
 
 def _name_stored(subject: Subject, kept: Kept, own: PaperPayment) -> list[str]:
     """Return the stored payments of the same invoice, each named only if the reader may see it."""
-    from pbj_rules.office.store.package_list.summaries import from_sen
-    from pbj_rules.office.store.payments.queries import PaymentQueries
+    from pbj_rules.store.package_list.summaries import from_sen
+    from pbj_rules.store.payments.queries import PaymentQueries
 
     terms, case_name = subject.templates.definitions.payments, subject.binding.prepared.typed.kasus
     everything = PaymentQueries(kept.connection, terms.papers, None)
@@ -120,7 +120,7 @@ def _is_one_payment(terms: Payments, own: PaperPayment, other_paper: str, other_
 
 
 def _name_row(terms: Payments, row: PaymentRow) -> str:
-    from pbj_rules.office.store.package_list.summaries import from_sen
+    from pbj_rules.store.package_list.summaries import from_sen
 
     name = f"{terms.titles.get(row.paper, row.paper)} nomor {row.number} tanggal {tanggal_panjang(row.day)}"
     amount = from_sen(row.gross)

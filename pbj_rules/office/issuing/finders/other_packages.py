@@ -34,7 +34,7 @@ def find_split_purchases(subject: Subject) -> Iterator[Doubt]:
     if subject.kept is None:
         return
     from pbj_rules.office.issuing.split_purchases import describe_split
-    from pbj_rules.office.store.payments.queries import PaymentQueries
+    from pbj_rules.store.payments.queries import PaymentQueries
 
     package_id = subject.stored.id if subject.stored else None
     for paper in subject.new:

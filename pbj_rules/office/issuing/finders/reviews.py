@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from pbj_rules.documents.review.reviewed_text import ReviewedText
 from pbj_rules.office.binding.texts import read_draft
 from pbj_rules.office.issuing.doubts import (
     REVIEWED,
@@ -15,6 +14,7 @@ from pbj_rules.office.issuing.doubts import (
 )
 from pbj_rules.office.issuing.review_points import ACT, count_open_points
 from pbj_rules.office.issuing.signed_package import SignedPackage
+from pbj_rules.review.approval.reviewed_text import ReviewedText
 from pbj_rules.values.formatting import tanggal_panjang
 
 

@@ -13,8 +13,8 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.markup import w
 from pbj_rules.documents.ooxml.packing import unpack
-from pbj_rules.documents.remarks.originals import render_original
 from pbj_rules.inputs.places import value_at
+from pbj_rules.review.remarks.originals import render_original
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign

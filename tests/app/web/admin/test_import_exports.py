@@ -12,8 +12,8 @@ from openpyxl import load_workbook
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.documents.fields.scoring import scored
-from pbj_rules.office.importing.incoming import Record
-from pbj_rules.office.importing.matching import identify_package, match_rows
+from pbj_rules.importing.incoming import Record
+from pbj_rules.importing.matching import identify_package, match_rows
 from tests.app.web.admin.imports import begun, fields, finish, shown, take, workbook
 from tests.trials import scale
 

@@ -233,7 +233,7 @@ def test_what_is_stored_is_what_the_grid_showed(desk, program, monkeypatch, seed
         preview.tick(*(box.partition(":")[2] for box in boxes if draw.random() < 0.3))
     shown = [row for page in pages for row in preview.send(ke_halaman=str(page)).list_ticked()]
     total = re.search(r"disimpan: \d+ baris, (Rp[0-9.,]+\d)", preview.text)[1]
-    monkeypatch.setattr("pbj_rules.office.importing.headings.write_files", list)  # the office is shared
+    monkeypatch.setattr("pbj_rules.importing.headings.write_files", list)  # the office is shared
     preview.take()
     stored = list_packages(desk)
     # The grid puts doubtful rows first.

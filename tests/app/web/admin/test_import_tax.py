@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules.app.editor.paper_tax import add_tax_rule
 from pbj_rules.app.editor.pasting import parse_table
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.targets import target_named
 from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.admin.imports import begun, fields, shown
 

@@ -19,12 +19,12 @@ from pbj_rules.app.admin.importing import Importing
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.uploads import pack_upload, unpack_upload
 from pbj_rules.app.workflow.copying import like_earlier
-from pbj_rules.documents.tables.account import Account
-from pbj_rules.documents.tables.layout import Field, Layout
-from pbj_rules.documents.tables.reader import find_tables
 from pbj_rules.errors import InputError
-from pbj_rules.office.importing.incoming import Record, load_source
-from pbj_rules.office.importing.targets import PACKAGES_PLACE
+from pbj_rules.importing.incoming import Record, load_source
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.tables.layout import Field, Layout
+from pbj_rules.importing.tables.reader import find_tables
+from pbj_rules.importing.targets import PACKAGES_PLACE
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.admin.imports import SIRUP, begun, fields, shown, take, workbook
 from tests.app.web.pages import words_of
@@ -269,7 +269,7 @@ def test_a_long_table_may_be_pasted(program: TestClient) -> None:
 
 
 def test_one_row_too_many_is_refused_before_any_row_is_read(program, monkeypatch):
-    monkeypatch.setattr("pbj_rules.office.importing.incoming.guess_rows", lambda *_: pytest.fail("a row was read"))
+    monkeypatch.setattr("pbj_rules.importing.incoming.guess_rows", lambda *_: pytest.fail("a row was read"))
     rows = "".join(f"Paket {number};1000000;barang\n" for number in range(50_001))
     refused = program.post("/impor", files={"berkas": ("paket.csv", f"Nama paket;Pagu;Jenis\n{rows}".encode())})
     assert refused.status_code == 422

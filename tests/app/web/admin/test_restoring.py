@@ -19,7 +19,7 @@ from pbj_rules.app.admin.uploaded_backups import settle_restore
 from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.setup import create_blank_office
-from pbj_rules.office.store.backup_file import read_label
+from pbj_rules.store.backup_file import read_label
 from tests.app.web.admin.settings_forms import ANSWERS
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.releases.fixtures import read_archive

@@ -15,7 +15,7 @@ from pbj_rules import Desk, Office
 from pbj_rules.app.admin.logins import log_failure
 from pbj_rules.cli.main import main
 from pbj_rules.office.backup import restore
-from pbj_rules.office.store.tables import KEYS
+from pbj_rules.store.tables import KEYS
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
 from tests.staff import GROUP, PASSWORD, UNIT
 

@@ -10,10 +10,10 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.ooxml.seal import SEAL_PART
-from pbj_rules.documents.verification.codes import read_code
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.store.tables import FILES
 from pbj_rules.office.verification import Verifier
+from pbj_rules.review.verification.codes import read_code
+from pbj_rules.store.tables import FILES
 from tests.app.web.records.cases import CASE
 from tests.documents.papers.officials import NEW
 

@@ -8,9 +8,9 @@ from lxml.html import fromstring
 
 from pbj_rules import Desk, Office
 from pbj_rules.cli.main import main
-from pbj_rules.office.store import Store
-from pbj_rules.office.store.faults import busy
 from pbj_rules.runtime.resources import samples_directory
+from pbj_rules.store import Store
+from pbj_rules.store.faults import busy
 from tests.app.web.accounts import connect
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
 from tests.staff import load_tender, staff_office

@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import update
 
 from pbj_rules.app.desk import Desk
-from pbj_rules.office.store.tables import CLOSED
 from pbj_rules.runtime.resources import templates_directory
+from pbj_rules.store.tables import CLOSED
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
 from tests.app.web.accounts import connect
 from tests.app.web.application import NOW

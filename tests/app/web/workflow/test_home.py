@@ -11,9 +11,9 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.workflow.beginning import new_package
-from pbj_rules.office.store.package_list.filters import Filter
-from pbj_rules.office.store.package_list.tasks import Task
 from pbj_rules.runtime.jobs import ignore_progress
+from pbj_rules.store.package_list.filters import Filter
+from pbj_rules.store.package_list.tasks import Task
 from tests.app.packages_in_work import approve_report
 from tests.app.web.accounts import connect
 from tests.app.web.application import ADDRESS, KEY, create_app

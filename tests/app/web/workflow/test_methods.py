@@ -6,12 +6,12 @@ import pytest
 
 from pbj_rules.app.admin.importing import Importing
 from pbj_rules.app.desk import Desk
-from pbj_rules.documents.tables.account import Account
 from pbj_rules.errors import StoreUnavailableError
-from pbj_rules.office.importing.exports import list_method_spellings, parse_method
-from pbj_rules.office.importing.headings import Headings
-from pbj_rules.office.importing.incoming import load_source, read_rows
-from pbj_rules.office.importing.targets import target_named
+from pbj_rules.importing.exports import list_method_spellings, parse_method
+from pbj_rules.importing.headings import Headings
+from pbj_rules.importing.incoming import load_source, read_rows
+from pbj_rules.importing.tables.account import Account
+from pbj_rules.importing.targets import target_named
 from pbj_rules.office.model import Office
 
 PLAN = """Kode RUP,Nama Paket,Satuan Kerja,Jenis Pengadaan,{},Pagu,Sumber Dana

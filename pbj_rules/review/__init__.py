@@ -1,0 +1,1 @@
+"""What the legal team does with papers: review drafts, remarks, redlines, verification and filing."""
