@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tests.app.web.clock import NOW, PBJ
-from tests.programs import BROWSERS
+from tests.support.programs import BROWSERS
 
 if TYPE_CHECKING:  # the quick tests import this file without Playwright
     from playwright.sync_api import Page

@@ -30,7 +30,7 @@ SCHEMAS = ("kasus", "sop", "fakta", "parameter", "pemeriksaan", "waktu", "rujuka
 LISTED_ELSEWHERE = ("`fakta.", "`parameter.", "`isian.", "`pejabat.", "`alasan.")  # the page says where
 KINDS = {"string": "text", "object": "mapping", "integer": "whole number", "boolean": "yes or no"}
 COMMON_FROM = 3  # commands that describe an option in the same words
-OUTCOME_BOOK = ROOT / "tests/documents/outcomes/__snapshots__/test_book"
+OUTCOME_BOOK = ROOT / "tests/documents/papers/outcomes/__snapshots__/test_book"
 
 
 def escape_text(text: str) -> str:

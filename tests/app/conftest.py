@@ -7,13 +7,13 @@ from contextlib import nullcontext
 from pathlib import Path
 
 import pytest
-from starlette.testclient import TestClient
 
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
 from tests.app.offices import borrow_office
-from tests.app.web.application import ADDRESS, KEY, NOW, create_app
+from tests.app.web.application import NOW
+from tests.support.desk_fixtures import key_as_program  # noqa: F401
 
 
 @pytest.fixture
@@ -29,9 +29,3 @@ def desk(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
     own = nullcontext(Office.open(request.getfixturevalue("own_folder"))) if is_own else None
     with own or borrow_office(tmp_path_factory) as office:
         yield Desk(lambda: office, lambda: NOW)
-
-
-@pytest.fixture
-def program(desk: Desk) -> TestClient:
-    """A program with the key."""
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})

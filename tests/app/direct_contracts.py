@@ -1,7 +1,7 @@
 """A small purchase and a direct contract of one unit, on any day and with any source of funds."""
 
 from pbj_rules import with_values
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 FIRM = {
     "nama": "CV Sumber Rekaan",

@@ -6,7 +6,7 @@ from functools import cache
 from pbj_rules import InputError, Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
-from tests.perbup_samples import APPROVED_REPORT, read_answers
+from tests.support.perbup_samples import APPROVED_REPORT, read_answers
 
 WHO = "Staf"
 PURCHASE = "pembelian-langsung/pembelian-lengkap-kuitansi"

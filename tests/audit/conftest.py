@@ -7,7 +7,7 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.audit.mutation.mutants import Mutant, mutants
 from pbj_rules.audit.mutation.scenarios import Scenarios
-from tests.perbup_samples import PERBUP_SAMPLES
+from tests.support.perbup_samples import PERBUP_SAMPLES
 
 
 @pytest.fixture(scope="session")

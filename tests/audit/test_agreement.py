@@ -29,7 +29,7 @@ from pbj_rules.engine.language.tree import (
     Type,
 )
 from tests.audit.z3_oracle import Checked
-from tests.trials import sizes
+from tests.support.trials import sizes
 
 COUNTS = ("jumlah_peserta", "jumlah_lulus", "kuorum_peserta", "kuorum_lulus")
 

@@ -19,11 +19,11 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import rules_directory, samples_directory, templates_directory
-from tests.frozen_regulation import FROZEN
-from tests.perbup_samples import PERBUP_SAMPLES
-from tests.spoiling import SHIPPED, reword, spoilt, spoilt_table
-from tests.totals import count_totals
-from tests.trials import subset
+from tests.support.frozen_regulation import FROZEN
+from tests.support.perbup_samples import PERBUP_SAMPLES
+from tests.support.spoiling import SHIPPED, reword, spoilt, spoilt_table
+from tests.support.totals import count_totals
+from tests.support.trials import subset
 
 FEW_SAMPLES = samples_directory() / "laporan-pemilihan"
 PREPARATION = "03-persiapan-pengadaan.yaml"

@@ -19,9 +19,9 @@ from pbj_rules.engine.language.parser import Vocabulary, parse_condition
 from pbj_rules.engine.language.saying import say
 from pbj_rules.engine.regulation.model import Regulation
 from tests.audit.law_scenarios import scenarios_under
-from tests.spoiling import SHIPPED
-from tests.totals import count_totals
-from tests.trials import draw
+from tests.support.spoiling import SHIPPED
+from tests.support.totals import count_totals
+from tests.support.trials import draw
 
 FEW = 12  # one mutant of so many is enough for every day
 

@@ -21,10 +21,10 @@ from pbj_rules.engine.regulation.loading import survey_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.runtime.resources import rules_directory
-from tests.frozen_regulation import CONTRACT, QUORUM, REPORT, TENDER, spoil_frozen
-from tests.spoiling import SHIPPED, decisions_of, excerpt, with_branches
-from tests.totals import count_totals
-from tests.yaml_files import dump_yaml, load_yaml
+from tests.support.frozen_regulation import CONTRACT, QUORUM, REPORT, TENDER, spoil_frozen
+from tests.support.spoiling import SHIPPED, decisions_of, excerpt, with_branches
+from tests.support.totals import count_totals
+from tests.support.yaml_files import dump_yaml, load_yaml
 
 
 def proof_of(rules: Path, capsys: pytest.CaptureFixture[str], status: int = 1) -> dict[str, Any]:

@@ -24,8 +24,8 @@ from pbj_rules.audit.mutation.mutants import Mutant
 from pbj_rules.audit.mutation.scenarios import Scenarios
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.loading import load_regulation
-from tests.frozen_regulation import ANALYSIS, QUORUM, REPORT, TENDER, spoil_frozen
-from tests.spoiling import spoilt
+from tests.support.frozen_regulation import ANALYSIS, QUORUM, REPORT, TENDER, spoil_frozen
+from tests.support.spoiling import spoilt
 
 SHIPPED_QUORUM = "05-prakualifikasi.yaml"  # the scenarios are the samples of the shipped law
 ENOUGH, FEW = "jika: jumlah_peserta >= kuorum_peserta", "jika: jumlah_peserta < kuorum_peserta"

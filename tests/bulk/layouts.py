@@ -9,7 +9,7 @@ from pyarrow import parquet
 
 from pbj_rules import InputError
 from pbj_rules.inputs.places import values_at_places
-from tests.drawing import draw_answer, draw_case
+from tests.support.drawing import draw_answer, draw_case
 
 WITA = timezone(timedelta(hours=8))  # the zone of the shipped office
 

@@ -20,8 +20,8 @@ from pbj_rules import Engine, Office
 from pbj_rules.bulk import evaluate_batches
 from pbj_rules.cli.main import main
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from tests.drawing import draw_case
-from tests.trials import scale
+from tests.support.drawing import draw_case
+from tests.support.trials import scale
 
 CASE = {
     "kasus": "kuorum-kurang",

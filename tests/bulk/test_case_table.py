@@ -11,6 +11,7 @@ from pbj_rules import Office
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.unfinished import Unfinished
 from pbj_rules.cli.main import main
+from tests.support.office_fixtures import example_as_shipped  # noqa: F401
 
 OPTIONS = ("--sop", "prakualifikasi", "--tanggal", "3 Februari 2026")
 HEAD = "kasus,sop,tanggal"
@@ -23,11 +24,6 @@ tahun_anggaran,kd_klpd,nama_satker,kd_tender,kd_rup,nama_paket,pagu,hps,jenis_pe
 2026,D000,DINAS A,1004,604,Jasa Kebersihan,500000000,499000000,Jasa Lainnya,Tender,2026-01-21 09:00:00
 2026,D000,DINAS B,1005,605,Jasa Kebersihan,300000000,299000000,Jasa Lainnya,Tender,2026-01-22 09:00:00
 """
-
-
-@pytest.fixture(scope="module")
-def shipped():
-    return Office.open()
 
 
 @pytest.fixture

@@ -15,15 +15,11 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.grounds import read_national_laws
 from pbj_rules.office.model import Office
 from pbj_rules.runtime.resources import rules_directory, samples_directory
+from tests.support.office_fixtures import example_as_shipped  # noqa: F401
 
 SAMPLE = (samples_directory() / "proses-utama/ekspor/sirup.csv").read_text("utf-8")
 HEAD = "Kode RUP,Nama Paket,Pagu,MAK,Jenis Pengadaan,Metode\n"
 OPTIONS = ("--sop", "penentuan-metode", "--proses", "1")
-
-
-@pytest.fixture(scope="module")
-def shipped():
-    return Office.open()
 
 
 @pytest.fixture

@@ -24,7 +24,8 @@ from tests.bulk.layouts import (
     split_table,
     write_folder,
 )
-from tests.trials import subset
+from tests.support.office_fixtures import in_empty_folder  # noqa: F401
+from tests.support.trials import subset
 
 # Two bids: the tender fails under the Perbup, and goes on under national law or a quorum of two.
 ROW = {
@@ -39,11 +40,6 @@ ROW = {
 }
 HEAD = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2023-04-01"}
 AUDIT = {"kasus": "a", "sop": "registrasi-auditor", "fakta.berkas_lengkap": True, "fakta.sudah_pelatihan": True}
-
-
-@pytest.fixture(autouse=True)
-def _in_empty_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
 
 
 def run_batch(source, *options, status=0):

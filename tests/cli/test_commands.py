@@ -16,12 +16,12 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.runtime.resources import samples_directory
 from tests.cli.cases import KUORUM_KURANG, QUALIFICATION
-from tests.covering_samples import COVERING, SAMPLES
 from tests.documents.cases import full_case
 from tests.documents.reading_word import whole_text
-from tests.totals import count_totals
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import COVERING, SAMPLES
+from tests.support.totals import count_totals
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 
 def test_run_with_json_prints_one_object_a_line(case_file: Path, capsys: pytest.CaptureFixture[str]) -> None:

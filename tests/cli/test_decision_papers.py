@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from tests.first_samples.edits import FOLDER
-from tests.office.decision_papers.cases import FAILED, FAILURE, REROUTED, create_office
+from tests.office.hosting.cases import FAILED, FAILURE, REROUTED, create_office
+from tests.samples.first.edits import FOLDER
 
 FAILED_TENDER = str(FOLDER / "kuorum-gagal.yaml")
 HINT = re.compile(r"^(?:Alasan tiap baris|Naskah Word|Pertanyaan hukum nasional[^:]*): (.*)$", re.MULTILINE)

@@ -16,8 +16,8 @@ from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, tem
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
-from tests.trials import sizes
-from tests.yaml_files import dump_yaml
+from tests.support.trials import sizes
+from tests.support.yaml_files import dump_yaml
 
 Capture = pytest.CaptureFixture[str]
 DATE = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}date"

@@ -10,7 +10,7 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, rules_directory, samples_directory
-from tests.spoiling import reword
+from tests.support.spoiling import reword
 
 FAILED = "gagal-dua-peserta-setelah-perpanjangan"
 EXPECTED = f"""\

@@ -11,7 +11,7 @@ import pytest
 from pbj_rules.cli.main import main
 from tests.documents.cases import full_case
 from tests.documents.tampering import BODY, edited, with_part, zipped
-from tests.yaml_files import dump_yaml
+from tests.support.yaml_files import dump_yaml
 
 Screen = pytest.CaptureFixture[str]
 

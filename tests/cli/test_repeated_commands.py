@@ -5,7 +5,7 @@ import shutil
 import subprocess
 import sys
 
-from tests.office.calculating.offices import INPUTS, LETTER, write_fee_office, write_files, write_low_bid_office
+from tests.journeys.calculating.offices import INPUTS, LETTER, write_fee_office, write_files, write_low_bid_office
 
 # Every entry that is built goes to `put`, whether that then stores or declines it.
 RUN_COMMANDS = """

@@ -14,7 +14,7 @@ from pbj_rules.documents import find_soffice
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.libreoffice import convert
-from tests.yaml_files import dump_yaml
+from tests.support.yaml_files import dump_yaml
 
 Screen = pytest.CaptureFixture[str]
 

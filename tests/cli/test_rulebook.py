@@ -10,7 +10,7 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers import pdf
-from tests.totals import count_totals
+from tests.support.totals import count_totals
 
 RULEBOOK = ["rulebook", "--tanggal", "2026-12-01"]
 # A regulation of one SOP, where only the handling of files is tested.

@@ -13,7 +13,7 @@ from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.docs.harness import ROOT, find_blocks, validate_output
-from tests.programs import require
+from tests.support.programs import require
 
 PASSWORD = "sandi-yang-panjang"
 

@@ -12,7 +12,7 @@ import pytest
 
 from pbj_rules.engine.regulation.library import Library
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory, samples_directory
-from tests.trials import subset
+from tests.support.trials import subset
 
 CASE = str(samples_directory() / "analisa-pelaku-usaha" / "dua-pelaku-usaha-memenuhi.yaml")
 SLOW = {

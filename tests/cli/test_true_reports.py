@@ -9,11 +9,11 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.audit.proofs.rule_effects import find_rule_effects
-from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import samples_directory
-from tests.engine.amendments.authoring import HEADING, PERBUP, write_rules, write_template
-from tests.together.office import read_profile, write_profile
+from tests.engine.regulation.amendments.authoring import HEADING, PERBUP, write_rules, write_template
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
 
 TENDER = samples_directory() / "proses-utama/tender-yang-diketik.yaml"
 DIRECT = samples_directory() / "pengadaan-langsung/spk-lengkap-barang.yaml"
@@ -25,12 +25,6 @@ sop:
   - sop: pelaksanaan-kontrak
     baris: [{label: "12", dokumen: [%s{id: teguran, jika: keputusan.pemeriksaan-hasil = tidak-sesuai}]}]
 """
-
-
-@pytest.fixture
-def folder(same_path):
-    write_office(same_path / "kantor")
-    return same_path / "kantor"
 
 
 def run_diff(folder, case, capsys):

@@ -2,7 +2,7 @@
 
 from pbj_rules import Desk
 from tests.app.offices import borrow_office
-from tests.office.guesses.cases import WHO, purchase
+from tests.journeys.guesses.cases import WHO, purchase
 
 
 def test_a_package_has_its_released_members(tmp_path_factory):

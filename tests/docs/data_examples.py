@@ -15,8 +15,8 @@ from pyarrow import parquet
 
 from pbj_rules import Engine
 from pbj_rules.bulk import evaluate_batches
-from tests.drawing import draw_case
-from tests.isolation import run_confined
+from tests.support.drawing import draw_case
+from tests.support.isolation import run_confined
 
 DOCS = Path(__file__).parents[2] / "docs"
 PAGE = (DOCS / "integration/data-engineers.md").read_text(encoding="utf-8")

@@ -14,9 +14,9 @@ import pytest
 import pbj_rules
 from docs.references import PUBLIC_API, list_public_names
 from pbj_rules import Office
-from tests import stranger
 from tests.docs.harness import PAGES, ROOT
-from tests.stranger import Desk
+from tests.support import stranger
+from tests.support.stranger import Desk
 
 APPLICATION = Path(stranger.__file__)
 PUBLIC = list_public_names()

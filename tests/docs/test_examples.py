@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import InputError, Office, with_values
 from tests.docs.harness import CASES, FIRST_PAGES, GUIDE, PAGES, ROOT, PageRunner, find_blocks, find_runnable
-from tests.trials import subset
+from tests.support.trials import subset
 
 # Its example on the guide's `kasus.yaml` is type-checked with the guide's own.
 GUIDE_SEQUEL = "docs/reference/api.md"

@@ -5,12 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.docs.harness import CASES, FIRST_PAGES, GUIDE, PageRunner
-
-
-@pytest.fixture(autouse=True)
-def _empty_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.delenv("PBJ_KANTOR", raising=False)
+from tests.support.office_fixtures import in_empty_folder  # noqa: F401
 
 
 @pytest.mark.parametrize("page", [page for page in FIRST_PAGES if page != GUIDE])

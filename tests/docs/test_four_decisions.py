@@ -10,6 +10,7 @@ import pytest
 from pbj_rules import with_values
 from tests.docs.harness import PAGES, ROOT, PageRunner, find_blocks
 from tests.documents.reading_word import every_text, highlighted
+from tests.support.office_fixtures import in_empty_folder  # noqa: F401
 
 FILE = ROOT / "docs/contoh/four_decisions.py"
 EXAMPLE = runpy.run_path(str(FILE))
@@ -55,12 +56,6 @@ VARIANTS = {
     "stated-end": (AUDIT, STATED_END, "sesuai-surat-tugas", "sampai dengan 15 Mei 2026"),
     "stated-end-national": (AUDIT, NATIONAL | STATED_END, "sesuai-surat-tugas", "sampai dengan 15 Mei 2026"),
 }
-
-
-@pytest.fixture(autouse=True)
-def _empty_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.delenv("PBJ_KANTOR", raising=False)
 
 
 @pytest.mark.parametrize(("decision_id", "changes", "outcome", "words"), VARIANTS.values(), ids=VARIANTS)

@@ -26,7 +26,7 @@ from pbj_rules.cli.commands import _COMMANDS
 from pbj_rules.documents import Profile
 from pbj_rules.inputs.declarations import Made
 from tests.docs.harness import PAGES, ROOT, find_blocks
-from tests.totals import update_totals
+from tests.support.totals import update_totals
 
 TEXT = "\n".join(PAGES.values())
 

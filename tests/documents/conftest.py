@@ -10,11 +10,10 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents import Paper, Profile
-from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.profile import Verification
-from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import name_papers
 from tests.documents.reading_word import whole_text
+from tests.support.office_fixtures import profile_as_office  # noqa: F401
 
 Render = Callable[..., tuple[Paper, ...]]
 
@@ -32,12 +31,6 @@ def text_of_paper(papers: Iterable[Paper], kind: str, number: int = 1) -> str:
 def bearing_qr(office: Profile) -> Profile:
     """An office whose papers bear a QR code."""
     return evolve(office, verifikasi=Verification(qr=True))
-
-
-@pytest.fixture(scope="session")
-def office() -> Profile:
-    """The shipped office of fictitious people."""
-    return Profile.from_file(default_profile(), SHIPPED)
 
 
 @pytest.fixture(scope="session")

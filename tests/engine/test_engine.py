@@ -19,7 +19,7 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.result import NaskahTambahan
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
 from pbj_rules.version import VERSION
-from tests.programs import create_durable_evaluator
+from tests.support.programs import create_durable_evaluator
 
 CASE: dict[str, Any] = {
     "kasus": "contoh",

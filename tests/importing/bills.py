@@ -10,7 +10,7 @@ from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
 from pbj_rules.values.quantities import quantity_amount
 
-INPUTS = Path(__file__).with_name("inputs")
+INPUTS = Path(__file__).parents[1] / "support/imported_tables"
 OFFICE = Office()
 HPS = "isian.hps.rincian"
 SECTION = "bagian"  # test_sections.py holds it

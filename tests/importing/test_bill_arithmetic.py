@@ -12,8 +12,8 @@ from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
 from pbj_rules.values.formatting import angka, rupiah
-from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ORDER, ROW, add_up, paste, propose
-from tests.trials import draw
+from tests.importing.bills import HEAD, HPS, INPUTS, OFFICE, ORDER, ROW, add_up, paste, propose
+from tests.support.trials import draw
 
 KEYS = ("uraian", "volume", "harga_satuan", "jumlah")
 SUMMED = HEAD + ROW + "|Jumlah||||1.000.000\n"

@@ -11,7 +11,7 @@ from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
 from pbj_rules.values.formatting import angka
 from tests.app.web.admin.imports import workbook
-from tests.office.importing.bills import HEAD, HPS, INPUTS, OFFICE, ROW, SECTION, paste
+from tests.importing.bills import HEAD, HPS, INPUTS, OFFICE, ROW, SECTION, paste
 
 DIG = ("Galian", "10 m3", 100_000, 1_000_000)
 

@@ -10,8 +10,8 @@ from pbj_rules.importing.incoming import Answers, load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
 from pbj_rules.values.formatting import rupiah
-from tests.office.importing.bills import HPS, OFFICE, add_up
-from tests.office.importing.workbooks import (
+from tests.importing.bills import HPS, OFFICE, add_up
+from tests.importing.workbooks import (
     DETAILS,
     EARTH,
     FENCE,
@@ -34,7 +34,7 @@ from tests.office.importing.workbooks import (
     write_text,
     write_workbook,
 )
-from tests.trials import subset
+from tests.support.trials import subset
 
 TARGET = target_named(OFFICE, HPS)
 

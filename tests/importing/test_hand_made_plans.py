@@ -14,15 +14,11 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
+from tests.support.office_fixtures import example_as_shipped  # noqa: F401
 
-INPUTS = Path(__file__).with_name("inputs")
+INPUTS = Path(__file__).parents[1] / "support/imported_tables"
 JUTA = 1_000_000
 ASKED = "ditanyakan"
-
-
-@pytest.fixture(scope="module")
-def shipped():
-    return Office.open()
 
 
 @pytest.fixture

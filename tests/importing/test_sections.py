@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.office.importing.bills import HEAD, ORDER, ROW, propose
+from tests.importing.bills import HEAD, ORDER, ROW, propose
 
 SUM = "|Jumlah||||1.000.000\n"
 SECOND = "2" + ROW[1:]

@@ -14,7 +14,7 @@ import os, sys
 from pathlib import Path
 from pbj_rules.store import Store
 from pbj_rules.runtime.files import write_files
-from tests.office.store.letters import letter
+from tests.store.letters import letter
 
 def pause(place):
     print(place, flush=True)
@@ -27,7 +27,7 @@ RENDER = """
 import resource
 from pbj_rules import Office
 from pbj_rules.documents import Paper, render_papers, write_papers
-from tests.office.store.letters import unnumbered
+from tests.store.letters import unnumbered
 
 engine, office = Office.open().engine, Office.open().profile
 case = engine.read(unnumbered("tender", job))

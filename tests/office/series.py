@@ -1,7 +1,7 @@
 """Cases and profile edits that draw numbers from a unit's series."""
 
 from tests.office.old_folders import CASE, load
-from tests.office.store.letters import letter
+from tests.store.letters import letter
 
 HEALTH, REQUEST = "Dinas Kesehatan", "permohonan-pemilihan"
 NAME, LETTERHEAD = (HEALTH, "Dinas Baru"), ("DINAS KESEHATAN", "DINAS BARU")

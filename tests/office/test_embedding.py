@@ -11,7 +11,7 @@ import pytest
 
 from pbj_rules import Desk, InputError, Office, missing, why_not, with_values
 from tests.app.offices import borrow_office
-from tests.reviewer import load_short_case
+from tests.support.reviewer import load_short_case
 
 TENDER = {
     "kasus": "a",

@@ -3,16 +3,10 @@
 import pytest
 
 from pbj_rules import Desk, InputError, Office
-from pbj_rules.cli.init import write_office
-from tests.office.guesses.cases import load_sample
+from tests.journeys.guesses.cases import load_sample
+from tests.support.office_fixtures import new_folder  # noqa: F401
 
 PADDED = "027/{urut:03}/{kode}/{pokja}/{tahun}"
-
-
-@pytest.fixture
-def folder(tmp_path):
-    write_office(tmp_path / "kantor")
-    return tmp_path / "kantor"
 
 
 def set_pattern(folder, pattern):

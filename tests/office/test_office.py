@@ -24,17 +24,10 @@ from pbj_rules.store import Store
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import every_text, parts_of, whole_text
 from tests.documents.writing_word import line, word_file
-from tests.office.store.letters import unnumbered
+from tests.store.letters import unnumbered
+from tests.support.office_fixtures import folder_from_command  # noqa: F401
 
 FOOTER = line("{{p kaki }}")
-
-
-@pytest.fixture
-def folder(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> Path:
-    """A new office, as `pbj init` makes it."""
-    assert main(["init", str(tmp_path / "kantor")]) == 0
-    capsys.readouterr()
-    return tmp_path / "kantor"
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.runtime import rule_caches
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 FACTS = """
 fakta:

@@ -17,7 +17,7 @@ from pbj_rules.cli.schema import DATA_FILES
 from pbj_rules.inputs import read_file
 from pbj_rules.office.schemas import schemas
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, EXPECTATIONS, cases_in, rules_directory, samples_directory
-from tests.trials import sizes
+from tests.support.trials import sizes
 
 RULES = rules_directory() / DEFAULT_REGULATION
 FILES = [*sorted(RULES.glob("*.yaml")), *rules_directory().glob("*.yaml")]

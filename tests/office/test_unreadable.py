@@ -14,7 +14,7 @@ from pbj_rules.bulk.task import Task, lines, take
 from pbj_rules.cli.main import main
 from pbj_rules.documents import TemplateFolder
 from pbj_rules.runtime.resources import default_profile
-from tests.users import ordinary_user, public_folder
+from tests.support.users import ordinary_user, public_folder
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs POSIX permissions and setresuid")
 

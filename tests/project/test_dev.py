@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.programs import write_program
+from tests.support.programs import write_program
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 RUNNING = f"{sys.version_info.major}.{sys.version_info.minor}"
 # Stands in for a Python, and for the `python` and `pytest` of its environments.
 STAND_IN = """

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from docx import Document
 
-from tests.docx_text import read_lines
+from tests.support.docx_text import read_lines
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 
 
 def write_letter(file: Path, word: str, *, bold: bool = False) -> Path:
@@ -30,7 +30,7 @@ def test_git_shows_changed_words_of_body_table_and_header(tmp_path: Path) -> Non
         return subprocess.check_output(["git", *arguments], cwd=tmp_path, encoding="utf-8")
 
     (tmp_path / "tests").mkdir()
-    for name in (".gitattributes", "tests/docx_text.py"):
+    for name in (".gitattributes", "tests/support/docx_text.py"):
         shutil.copy(ROOT / name, tmp_path / name)
     page = (ROOT / "CONTRIBUTING.md").read_text(encoding="utf-8")
     [(setting, command)] = re.findall(r'^git config (\S+) "(.+)"$', page, re.MULTILINE)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 # A pattern, unlike a syntax tree, also finds the imports in code that a test gives to a subprocess.
 TEST_IMPORT = re.compile(
     r"^ *(?:from|import) [\w.]*\btest_\w+|^ *from (?:tests|\.)[\w.]* import (?:\([^)]*|.*)\btest_\w+", re.MULTILINE
@@ -33,3 +33,10 @@ def test_nothing_imports_a_test_file():
 )
 def test_each_form_of_import_is_found(code):
     assert TEST_IMPORT.search(code)
+
+
+def test_a_folder_of_tests_has_the_name_of_a_package():
+    others = {"journeys", "samples", "docs", "releases", "windows", "project", "support"}
+    folders = {file.parent.relative_to(ROOT / "tests").parts[:2] for file in ROOT.glob("tests/*/**/*.py")}
+    unnamed = [parts for parts in folders if not ROOT.joinpath("pbj_rules", *parts, "__init__.py").exists()]
+    assert [parts for parts in unnamed if parts[0] not in others] == []

@@ -4,7 +4,7 @@ import sys
 
 import pytest
 
-from tests.isolation import run_confined
+from tests.support.isolation import run_confined
 
 LOOK_AROUND = """
 import pathlib, socket
@@ -25,7 +25,7 @@ def test_a_confined_program_has_loopback_and_no_route(tmp_path):
 
 
 def test_nothing_runs_without_a_namespace(tmp_path, monkeypatch):
-    monkeypatch.setattr("tests.isolation.UNSHARE", [sys.executable, "-c", "raise SystemExit(1)"])
+    monkeypatch.setattr("tests.support.isolation.UNSHARE", [sys.executable, "-c", "raise SystemExit(1)"])
     with pytest.raises(pytest.skip.Exception, match="needs a network namespace"):
         run_confined([sys.executable, "-c", "open('ran', 'w')"], tmp_path)
     assert not (tmp_path / "ran").exists()

@@ -19,17 +19,17 @@ from packaging.requirements import Requirement
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
-from tests import pythons
 from tests.app.web.admin.import_guide import COMMANDS, follow_guide
 from tests.cli.parquet_files import write_parquet
-from tests.distributions import HOME, SERVE
 from tests.documents.reading_word import every_text, parts_of
-from tests.documents.verification.scanner import scanned
-from tests.first_samples.outcomes import OUTCOMES
-from tests.programs import require
 from tests.releases.fixtures import unpack
 from tests.releases.full_office import describe_office, open_desk
-from tests.trials import scale
+from tests.review.verification.scanner import scanned
+from tests.samples.first.outcomes import OUTCOMES
+from tests.support import pythons
+from tests.support.distributions import HOME, SERVE
+from tests.support.programs import require
+from tests.support.trials import scale
 
 pytestmark = [pytest.mark.lama, pytest.mark.posix]
 
@@ -189,7 +189,7 @@ def test_an_older_office_is_upgraded(host, tmp_path):
 
 
 def test_a_batch_reads_and_writes_excel_files(host):
-    plan = HOME / "tests/office/importing/inputs/rencana-lama.xls"
+    plan = HOME / "tests/support/imported_tables/rencana-lama.xls"
     host.run("pbj", "batch", plan, "--sop", "penentuan-metode", "--tanggal", "2026-02-03", "--out", "hasil.xlsx")
     assert openpyxl.load_workbook("hasil.xlsx").active.max_row > 1
 

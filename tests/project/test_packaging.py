@@ -19,13 +19,13 @@ import pytest
 
 from pbj_rules.runtime.resources import cases_in
 from tests.app.web.admin.import_guide import COMMANDS, follow_guide
-from tests.distributions import HOME, SERVE, SOURCES
-from tests.distributions import run_command as _run
 from tests.docs.harness import PAGES, find_runnable
 from tests.documents.reading_word import every_text
-from tests.first_samples.outcomes import OUTCOMES, assert_outcome
-from tests.programs import require
-from tests.trials import draw, sizes, subset
+from tests.samples.first.outcomes import OUTCOMES, assert_outcome
+from tests.support.distributions import HOME, SERVE, SOURCES
+from tests.support.distributions import run_command as _run
+from tests.support.programs import require
+from tests.support.trials import draw, sizes, subset
 
 
 def _commit_sources(source: Path) -> str:

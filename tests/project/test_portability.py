@@ -16,7 +16,7 @@ from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.documents.papers import pdf
 from pbj_rules.runtime import resources
 
-HOME = Path(__file__).parents[1]
+HOME = Path(__file__).parents[2]
 POSIX_MODULES = "fcntl|grp|pty|pwd|resource|termios|tty"
 POSIX_NAMES = (
     r"os\.(?:chown|fork|get[a-z]*[gu]id|killpg|mkfifo|mknod|register_at_fork|sched_\w+|setsid|sysconf|uname)"

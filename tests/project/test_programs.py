@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.programs import require
+from tests.support.programs import require
 
 
 @pytest.mark.parametrize(("ci", "outcome"), [("", pytest.skip), ("true", pytest.fail)], ids=["local", "ci"])
@@ -29,7 +29,7 @@ def test_a_missing_program_is_reported_with_its_package(ci, outcome, monkeypatch
 def test_ci_demands_durable_rules_only_where_it_can_run(platform, version, outcome, reason, monkeypatch):
     monkeypatch.setenv("CI", "true")
     monkeypatch.setitem(sys.modules, "durable_rules_engine", None)
-    monkeypatch.setattr("tests.programs.sys", SimpleNamespace(platform=platform, version=version))
+    monkeypatch.setattr("tests.support.programs.sys", SimpleNamespace(platform=platform, version=version))
     with pytest.raises((pytest.skip.Exception, pytest.fail.Exception), match=reason) as raised:
         require("durable-rules")
     assert raised.type is outcome.Exception

@@ -4,8 +4,8 @@ import shutil
 
 import pytest
 
-from tests import pythons
-from tests.programs import write_program
+from tests.support import pythons
+from tests.support.programs import write_program
 
 
 @pytest.mark.parametrize("page", ["README.md", "tests/README.md", "docs/installation.md"])

@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 QUICK_TESTS = runpy.run_path(str(ROOT / "dev.py"))["QUICK_TESTS"]
 OTHER_LIBRARIES = (
     *("axe_playwright_python", "build", "celery", "mypy", "playwright", "schemathesis", "z3"),

@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from tests import trials
+from tests.support import trials
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 MODULE = """
 import pytest
-from tests.trials import subset
+from tests.support.trials import subset
 
 @pytest.mark.parametrize("seed", subset(range(100), [0], past_faults=[77]))
 def test_long(seed): ...

@@ -8,8 +8,8 @@ from tempfile import TemporaryDirectory
 
 from pbj_rules import Desk, with_values
 from pbj_rules.cli.init import write_office
-from tests.app.events.cases import AWARD, PRICE, monthly, tender, two_deliveries
-from tests.app.events.routes import REASON, StoredPackage
+from tests.app.workflow.events.cases import AWARD, PRICE, monthly, tender, two_deliveries
+from tests.app.workflow.events.routes import REASON, StoredPackage
 from tests.app.workflow.money import WHO
 from tests.releases.fixtures import HERE, pack
 

@@ -10,7 +10,7 @@ import sys
 from hashlib import sha256
 from pathlib import Path
 
-from tests.office.one_view.hosts import EARLIER, EXAMPLE, LISTED, TENDER, Host, ask_correction
+from tests.journeys.case_views.hosts import EARLIER, EXAMPLE, LISTED, TENDER, Host, ask_correction
 
 
 def dump_records():

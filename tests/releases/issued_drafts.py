@@ -10,7 +10,7 @@ from pbj_rules import Desk, with_values
 from pbj_rules.cli.init import write_office
 from tests.app.web.forms import load_sample
 from tests.releases.fixtures import pack
-from tests.reviewer import Draft
+from tests.support.reviewer import Draft
 
 WHO, DRAFT = "Staf", "rancangan-kontrak"
 SIGNED, UNSIGNED, REWORDED = 1, 2, 3

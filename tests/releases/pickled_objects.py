@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 
 from pbj_rules import Desk
 from pbj_rules.runtime.resources import rules_directory, templates_directory
-from tests.office.one_view.hosts import CHEAPER, EARLIER, EXAMPLE, TENDER, WHO, Host, create_office
+from tests.journeys.case_views.hosts import CHEAPER, EARLIER, EXAMPLE, TENDER, WHO, Host, create_office
 
 
 def name_folders(office_folder):

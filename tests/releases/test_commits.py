@@ -7,7 +7,7 @@ import pytest
 
 from pbj_rules.version import VERSION
 from tests.docs.harness import PAGES, ROOT
-from tests.programs import require
+from tests.support.programs import require
 
 ENTRIES = dict(re.findall(r"^## (\d\S+)\n\n(?:Commit `([0-9a-f]{40})`\n)?", PAGES["CHANGELOG.md"], re.MULTILINE))
 

@@ -13,6 +13,7 @@ import pytest
 from pbj_rules import Engine, Office, documents
 from pbj_rules.runtime.resources import default_profile
 from tests.compat.cases import remove_numbers
+from tests.support.office_fixtures import in_empty_folder  # noqa: F401
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 HERE = Path(__file__).parent
@@ -24,11 +25,6 @@ EXAMPLES = {
 COMPLETE = "pendaftaran-dengan-naskah-lengkap.yaml"  # each release's own sample
 # These need clusters. Later releases have the very same code, and test_pages.py runs it.
 APPLICATIONS = [f"data-engineers-{n}" for n in range(2, 6)]
-
-
-@pytest.fixture(autouse=True)
-def _in_empty_folder(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
 
 
 @pytest.fixture(params=["ca2de4e", "0be4d61"])

@@ -15,6 +15,7 @@ from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.issuing.consent import Caller, Consent, Demand
 from pbj_rules.store.counting.listing import SeriesListing
 from pbj_rules.store.units import Roster
+from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.releases.fixtures import HERE, RELEASES, unpack
 from tests.releases.full_office import (
     LATER,
@@ -27,8 +28,7 @@ from tests.releases.full_office import (
     list_papers,
     open_desk,
 )
-from tests.together.office import read_profile, write_profile
-from tests.trials import subset
+from tests.support.trials import subset
 
 EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES)
 # The ids of the packages that `build_office` adds since 0.3.0.

@@ -8,7 +8,8 @@ from attrs import evolve
 from pbj_rules import InputError
 from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.office.layout import STORE
-from tests.app.events.cases import (
+from tests.app.offices import restore_store
+from tests.app.workflow.events.cases import (
     AGENDA,
     AWARD,
     MEETING,
@@ -24,8 +25,7 @@ from tests.app.events.cases import (
     sanction,
     sign,
 )
-from tests.app.events.routes import StoredPackage
-from tests.app.offices import restore_store
+from tests.app.workflow.events.routes import StoredPackage
 from tests.documents.reading_word import whole_text
 from tests.office.old_folders import restore_desk
 from tests.releases import half_corrected as old

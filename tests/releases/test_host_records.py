@@ -10,7 +10,7 @@ import pytest
 
 from pbj_rules.inputs.formats import VERSIONS
 from tests.documents.reading_word import whole_text
-from tests.office.one_view.hosts import AWARD, EXAMPLE, FIRST, SECOND, TENDER, Host, read_winner
+from tests.journeys.case_views.hosts import AWARD, EXAMPLE, FIRST, SECOND, TENDER, Host, read_winner
 
 FOLDER = Path(__file__).parent / "hosts"
 

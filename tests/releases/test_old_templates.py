@@ -10,7 +10,7 @@ from pbj_rules.documents import TemplateFolder, check_templates
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import HERE, unpack
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 @pytest.fixture(scope="module")

@@ -4,11 +4,11 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.engine.result import FALSE_PREMISE
-from tests.app.events.cases import NEW_ACCOUNT, NEW_BANK
-from tests.app.events.routes import StoredPackage
+from tests.app.workflow.events.cases import NEW_ACCOUNT, NEW_BANK
+from tests.app.workflow.events.routes import StoredPackage
 from tests.app.workflow.money import CLERICAL, WHO
 from tests.documents.reading_word import whole_text
-from tests.office.answers.routes import list_levels, list_tasks
+from tests.journeys.awaited_answers.routes import list_levels, list_tasks
 from tests.office.old_folders import restore_desk
 from tests.releases.fixtures import unpack
 from tests.releases.open_contracts import AMENDED, AWARD, GOODS, LATE, NET_PRICES, PAID, WORKS

@@ -14,7 +14,7 @@ from pbj_rules.runtime.resources import default_profile
 from tests.app.web.application import KEY
 from tests.docs.data_examples import RUNNERS, run_beside
 from tests.docs.harness import FENCE, PAGES, PageRunner
-from tests.trials import subset
+from tests.support.trials import subset
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
 

@@ -7,7 +7,7 @@ import pytest
 from tests.app.records.purchases import buy
 from tests.releases.fixtures import RELEASES, unpack
 from tests.releases.full_office import LATER, WHO, open_desk
-from tests.trials import subset
+from tests.support.trials import subset
 
 WITH_CONTRACT = RELEASES[1:]  # the first has no paid contract
 pytestmark = pytest.mark.parametrize("release", subset(WITH_CONTRACT, [WITH_CONTRACT[0], WITH_CONTRACT[-1]]))

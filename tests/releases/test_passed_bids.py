@@ -5,7 +5,7 @@ import re
 from tests.documents.reading_word import whole_text
 from tests.office.old_folders import restore_desk
 from tests.releases.full_office import WHO
-from tests.trials import sizes
+from tests.support.trials import sizes
 
 LATER = ["ba-klarifikasi-negosiasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang", "laporan-hasil-pemilihan"]
 

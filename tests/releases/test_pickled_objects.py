@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import Desk, Office, PaperState
 from tests.documents.reading_word import whole_text
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     AWARD,
     EARLIER,
     FIRST,

@@ -9,8 +9,8 @@ from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.setup import create_blank_office
+from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.releases.fixtures import RELEASES, unpack
-from tests.together.office import read_profile, write_profile
 
 DAY = date(2026, 12, 14)
 NEW_PAPERS = ["sk-ppk", "cek-anggaran", "rancangan-kontrak", "laporan-pendampingan", "ba-penjelasan-kualifikasi"]

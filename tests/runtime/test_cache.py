@@ -8,7 +8,7 @@ import pytest
 from pbj_rules.runtime import cache
 from pbj_rules.runtime.file_views import read_bytes
 from pbj_rules.runtime.resources import list_files
-from tests.users import ordinary_user, public_folder
+from tests.support.users import ordinary_user, public_folder
 
 
 def test_eviction_spares_files_that_the_cache_did_not_write(tmp_path, monkeypatch):

@@ -15,7 +15,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import samples_directory
-from tests.trials import subset
+from tests.support.trials import subset
 
 CASE = samples_directory() / "prakualifikasi" / "gagal-hanya-dua-yang-lulus.yaml"
 SMALL = Path(__file__).parents[2] / "docs" / "contoh" / "kecamatan-misal"

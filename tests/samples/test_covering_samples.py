@@ -1,6 +1,6 @@
 """The samples that tests of papers leave out show nothing of their own."""
 
-from tests.covering_samples import COVERING, collect_traits
+from tests.support.covering_samples import COVERING, collect_traits
 
 
 def test_the_covering_samples_show_all_that_the_others_show():

@@ -9,8 +9,8 @@ import pytest
 
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import cases_in, samples_directory
-from tests.first_samples.outcomes import OUTCOMES, assert_outcome
-from tests.yaml_files import load_yaml
+from tests.samples.first.outcomes import OUTCOMES, assert_outcome
+from tests.support.yaml_files import load_yaml
 
 FOLDER = samples_directory() / "mulai"
 

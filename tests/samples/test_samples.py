@@ -16,7 +16,7 @@ from pbj_rules.engine.result import Result
 from pbj_rules.inputs import read_file
 from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, default_profile, samples_directory
 from tests.documents.cases import SAMPLE_CASES, full_case, name_papers
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 SAMPLES = samples_directory()
 

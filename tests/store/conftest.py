@@ -10,13 +10,12 @@ from sqlalchemy import LargeBinary, NullPool, create_engine, insert
 
 from pbj_rules import Desk, Engine, Office
 from pbj_rules.documents import NumberSource, Paper, Profile, render_papers
-from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.runtime.resources import default_profile
 from pbj_rules.store import Store
-from tests.databases import STORE_KINDS
 from tests.office.stores import NOW, SPLIT, read_tables
 from tests.releases.fixtures import unpack
-from tests.trials import subset
+from tests.support.databases import STORE_KINDS
+from tests.support.office_fixtures import profile_as_office  # noqa: F401
+from tests.support.trials import subset
 
 Render = Callable[..., tuple[Paper, ...]]
 
@@ -29,11 +28,6 @@ def quick_on(kind: str) -> pytest.MarkDecorator:
 @pytest.fixture
 def store(address: str) -> Store:
     return Store(address, timeout=10)
-
-
-@pytest.fixture(scope="session")
-def office() -> Profile:
-    return Profile.from_file(default_profile(), SHIPPED)
 
 
 @pytest.fixture

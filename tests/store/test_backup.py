@@ -18,7 +18,7 @@ from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.location import remember_store
 from pbj_rules.store import Store, copying
 from pbj_rules.store.tables import TABLES
-from tests.office.store.letters import letter, numbers_in, take, unnumbered
+from tests.store.letters import letter, numbers_in, take, unnumbered
 
 OWN = (
     *("profil.yaml", "daftar-hitam.json", "definisi.yaml", "impor.yaml", "isian.yaml", "dasar.json", "wewenang.yaml"),
@@ -166,9 +166,9 @@ def test_backup_is_a_working_store():
     assert restore("b", "baru").counts["nomor"] == 2
 
 
-@pytest.mark.parametrize("old", ["office/store/lama/register-2.sqlite", "releases/0be4d61/kantor/berkas.sqlite"])
+@pytest.mark.parametrize("old", ["support/old_stores/register-2.sqlite", "releases/0be4d61/kantor/berkas.sqlite"])
 def test_earlier_backup_restores_and_stays_unchanged(old, address):
-    original = (Path(__file__).parents[2] / old).read_bytes()
+    original = (Path(__file__).parents[1] / old).read_bytes()
     write("lama", original)
     assert "tidak memuat profil" in restore("lama", "baru", address).notes[0]
     back_up(Office.open(register="lama"), "b")
@@ -180,7 +180,7 @@ def test_earlier_backup_restores_and_stays_unchanged(old, address):
 
 
 def test_earlier_backup_with_a_damaged_paper_is_refused():
-    shutil.copy(Path(__file__).parents[2] / "releases/0be4d61/kantor/berkas.sqlite", "b")
+    shutil.copy(Path(__file__).parents[1] / "releases/0be4d61/kantor/berkas.sqlite", "b")
     execute("UPDATE terbit SET isi = substr(isi, 1, 3000) WHERE id = 1")
     with pytest.raises(InputError, match=r"naskah terbit .* rusak"):
         restore("b", "baru")

@@ -12,8 +12,8 @@ from pbj_rules.app.desk import Desk, StaleError
 from pbj_rules.app.packages.package import Package
 from pbj_rules.errors import InputError
 from pbj_rules.store import Store
-from tests.office.store.conftest import quick_on
-from tests.office.store.letters import unnumbered
+from tests.store.conftest import quick_on
+from tests.store.letters import unnumbered
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 BUDI, SITI = "Budi Contoh", "Siti Contoh"

@@ -5,14 +5,14 @@ from threading import Barrier, get_ident
 
 import pytest
 from sqlalchemy import Engine, event
-from starlette.testclient import TestClient
 
 from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.editor import papers
 from pbj_rules.cli.init import write_office
-from tests.app.web.application import ADDRESS, KEY, NOW, create_app
-from tests.staff import load_tender
+from tests.app.web.application import NOW
+from tests.support.desk_fixtures import key_as_client  # noqa: F401
+from tests.support.staff import load_tender
 
 CHANGED = "sampai koreksinya terbit"
 
@@ -24,11 +24,6 @@ def desk(address, tmp_path):
     desk = Desk(lambda: office, lambda: NOW)
     desk.begin(load_tender(), "Staf")
     return desk
-
-
-@pytest.fixture
-def client(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
 
 
 def save(client, number, text, before):

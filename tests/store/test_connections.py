@@ -9,7 +9,7 @@ from sqlalchemy.exc import ResourceClosedError
 from pbj_rules.errors import StoreUnavailableError
 from pbj_rules.store import Store
 from pbj_rules.store.connections import share_connections
-from tests.office.store.letters import letter, numbers_in, take
+from tests.store.letters import letter, numbers_in, take
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.main import main
 from pbj_rules.store import SignOff, Store
-from tests.office.store.letters import letter, take, unnumbered
+from tests.store.letters import letter, take, unnumbered
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 

@@ -13,7 +13,7 @@ from pbj_rules.store import Store
 from pbj_rules.store.callers import Credential
 from pbj_rules.store.copying import copy_tables
 from pbj_rules.store.events import EventLog, commit_events
-from tests.office.store.conftest import quick_on
+from tests.store.conftest import quick_on
 
 KEY = Credential("program", nama="SIM")
 NOW = datetime(2020, 4, 1, tzinfo=UTC)

@@ -15,8 +15,8 @@ from pbj_rules.store import Store
 from tests.documents.cases import MADE
 from tests.documents.reading_word import whole_text
 from tests.office.processes import RENDER, child, finish, kill, until
-from tests.office.store.conftest import Render, quick_on
-from tests.office.store.letters import numbers_in, unnumbered
+from tests.store.conftest import Render, quick_on
+from tests.store.letters import numbers_in, unnumbered
 
 FIRST, SECOND = "027/1/BAPP/PBJ/IV/2020", "027/2/BAPP/PBJ/IV/2020"
 

@@ -14,7 +14,7 @@ from pbj_rules import InputError, StoreUnavailableError
 from pbj_rules.runtime.sqlite_files import copy_file
 from pbj_rules.store import Store
 from pbj_rules.store.addresses import parse_address
-from tests.office.store.letters import letter, numbers_in
+from tests.store.letters import letter, numbers_in
 
 on_postgresql = pytest.mark.parametrize("address", ["postgresql"], indirect=True)
 EXECUTE = "import sqlite3, sys; c = sqlite3.connect(sys.argv[1]); c.executescript(sys.argv[2]); c.close()"

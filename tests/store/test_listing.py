@@ -14,9 +14,9 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.store.package_list.listing import Filter
 from pbj_rules.store.package_list.listing_tables import LISTING, WORDS
 from pbj_rules.store.package_list.summaries import extract_columns
-from tests.office.store.conftest import quick_on
+from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.office.stores import CASE, NOW
-from tests.together.office import read_profile, write_profile
+from tests.store.conftest import quick_on
 
 ROAD = {
     "nama": "Jalan Café 100% (Tahap_II)",

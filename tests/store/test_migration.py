@@ -13,7 +13,7 @@ from pbj_rules.office.series import report_series
 from tests.office.series import HEALTH, NAME, REQUEST, edit_profile, make_case, take_next
 from tests.office.stores import SPLIT, read_tables
 from tests.releases.fixtures import unpack
-from tests.trials import sizes
+from tests.support.trials import sizes
 
 # Forks a migration for every nth statement that writes, and kills it there; then one just before its commit.
 KILL = """

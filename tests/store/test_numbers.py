@@ -19,9 +19,9 @@ from pbj_rules.store import Store
 from tests.documents.cases import MADE, full_case
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import highlighted
-from tests.office.store.conftest import Render, quick_on
-from tests.office.store.letters import letter, numbers_in, take, unnumbered
-from tests.yaml_files import load_yaml
+from tests.store.conftest import Render, quick_on
+from tests.store.letters import letter, numbers_in, take, unnumbered
+from tests.support.yaml_files import load_yaml
 
 TENDER = MADE["tender"]
 OURS = "Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kabupaten Balangan"

@@ -13,9 +13,9 @@ from pbj_rules import InputError
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.backup import back_up, restore
 from tests.app.rule_edits import BROKEN, WHO, extend_template, open_desk, set_rules
-from tests.trials import subset
+from tests.support.trials import subset
 
-CASE = yaml.safe_load((Path(__file__).parents[2] / "releases/kasus.yaml").read_text(encoding="utf-8"))
+CASE = yaml.safe_load((Path(__file__).parents[1] / "releases/kasus.yaml").read_text(encoding="utf-8"))
 NEW_QUESTION = {
     "fakta.yaml": "fakta: [{id: izin, judul: Izin Sekda, tipe: ya-tidak, pertanyaan: 'Diizinkan?'}]",
     "persiapan.yaml": """

@@ -21,10 +21,10 @@ from pbj_rules.documents.papers.letters import Package
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import Store, opening
-from tests.office.store.letters import letter, numbers_in, take
+from tests.store.letters import letter, numbers_in, take
 
 # Made by pbj-rules as it was: the second was killed before it could say that the papers of `jalan` were written.
-REGISTERS = Path(__file__).parent / "lama"
+REGISTERS = Path(__file__).parents[1] / "support/old_stores"
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 
 

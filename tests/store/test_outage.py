@@ -13,7 +13,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.location import remember_store
 from pbj_rules.store import Store
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
-from tests.office.store.letters import letter, take
+from tests.store.letters import letter, take
 
 
 @contextmanager

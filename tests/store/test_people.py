@@ -11,7 +11,7 @@ from sqlalchemy import select
 from pbj_rules.errors import InputError
 from pbj_rules.store import Person, Store
 from pbj_rules.store.tables import KEYS, PEOPLE
-from tests.office.store.conftest import quick_on
+from tests.store.conftest import quick_on
 
 NOW, DAY = datetime(2020, 4, 1, 9, 30, tzinfo=UTC), timedelta(days=1)
 

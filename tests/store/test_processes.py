@@ -17,9 +17,9 @@ from tests.documents.cases import MADE
 from tests.documents.conftest import text_of_paper
 from tests.documents.reading_word import whole_text
 from tests.office.processes import RENDER, child, finish, kill, until
-from tests.office.store.conftest import Render, quick_on
-from tests.office.store.letters import letter, numbers_in, take, unnumbered
-from tests.trials import scale, subset
+from tests.store.conftest import Render, quick_on
+from tests.store.letters import letter, numbers_in, take, unnumbered
+from tests.support.trials import scale, subset
 
 TENDER = MADE["tender"]
 

@@ -11,7 +11,6 @@ from sqlalchemy import NullPool, create_engine
 from pbj_rules import Office
 from pbj_rules.app.admin.blacklist import import_blacklist
 from pbj_rules.app.admin.templates import put_back, take_in, templates_of
-from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.errors import StoreUnavailableError
 from pbj_rules.office import health
@@ -22,14 +21,9 @@ from tests.app.admin.proposals import QUORUM
 from tests.app.rule_edits import WHO, open_desk
 from tests.app.web.admin.letters import LETTER
 from tests.office.stores import read_tables
+from tests.support.office_fixtures import new_folder  # noqa: F401
 
 RECEIPT = (templates_directory() / "kuitansi.docx").read_bytes()
-
-
-@pytest.fixture
-def folder(tmp_path):
-    write_office(tmp_path / "kantor")
-    return tmp_path / "kantor"
 
 
 def read_state(desk):

@@ -24,7 +24,7 @@ from pbj_rules.store import Store
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.records.cases import CASE
 from tests.office.series import HEALTH, issue, print_units
-from tests.office.store.letters import letter, take
+from tests.store.letters import letter, take
 
 DOUBT = "mungkin sudah pernah terbit"
 

@@ -15,7 +15,7 @@ from pbj_rules.office.series import add_unit_name, continue_series, report_serie
 from pbj_rules.store.tables import NUMBERS
 from pbj_rules.values.names import fold_name, fold_number
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, issue, print_units, take_next
-from tests.office.store.letters import letter, take
+from tests.store.letters import letter, take
 
 NOW = datetime(2020, 4, 1, tzinfo=UTC)
 

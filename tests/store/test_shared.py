@@ -15,8 +15,8 @@ from pbj_rules.runtime.jobs import MAX_RUNNING
 from pbj_rules.store.copying import count_rows
 from pbj_rules.store.shared.jobs import JobBoard
 from tests.app.web.admin.imports import SIRUP, fields
-from tests.office.store.conftest import quick_on
 from tests.office.stores import PATTERN, poll
+from tests.store.conftest import quick_on
 
 postgresql_only = pytest.mark.parametrize("address", ["postgresql"], indirect=True)
 

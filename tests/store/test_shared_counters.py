@@ -11,16 +11,16 @@ import docx
 import pytest
 
 from pbj_rules import Desk, InputError, Office
-from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
 from pbj_rules.office.series import continue_series, report_series
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store.counting.case_numbers import CaseNumbers
+from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.office.series import HEALTH, take_next
 from tests.office.stores import NOW
-from tests.together.office import read_profile, write_profile
-from tests.trials import subset
+from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
+from tests.support.trials import subset
 
 ONE_BOOK, BY_UNIT = "000.3/{urut}/{tahun}", "000.3.3/{urut}/{unit}/{tahun}"
 TENDER = samples_directory() / "proses-utama/tender-yang-diketik.yaml"
@@ -29,12 +29,6 @@ PLACEHOLDERS = ("{kode}", "{unit}", "{pokja}", "{bulan}", "{bulan_romawi}", "{ta
 # Each is issued from a bare case: one under the office's letterhead, two under the department's.
 NOTES = {"nota-kantor": "kantor", "nota-dinas": "perangkat-daerah", "memo-dinas": "perangkat-daerah"}
 ANNEX = {"nomor-ganda": "Lampiran memakai nomor naskah induknya"}
-
-
-@pytest.fixture
-def folder(same_path):
-    write_office(same_path / "kantor")
-    return same_path / "kantor"
 
 
 def open_with(folder, pattern, register=None, **more):

@@ -20,8 +20,8 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
 from pbj_rules.store import Change
-from tests.databases import postgresql_program
-from tests.trials import scale
+from tests.support.databases import postgresql_program
+from tests.support.trials import scale
 
 NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
 pytestmark = [

@@ -14,7 +14,7 @@ from pbj_rules.inputs.migrations.folders import _copy_folders
 from pbj_rules.runtime import sqlite_files
 from pbj_rules.store import Store
 from pbj_rules.store.connections import share_connections
-from tests.office.store.letters import letter, take
+from tests.store.letters import letter, take
 
 FILE = "k/berkas.sqlite"
 

@@ -14,7 +14,7 @@ from benchmarks.load.servers import list_spawned
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.office.stores import PATTERN, poll
-from tests.trials import subset
+from tests.support.trials import subset
 
 PBJ = "from pbj_rules.cli.main import main; raise SystemExit(main())"
 

@@ -1,6 +1,6 @@
 """The samples that tests of papers run on: every filled one, and enough of the others to show all that those show.
 
-`python -m tests.covering_samples` chooses them again, as part of `dev.py refresh`.
+`python -m tests.support.covering_samples` chooses them again, as part of `dev.py refresh`.
 """
 
 from pathlib import Path

@@ -7,7 +7,7 @@ import subprocess
 from itertools import count
 from pathlib import Path
 
-from tests.programs import require
+from tests.support.programs import require
 
 DATABASE_NUMBERS = count(1)
 STORE_KINDS = ("sqlite", "postgresql")

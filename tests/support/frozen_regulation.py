@@ -8,7 +8,7 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
-from tests.spoiling import reword
+from tests.support.spoiling import reword
 
 FROZEN = Path(__file__).with_name("peraturan-uji")
 MAIN = "01-proses-utama.yaml"

@@ -6,7 +6,7 @@ import re
 from typing import Any, Final
 
 from pbj_rules.runtime.resources import cases_in, samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 _LATER_LAW: Final = re.compile(r"^regulasi: (?!perbup-balangan-21-2020\b)", re.MULTILINE)
 PERBUP_SAMPLES: Final = [

@@ -38,7 +38,7 @@ def find_durable_rules():
         return None
 
 
-CLIENTS = Path(__file__).parent / "app/web/clients"
+CLIENTS = Path(__file__).parents[1] / "app/web/clients"
 # The headless shell needs half the CPU time of a whole browser.
 BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 # name: how to find it, how to get it on Debian or Ubuntu

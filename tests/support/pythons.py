@@ -1,6 +1,6 @@
 """The supported versions of Python, and their interpreters. Needs only the standard library.
 
-`python3 -m tests.pythons` prints the path of the newest, which it installs if need be.
+`python3 -m tests.support.pythons` prints the path of the newest, which it installs if need be.
 """
 
 import re
@@ -9,7 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 PROBE = "import ensurepip, sys, venv; print(*sys.version_info[:2], sep='.')"
 
 

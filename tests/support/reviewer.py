@@ -9,7 +9,7 @@ from docx.text.paragraph import Paragraph
 
 from pbj_rules.documents.ooxml.markup import w
 from tests.documents.libreoffice import convert
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 
 def load_short_case():

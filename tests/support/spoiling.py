@@ -14,7 +14,7 @@ from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
-from tests.yaml_files import dump_yaml, load_yaml
+from tests.support.yaml_files import dump_yaml, load_yaml
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 

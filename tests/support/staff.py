@@ -13,7 +13,7 @@ from pbj_rules.office.layout import STORE
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import people
 from tests.app.offices import restore_store
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 UNIT, GROUP, OTHER_GROUP = "Dinas Kesehatan", "Kelompok Kerja Pemilihan 1", "Kelompok Kerja Pemilihan 2"
 PASSWORD = "sandi-yang-panjang"

@@ -12,7 +12,7 @@ from pathlib import Path
 from pbj_rules import Office
 from pbj_rules.audit.mutation.effects import effects
 
-SCOPE = Path(__file__).parents[1] / "docs" / "installation.md"
+SCOPE = Path(__file__).parents[2] / "docs/installation.md"
 _IN_SCOPE = ("rows", "decisions", "branches", "recorded anomalies", "checks", "templates")
 
 

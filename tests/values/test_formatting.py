@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from pbj_rules.values import formatting
 from pbj_rules.values.npwp import restore_npwp
 from pbj_rules.values.number_words import find_numbers
-from tests.trials import examples
+from tests.support.trials import examples
 
 ONES = ["nol", "satu", "dua", "tiga", "empat", "lima", "enam", "tujuh", "delapan", "sembilan", "sepuluh", "sebelas"]
 SCALES = {"triliun": 10**12, "miliar": 10**9, "juta": 10**6, "ribu": 10**3, "": 1}

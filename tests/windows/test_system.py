@@ -22,7 +22,7 @@ from tests.documents.writing_word import line, word_file
 
 pytestmark = pytest.mark.skipif(sys.platform != "win32", reason="needs Windows")
 
-OLD_WORKBOOK = Path(__file__).parents[1] / "office/importing/inputs/rencana-lama.xls"
+OLD_WORKBOOK = Path(__file__).parents[1] / "support/imported_tables/rencana-lama.xls"
 ODS = (
     '<office:document-content xmlns:office="urn:oasis:names:tc:opendocument:xmlns:office:1.0"><office:body>'
     '<office:spreadsheet><table:table table:name="Désa"><table:table-row>'

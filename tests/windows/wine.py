@@ -7,7 +7,7 @@ import time
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from tests.programs import require
+from tests.support.programs import require
 from windows.interpreter import create_pinned_environment
 from windows.release import CACHE
 

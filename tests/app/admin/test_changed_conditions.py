@@ -11,7 +11,7 @@ from pbj_rules.app.admin.rule_targets import find_target, parse_change
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.office.rule_edits import add_change
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 DAY = date(2020, 5, 1)
 CITED = "Perbup 9/2020"

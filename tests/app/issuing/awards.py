@@ -1,6 +1,6 @@
 """A tender's issued award, and what changes its bidders' results."""
 
-from tests.documents.bidders.tender import load_award
+from tests.documents.fields.bidders.tender import load_award
 
 WHO = "Pokja"
 RESULTS = {f"penyedia[{number}].penawaran.memenuhi": "ya" for number in (1, 2, 4, 5)}

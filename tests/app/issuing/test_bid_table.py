@@ -9,15 +9,11 @@ from pbj_rules.app.packages.work import find_work
 from pbj_rules.engine.result import FALSE_PREMISE
 from tests.app.issuing.awards import RESULTS, WHO, correct_award, issue_award
 from tests.app.issuing.stages import Screen, open_stage
-from tests.documents.bidders.tender import NAMES, load_award, load_tender
+from tests.documents.fields.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY, registration
-from tests.trials import subset
-
-
-@pytest.fixture
-def desk(award_desk):
-    return award_desk
+from tests.support.desk_fixtures import desk_with_award  # noqa: F401
+from tests.support.trials import subset
 
 
 def read_bid(desk, number):

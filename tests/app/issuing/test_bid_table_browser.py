@@ -7,13 +7,9 @@ from tests.app.issuing.awards import WHO
 from tests.app.web.application import KEY
 from tests.app.web.servers import serve
 from tests.app.web.stage_clerk import StageClerk
-from tests.documents.bidders.tender import INPUTS, NAMES, load_award
+from tests.documents.fields.bidders.tender import INPUTS, NAMES, load_award
 from tests.documents.reading_word import whole_text
-
-
-@pytest.fixture
-def desk(award_desk):
-    return award_desk
+from tests.support.desk_fixtures import desk_with_award  # noqa: F401
 
 
 @pytest.mark.needs("Chromium")

@@ -32,9 +32,9 @@ from tests.app.issuing.contract_stories import (
 from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import NOW, WHO
-from tests.covering_samples import SAMPLES
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 REPLACEMENT = bond("pelaksanaan", "JP-2", 50_000_000, "2024-04-01", "2024-12-31", sifat="pengganti")
 CASHING_TASK = "Pencairan jaminan pelaksanaan"

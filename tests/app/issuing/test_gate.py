@@ -27,9 +27,9 @@ from tests.app.records.purchases import buy
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, plan, row
-from tests.documents.bidders.tender import INPUTS, load_award
+from tests.documents.fields.bidders.tender import INPUTS, load_award
 from tests.documents.fields.payments import prepare
-from tests.trials import subset
+from tests.support.trials import subset
 
 # The command and the library read the real clock.
 TODAY = date.today()

@@ -10,8 +10,8 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.office.issuing.doubts import UNPAID
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import WHO, Story, bond, contract, read_amounts
-from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
+from tests.support.covering_samples import SAMPLES
 
 DOUBT = "jaminan-perlu-dipastikan"
 CONFIRMED = {"jawaban_penerbit": "benar"}

@@ -5,12 +5,8 @@ import pytest
 from pbj_rules import with_values
 from tests.app.issuing.awards import RESULTS, WHO
 from tests.app.issuing.stages import Screen, open_stage
-from tests.documents.bidders.tender import load_award
-
-
-@pytest.fixture
-def desk(award_desk):
-    return award_desk
+from tests.documents.fields.bidders.tender import load_award
+from tests.support.desk_fixtures import desk_with_award  # noqa: F401
 
 
 def test_the_form_has_a_row_for_each_bid_that_was_counted(desk, client):

@@ -6,7 +6,7 @@ from starlette.testclient import TestClient
 from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.application import ADDRESS, create_app
-from tests.staff import staff_office
+from tests.support.staff import staff_office
 
 
 @pytest.fixture

@@ -1,7 +1,7 @@
 """Choosing "Tidak dievaluasi" on a stage's page, and taking it back."""
 
 from tests.app.issuing.stages import open_stage
-from tests.documents.bidders.ranked_bids import FAILED, tender
+from tests.documents.fields.bidders.ranked_bids import FAILED, tender
 from tests.documents.reading_word import whole_text
 
 PASSED = [{"memenuhi": True}] * 3

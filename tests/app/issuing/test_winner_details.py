@@ -7,8 +7,9 @@ from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.winner_details import list_details
 from tests.app.issuing.awards import import_list
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered, read_words
-from tests.documents.bidders.tender import NAMES, load_tender
-from tests.trials import subset
+from tests.documents.fields.bidders.tender import NAMES, load_tender
+from tests.support.desk_fixtures import desk_with_award  # noqa: F401
+from tests.support.trials import subset
 
 ACCOUNT = {"bank": "Bank Lama", "nomor": "111"}
 AGENT = {"nama": "Umar Rekaan", "jabatan": "Direktur"}
@@ -27,11 +28,6 @@ DETAILS = {
 }
 RECORD = {"penyedia[1].rekening": ACCOUNT, "penyedia[1].wakil": AGENT, "penyedia[1].alamat": "Jalan Lama"}
 NEW_WINNER = {"penyedia[2].penawaran.gugur": None, "penyedia[2].penawaran.tahap_gugur": None}
-
-
-@pytest.fixture
-def desk(award_desk):
-    return award_desk
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from pbj_rules import InputError, with_values
 from pbj_rules.office.edit_cache import EditCaches
 from tests.app.packages.edits import choose_edit, list_printed
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered
-from tests.trials import scale, sizes, subset
+from tests.support.trials import scale, sizes, subset
 
 SANCTION = {"nama": "PT Contoh Enam", "npwp": "00.666.777.8-735.000", "mulai": "2020-08-05", "selesai": "2021-08-01"}
 EVALUATION_DAY = "isian.ba-evaluasi.tanggal"

@@ -12,7 +12,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.duties import Duties
-from tests.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
+from tests.support.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 
 TENDER, DISPUTE = 1, 2
 SECRETS = re.compile(r"512\.?000\.?000|2\.?318\.?000\.?000|merek bulan Juni|2\.138\.181\.818")

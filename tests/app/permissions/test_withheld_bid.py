@@ -9,7 +9,7 @@ from pbj_rules import with_values
 from tests.app.direct_contracts import build_contract
 from tests.app.packages_in_work import WHO, load_unnumbered, read_words
 from tests.app.web.accounts import connect
-from tests.staff import staff_office
+from tests.support.staff import staff_office
 
 DAY = "2026-11-02"
 BID, UNIT_PRICE = "88.800.000", "2.220.000"

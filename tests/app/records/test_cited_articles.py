@@ -9,7 +9,7 @@ import pytest
 from tests.app.packages_in_work import WHO
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words
-from tests.covering_samples import SAMPLES
+from tests.support.covering_samples import SAMPLES
 
 CITATION = re.compile(r"Pasal \d+\w?(?:(?!Pasal|Perpres|Perbup|Peraturan)[^.;“”]){0,70}Perpres (?:46/2025|12/2021)")
 

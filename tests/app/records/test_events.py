@@ -17,7 +17,7 @@ from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.application import NOW
 from tests.docs.harness import find_blocks
 from tests.releases.fixtures import unpack
-from tests.staff import UNIT, load_tender, staff_office
+from tests.support.staff import UNIT, load_tender, staff_office
 
 CASE = {"kasus": "obat", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 

@@ -26,8 +26,9 @@ from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.records.purchases import buy, date_purchase
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
-from tests.staff import staff_office
-from tests.yaml_files import load_yaml
+from tests.support.desk_fixtures import desk_for_purchases  # noqa: F401
+from tests.support.staff import staff_office
+from tests.support.yaml_files import load_yaml
 
 TWICE = Path(__file__).with_name("inputs") / "termin-dobel.yaml"
 NOTICED = "Yang terdahulu"
@@ -43,11 +44,6 @@ SUPPLIERS = [
 ]
 NUMBERS = ("F-{}", "f-{}", "F - {}", "No. F-{}", "Nomor: F-{}", "Nota no.f-{}")
 DATES = (" tanggal 3 Oktober {}", " tgl. 03/10/{}", ", 3 Okt {}", " tanggal {}-10-03", " (3-10-{})", "")
-
-
-@pytest.fixture
-def desk(desk):
-    return evolve(desk, now=lambda: NOW)
 
 
 @pytest.fixture

@@ -22,8 +22,8 @@ from tests.app.web.application import NOW
 from tests.documents.fields.payments import prepare
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import unpack
-from tests.staff import load_tender, staff_office
-from tests.trials import subset
+from tests.support.staff import load_tender, staff_office
+from tests.support.trials import subset
 
 SWAKELOLA = "swakelola/swakelola-tipe-iii-lengkap"
 PAYING = ("kuitansi", "ba-uang-muka", "ba-pembayaran", "pembayaran-swakelola")

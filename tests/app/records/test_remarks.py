@@ -15,8 +15,8 @@ from pbj_rules.cli.main import main
 from tests.app.offices import borrow_office
 from tests.app.records.refusals import refuse
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.reviewer import Draft, load_short_case
-from tests.staff import staff_office
+from tests.support.reviewer import Draft, load_short_case
+from tests.support.staff import staff_office
 
 
 @pytest.fixture

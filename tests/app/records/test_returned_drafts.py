@@ -4,7 +4,7 @@ from pathlib import Path
 
 from pbj_rules import Office
 from tests.app.offices import borrow_office
-from tests.staff import staff_office
+from tests.support.staff import staff_office
 
 INPUTS = Path(__file__).parent / "inputs"
 SAMPLE = Path(__file__).parents[3] / "samples/pengadaan-langsung/spk-lengkap-barang.yaml"

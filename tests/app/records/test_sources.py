@@ -4,7 +4,7 @@ from lxml.html import fromstring
 
 from tests.app.packages_in_work import WHO
 from tests.documents.reading_word import whole_text
-from tests.office.guesses.cases import load_sample
+from tests.journeys.guesses.cases import load_sample
 
 
 def test_a_national_rule_stands_beside_its_article(desk, program):

@@ -8,7 +8,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy, date_purchase
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 CONTRADICTING = Path(__file__).with_name("inputs") / "npwp-dan-tanpa-npwp.yaml"
 CONTRADICTION = "padahal NPWP atau NIK-nya tertulis"

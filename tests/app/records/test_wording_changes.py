@@ -10,8 +10,8 @@ from pbj_rules import Desk
 from tests.app.offices import borrow_office
 from tests.documents.papers.samples import load_sample
 from tests.documents.reading_word import whole_text
-from tests.reviewer import Draft
-from tests.trials import subset
+from tests.support.reviewer import Draft
+from tests.support.trials import subset
 
 TRAINING = "Penyedia melatih tiga teknisi sebelum serah terima."
 END = "sanksi daftar hitam<.>"

@@ -16,7 +16,7 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.clock import fix_clock
 from tests.app.web.servers import serve, serving
 from tests.app.web.viewports import DESK
-from tests.staff import staff_office
+from tests.support.staff import staff_office
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
@@ -28,7 +28,7 @@ REFUSALS = re.compile(r"status of (404|409|422)")
 
 @pytest.fixture(autouse=True)
 def cheap_passwords(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Lower the cost of scrypt; tests/office/store/test_people.py runs the real one."""
+    """Lower the cost of scrypt; tests/store/test_people.py runs the real one."""
     monkeypatch.setattr(people, "_COST", (16, 8, 1))
 
 

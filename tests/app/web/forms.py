@@ -4,7 +4,7 @@ from collections import defaultdict
 
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.issuing.stages import Screen
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 def load_sample(name):

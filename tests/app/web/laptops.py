@@ -1,7 +1,7 @@
 """A small procurement whose forms have blanks and proposals."""
 
 from tests.app.packages_in_work import WHO
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 AGREED = {
     "katalog_elektronik": "tidak-tersedia",

@@ -9,7 +9,7 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Locator, Page, expect
 
 from tests.app.web.viewports import DESK, PHONE, TABLET
-from tests.trials import subset
+from tests.support.trials import subset
 
 pytestmark = pytest.mark.needs("Chromium")
 

@@ -19,8 +19,8 @@ from pbj_rules.documents.ooxml.wording import paragraphs_in
 from tests.app.web.application import KEY
 from tests.app.web.viewports import photograph
 from tests.docs.harness import ROOT, find_blocks
-from tests.programs import CLIENTS, require
-from tests.staff import load_tender
+from tests.support.programs import CLIENTS, require
+from tests.support.staff import load_tender
 
 BLOCKS = find_blocks("docs/integration/packages.md")
 BEARER = {"Authorization": f"Bearer {KEY}"}

@@ -1,7 +1,7 @@
 """Over HTTP a decision names its papers, by the names that download them."""
 
 from tests.documents.reading_word import whole_text
-from tests.office.decision_papers.cases import FAILED, FAILURE, SHORT
+from tests.office.hosting.cases import FAILED, FAILURE, SHORT
 
 
 def test_an_evaluation_names_the_papers(program):

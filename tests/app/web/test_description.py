@@ -21,8 +21,8 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.cases import FAILED
 from tests.docs.harness import PAGES
 from tests.releases.fixtures import read_archive
-from tests.reviewer import Draft, load_short_case
-from tests.staff import GROUP, PASSWORD, UNIT, load_tender
+from tests.support.reviewer import Draft, load_short_case
+from tests.support.staff import GROUP, PASSWORD, UNIT, load_tender
 
 CASE = {"kasus": "kecil", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 

@@ -22,7 +22,7 @@ from pbj_rules.store import upgrading
 from pbj_rules.store.tables import LAYOUT
 from tests.releases.fixtures import read_archive, unpack
 from tests.releases.full_office import describe_office, open_desk
-from tests.trials import subset
+from tests.support.trials import subset
 
 posix = pytest.mark.skipif(os.name == "nt", reason="the stand-in browser is a shell script")
 

@@ -15,7 +15,7 @@ from pbj_rules.store import Store
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
 from tests.app.web.application import ADDRESS, create_app
 from tests.office.series import print_units
-from tests.staff import UNIT, staff_office
+from tests.support.staff import UNIT, staff_office
 
 SECRET, OTHER_UNIT = "Kursi Rahasia", "Dinas Pendidikan"
 PPK = {

@@ -19,7 +19,7 @@ from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.engine.evaluation.sample_decisions import list_decisions
 from tests.engine.sanctions.firms import FIRM, registration, upload
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 ROUTES = ("/api/evaluasi", "/api/evaluasi/naskah.zip")
 CASE = {"kasus": "kecil", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}

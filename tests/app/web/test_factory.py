@@ -18,7 +18,7 @@ from pbj_rules.runtime.jobs import ignore_progress
 from tests.app.web.admin.imports import SIRUP
 from tests.app.web.application import ADDRESS, KEY, share_routes
 from tests.app.web.links import CASE, crawl, find_links
-from tests.staff import PASSWORD
+from tests.support.staff import PASSWORD
 
 BEARER = {"Authorization": f"Bearer {KEY}"}
 

@@ -13,7 +13,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.trials import scale
+from tests.support.trials import scale
 
 BEGUN = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
 TEXT = {"type": "string", "pattern": "^[A-Za-z ]{1,40}$"}

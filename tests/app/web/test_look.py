@@ -9,8 +9,8 @@ from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import WHO
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
-from tests.perbup_samples import RETURNED_REPORT, read_answers
-from tests.staff import UNIT
+from tests.support.perbup_samples import RETURNED_REPORT, read_answers
+from tests.support.staff import UNIT
 
 CONTROL = "*[self::input[not(@type='hidden')] or self::select or self::textarea]"
 

@@ -9,7 +9,7 @@ from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered
 from tests.app.web.application import ADDRESS
 from tests.app.web.laptops import AGREED, begin_procurement
-from tests.programs import require
+from tests.support.programs import require
 
 pytestmark = pytest.mark.needs("Chromium")
 

@@ -6,22 +6,16 @@ from urllib.parse import urljoin
 from zipfile import ZipFile
 
 import pytest
-from attrs import evolve
 from lxml import html
 
 from pbj_rules.app.web.app import HERE
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.documents.papers import pdf
 from tests.app.web.application import KEY
-from tests.app.web.workflow.purchases import FIRST, NOW, Screen
+from tests.app.web.workflow.purchases import FIRST, Screen
+from tests.support.desk_fixtures import desk_for_purchases  # noqa: F401
 
 TYPES = {".css": "text/css", ".js": "text/javascript", ".woff2": "font/woff2", ".LICENSE": "text/plain"}
-
-
-@pytest.fixture
-def desk(desk):
-    """The desk on the day of the purchase."""
-    return evolve(desk, now=lambda: NOW)
 
 
 def test_the_machines_content_types_are_ignored(program, monkeypatch):

@@ -17,7 +17,7 @@ from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.trials import subset
+from tests.support.trials import subset
 
 # Leaves an attribute in any quotes, or a text that is none of the page's, and then is an element with an attribute.
 HOSTILE = "'\" jahat=1 ></title></textarea></script><x-jahat jahat=1>"

@@ -14,8 +14,8 @@ import pytest
 
 from tests.app.web.links import CASE, crawl
 from tests.docs.harness import find_blocks
-from tests.programs import require
-from tests.trials import subset
+from tests.support.programs import require
+from tests.support.trials import subset
 
 pytestmark = [pytest.mark.needs("nginx"), pytest.mark.needs("OpenSSL")]
 NAME = "pengadaan.example"

@@ -13,8 +13,8 @@ from pbj_rules.app.web import app
 from pbj_rules.office.model import Office
 from tests.app.admin.proposals import QUORUM
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
-from tests.trials import sizes
+from tests.support.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
+from tests.support.trials import sizes
 
 # Who is let through once duties are separated. `pemilik` has the server's own key, `tamu` none.
 ROLES = set(load_policy(Office.open()).peran)

@@ -11,7 +11,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, try_issue
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.screens import find_on_page, find_raw, list_ids, list_raw
-from tests.trials import scale
+from tests.support.trials import scale
 
 SAMPLES = [
     PURCHASE,

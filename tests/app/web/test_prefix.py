@@ -10,7 +10,7 @@ from pbj_rules import InputError
 from pbj_rules.app.web.app import HERE, validate_prefix
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.links import crawl, find_links
-from tests.office.store.letters import unnumbered
+from tests.store.letters import unnumbered
 
 PREFIX = "/layanan/pbj"
 

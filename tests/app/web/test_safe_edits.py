@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 FIRMS = [{"nama": f"CV {letter}"} for letter in "ABCD"]
 BIDS = {"kasus": "t", "sop": "tender-seleksi", "tanggal": "2020-04-01", "penyedia": FIRMS}

@@ -11,7 +11,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.web.app import PARTS
 from tests.app.web.application import KEY
-from tests.trials import subset
+from tests.support.trials import subset
 
 CASE = {"kasus": "prakualifikasi-1", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
 ROUTES = [route for part in PARTS for route in part.ROUTES.routes]

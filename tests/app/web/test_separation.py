@@ -6,7 +6,7 @@ from lxml.html import fromstring
 
 from tests.app.web.accounts import connect
 from tests.app.web.pages import words_of
-from tests.staff import GROUP, UNIT, load_tender
+from tests.support.staff import GROUP, UNIT, load_tender
 
 DISPUTE = {
     "kasus": "selisih",

@@ -10,7 +10,7 @@ from tests.app.packages_in_work import load_unnumbered
 from tests.app.web.clerk import Clerk
 from tests.app.web.inspections import check_screen
 from tests.app.web.servers import serve, serving
-from tests.staff import GROUP, PASSWORD
+from tests.support.staff import GROUP, PASSWORD
 
 pytestmark = pytest.mark.needs("Chromium")
 

@@ -7,7 +7,7 @@ import pytest
 from pbj_rules.cli.main import main
 from tests.app.web.admin.imports import begun
 from tests.app.web.admin.previews import Preview
-from tests.office.decision_papers.cases import EXAMPLE
+from tests.office.hosting.cases import EXAMPLE
 
 SHORT, WHOLE = "3456789141300", "034567891413000"
 ADDED = "diberi nol di depannya"

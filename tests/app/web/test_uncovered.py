@@ -11,7 +11,7 @@ from pbj_rules.cli.main import main
 from tests.app.web.admin.imports import begun
 from tests.app.web.admin.previews import HPS, Preview
 from tests.documents.guards.cases import AWARD
-from tests.office.decision_papers.cases import EXAMPLE
+from tests.office.hosting.cases import EXAMPLE
 
 INTEGRATED = "Pekerjaan Konstruksi Terintegrasi"
 UNCOVERED = "pekerjaan terintegrasi, seperti rancang dan bangun, tidak dicakup"

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import WHO, load_unnumbered
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 SAMPLES = Path(__file__).parents[3] / "samples"
 FAILED = SAMPLES / "tender-seleksi/gagal-dengan-berita-acara-lengkap.yaml"

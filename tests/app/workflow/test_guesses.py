@@ -4,13 +4,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from pbj_rules import Desk
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_listed, load_defaults
-from tests.app.offices import borrow_office
-from tests.app.workflow.money import CLERICAL, NOW, THIRDS, WHO, Story, contract, half_in_advance
+from tests.app.workflow.money import CLERICAL, THIRDS, WHO, Story, contract, half_in_advance
+from tests.support.desk_fixtures import desk_for_money_stories  # noqa: F401
 
 
 class WatchedStory(Story):
@@ -34,12 +33,6 @@ class WatchedStory(Story):
         page.confirmed = issued.usulan
         self.pages[paper] = page
         return issued.content
-
-
-@pytest.fixture(scope="module")
-def desk(tmp_path_factory):
-    with borrow_office(tmp_path_factory) as office:
-        yield Desk(lambda: office, lambda: NOW)
 
 
 @pytest.fixture(scope="module")

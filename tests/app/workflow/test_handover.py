@@ -6,7 +6,7 @@ from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.runtime.resources import samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 def begin(desk, kind, **more):

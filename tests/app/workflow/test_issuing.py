@@ -10,7 +10,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import value_at, with_values
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered, read_words
 from tests.app.web.conftest import cheap_passwords  # noqa: F401
-from tests.staff import GROUP, PASSWORD, UNIT
+from tests.support.staff import GROUP, PASSWORD, UNIT
 
 PRICE, NEXT = "isian.hps.rincian[1].harga_satuan", "dok-persiapan-pengadaan.1"
 

@@ -13,7 +13,7 @@ from pbj_rules.documents.papers.printed_values import index_place
 from tests.app.workflow.money import BUILDING_RENT, CLERICAL, bond, contract, purchase, read_amounts
 from tests.documents.checks.packages import OFFICE
 from tests.documents.reading_word import whole_text
-from tests.office.guesses.reading import UNCHOSEN, list_warned_places
+from tests.journeys.guesses.reading import UNCHOSEN, list_warned_places
 
 KIND = "isian.belanja.jenis"
 UNSURE = "jenis-belanja-belum-dipastikan"

@@ -5,11 +5,9 @@ from datetime import date, timedelta
 
 import pytest
 
-from pbj_rules import Desk, InputError, ReasonRequiredError
-from tests.app.offices import borrow_office
+from pbj_rules import InputError, ReasonRequiredError
 from tests.app.workflow.money import (
     CLERICAL,
-    NOW,
     THIRDS,
     WHO,
     Story,
@@ -20,17 +18,12 @@ from tests.app.workflow.money import (
     read_rows,
 )
 from tests.documents.reading_word import whole_text
-from tests.trials import draw, sizes
+from tests.support.desk_fixtures import desk_for_money_stories  # noqa: F401
+from tests.support.trials import draw, sizes
 
 SHORT = {"alasan.volume-kurang-tetapi-sesuai": "Sisanya tidak dikirim dan tidak dibayar"}
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
 REASON = "Disepakati pada tanggal itu, tetapi terlambat diketik"
-
-
-@pytest.fixture(scope="module")
-def desk(tmp_path_factory):
-    with borrow_office(tmp_path_factory) as office:
-        yield Desk(lambda: office, lambda: NOW)
 
 
 def find_row(content, description):

@@ -14,9 +14,9 @@ from pbj_rules.inputs.places import value_at, values_at_places
 from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.workflow.cases import FAILED, SAMPLES
-from tests.yaml_files import load_yaml
+from tests.support.desk_fixtures import JANUARY, desk_in_january  # noqa: F401
+from tests.support.yaml_files import load_yaml
 
-NOW = datetime(2027, 1, 4, 3, tzinfo=UTC)
 AFTER_THE_AWARD = datetime(2020, 8, 24, 3, tzinfo=UTC)
 PAID_EARLY = Path(__file__).with_name("inputs") / "usulan-sesudah-pembayaran.json"
 TENDER = "proses-utama/pengadaan-lengkap-barang"
@@ -40,11 +40,6 @@ SAMPLE_BY_STEP = {
 }
 
 
-@pytest.fixture
-def desk(desk):
-    return evolve(desk, now=lambda: NOW)
-
-
 def test_every_step_that_proposes_days_is_tried():
     steps = load_endings().langkah
     assert {name for name, step in steps.items() if step.jenis == ROUND and step.hari} == SAMPLE_BY_STEP.keys()
@@ -56,7 +51,7 @@ def test_a_new_round_stores_its_days_only_as_proposals(desk, name):
     package = desk.fill(number, WHO, {"isian.jadwal": {}})
     before = dict(values_at_places(package.typed.to_dict()))
 
-    file = plan_restart(package, load_endings().langkah[name], NOW.date()).case.to_dict()
+    file = plan_restart(package, load_endings().langkah[name], JANUARY.date()).case.to_dict()
 
     assert value_at(file, "isian.jadwal.diusulkan")
     for place, value in values_at_places(file):

@@ -6,7 +6,6 @@ from datetime import UTC, date, datetime
 from pathlib import Path
 
 import pytest
-from starlette.testclient import TestClient
 
 from pbj_rules import Desk, Office
 from pbj_rules.app.admin.importing import import_packages
@@ -15,8 +14,8 @@ from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.trials import subset
+from tests.support.desk_fixtures import key_as_program  # noqa: F401
+from tests.support.trials import subset
 
 INPUTS = Path(__file__).parent / "inputs"
 WHO = "Staf"
@@ -33,11 +32,6 @@ def desk(tmp_path, clock):
     assert main(["init", str(tmp_path / "kantor")]) == 0
     office = Office.open(tmp_path / "kantor")
     return Desk(lambda: office, lambda: clock[0])
-
-
-@pytest.fixture
-def program(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
 
 
 def begin_purchase(desk):

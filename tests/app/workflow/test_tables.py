@@ -14,7 +14,7 @@ from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.store import StoredCase
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered, read_words
 from tests.app.workflow.cases import ORDER, STAGES, begin
-from tests.reviewer import Draft
+from tests.support.reviewer import Draft
 
 ITEMS = [{"uraian": name, "volume": f"{at} buah", "harga_satuan": 1000} for at, name in enumerate("ABC", 1)]
 HEADINGS = "No\tNama Barang\tJumlah\tSatuan\tHarga Satuan\tTotal\n"

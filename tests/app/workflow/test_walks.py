@@ -14,7 +14,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending, load_unnumbered, try_issue
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 NUMBER = r"\b\d{3}/\d+/[A-Za-z0-9/-]+/\d{4}"
 OFFICIAL = {"pangkat": "Penata (III/c)", "jabatan": "PPK", "sk": "Keputusan PA Nomor 5", "alamat": "Jalan Contoh 2"}

@@ -21,7 +21,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import RuleError
 from pbj_rules.runtime.resources import rules_directory
 from tests.audit.bpmn.spiff import SPACES, Spiff
-from tests.spoiling import spoilt
+from tests.support.spoiling import spoilt
 
 
 @pytest.fixture(scope="module")

@@ -9,9 +9,9 @@ import pytest
 
 from pbj_rules import Engine
 from tests.audit.bpmn.spiff import Place, Spiff, Walk
-from tests.drawing import draw_case
-from tests.perbup_samples import PERBUP_SAMPLES
-from tests.trials import sizes
+from tests.support.drawing import draw_case
+from tests.support.perbup_samples import PERBUP_SAMPLES
+from tests.support.trials import sizes
 
 SEED = 20_200_318
 

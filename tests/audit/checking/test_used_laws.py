@@ -9,7 +9,7 @@ from pbj_rules import Office
 from pbj_rules.audit.checking.used_laws import find_used_laws
 from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.touched import list_touched_papers
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     BILL,
     INPUTS,
     LETTER,

@@ -24,7 +24,7 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.quotes import normal_text
 from tests.documents.reading_word import body_of, text_of, whole_text
-from tests.totals import count_printed_rows
+from tests.support.totals import count_printed_rows
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 WP = "{http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing}"

@@ -19,7 +19,7 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.runtime.resources import rules_directory
 from tests.documents.reading_word import body_of, text_of
-from tests.trials import subset
+from tests.support.trials import subset
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
 LAW = rules_directory() / "perpres-12-2021"

@@ -8,7 +8,7 @@ from pbj_rules.documents.charts.metrics import text_width, wrapped
 from pbj_rules.documents.charts.printed import Line, PrintedTable, naskah_lines, printed_table
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.quotes import normal_text
-from tests.totals import count_printed_rows
+from tests.support.totals import count_printed_rows
 
 
 def table_of(regulation: Regulation, shipped: Path, sop: str) -> PrintedTable:

@@ -991,7 +991,7 @@
 - pemeriksaan: rekening-memuat-nama
   salah: {kasus: surat-perintah-kerja, ubah: {isian.kontrak.rekening: {bank: Bank Contoh, nomor: 0000000212 a.n. Umar Rekaan}}}
   boleh: {kasus: surat-perintah-kerja, ubah: {isian.kontrak.rekening: {bank: Bank Contoh, nomor: '0000000212', atas_nama: Umar Rekaan}}, karena: pemiliknya diketik pada isiannya sendiri}
-- pemeriksaan: selisih-sesudah-koreksi # pembayaran yang sudah terbit diuji dalam tests/app/events/
+- pemeriksaan: selisih-sesudah-koreksi # pembayaran yang sudah terbit diuji dalam tests/app/workflow/events/
   salah: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {jumlah_pembayaran: 2000000}]}}
   boleh: {kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi: [{jumlah_pembayaran: 1000000, koreksi: {nomor: 1/KW, sebab: Salah ketik}}, {}]}, karena: kuitansi berikutnya membayar sisanya}
 - pemeriksaan: naskah-mendahului-peristiwanya

@@ -5,7 +5,7 @@ from typing import Any
 
 from pbj_rules import Case
 from tests.documents.checks.packages import changed
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 EXAMPLES = load_yaml((Path(__file__).parent / "contoh.yaml").read_text(encoding="utf-8"))
 

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from pbj_rules.inputs.places import with_values
 from tests.documents.checks.packages import OFFICE
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 FOLDER = Path(__file__).with_name("hukum")
 

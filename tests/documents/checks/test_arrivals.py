@@ -7,7 +7,7 @@ import yaml
 
 from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
-from tests.covering_samples import SAMPLES
+from tests.support.covering_samples import SAMPLES
 
 PURCHASE = yaml.safe_load(SAMPLES["pembelian-lengkap-kuitansi"].read_text("utf-8"))
 UNCOUNTED = "jumlah-datang-tak-terhitung"

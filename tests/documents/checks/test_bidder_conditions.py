@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import with_values
 from tests.documents.checks.packages import OFFICE, changed, package
 from tests.documents.guards.cases import list_findings, list_warned
-from tests.office.decision_papers.cases import build_firm, prepare_hosted, read_text
+from tests.office.hosting.cases import build_firm, prepare_hosted, read_text
 
 RESULT = "ba-hasil-langsung"
 ABOVE_HPS = "penawaran-di-atas-hps"

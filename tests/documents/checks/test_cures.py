@@ -15,8 +15,8 @@ from pbj_rules.inputs.places import strip_indexes
 from tests.documents.checks.examples import EXAMPLES, case_of
 from tests.documents.checks.law_cases import FOLDER, load_case
 from tests.documents.checks.packages import OFFICE
-from tests.office.decision_papers.cases import AWARD, BIDS, SANCTION, TENDER, prepare_hosted, read_text, render_by_id
-from tests.yaml_files import load_yaml
+from tests.office.hosting.cases import AWARD, BIDS, SANCTION, TENDER, prepare_hosted, read_text, render_by_id
+from tests.support.yaml_files import load_yaml
 
 REVIEWED = load_yaml(Path(__file__).with_name("cures.yaml").read_text(encoding="utf-8"))
 LAWS = OFFICE.library.on(date.max).values()

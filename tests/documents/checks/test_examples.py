@@ -14,8 +14,8 @@ from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, SLIPS
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.checks.examples import EXAMPLES, case_of
 from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
-from tests.trials import scale, sizes
-from tests.yaml_files import load_yaml
+from tests.support.trials import scale, sizes
+from tests.support.yaml_files import load_yaml
 
 ODD = load_yaml((Path(__file__).parent / "ganjil.yaml").read_text(encoding="utf-8"))
 BUILT_IN = (FALSE_PREMISE, AWAITED_ANSWER, "ketentuan-kontrak-diubah", *SLIPS)  # they have their own tests too

@@ -3,7 +3,7 @@
 import pytest
 
 from pbj_rules import Office
-from tests.office.guesses.cases import contract_item, works
+from tests.journeys.guesses.cases import contract_item, works
 
 MISMATCH = "barang-kontrak-tidak-sejumlah-nilai"
 # Rp166,700,000, or Rp185,037,000 with PPN.

@@ -17,7 +17,7 @@ from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Type
 from pbj_rules.review.approval.cover_sheet import review_sheet
 from tests.documents.checks.packages import OFFICE, changed, package
-from tests.trials import subset
+from tests.support.trials import subset
 
 TOO_MUCH = {"paket.hps": 2_500_000_000}
 WHY = "Pagu ditambah dengan DPA Perubahan"

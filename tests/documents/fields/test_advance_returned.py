@@ -4,10 +4,11 @@ import re
 
 import pytest
 
-from pbj_rules import Office, with_values
+from pbj_rules import with_values
 from tests.app.workflow.money import read_amounts
-from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
+from tests.support.covering_samples import SAMPLES
+from tests.support.office_fixtures import example_as_office  # noqa: F401
 
 REMAINING = 47_520_000  # after the first instalment
 CLAIM = {"tanggal": "2020-07-27", "jenis": "uang muka", "sebab_pencairan": "lalai", "nilai_pencairan": REMAINING}
@@ -23,11 +24,6 @@ TERMINATED = {
 }
 TERMINATION = "isian.pemutusan-kontrak[2].uang_muka_dilunasi"
 PAYMENT = "isian.ba-pembayaran[2].uang_muka_dilunasi"
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def prepare(office, *changes):

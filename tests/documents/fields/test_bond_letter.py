@@ -11,8 +11,9 @@ from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import WHO, Story, bond, contract
-from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
+from tests.support.covering_samples import SAMPLES
+from tests.support.office_fixtures import example_as_office  # noqa: F401
 
 BONDS = [("pelaksanaan", "JP-0000202", "Rp19.800.000,00"), ("uang muka", "JUM-0000202", "Rp79.200.000,00")]
 CASHING = {"sebab_pencairan": "penyedia lalai"}
@@ -20,11 +21,6 @@ ADVANCE = CASHING | {"jenis": "uang muka"}
 NOTICE = {"nomor": "9/P", "tanggal": "2020-07-23", "sebab": "lalai", "uraian": "Pekerjaan berhenti"}
 CONFLICT = "satu-fakta-dua-nilai"
 DOUBT = "jaminan-perlu-dipastikan"
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def prepare_letter(office, entries, changes=None):

@@ -14,7 +14,7 @@ from pbj_rules import InputError
 from tests.documents.fields.bond_histories import draw_history
 from tests.documents.fields.payments import PAYMENTS, list_findings, prepare, read
 from tests.documents.reading_word import whole_text
-from tests.trials import draw, sizes
+from tests.support.trials import draw, sizes
 
 FIRST, SECOND, ONLY = "isian.ba-pembayaran[1].", "isian.ba-pembayaran[2].", "isian.ba-pembayaran."
 BOND = "isian.kontrak.jaminan[1]."

@@ -9,7 +9,7 @@ import pytest
 from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 SIGNED, AMENDED = "Rp2.768.700.000,00", "Rp2.795.100.000,00"

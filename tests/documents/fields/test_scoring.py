@@ -18,7 +18,7 @@ from pbj_rules.values.formatting import rupiah
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, text_of_paper
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 SAMPLES = Path(__file__).parents[3] / "samples" / "proses-utama"
 SELECTION = load_yaml((SAMPLES / "pengadaan-lengkap-konsultansi.yaml").read_text(encoding="utf-8"))

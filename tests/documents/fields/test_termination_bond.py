@@ -4,19 +4,15 @@ import re
 
 import pytest
 
-from pbj_rules import Office, with_values
+from pbj_rules import with_values
 from tests.app.workflow.money import bond
-from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import whole_text
+from tests.support.covering_samples import SAMPLES
+from tests.support.office_fixtures import example_as_office  # noqa: F401
 
 CASHED = "Jaminan pelaksanaan dicairkan"
 UNRECORDED = "pemutusan-tanpa-pencairan-jaminan"
 AMOUNT = "isian.pemutusan-kontrak[2].pencairan"
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def issue_letter(office, changes):

@@ -17,7 +17,7 @@ from pbj_rules.inputs.places import values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.formatting import MONTHS
 from tests.documents.reading_word import W, body_of, text_of
-from tests.trials import subset
+from tests.support.trials import subset
 
 SAMPLES: Final = samples_directory() / "proses-utama"
 # What is typed of a complete sample, and how many values that may be.

@@ -8,9 +8,10 @@ from typing import Any
 import pytest
 
 from pbj_rules import Form, Office, with_values
-from tests.covering_samples import COVERING, SAMPLES
 from tests.documents.forms.printed_text import read_page, read_word
-from tests.trials import subset
+from tests.support.covering_samples import COVERING, SAMPLES
+from tests.support.office_fixtures import example_as_shipped  # noqa: F401
+from tests.support.trials import subset
 
 CASE = {
     "kasus": "contoh",
@@ -19,11 +20,6 @@ CASE = {
     "paket": {"nama": "Jalan <b>Contoh</b>", "jenis": "barang", "pagu": 1_000_000_000},
     "fakta": {"perubahan_dokumen": [], "jumlah_penawaran": 3},
 }
-
-
-@pytest.fixture(scope="module")
-def shipped() -> Office:
-    return Office.open()
 
 
 def form_of(office: Office, case: dict[str, Any], paper: str) -> Form:

@@ -13,7 +13,7 @@ from tests.documents.forms.numbered_lists import NUMBERING, item, part
 from tests.documents.forms.printed_text import read_page, read_word, shorten_blanks
 from tests.documents.templates.markup import field
 from tests.documents.writing_word import cell, line, relations, row, run, table, word_parts
-from tests.trials import subset
+from tests.support.trials import subset
 
 TESTS = Path(__file__).parents[2]
 FILES = sorted(

@@ -3,7 +3,7 @@
 import runpy
 from pathlib import Path
 
-from tests.office.decision_papers.cases import EXAMPLE, prepare_hosted
+from tests.office.hosting.cases import EXAMPLE, prepare_hosted
 
 _GUIDE = runpy.run_path(str(Path(__file__).parents[3] / "docs/contoh/four_decisions.py"))
 QUORUM = _GUIDE["QUORUM"]

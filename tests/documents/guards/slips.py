@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 from pbj_rules import with_values
 from pbj_rules.runtime.resources import samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 _AMOUNT_KEY = re.compile(r"pagu|hps|harga|nilai|bruto|biaya|jumlah_|ppn|denda")
 _RUPIAH = re.compile(r"(?:Rp ?)?(\d{1,3}(?:\.\d{3})+|\d{5,})")

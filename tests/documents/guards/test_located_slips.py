@@ -10,8 +10,8 @@ from pbj_rules.engine.result import EMPTY_TEXT, ODD_AMOUNT, ODD_DATE, REPEATED_R
 from tests.documents.checks.packages import package
 from tests.documents.guards.cases import QUORUM, issue_paper, list_findings, list_warned
 from tests.documents.guards.slips import SAMPLES
-from tests.office.decision_papers.cases import EXAMPLE, prepare_hosted
-from tests.yaml_files import load_yaml
+from tests.office.hosting.cases import EXAMPLE, prepare_hosted
+from tests.support.yaml_files import load_yaml
 
 TENDER = SAMPLES["pemenang-oleh-pokja"]
 PURCHASE = package("pembelian-lengkap-kuitansi")

@@ -17,7 +17,7 @@ from tests.documents.guards.cases import (
     list_warned,
 )
 from tests.documents.guards.slips import SAMPLES
-from tests.office.decision_papers.cases import EXAMPLE
+from tests.office.hosting.cases import EXAMPLE
 
 TENDER = SAMPLES["pemenang-oleh-pokja"]
 DIRECT = package("spk-lengkap-barang")

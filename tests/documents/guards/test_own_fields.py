@@ -5,8 +5,8 @@ import pytest
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.engine.result import EMPTY_TEXT, ODD_AMOUNT, ODD_DATE, ODD_ID, REPEATED_ROW
 from tests.documents.guards.cases import issue_paper, list_findings, list_warned
-from tests.office.decision_papers.cases import PROFILE
-from tests.office.own_material.offices import write_folder
+from tests.journeys.own_material.offices import write_folder
+from tests.office.hosting.cases import PROFILE
 
 LETTER = "surat-sewa"
 ENTRIES = f"isian.{LETTER}"

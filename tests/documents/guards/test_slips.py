@@ -7,8 +7,8 @@ import pytest
 
 from pbj_rules import InputError
 from tests.documents.guards.slips import SAMPLES, list_slips
-from tests.office.decision_papers.cases import EXAMPLE, prepare_hosted, read_text
-from tests.trials import subset
+from tests.office.hosting.cases import EXAMPLE, prepare_hosted, read_text
+from tests.support.trials import subset
 
 UNKNOWABLE = {
     # A sanction may begin and end on any day, and nothing else in the case tells which.

@@ -7,8 +7,8 @@ from pbj_rules import Office, with_values
 from pbj_rules.documents.papers.profile_guards import list_profile_doubts
 from pbj_rules.engine.result import EMPTY_TEXT, ODD_DATE, REPEATED_ROW
 from tests.documents.guards.cases import list_findings, list_warned
-from tests.office.decision_papers.cases import EXAMPLE, PROFILE
-from tests.yaml_files import load_yaml
+from tests.office.hosting.cases import EXAMPLE, PROFILE
+from tests.support.yaml_files import load_yaml
 
 UNIT = "Dinas Pekerjaan Umum"
 TABLE = "isian.pengumuman-tender.jadwal"

@@ -7,7 +7,7 @@ from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.conftest import text_of_paper
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 @cache

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Office
-from tests.covering_samples import FILLED, SAMPLES
 from tests.documents.reading_word import W, body_of, text_of
+from tests.support.covering_samples import FILLED, SAMPLES
 
 DAY, MONEY = r"\d{1,2} [A-Z][a-z]+ \d{4}", r"Rp[\d.]+,\d\d"
 # A pattern's last group is the value; a group before it says of what.

@@ -9,10 +9,10 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents import to_pdf
-from tests.covering_samples import FILLED, SAMPLES
 from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import FILLED, SAMPLES
+from tests.support.yaml_files import load_yaml
 
 AGREEMENTS = {"kontrak", "spk", "surat-pesanan", "kontrak-swakelola", "adendum-kontrak"}
 PAYMENTS = {"kuitansi", "ba-pembayaran", "ba-uang-muka", "pembayaran-swakelola"}

@@ -12,7 +12,7 @@ from pbj_rules.runtime.resources import default_profile, templates_directory
 from pbj_rules.values.formatting import rupiah
 from tests.documents.papers.samples import load_sample, open_office
 from tests.documents.reading_word import W, body_of, parts_of, text_of, whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 def read(case, kind):

@@ -8,11 +8,11 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.covering_samples import COVERING, SAMPLES
 from tests.documents.cases import CASES, full_case, name_papers
 from tests.documents.conftest import paper
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.releases.fixtures import unpack
+from tests.support.covering_samples import COVERING, SAMPLES
 
 RECIPIENT = "Inspektur Andai"
 

@@ -6,9 +6,9 @@ import pytest
 
 from pbj_rules import Desk, Office
 from pbj_rules.runtime.resources import default_profile
-from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import W, body_of, text_of, whole_text
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.yaml_files import load_yaml
 
 DRAFT = "rancangan-kontrak"
 OPEN = "……"

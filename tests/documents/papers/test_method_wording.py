@@ -4,17 +4,12 @@ import re
 
 import pytest
 
-from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import every_text
-from tests.yaml_files import load_yaml
+from tests.support.office_fixtures import example_as_office  # noqa: F401
+from tests.support.yaml_files import load_yaml
 
 CONTRACTS = {"spk", "kontrak", "surat-pesanan"}
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def make_case(price=150_000_000, day="2026-10-01", **package):

@@ -7,13 +7,14 @@ from collections import Counter
 import pytest
 import yaml
 
-from pbj_rules import InputError, Office, with_values
+from pbj_rules import InputError, with_values
 from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.sources import Assumption, load_assumptions
 from pbj_rules.inputs.places import strip_indexes, values_at_places
-from tests.covering_samples import COVERING, SAMPLES
-from tests.trials import subset
+from tests.support.covering_samples import COVERING, SAMPLES
+from tests.support.office_fixtures import example_as_office  # noqa: F401
+from tests.support.trials import subset
 
 # Required values that these papers only mention in passing. Without one they say less, and nothing false.
 MENTIONED_IF_KNOWN = {
@@ -43,11 +44,6 @@ MENTIONED_IF_KNOWN = {
     "penyedia.pembuktian.sesuai": "ba-pembuktian",
     "penyedia.penawaran.tahap_gugur": "bahp",
 }
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def render(office, file):

@@ -12,7 +12,7 @@ from pbj_rules.documents import Profile, check_templates, render_papers
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import every_text
-from tests.trials import sizes
+from tests.support.trials import sizes
 
 
 @sizes("checked", "catatan-rapat.docx", ".")

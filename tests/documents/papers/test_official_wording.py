@@ -8,8 +8,8 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.inputs.places import with_values
 from tests.documents.papers.samples import load_input, load_sample, open_office
 from tests.documents.reading_word import whole_text
-from tests.reviewer import Draft
-from tests.together.office import read_profile, write_profile
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.support.reviewer import Draft
 
 REGENT = {"nama": "Nama Bupati", "nip": "-", "jabatan": "Bupati Balangan"}
 SIGNER = REGENT | {"sk": "Keputusan Nomor 1", "alamat": "Jalan Satu"}

@@ -11,12 +11,12 @@ from docx import Document
 from docx.shared import Pt
 
 from pbj_rules.documents import Paper, to_pdf
-from tests.covering_samples import SAMPLES
 from tests.documents.conftest import Render
 from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
-from tests.trials import sizes, subset
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.trials import sizes, subset
+from tests.support.yaml_files import load_yaml
 
 COMPLETE = [Path(f"samples/proses-utama/pengadaan-lengkap-{kind}.yaml") for kind in ("konsultansi", "jalan", "barang")]
 # Ordinary papers that fill their page, so that a little more spacing pushes the signature onto a second one.

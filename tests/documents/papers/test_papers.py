@@ -13,7 +13,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.documents.cases import CASES, COVERING, MADE, every_case, full_case, minimal_case
 from tests.documents.conftest import Render, paper
 from tests.documents.reading_word import digest, highlighted, outline, parts_of, whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 
 class PaperSnapshot(SingleFileSnapshotExtension):

@@ -12,7 +12,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.conftest import Render, text_of_paper
 from tests.documents.reading_word import every_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 Case = dict[str, Any]
 

@@ -13,6 +13,7 @@ from tests.documents.conftest import paper, text_of_paper
 from tests.documents.papers.premises import OFFICE, assert_kept_back, change, list_false, load, read
 from tests.documents.reading_word import every_text
 from tests.releases.fixtures import read_archive
+from tests.support.office_fixtures import folder_from_command  # noqa: F401
 
 
 def fill(name, full, **package):
@@ -260,13 +261,6 @@ def test_the_command_lists_a_triggered_draft_and_warns_when_it_skips_it(unfilled
     draft, final = results
     assert draft["naskah_tambahan"][-1]["id"] == "ba-tender-gagal"
     assert ["`isian.ba-tender-gagal`" in one for one in final["peringatan"]] == [True]
-
-
-@pytest.fixture
-def folder(tmp_path, capsys):
-    assert main(["init", str(tmp_path / "kantor")]) == 0
-    capsys.readouterr()
-    return tmp_path / "kantor"
 
 
 @pytest.mark.lama

@@ -18,7 +18,7 @@ from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, bearing_qr, paper, text_of_paper
 from tests.documents.reading_word import W, body_of, parts_of, whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 @pytest.fixture

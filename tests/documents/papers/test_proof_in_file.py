@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import Office, with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import every_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 PROOF, TITLE = "ba-pembuktian", "Berita Acara Hasil Pembuktian Kualifikasi"

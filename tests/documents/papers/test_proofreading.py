@@ -6,12 +6,12 @@ from collections import Counter
 import pytest
 
 from pbj_rules.inputs.places import with_values
-from tests.covering_samples import SAMPLES
 from tests.documents.cases import name_papers
 from tests.documents.papers.samples import open_office
 from tests.documents.reading_word import W, body_of, text_of
 from tests.documents.writing_word import line, row, run, table, word_file
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.yaml_files import load_yaml
 
 CLOCK = r"(?<![\d.,/])(?:[01]\d|2[0-4])[.:][0-5]\d(?![\d/]|[.,]\d)"
 HOUR_WITHOUT_ZONE = re.compile(rf"{CLOCK}(?! WITA|(?:-| s\.d\. |, sampai ){CLOCK})|waktu setempat|WITA WITA")

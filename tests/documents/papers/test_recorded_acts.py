@@ -6,7 +6,7 @@ from pbj_rules import Office
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 MINUTES = "ba-klarifikasi-negosiasi"
 ASKED = [{"hal": "Jadwal kirim", "penjelasan": "Dua tahap", "kesimpulan": "Diterima"}]

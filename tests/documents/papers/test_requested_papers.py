@@ -5,9 +5,9 @@ import pytest
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.covering_samples import SAMPLES
 from tests.documents.reading_word import highlighted, whole_text
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.yaml_files import load_yaml
 
 PA = "Kepala Dinas Kesehatan selaku Pengguna Anggaran,"
 PPK = "Kepala Bidang Sumber Daya Kesehatan selaku Pejabat Pembuat Komitmen,"

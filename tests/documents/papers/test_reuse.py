@@ -8,7 +8,7 @@ from pbj_rules import Office, with_values
 from pbj_rules.documents.forms.page import Page
 from pbj_rules.office.checking.skipped_checks import SkippedChecks
 from pbj_rules.runtime.resources import samples_directory
-from tests.trials import subset
+from tests.support.trials import subset
 
 
 def describe(office, file, paper):

@@ -1,6 +1,6 @@
 """Every output of every row, under every law, has a template or says where it comes from.
 
-`tests/office/decision_papers/test_shipped_templates.py` renders every template.
+`tests/office/hosting/test_shipped_templates.py` renders every template.
 """
 
 from collections import Counter
@@ -9,7 +9,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.totals import SCOPE
+from tests.support.totals import SCOPE
 
 OFFICE = Office.open()
 INPUTS = {"sp-pemeriksaan-administratif"}  # rows need it, and none makes it

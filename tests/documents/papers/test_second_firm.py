@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 CHECK = "penyedia-terpilih-belum-dicatat"

@@ -15,7 +15,7 @@ from pbj_rules.errors import InputError
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 def texts(render: Render, case: dict[str, Any]) -> dict[str, str]:

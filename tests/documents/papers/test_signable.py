@@ -8,10 +8,10 @@ from lxml import etree
 
 from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.covering_samples import SAMPLES
 from tests.documents.cases import COVERING, full_case
 from tests.documents.reading_word import W, parts_of, whole_text
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.yaml_files import load_yaml
 
 POST = "Kepala Bidang Sarana"
 CAPACITIES = SHIPPED.definitions.roles.capacities

@@ -13,7 +13,7 @@ from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import Store
 from tests.documents.cases import full_case
 from tests.documents.conftest import text_of_paper
-from tests.office.store.letters import letter, numbers_in, take, unnumbered
+from tests.store.letters import letter, numbers_in, take, unnumbered
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.papers.officials import DETAILS, NEW, SAMPLE
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 OLD = {"nama": "Ani Lama", "nip": "000000000000000901", **DETAILS}

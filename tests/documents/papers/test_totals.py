@@ -5,11 +5,11 @@ from decimal import Decimal
 
 import pytest
 
-from tests.covering_samples import FILLED
 from tests.documents.cases import COVERING, full_case
 from tests.documents.papers.samples import load_sample, open_office
 from tests.documents.reading_word import W, body_of, text_of
-from tests.trials import subset
+from tests.support.covering_samples import FILLED
+from tests.support.trials import subset
 
 NUMBER = re.compile(r"(-|minus )?(?:Rp)?(-)?(\d[\d.]*(?:,\d+)?)%?(?: \(.*\))?")
 FORMULA = re.compile(r"\((\d+(?: [-+] \d+)+)\)")

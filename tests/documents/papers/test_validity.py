@@ -13,8 +13,8 @@ from tests.documents.cases import TYPICAL, every_case
 from tests.documents.conftest import Render
 from tests.documents.reading_word import parts_of
 from tests.documents.validators import faults
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 TEMPLATE_PARTS = {
     "[Content_Types].xml", "_rels/.rels", "docProps/app.xml", "docProps/core.xml", "word/_rels/document.xml.rels",

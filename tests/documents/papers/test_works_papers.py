@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from tests.documents.conftest import Render, text_of_paper
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 ROAD = Path("samples/proses-utama/pengadaan-lengkap-jalan.yaml")
 

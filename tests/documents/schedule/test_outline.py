@@ -6,8 +6,8 @@ from benchmarks.packages import make_tender
 from pbj_rules import Desk, Office
 from pbj_rules.documents.schedule import scheduling
 from tests.app.offices import borrow_office
-from tests.covering_samples import FILLED, SAMPLES
-from tests.trials import subset
+from tests.support.covering_samples import FILLED, SAMPLES
+from tests.support.trials import subset
 
 
 @pytest.mark.parametrize("is_dated", subset([True, False], slice(1)))

@@ -14,13 +14,9 @@ from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
+from tests.support.office_fixtures import example_as_office  # noqa: F401
 
 SAMPLES = samples_directory() / "proses-utama"
-
-
-@pytest.fixture(scope="module")
-def office() -> Office:
-    return Office.open()
 
 
 def without_days(office: Office, name: str, **schedule: str) -> dict[str, Any]:

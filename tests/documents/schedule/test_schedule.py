@@ -17,15 +17,11 @@ from openpyxl import load_workbook
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import rules_directory, samples_directory
+from tests.support.office_fixtures import example_as_office  # noqa: F401
 
 SAMPLES = samples_directory()
 WAITING = SAMPLES / "tender-seleksi" / "jumlah-penawaran-ditunggu.yaml"
 GOODS = SAMPLES / "proses-utama" / "pengadaan-lengkap-barang.yaml"
-
-
-@pytest.fixture(scope="module")
-def office() -> Office:
-    return Office.open()
 
 
 def tender(day: str, **more: Any) -> dict[str, Any]:

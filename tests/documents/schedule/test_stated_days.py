@@ -10,7 +10,7 @@ from pbj_rules import InputError, Office
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.inputs.places import value_at, values_at_places, with_values
 from pbj_rules.runtime.resources import samples_directory
-from tests.trials import subset
+from tests.support.trials import subset
 
 OFFICE = Office.open()
 ENTERED = "2026-12-25"

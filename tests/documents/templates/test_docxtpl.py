@@ -28,7 +28,7 @@ from pbj_rules.documents.templates.look import Look
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
 from tests.documents.templates.markup import BOLD, ROW, TABLE, line, template_of
-from tests.trials import examples, subset
+from tests.support.trials import examples, subset
 
 # Parts that every paper gets anew, from the case.
 OWN = {"docProps/core.xml", "docProps/app.xml", "docProps/custom.xml"}

@@ -22,7 +22,7 @@ from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.runtime.resources import BLOCKS
 from tests.documents.writing_word import MAIN, document, line, relations, row, run, table, types, word_file, word_parts
-from tests.trials import subset
+from tests.support.trials import subset
 
 GOOD = line("{{ kode_verifikasi }}")
 BASE = word_parts(GOOD)

@@ -22,7 +22,7 @@ from tests.documents.conftest import Render, paper, text_of_paper
 from tests.documents.reading_word import body_of, parts_of, text_of, whole_text
 from tests.documents.templates.markup import HOSTILE
 from tests.documents.writing_word import BOLD, KIND, MAIN, line, relations, row, run, table, with_footer, word_file
-from tests.trials import examples
+from tests.support.trials import examples
 
 
 def with_name(name: str) -> dict[str, Any]:

@@ -21,8 +21,8 @@ from pbj_rules.runtime.resources import samples_directory, templates_directory
 from pbj_rules.store.events import Actor
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 ANNOUNCEMENT = "pengumuman-pemenang"
 PRINTED = {

@@ -12,7 +12,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.libreoffice import convert
-from tests.trials import draw, sizes
+from tests.support.trials import draw, sizes
 
 pytestmark = pytest.mark.needs("LibreOffice")
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from tests.perbup_samples import PERBUP_SAMPLES
-from tests.trials import subset
+from tests.support.perbup_samples import PERBUP_SAMPLES
+from tests.support.trials import subset
 
 PATHS = {f"{path.parent.name}/{path.stem}": path for path in PERBUP_SAMPLES}
 OF_ONE_SOP = [name for name in PATHS if not name.startswith("proses-utama/")]

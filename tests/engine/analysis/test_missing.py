@@ -20,10 +20,10 @@ from pbj_rules.engine.analysis.needs import Missing, missing
 from pbj_rules.engine.language.tree import Kind, Source
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.resources import regulation_directories
-from tests.drawing import draw_answer, draw_case
 from tests.engine.analysis.samples import OF_ONE_SOP, PATHS, mostly_long
-from tests.frozen_regulation import FROZEN
-from tests.spoiling import spoilt
+from tests.support.drawing import draw_answer, draw_case
+from tests.support.frozen_regulation import FROZEN
+from tests.support.spoiling import spoilt
 
 ROUNDS = 60  # of answering; loops are left long before
 

@@ -21,10 +21,10 @@ from pbj_rules.engine.language.tree import Source
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.inputs import read_file
 from pbj_rules.runtime.resources import samples_directory
-from tests.drawing import draw_case
 from tests.engine.analysis.case_changes import outcomes, single_changes, smallest
 from tests.engine.analysis.samples import OF_ONE_SOP, PATHS, mostly_long
-from tests.spoiling import spoilt
+from tests.support.drawing import draw_case
+from tests.support.spoiling import spoilt
 
 SAMPLES = samples_directory()
 OF_THE_WHOLE = ["proses-utama/prakualifikasi-gagal-mengakhiri-proses"]

@@ -19,8 +19,9 @@ from pbj_rules.bulk import evaluate_batches
 from pbj_rules.office.edit_cache import EditCache
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
-from tests.frozen_regulation import FROZEN
-from tests.yaml_files import load_yaml
+from tests.support.frozen_regulation import FROZEN
+from tests.support.office_fixtures import example_as_office  # noqa: F401
+from tests.support.yaml_files import load_yaml
 
 HEAD = {"kasus": "a", "sop": "tender-seleksi", "tanggal": "2020-04-01"}
 MIDNIGHT = "2025-04-29T16:00:00.000000Z"  # 30 April in Balangan, as Laravel writes it
@@ -33,11 +34,6 @@ Plain = enum.Enum("Plain", {"A": "APBD"})
 
 class Choices(models.TextChoices):
     A = "APBD", "Anggaran daerah"
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 @pytest.fixture(scope="module")

@@ -3,7 +3,7 @@
 from attrs import evolve
 
 from pbj_rules import InputError, Office, with_values
-from tests.covering_samples import SAMPLES
+from tests.support.covering_samples import SAMPLES
 
 
 def collect_read(decision, earlier):

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from pbj_rules import Case, Engine, InputError, Question
-from tests.drawing import draw_answer
-from tests.trials import subset
+from tests.support.drawing import draw_answer
+from tests.support.trials import subset
 
 
 def begun(engine: Engine, sop: str, **parts: Any) -> Case:

@@ -13,7 +13,7 @@ from pbj_rules import Engine
 from pbj_rules.engine.analysis.nearest import why_not
 from pbj_rules.engine.analysis.needs import missing
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from tests.programs import create_durable_evaluator
+from tests.support.programs import create_durable_evaluator
 
 SIGNS = {"=": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
 WORDS = ["merah", "kuning", "hijau", "biru"]

@@ -10,8 +10,8 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.validators import faults
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 PROFILES = samples_directory().parent / "doc_templates" / "profil"

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.programs import require
+from tests.support.programs import require
 
 require("durable-rules")  # the imports below need it
 # ruff: noqa: E402
@@ -25,7 +25,7 @@ from pbj_rules.engine.evaluation.durable_core import (
     Reference,
     RuleBase,
 )
-from tests.frozen_regulation import FROZEN
+from tests.support.frozen_regulation import FROZEN
 
 NPWP = "01.234.567.8-901.000"
 

@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Case, Engine
-from tests.drawing import draw_case
-from tests.perbup_samples import PERBUP_SAMPLES
-from tests.programs import create_durable_evaluator
+from tests.support.drawing import draw_case
+from tests.support.perbup_samples import PERBUP_SAMPLES
+from tests.support.programs import create_durable_evaluator
 
 WARM = 2_000
 MAY_GROW = 6 * 1024  # kilobytes: the allocator's own unevenness, a fiftieth of what leaking each case would add

@@ -13,7 +13,7 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.engine.evaluation.choice import _announce_fallback, evaluator_named
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from tests.programs import require
+from tests.support.programs import require
 
 pytestmark = pytest.mark.needs("durable-rules")
 

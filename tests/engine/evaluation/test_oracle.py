@@ -8,8 +8,8 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
-from tests.drawing import draw_case
-from tests.programs import create_durable_evaluator
+from tests.support.drawing import draw_case
+from tests.support.programs import create_durable_evaluator
 
 SEED = 20_200_318
 SOPS = (

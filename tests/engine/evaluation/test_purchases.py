@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 DAYS = ("2020-06-02", "2022-07-04", "2025-04-30", "2026-10-05")

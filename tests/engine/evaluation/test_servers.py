@@ -18,7 +18,7 @@ import pytest
 from pbj_rules import Case, Engine
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.trace import Evaluator
-from tests.programs import create_durable_evaluator
+from tests.support.programs import create_durable_evaluator
 
 SHORT, LONG = 1, 10  # how many times as much is tried
 EFFORT = [SHORT, pytest.param(LONG, marks=pytest.mark.lama)]

@@ -19,7 +19,7 @@ from pbj_rules.engine.regulation.library import in_force, shipped_regulations
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, rules_directory
 from tests.documents.reading_review import comments_of
 from tests.documents.reading_word import whole_text
-from tests.perbup_samples import APPROVED_REPORT, PERBUP_SAMPLES, read_answers
+from tests.support.perbup_samples import APPROVED_REPORT, PERBUP_SAMPLES, read_answers
 
 # A law, and a guideline that carries it out, made up so that each kind of difference is there.
 LAW = """

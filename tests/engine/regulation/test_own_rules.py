@@ -13,7 +13,7 @@ from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, regulation_directories, rules_directory
-from tests.frozen_regulation import FROZEN
+from tests.support.frozen_regulation import FROZEN
 
 SHIPPED = rules_directory() / DEFAULT_REGULATION
 LEAVE = Path(__file__).parents[3] / "docs" / "contoh" / "kecamatan-misal" / "aturan"

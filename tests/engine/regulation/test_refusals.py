@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import Problem, RuleError
 from pbj_rules.engine.regulation.loading import load_regulation
-from tests.frozen_regulation import AUDIT, FROZEN, MAIN, QUORUM, REPORT, TENDER, copy_frozen
+from tests.support.frozen_regulation import AUDIT, FROZEN, MAIN, QUORUM, REPORT, TENDER, copy_frozen
 
 APPROVED = '            lanjut: "5"\n'
 ARCHIVE = "    waktu: N/A\n"

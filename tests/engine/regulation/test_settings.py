@@ -17,7 +17,7 @@ from pbj_rules.engine.explanation.dated_amendments import list_amendments
 from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_directory
 from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
-from tests.trials import subset
+from tests.support.trials import subset
 
 LAWS = [DEFAULT_REGULATION, "berlaku"]
 

@@ -6,7 +6,7 @@ from syrupy.assertion import SnapshotAssertion
 
 from pbj_rules import Engine
 from pbj_rules.engine.regulation.citations import Basis
-from tests.totals import count_totals
+from tests.support.totals import count_totals
 
 
 def test_totals(snapshot: SnapshotAssertion) -> None:

@@ -17,7 +17,7 @@ from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.office.offices import Offices
 from tests.app.web.answers import validate_answers
 from tests.engine.sanctions.firms import FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender, upload, verdict
-from tests.trials import subset
+from tests.support.trials import subset
 
 CHECKED = {"hasil-daftar-hitam": {"jam": "09.30", "tangkapan_layar": "bukti.png"}}
 

@@ -7,7 +7,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.documents.guards.cases import BLACKLIST, issue_paper
 from tests.engine.sanctions.firms import ENTRY, FIRM, OFFICE, registration, verdict
-from tests.office.decision_papers.cases import CLEARANCE, read_text
+from tests.office.hosting.cases import CLEARANCE, read_text
 
 REVOKED = {**ENTRY, "status": "dicabut", "tanggal_status": "2026-06-15"}
 DAYS = [

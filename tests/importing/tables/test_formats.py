@@ -9,9 +9,9 @@ import pytest
 
 from pbj_rules.errors import InputError
 from pbj_rules.importing.tables.sources import open_source
-from tests.documents.tables.layouts import read
+from tests.importing.tables.layouts import read
 
-INPUTS = Path(__file__).parents[2] / "office/importing/inputs"
+INPUTS = Path(__file__).parents[2] / "support/imported_tables"
 
 
 def build_ods(rows):

@@ -12,7 +12,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.tables.reader import find_tables
 from pbj_rules.importing.tables.sources import open_source
-from tests.documents.tables.layouts import LAYOUT, read
+from tests.importing.tables.layouts import LAYOUT, read
 
 
 @pytest.mark.parametrize(

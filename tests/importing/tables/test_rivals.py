@@ -11,7 +11,7 @@ from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.tables.reader import find_tables
 from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.importing.tables.sources import open_source
-from tests.documents.tables.layouts import LAYOUT, read
+from tests.importing.tables.layouts import LAYOUT, read
 
 MEJA = [{"nama": "Meja", "pagu": 450_000}]
 

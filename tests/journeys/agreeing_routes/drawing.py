@@ -1,8 +1,8 @@
 """Draws cases around the four decisions and prequalification. Their values may contradict each other."""
 
 from pbj_rules import with_values
-from tests.office.decision_papers.cases import build_firm
-from tests.office.one_answer.cases import AUDIT_PERIOD, EXTENDED, QUORUM, SCREENING, SIGNER
+from tests.journeys.agreeing_routes.cases import AUDIT_PERIOD, EXTENDED, QUORUM, SCREENING, SIGNER
+from tests.office.hosting.cases import build_firm
 
 NAMES = ["CV Uji Satu", "PT Karya Dua", "CV Tunas Tiga", "PT Lampihong Empat"]
 COUNTS = [None, 0, 1, 2, 2, 3, 3, 4]

@@ -8,7 +8,7 @@ from itertools import count
 from pbj_rules import Desk, InputError
 from pbj_rules.cli.main import main
 from tests.app.web.admin.settings_forms import connect
-from tests.office.one_answer.cases import WHO
+from tests.journeys.agreeing_routes.cases import WHO
 
 _NUMBERS = count(1)
 

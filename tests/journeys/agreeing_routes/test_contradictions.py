@@ -3,8 +3,7 @@
 import pytest
 
 from pbj_rules import Engine, with_values
-from tests.office.decision_papers.cases import BIDS, EXAMPLE, PERBUP, build_official, create_office
-from tests.office.one_answer.cases import (
+from tests.journeys.agreeing_routes.cases import (
     AUDIT_PERIOD,
     BYPASSED,
     DAY,
@@ -27,6 +26,7 @@ from tests.office.one_answer.cases import (
     goods,
     list_checks,
 )
+from tests.office.hosting.cases import BIDS, EXAMPLE, PERBUP, build_official, create_office
 
 STATED = DAY | {"regulasi": PERBUP}
 NATIONAL = {"regulasi": "berlaku"}

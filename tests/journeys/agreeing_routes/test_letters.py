@@ -11,8 +11,8 @@ from types import SimpleNamespace
 import pytest
 
 from pbj_rules import InputError, with_values
-from tests.office.decision_papers.cases import EXAMPLE, write_letter
-from tests.office.one_answer.cases import LARGE_TENDER
+from tests.journeys.agreeing_routes.cases import LARGE_TENDER
+from tests.office.hosting.cases import EXAMPLE, write_letter
 
 WITHOUT_ESTIMATE = with_values(LARGE_TENDER, {"paket.hps": None})
 Row = namedtuple("Row", "tahun ket")

@@ -11,17 +11,7 @@ from pbj_rules.office.setup import create_blank_office
 from tests.app.web.admin.settings_forms import ANSWERS, connect
 from tests.app.web.application import ADDRESS, create_app
 from tests.app.web.application import KEY as SERVER_KEY
-from tests.office.decision_papers.cases import (
-    AWARD,
-    FAILURE,
-    PERBUP,
-    SHORT,
-    Numbers,
-    build_official,
-    create_office,
-    list_codes,
-)
-from tests.office.one_answer.cases import (
+from tests.journeys.agreeing_routes.cases import (
     DAY,
     EXTENDED,
     LARGE_TENDER,
@@ -33,8 +23,18 @@ from tests.office.one_answer.cases import (
     facts,
     goods,
 )
-from tests.office.one_answer.older_records import list_records
-from tests.office.one_answer.routes import Routes, find_decision, rename
+from tests.journeys.agreeing_routes.older_records import list_records
+from tests.journeys.agreeing_routes.routes import Routes, find_decision, rename
+from tests.office.hosting.cases import (
+    AWARD,
+    FAILURE,
+    PERBUP,
+    SHORT,
+    Numbers,
+    build_official,
+    create_office,
+    list_codes,
+)
 
 KEY = "regulasi_untuk_program"
 UNCHOSEN = "hukum-tak-dipilih"

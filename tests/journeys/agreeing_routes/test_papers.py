@@ -9,7 +9,20 @@ from pbj_rules import with_values
 from pbj_rules.documents.fields.outcomes import has_outcome
 from pbj_rules.documents.papers.called_papers import list_called_papers
 from pbj_rules.runtime.resources import cases_in, samples_directory
-from tests.office.decision_papers.cases import (
+from tests.journeys.agreeing_routes.cases import (
+    AUDIT_PERIOD,
+    AUDITOR,
+    DAY,
+    EXTENDED,
+    LARGE_TENDER,
+    QUORUM,
+    SCREENING,
+    SIGNER,
+    facts,
+    goods,
+)
+from tests.journeys.agreeing_routes.routes import Routes, find_decision
+from tests.office.hosting.cases import (
     ACCOUNT,
     AWARD,
     CLEARANCE,
@@ -22,20 +35,7 @@ from tests.office.decision_papers.cases import (
     list_codes,
     prepare_hosted,
 )
-from tests.office.one_answer.cases import (
-    AUDIT_PERIOD,
-    AUDITOR,
-    DAY,
-    EXTENDED,
-    LARGE_TENDER,
-    QUORUM,
-    SCREENING,
-    SIGNER,
-    facts,
-    goods,
-)
-from tests.office.one_answer.routes import Routes, find_decision
-from tests.trials import sizes
+from tests.support.trials import sizes
 
 TYPED = samples_directory() / "proses-utama/tender-yang-diketik.yaml"
 UNTRAINED = with_values(AUDITOR, {"fakta.sudah_pelatihan": None})

@@ -6,11 +6,11 @@ from random import Random
 import pytest
 
 from pbj_rules.inputs.places import strip_indexes
-from tests.office.decision_papers.cases import PERBUP, create_office
-from tests.office.one_answer.cases import BYPASSED, EXTENDED, FURTHER_FIRM, ONE_LAW, bids
-from tests.office.one_answer.drawing import READ, draw_case
-from tests.office.one_answer.routes import Routes, find_decision
-from tests.trials import scale, sizes
+from tests.journeys.agreeing_routes.cases import BYPASSED, EXTENDED, FURTHER_FIRM, ONE_LAW, bids
+from tests.journeys.agreeing_routes.drawing import READ, draw_case
+from tests.journeys.agreeing_routes.routes import Routes, find_decision
+from tests.office.hosting.cases import PERBUP, create_office
+from tests.support.trials import scale, sizes
 
 OWN_QUORUM = "parameter: [{id: kuorum_penawaran, nilai: 2}, {id: kuorum_peserta, nilai: 4}]\n"
 OF_LEFT_OUT = "metode-belum-dipilih"  # it finds that neither a method nor a count of bids is given

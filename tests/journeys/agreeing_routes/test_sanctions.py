@@ -4,8 +4,7 @@ import pickle
 from datetime import date
 
 from pbj_rules import Office
-from tests.office.decision_papers.cases import EXAMPLE
-from tests.office.one_answer.cases import (
+from tests.journeys.agreeing_routes.cases import (
     DAY,
     FIRM,
     FURTHER_FIRM,
@@ -17,6 +16,7 @@ from tests.office.one_answer.cases import (
     ask,
     catch_problem,
 )
+from tests.office.hosting.cases import EXAMPLE
 
 ENDED = {**FIRM, "mulai": "2021-06-01", "selesai": "2022-05-31", "keterangan": "Putus kontrak"}
 CLEARED = "tidak-masuk"

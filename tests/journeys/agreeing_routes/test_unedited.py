@@ -6,7 +6,9 @@ import pytest
 from pbj_rules import Desk, Office, with_values
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import whole_text
-from tests.office.decision_papers.cases import (
+from tests.journeys.agreeing_routes.cases import AUDITOR, LISTED_APPLICANT
+from tests.journeys.agreeing_routes.older_records import LACKED_KEYS, list_records
+from tests.office.hosting.cases import (
     ACCOUNT,
     APPLICANT,
     AUDIT,
@@ -21,11 +23,9 @@ from tests.office.decision_papers.cases import (
     create_office,
     list_codes,
 )
-from tests.office.one_answer.cases import AUDITOR, LISTED_APPLICANT
-from tests.office.one_answer.older_records import LACKED_KEYS, list_records
 from tests.releases.fixtures import RELEASES, unpack
 from tests.releases.full_office import LATER, open_desk
-from tests.trials import subset
+from tests.support.trials import subset
 
 CHANGED = "kasus-berubah"
 DATED_AUDIT = with_values(AUDIT, {"fakta.masa_audit_selesai": "2026-05-01"})

@@ -3,14 +3,8 @@ from datetime import UTC, datetime
 import pytest
 
 from pbj_rules import Desk
-from tests.app.offices import borrow_office
-from tests.office.answers.routes import Page
-
-
-@pytest.fixture
-def office(tmp_path_factory):
-    with borrow_office(tmp_path_factory) as borrowed:
-        yield borrowed
+from tests.journeys.awaited_answers.routes import Page
+from tests.support.desk_fixtures import borrowed_office  # noqa: F401
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from pbj_rules import with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.pages import words_of
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 WHO = "Staf"
 AWARD, PAYMENT = "ba-penetapan-pemenang", "ba-pembayaran"

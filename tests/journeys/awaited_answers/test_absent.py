@@ -7,7 +7,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.case.writer import case_text
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
-from tests.office.answers.routes import AWARD, BEFORE_AWARD, CHOSEN, PAYMENT, WHO, load
+from tests.journeys.awaited_answers.routes import AWARD, BEFORE_AWARD, CHOSEN, PAYMENT, WHO, load
 
 ACCOUNT = "surat-info-akun"
 LISTED = "pemenang-dalam-daftar-hitam"

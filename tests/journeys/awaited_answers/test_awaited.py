@@ -5,7 +5,16 @@ import pytest
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
-from tests.office.answers.routes import AWARD, BEFORE_AWARD, CHOSEN, PAYMENT, WHO, list_levels, list_tasks, load
+from tests.journeys.awaited_answers.routes import (
+    AWARD,
+    BEFORE_AWARD,
+    CHOSEN,
+    PAYMENT,
+    WHO,
+    list_levels,
+    list_tasks,
+    load,
+)
 
 AFTER_HANDOVER = [PAYMENT, "penyerahan-ke-pa"]
 

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import with_values
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
-from tests.office.answers.routes import CHOSEN, PAYMENT, WHO, load
+from tests.journeys.awaited_answers.routes import CHOSEN, PAYMENT, WHO, load
 
 INVOICE = f"isian.{PAYMENT}[1].tagihan"
 BOTH = ["adendum-kontrak", "ba-pemeriksaan-hasil"]

@@ -5,8 +5,8 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.office.issuing import doubts
 from tests.documents.reading_word import whole_text
-from tests.office.answers.routes import AWARD, BEFORE_AWARD, WHO, list_levels, load
-from tests.trials import subset
+from tests.journeys.awaited_answers.routes import AWARD, BEFORE_AWARD, WHO, list_levels, load
+from tests.support.trials import subset
 
 FAILURE = "ba-tender-gagal"
 REFUTED = "hasil-pemilihan-dibantah-naskah-lain"

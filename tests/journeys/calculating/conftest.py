@@ -2,7 +2,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
-from tests.office.calculating.offices import write_fee_office, write_fuel_office, write_low_bid_office
+from tests.journeys.calculating.offices import write_fee_office, write_fuel_office, write_low_bid_office
 
 
 @pytest.fixture(scope="package")

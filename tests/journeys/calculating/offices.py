@@ -11,8 +11,8 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.documents.reading_word import whole_text
-from tests.office.own_material.offices import build_template
-from tests.yaml_files import load_yaml
+from tests.journeys.own_material.offices import build_template
+from tests.support.yaml_files import load_yaml
 
 INPUTS = Path(__file__).with_name("inputs")
 WHO = "Staf"

@@ -8,8 +8,8 @@ from pbj_rules import Office, RuleError
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.checks import reading
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.engine.amendments.authoring import LAWS, load_rules, load_sample
-from tests.office.calculating.offices import INPUTS, build_claim, write_files, write_small_office
+from tests.engine.regulation.amendments.authoring import LAWS, load_rules, load_sample
+from tests.journeys.calculating.offices import INPUTS, build_claim, write_files, write_small_office
 
 BANDS = """parameter: [{id: p, tipe: rupiah, nilai: 50000000}, {id: q, tipe: rupiah, nilai: 500000000}]
 fakta: [{id: x, tipe: rupiah}, {id: ganda, tipe: rupiah, turunan: {nilai: x kali 2}}]

@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     BILL,
     FEE_RULES,
     LETTER,
@@ -17,7 +17,7 @@ from tests.office.calculating.offices import (
     write_files,
     write_low_bid_office,
 )
-from tests.office.one_view.hosts import Host
+from tests.journeys.case_views.hosts import Host
 
 FAULTY_FACTS = """fakta:
   - {id: paket.satu, judul: Satu, tipe: rupiah, dari: [isian.tagihan.ongkso], bawaan: 0}

@@ -12,7 +12,7 @@ from pbj_rules import InputError, Office, Result
 from pbj_rules.office.schemas import schemas
 from tests.app.admin.proposals import TERMS, approve
 from tests.app.web.pages import words
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     WHO,
     build_claim,
     connect_owner,

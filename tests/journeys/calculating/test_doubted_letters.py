@@ -6,7 +6,7 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import InputError
 from tests.app.packages_in_work import WHO
-from tests.office.calculating.offices import connect_owner, write_small_office
+from tests.journeys.calculating.offices import connect_owner, write_small_office
 
 RULES = """parameter: [{id: tarif_pajak, tipe: persen, nilai: "1,5"}]
 fakta:

@@ -16,7 +16,7 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from tests.app.records.paper_review.steps import sign
 from tests.app.web.days.diary import Diary
 from tests.documents.reading_word import whole_text
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     LETTER,
     LOW_BID_RULES,
     WHO,
@@ -25,8 +25,8 @@ from tests.office.calculating.offices import (
     write_files,
     write_low_bid_office,
 )
-from tests.office.one_view.hosts import list_codes
-from tests.together.office import read_profile, write_profile
+from tests.journeys.case_views.hosts import list_codes
+from tests.journeys.customised_office.office import read_profile, write_profile
 
 NOTE = "nota-jawaban"
 MOVED = "batas dari 20 November 2026 menjadi 23 November 2026"

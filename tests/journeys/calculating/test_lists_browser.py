@@ -6,7 +6,7 @@ import pytest
 
 from tests.app.web.application import KEY
 from tests.app.web.servers import serve
-from tests.office.calculating.offices import ITEMS, PAGES, WHO, load_case, open_desk, write_fee_office
+from tests.journeys.calculating.offices import ITEMS, PAGES, WHO, load_case, open_desk, write_fee_office
 
 pytestmark = pytest.mark.needs("Chromium")
 

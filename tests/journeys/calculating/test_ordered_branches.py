@@ -12,7 +12,7 @@ from pbj_rules.audit.bpmn import bpmn_files
 from tests.app.admin.proposals import TERMS, approve
 from tests.app.web.pages import words
 from tests.audit.bpmn.spiff import Spiff
-from tests.office.calculating.offices import build_claim, connect_owner, open_desk, write_files, write_fuel_office
+from tests.journeys.calculating.offices import build_claim, connect_owner, open_desk, write_files, write_fuel_office
 
 
 def explain(pbj, office, folder, **answers):

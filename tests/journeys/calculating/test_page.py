@@ -11,7 +11,7 @@ from pbj_rules.store import people
 from tests.app.web.accounts import PASSWORD, connect
 from tests.app.web.pages import words, words_of
 from tests.documents.reading_word import whole_text
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     BILL,
     ITEMS,
     LETTER,
@@ -23,7 +23,7 @@ from tests.office.calculating.offices import (
     write_fee_office,
     write_low_bid_office,
 )
-from tests.staff import GROUP, UNIT
+from tests.support.staff import GROUP, UNIT
 
 LISTS = "/paket/1/daftar"
 

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.documents import check_templates
 from tests.documents.reading_word import whole_text
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     BILL,
     FEE_RULES,
     ITEMS,
@@ -19,8 +19,8 @@ from tests.office.calculating.offices import (
     replace_text,
     write_fee_office,
 )
-from tests.office.one_view.hosts import Host, ask_correction, catch_code, list_codes
-from tests.trials import subset
+from tests.journeys.case_views.hosts import Host, ask_correction, catch_code, list_codes
+from tests.support.trials import subset
 
 OWN_NAMES = """
 sejak: 2020-01-01

@@ -5,8 +5,8 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.engine.analysis.needs import missing
 from tests.documents.reading_word import whole_text
-from tests.office.calculating.offices import build_claim, read_paper, write_small_office
-from tests.office.one_view.hosts import Host
+from tests.journeys.calculating.offices import build_claim, read_paper, write_small_office
+from tests.journeys.case_views.hosts import Host
 
 RULES = """fakta:
   - {id: orang, tipe: jumlah}

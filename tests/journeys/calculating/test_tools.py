@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from pbj_rules.runtime.resources import rules_directory
-from tests.office.calculating.offices import (
+from tests.journeys.calculating.offices import (
     FEE_RULES,
     INPUTS,
     ITEMS,

@@ -1,7 +1,7 @@
 import pytest
 
 from tests.app.offices import borrow_office
-from tests.office.one_view.hosts import Host, OfficeStore
+from tests.journeys.case_views.hosts import Host, OfficeStore
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import default_profile, samples_directory
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 EXAMPLE = Office.open()
 WHO = "Staf"

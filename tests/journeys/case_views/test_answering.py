@@ -8,7 +8,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Desk, with_values
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     EARLIER,
     EXAMPLE,
     TENDER,
@@ -19,7 +19,7 @@ from tests.office.one_view.hosts import (
     load_sample,
     run_batch,
 )
-from tests.trials import subset
+from tests.support.trials import subset
 
 TWO_BIDS = {
     "kasus": "q",

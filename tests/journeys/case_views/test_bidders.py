@@ -5,7 +5,7 @@ import json
 import pytest
 
 from pbj_rules import Result, with_values
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     AWARD,
     EARLIER,
     EXAMPLE,
@@ -18,7 +18,7 @@ from tests.office.one_view.hosts import (
     WHO,
     load_sample,
 )
-from tests.staff import staff_office
+from tests.support.staff import staff_office
 
 
 def test_a_blacklisted_bidder_is_in_the_result():

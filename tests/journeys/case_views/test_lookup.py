@@ -10,7 +10,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk, Office, create_app, with_values
 from pbj_rules.office.layout import STORE
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     AWARD,
     CHEAPER,
     EARLIER,
@@ -26,7 +26,7 @@ from tests.office.one_view.hosts import (
     read_winner,
     run_batch,
 )
-from tests.users import ordinary_user, public_folder
+from tests.support.users import ordinary_user, public_folder
 
 RELEASES = Path(__file__).parents[2] / "releases"
 

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 from pbj_rules import Desk, InputError, Offices, missing, why_not, with_values
-from tests.office.one_view.hosts import AWARD, EXAMPLE, TENDER, WHO, create_office
+from tests.journeys.case_views.hosts import AWARD, EXAMPLE, TENDER, WHO, create_office
 
 WRONG_CALLS = [
     "office.render(case, ['bapp'])",

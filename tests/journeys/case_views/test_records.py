@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import with_values
 from pbj_rules.documents import IssuedPaper
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     AWARD,
     CHEAPER,
     EARLIER,

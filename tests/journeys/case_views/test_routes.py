@@ -15,7 +15,7 @@ from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.main import main
 from tests.app.offices import borrow_office
 from tests.documents.reading_word import whole_text
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     AWARD,
     EARLIER,
     EXAMPLE,
@@ -28,7 +28,7 @@ from tests.office.one_view.hosts import (
     list_codes,
     load_sample,
 )
-from tests.trials import subset
+from tests.support.trials import subset
 
 BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]", re.IGNORECASE)
 SAMPLES = [

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import with_values
 from pbj_rules.documents import read_sheet
 from tests.documents.reading_word import whole_text
-from tests.office.one_view.hosts import (
+from tests.journeys.case_views.hosts import (
     AWARD,
     CHEAPER,
     EARLIER,
@@ -20,7 +20,7 @@ from tests.office.one_view.hosts import (
     list_codes,
     read_winner,
 )
-from tests.trials import subset
+from tests.support.trials import subset
 
 
 @pytest.mark.parametrize(

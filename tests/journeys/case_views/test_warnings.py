@@ -6,7 +6,7 @@ import pickle
 import pytest
 
 from pbj_rules import Desk, with_values
-from tests.office.one_view.hosts import AWARD, EARLIER, EXAMPLE, TENDER, UNLISTED, WHO, Host
+from tests.journeys.case_views.hosts import AWARD, EARLIER, EXAMPLE, TENDER, UNLISTED, WHO, Host
 
 GUARDS = {
     "uraian": "Jasa Keamanan",

@@ -7,8 +7,8 @@ import yaml
 
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import templates_directory
-from tests.office.own_material.offices import build_template
-from tests.yaml_files import load_yaml
+from tests.journeys.own_material.offices import build_template
+from tests.support.yaml_files import load_yaml
 
 LATER_AMENDMENT = """
 sejak: 2029-01-01

@@ -3,8 +3,8 @@
 from pbj_rules import Office, with_values
 from tests.app.conftest import desk
 from tests.app.web.forms import load_sample
-from tests.together.observations import name_papers, read_lines
-from tests.together.ways import HostNumbers
+from tests.journeys.customised_office.observations import name_papers, read_lines
+from tests.journeys.customised_office.ways import HostNumbers
 
 __all__ = ["desk"]
 

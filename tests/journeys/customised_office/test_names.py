@@ -4,26 +4,20 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk, Office
-from pbj_rules.cli.init import write_office
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.pages import words
-from tests.office.own_material.offices import EXTRA, build_template
-from tests.reviewer import load_short_case
-from tests.staff import load_tender
-from tests.together.observations import read_lines
-from tests.together.office import read_profile, write_profile
+from tests.journeys.customised_office.observations import read_lines
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.journeys.own_material.offices import EXTRA, build_template
+from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
+from tests.support.reviewer import load_short_case
+from tests.support.staff import load_tender
 
 HEADING = "sejak: 2020-04-01\ndasar_hukum: Peraturan Bupati Nomor 14\n"
 TERMS = [
     {"nama": "Pejabat Lama", "nip": "000000000000000002", "selesai": "2026-06-30"},
     {"nama": "Pejabat Baru", "nip": "000000000000000099", "mulai": "2026-07-01"},
 ]
-
-
-@pytest.fixture
-def folder(same_path):
-    write_office(same_path / "kantor")
-    return same_path / "kantor"
 
 
 def add_successor(folder):

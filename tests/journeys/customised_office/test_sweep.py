@@ -9,11 +9,11 @@ import pytest
 from pbj_rules import with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
-from tests.together import ways
-from tests.together.observations import drop_warnings, excuse
-from tests.together.office import choose_docxtpl, customise
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.journeys.customised_office import ways
+from tests.journeys.customised_office.observations import drop_warnings, excuse
+from tests.journeys.customised_office.office import choose_docxtpl, customise
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 FAILED_TENDER = "mulai/kuorum-gagal"
 REFUSED_FIRM = "mulai/daftar-hitam-ditolak"

@@ -9,7 +9,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office, back_up, create_app, restore
 from pbj_rules.cli.main import main
-from tests.together.observations import name_papers, observe, observe_files
+from tests.journeys.customised_office.observations import name_papers, observe, observe_files
 
 CLERK = "Staf"
 KEY = "kunci-rekaan-" * 4

@@ -4,8 +4,8 @@ from calendar import monthrange
 from datetime import date
 
 from pbj_rules import with_values
-from tests.covering_samples import SAMPLES
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.yaml_files import load_yaml
 
 WHO = "Staf"
 KIND = "isian.belanja.jenis"

@@ -6,7 +6,7 @@ from typing import Any
 from attrs import frozen
 
 from tests.app.workflow.money import bond
-from tests.office.guesses.cases import (
+from tests.journeys.guesses.cases import (
     KIND,
     MONTH,
     addendum,
@@ -21,7 +21,7 @@ from tests.office.guesses.cases import (
     purchase,
     works,
 )
-from tests.office.guesses.reading import (
+from tests.journeys.guesses.reading import (
     read_account,
     read_gross,
     read_money,

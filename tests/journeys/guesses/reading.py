@@ -6,7 +6,7 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.paper_keys import PaperKey
 from tests.app.workflow.money import read_amounts
 from tests.documents.reading_word import whole_text
-from tests.office.guesses.cases import WHO
+from tests.journeys.guesses.cases import WHO
 
 UNCHOSEN = "belum-dipilih"
 COPIED = "disalin"

@@ -6,8 +6,8 @@ import pytest
 
 from pbj_rules.documents.papers.open_places import list_copied
 from pbj_rules.documents.papers.printed_values import index_place
-from tests.office.guesses.cases import ACCOUNT, KIND, OTHER_SHOP, STATIONERY, WHO, item, purchase
-from tests.office.guesses.reading import (
+from tests.journeys.guesses.cases import ACCOUNT, KIND, OTHER_SHOP, STATIONERY, WHO, item, purchase
+from tests.journeys.guesses.reading import (
     COPIED,
     UNCHOSEN,
     issue_up_to,
@@ -15,7 +15,7 @@ from tests.office.guesses.reading import (
     read_taxes,
     read_words,
 )
-from tests.office.guesses.stage import Stage
+from tests.journeys.guesses.stage import Stage
 
 ITEMS = "isian.nota-pesanan.rincian"
 EXEMPTION = "isian.kuitansi.perlakuan_pph"

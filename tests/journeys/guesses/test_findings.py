@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import InputError, with_values
 from pbj_rules.documents.papers.printed_values import index_place
-from tests.office.guesses.cases import (
+from tests.journeys.guesses.cases import (
     KIND,
     MONTH,
     WHO,
@@ -17,7 +17,7 @@ from tests.office.guesses.cases import (
     order,
     purchase,
 )
-from tests.office.guesses.reading import (
+from tests.journeys.guesses.reading import (
     UNCHOSEN,
     issue_case,
     issue_up_to,
@@ -29,7 +29,7 @@ from tests.office.guesses.reading import (
     read_taxes,
     read_words,
 )
-from tests.office.guesses.stage import Stage
+from tests.journeys.guesses.stage import Stage
 
 PAYMENT = "ba-pembayaran"
 SCHOOL_FUNDS = "isian.belanja.dana_bos"

@@ -9,10 +9,10 @@ from pbj_rules.office.setup import create_blank_office
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.pages import words_of
 from tests.app.web.workflow.purchases import FIRST, Screen, row
-from tests.covering_samples import COVERING, FILLED, SAMPLES
-from tests.office.guesses.cases import ACCOUNT, KIND, WHO, load_sample, order, purchase
-from tests.office.guesses.reading import COPIED, UNCHOSEN
-from tests.trials import subset
+from tests.journeys.guesses.cases import ACCOUNT, KIND, WHO, load_sample, order, purchase
+from tests.journeys.guesses.reading import COPIED, UNCHOSEN
+from tests.support.covering_samples import COVERING, FILLED, SAMPLES
+from tests.support.trials import subset
 
 MOST_ANSWERS = 3
 

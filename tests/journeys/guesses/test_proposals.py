@@ -9,11 +9,11 @@ from pbj_rules.app.workflow import beginning
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import OFFICE, Guess, is_listed
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
-from tests.covering_samples import FILLED
-from tests.office.guesses.cases import WHO, load_sample, purchase
-from tests.office.guesses.exemptions import is_exempted
-from tests.office.guesses.stage import Stage
-from tests.trials import subset
+from tests.journeys.guesses.cases import WHO, load_sample, purchase
+from tests.journeys.guesses.exemptions import is_exempted
+from tests.journeys.guesses.stage import Stage
+from tests.support.covering_samples import FILLED
+from tests.support.trials import subset
 
 PRODUCTS = "isian.penilaian-katalog.produk"
 # A sample for each way to buy and to pay.

@@ -4,18 +4,18 @@ import pytest
 
 from pbj_rules import with_values
 from pbj_rules.documents.papers.printed_values import index_place
-from tests.office.guesses.cases import (
+from tests.journeys.guesses.cases import (
     WHO,
 )
-from tests.office.guesses.questions import PLAIN, QUESTIONS
-from tests.office.guesses.reading import (
+from tests.journeys.guesses.questions import PLAIN, QUESTIONS
+from tests.journeys.guesses.reading import (
     UNCHOSEN,
     issue_up_to,
     list_papers_up_to,
     list_warned_places,
 )
-from tests.office.guesses.stage import Stage
-from tests.trials import subset
+from tests.journeys.guesses.stage import Stage
+from tests.support.trials import subset
 
 each_question = pytest.mark.parametrize("question", QUESTIONS.values(), ids=QUESTIONS)
 

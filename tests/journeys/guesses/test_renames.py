@@ -3,9 +3,9 @@
 import pytest
 
 from pbj_rules.app.packages.refusals import ReasonRequiredError
-from tests.office.guesses.cases import WHO, purchase
-from tests.office.guesses.reading import read_words
-from tests.office.guesses.stage import Stage
+from tests.journeys.guesses.cases import WHO, purchase
+from tests.journeys.guesses.reading import read_words
+from tests.journeys.guesses.stage import Stage
 
 NAME = "penyedia[1].nama"
 NPWP = "penyedia[1].npwp"

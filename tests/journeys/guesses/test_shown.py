@@ -2,8 +2,8 @@
 
 from lxml import html
 
-from tests.office.guesses.cases import WHO, order, purchase
-from tests.office.guesses.stage import Stage
+from tests.journeys.guesses.cases import WHO, order, purchase
+from tests.journeys.guesses.stage import Stage
 
 EXEMPTION = "surat keterangan bebas"
 

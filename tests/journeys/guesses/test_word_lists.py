@@ -8,11 +8,11 @@ import pytest
 from pbj_rules import Office, with_values
 from pbj_rules.documents.fields.decision_table import TableRow
 from pbj_rules.runtime.resources import templates_directory
-from tests.office.guesses.cases import KIND, load_sample, order, purchase, works
-from tests.office.guesses.exemptions import EXEMPTIONS, is_exempted
-from tests.office.guesses.questions import PLAIN, QUESTIONS
-from tests.office.guesses.word_lists import collect_word_lists, describe_harm, draft
-from tests.yaml_files import load_yaml
+from tests.journeys.guesses.cases import KIND, load_sample, order, purchase, works
+from tests.journeys.guesses.exemptions import EXEMPTIONS, is_exempted
+from tests.journeys.guesses.questions import PLAIN, QUESTIONS
+from tests.journeys.guesses.word_lists import collect_word_lists, describe_harm, draft
+from tests.support.yaml_files import load_yaml
 
 NAMES = collect_word_lists()
 # Every payment reads these dozens of lists, so each is flipped only in the first case that reads it.

@@ -9,7 +9,7 @@ from pbj_rules.documents.fields.decision_table import Condition
 from pbj_rules.documents.fields.scoring import _scored
 from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.runtime.resources import templates_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 _MATCHES = Condition._matches
 _MONEY = re.compile(r"Rp[0-9.,]*[0-9]|[0-9,]+%")

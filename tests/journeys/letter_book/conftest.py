@@ -2,7 +2,7 @@ import shutil
 
 import pytest
 
-from tests.office.one_book.office import INPUTS
+from tests.journeys.letter_book.office import INPUTS
 
 
 @pytest.fixture

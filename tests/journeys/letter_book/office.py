@@ -12,7 +12,7 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.together.office import read_profile, write_profile
+from tests.journeys.customised_office.office import read_profile, write_profile
 
 INPUTS = Path(__file__).with_name("inputs")
 UNIT, WHO = "Dinas Pendidikan", "Staf"

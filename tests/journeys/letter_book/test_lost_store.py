@@ -9,8 +9,8 @@ from pbj_rules import Desk, InputError, Office, Offices
 from pbj_rules.cli.main import main
 from pbj_rules.office import location
 from pbj_rules.office.backup import back_up, restore
-from tests.office.one_book.office import WHO, list_codes, make_purchase, open_client, open_desk
-from tests.trials import subset
+from tests.journeys.letter_book.office import WHO, list_codes, make_purchase, open_client, open_desk
+from tests.support.trials import subset
 
 MISSING = "buku register nomor tidak ditemukan"
 

@@ -8,7 +8,8 @@ from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.app.packages_in_work import load_unnumbered
-from tests.office.one_book.office import (
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.journeys.letter_book.office import (
     FILLED_SAMPLES,
     INPUTS,
     WHO,
@@ -19,8 +20,7 @@ from tests.office.one_book.office import (
     read_text,
     set_pattern,
 )
-from tests.together.office import read_profile, write_profile
-from tests.trials import subset
+from tests.support.trials import subset
 
 
 def read_running(paper):

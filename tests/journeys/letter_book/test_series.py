@@ -8,7 +8,8 @@ from lxml import html
 from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.office.backup import back_up, restore
-from tests.office.one_book.office import (
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.journeys.letter_book.office import (
     UNIT,
     WHO,
     list_codes,
@@ -18,7 +19,6 @@ from tests.office.one_book.office import (
     open_desk,
     set_pattern,
 )
-from tests.together.office import read_profile, write_profile
 
 
 def list_books(client):

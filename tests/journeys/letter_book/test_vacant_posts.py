@@ -11,7 +11,8 @@ from pbj_rules.cli.init import write_office
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.web.forms import open_form
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
-from tests.office.one_book.office import (
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.journeys.letter_book.office import (
     FILLED_SAMPLES,
     UNIT,
     WHO,
@@ -22,7 +23,6 @@ from tests.office.one_book.office import (
     open_desk,
     read_text,
 )
-from tests.together.office import read_profile, write_profile
 
 CODE = "jabatan-kosong"
 VACANT = "Tidak ada Bendahara Pengeluaran yang menjabat pada 4 Februari 2027"

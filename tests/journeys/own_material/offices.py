@@ -2,6 +2,9 @@
 
 import json
 
+import pytest
+
+from pbj_rules import Office
 from pbj_rules.documents.ooxml.packing import pack
 from tests.documents.writing_word import line, with_footer, word_parts
 
@@ -70,3 +73,8 @@ def describe_paper(name, text, fields=""):
 def issue(office, case, paper, **options):
     (made,) = office.prepare(case).render(final=True, only=[paper], **options)
     return made
+
+
+@pytest.fixture(scope="module", name="office")
+def own_office(tmp_path_factory):
+    return Office.open(write_folder(tmp_path_factory.mktemp("kantor")))

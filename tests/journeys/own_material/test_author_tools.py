@@ -6,16 +6,16 @@ import traceback
 import pytest
 
 from pbj_rules import Office, RuleError, with_values
-from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.office.checking.idle_settings import list_uncounted_patterns
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.forms import load_sample
-from tests.covering_samples import FILLED, SAMPLES
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.covering_samples import FILLED, SAMPLES
+from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
+from tests.support.trials import subset
 
 SPK, TENDER = "pengadaan-langsung/spk-lengkap-barang", "proses-utama/tender-yang-diketik"
 HEAD = "sejak: 2020-04-01\ndasar_hukum: Perbup 30/2020\n"
@@ -35,12 +35,6 @@ PEOPLE = (
         "kantor",
     ),
 )
-
-
-@pytest.fixture
-def folder(same_path):
-    write_office(same_path / "kantor")
-    return same_path / "kantor"
 
 
 def amend(folder, rules):

@@ -6,7 +6,6 @@ import docx
 import pytest
 
 from pbj_rules import Office, with_values
-from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.outcome_checks import check_triggers
 from pbj_rules.documents.ooxml.markup import w
@@ -14,19 +13,14 @@ from pbj_rules.engine.result import UNCERTAIN_TEMPLATE
 from pbj_rules.office.checking.fixed_letterheads import list_block_warnings
 from tests.app.web.forms import load_sample
 from tests.documents.reading_word import whole_text
-from tests.together.office import read_profile, write_profile
+from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
 
 SPK, TENDER = "pengadaan-langsung/spk-lengkap-barang", "proses-utama/tender-yang-diketik"
 NOTE = "nota-pengembalian"
 TRIGGER = "pelengkap: {dipicu: {persetujuan-spek-rab: [ditolak]}}\n"
 REFUSED = "keputusan.persetujuan_spek_rab == 'ditolak'"
 OFFICE_NAME = "BAGIAN PENGADAAN BARANG DAN JASA"
-
-
-@pytest.fixture
-def folder(same_path):
-    write_office(same_path / "kantor")
-    return same_path / "kantor"
 
 
 def write_word(file, *lines):

@@ -7,8 +7,8 @@ import pytest
 import yaml
 
 from pbj_rules import InputError, Office, with_values
-from tests.office.own_material.offices import AUDIT, FAILED, TENDER, write_folder
-from tests.trials import subset
+from tests.journeys.own_material.offices import AUDIT, FAILED, TENDER, write_folder
+from tests.support.trials import subset
 
 CONDITIONS = {
     "salah satu dari [pa-kpa, pa]": {"pa-kpa", "pa"},

@@ -6,13 +6,21 @@ from decimal import ROUND_DOWN, Context, Decimal, FloatOperation, Inexact, Round
 
 import pytest
 
-from pbj_rules import InputError, Office, missing, why_not, with_values
+from pbj_rules import InputError, missing, why_not, with_values
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.records.purchases import buy
 from tests.documents.reading_word import whole_text
-from tests.office.importing.bills import HEAD, propose
-from tests.office.own_material.offices import ACCOUNT, AUDIT, CHECK, CLEAN, TENDER, issue, write_folder
+from tests.importing.bills import HEAD, propose
+from tests.journeys.own_material.offices import (
+    ACCOUNT,
+    AUDIT,
+    CHECK,
+    CLEAN,
+    TENDER,
+    issue,
+    own_office,  # noqa: F401
+)
 
 HOSTILE = Context(prec=3, rounding=ROUND_DOWN, traps=[Inexact, Rounded, FloatOperation])
 ONE_SEN_ABOVE = with_values(TENDER, {"paket.pagu": Decimal("100000000000.01")})
@@ -30,11 +38,6 @@ CALLS = {
     "checks": lambda office: office.check(FULL),
     "bill": lambda _: propose(HEAD + "1|Galian|12,345|m3|123.456,78|1.524.073,95\n|Jumlah||||1.524.073,95\n"),
 }
-
-
-@pytest.fixture(scope="module")
-def office(tmp_path_factory):
-    return Office.open(write_folder(tmp_path_factory.mktemp("kantor")))
 
 
 @pytest.mark.parametrize("call", CALLS)

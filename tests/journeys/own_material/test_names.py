@@ -14,9 +14,9 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.inputs.migrations.baseline import SECOND, Baseline
 from pbj_rules.runtime.resources import samples_directory, templates_directory
 from tests.documents.reading_word import whole_text
-from tests.office.own_material.offices import AUDIT, EXTRA, LISTED, TENDER, describe_paper, write_folder
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.journeys.own_material.offices import AUDIT, EXTRA, LISTED, TENDER, describe_paper, write_folder
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 UNRELATED = (AUDIT, LISTED, samples_directory() / "mulai/pemenang-oleh-pa.yaml")
 WHOLE = (

@@ -4,9 +4,18 @@ import re
 
 import pytest
 
-from pbj_rules import InputError, Office, with_values
-from tests.office.own_material.offices import ACCOUNT, AUDIT, CHECK, FAILED, FIRM, TENDER, issue, write_folder
-from tests.trials import subset
+from pbj_rules import InputError, with_values
+from tests.journeys.own_material.offices import (
+    ACCOUNT,
+    AUDIT,
+    CHECK,
+    FAILED,
+    FIRM,
+    TENDER,
+    issue,
+    own_office,  # noqa: F401
+)
+from tests.support.trials import subset
 
 AWARD = "ba-penetapan-pemenang"
 START = {"kasus": "a", "tanggal": "2020-09-14"}
@@ -38,11 +47,6 @@ NATIONAL_FACTS = {
     "quorum-missed": NO_BIDS,
     "too-few-qualified": {"fakta.prakualifikasi_ulang": False},
 }
-
-
-@pytest.fixture(scope="module")
-def office(tmp_path_factory):
-    return Office.open(write_folder(tmp_path_factory.mktemp("kantor")))
 
 
 @pytest.mark.parametrize("law", subset([None, "berlaku"], [None]))

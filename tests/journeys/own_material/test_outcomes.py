@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import Desk, InputError, Office, OfficeError, with_values
 from pbj_rules.cli.main import main
 from tests.documents.reading_word import whole_text
-from tests.office.own_material.offices import (
+from tests.journeys.own_material.offices import (
     ACCOUNT,
     AUDIT,
     CHECK,
@@ -19,7 +19,7 @@ from tests.office.own_material.offices import (
     issue,
     write_folder,
 )
-from tests.trials import subset
+from tests.support.trials import subset
 
 SERVES = "melayani: {daftar-hitam: [tidak-masuk]}\n"
 FIELDS = {

@@ -11,7 +11,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.values.formatting import rupiah
 from tests.app.web.forms import load_sample
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 SPK, TENDER = "pengadaan-langsung/spk-lengkap-barang", "proses-utama/tender-yang-diketik"
 SHEET = "dok-persiapan-pengadaan"

@@ -11,7 +11,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.documents.guards.cases import issue_paper, list_warned
-from tests.office.calculating.offices import write_files
+from tests.journeys.calculating.offices import write_files
 from tests.office.issuing.cases import NOW, load
 
 DATED = """

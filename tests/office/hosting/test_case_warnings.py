@@ -6,8 +6,7 @@ import pytest
 
 from pbj_rules import Desk, Office, with_values
 from pbj_rules.runtime.resources import rules_directory
-from tests.first_samples.edits import FOLDER, SAMPLES
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     ACCOUNT,
     APPLICANT,
     AUDIT,
@@ -25,6 +24,7 @@ from tests.office.decision_papers.cases import (
     prepare_hosted,
     render_by_id,
 )
+from tests.samples.first.edits import FOLDER, SAMPLES
 
 WHO = "Staf"
 # What a list says about itself, and words of the warning that this draws.

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from pbj_rules import InputError, with_values
-from tests.office.decision_papers.cases import AUDIT, FAILED, SHORT, TENDER, prepare_hosted
+from tests.office.hosting.cases import AUDIT, FAILED, SHORT, TENDER, prepare_hosted
 
 EXTENSION = "kuorum-penawaran-perpanjangan"
 WHOLE = {

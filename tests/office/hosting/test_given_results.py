@@ -3,7 +3,7 @@
 import pytest
 
 from pbj_rules import Result, with_values
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     ACCOUNT,
     APPLICANT,
     AUDIT,

@@ -9,8 +9,8 @@ import pytest
 import pbj_rules
 from pbj_rules import Office, OfficeError, with_values
 from pbj_rules.cli.init import write_office
-from tests.covering_samples import SAMPLES
-from tests.office.decision_papers.cases import APPLICANT, CLEARANCE, EXAMPLE, EXPIRED, PROFILE, SANCTION, TENDER
+from tests.office.hosting.cases import APPLICANT, CLEARANCE, EXAMPLE, EXPIRED, PROFILE, SANCTION, TENDER
+from tests.support.covering_samples import SAMPLES
 
 FAILED_BID = {"memenuhi": False, "tahap_gugur": "teknis", "gugur": "dokumen tidak lengkap"}
 CONSULTING = {"paket.jenis": "konsultansi", "paket.metode_pemilihan": "Seleksi"}

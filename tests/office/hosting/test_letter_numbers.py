@@ -20,7 +20,7 @@ from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents import template_environment
 from tests.documents.reading_word import parts_of, whole_text
-from tests.office.decision_papers.cases import EXAMPLE, TENDER
+from tests.office.hosting.cases import EXAMPLE, TENDER
 
 NAMESPACES = {
     "w": "http://schemas.openxmlformats.org/wordprocessingml/2006/main",

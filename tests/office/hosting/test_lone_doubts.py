@@ -3,7 +3,7 @@
 import pytest
 
 from pbj_rules.engine.result import ODD_AMOUNT
-from tests.office.decision_papers.cases import EXAMPLE, PERBUP
+from tests.office.hosting.cases import EXAMPLE, PERBUP
 
 DAY = {"tanggal": "2026-03-09", "regulasi": PERBUP}
 

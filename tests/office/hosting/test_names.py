@@ -6,8 +6,7 @@ import pickle
 import pytest
 
 from pbj_rules import Engine, InputError, Result, with_values
-from tests.first_samples.edits import FOLDER
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     ACCOUNT,
     AUDIT,
     AWARD,
@@ -24,6 +23,7 @@ from tests.office.decision_papers.cases import (
     read_text,
     render_by_id,
 )
+from tests.samples.first.edits import FOLDER
 
 FAILING = "kuorum-penawaran-perpanjangan"
 FIRST_SAMPLES = [

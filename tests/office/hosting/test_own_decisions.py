@@ -12,7 +12,7 @@ from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.review.filing.effects import describe_effect
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.office.own_material.offices import write_folder
+from tests.journeys.own_material.offices import write_folder
 
 SUBDISTRICT = Path(__file__).parents[3] / "docs/contoh/kecamatan-misal"
 RULES = """

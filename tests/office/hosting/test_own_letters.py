@@ -19,7 +19,7 @@ from pbj_rules import InputError, with_values
 from pbj_rules.documents import template_environment
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.reading_word import W, body_of, parts_of, text_of, whole_text
-from tests.office.decision_papers.cases import AWARD, EXAMPLE, FAILED, SHORT, TENDER, prepare_hosted, save, write_letter
+from tests.office.hosting.cases import AWARD, EXAMPLE, FAILED, SHORT, TENDER, prepare_hosted, save, write_letter
 
 TAG = "{{ paket.nama }}"
 NAMES = ["Meja & Kursi {{ 7*7 }}", "Meja <b> &amp; {% if x %} {# y #}", "Meja {_{ 7*7 }_} {%p endif %}"]

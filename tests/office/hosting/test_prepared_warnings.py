@@ -6,7 +6,7 @@ import pytest
 
 from pbj_rules import with_values
 from tests.documents.guards.cases import AUDIT, AWARD, BLACKLIST, QUORUM
-from tests.office.decision_papers.cases import EXAMPLE
+from tests.office.hosting.cases import EXAMPLE
 
 # A case, its decision, and a word of each warning.
 CASES = {

@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.office.layout import STORE
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     ACCOUNT,
     AUDIT,
     AWARD,
@@ -19,7 +19,7 @@ from tests.office.decision_papers.cases import (
     render_by_id,
     write_letter,
 )
-from tests.trials import subset
+from tests.support.trials import subset
 
 WHOLE_NUMBER = "B-55/LPSE/III/2026"
 NUMBERED = with_values(AUDIT, {f"isian.{ACCOUNT}.nomor": WHOLE_NUMBER})

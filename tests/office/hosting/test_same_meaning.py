@@ -11,7 +11,7 @@ from markupsafe import Markup
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.documents import template_environment
 from tests.documents.reading_word import W, body_of, whole_text
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     AUDIT,
     PROFILE,
     TENDER,

@@ -8,10 +8,9 @@ import pytest
 from docxtpl import DocxTemplate
 
 from pbj_rules import InputError, with_values
-from tests.covering_samples import COVERING, FILLED, SAMPLES
 from tests.documents.reading_word import W, body_of, every_text, parts_of, whole_text
 from tests.documents.validators import faults
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     ACCOUNT,
     AUDIT,
     AWARD,
@@ -22,7 +21,8 @@ from tests.office.decision_papers.cases import (
     prepare_hosted,
     save,
 )
-from tests.trials import subset
+from tests.support.covering_samples import COVERING, FILLED, SAMPLES
+from tests.support.trials import subset
 
 # Unicode's noncharacters, our own instructions and ids, and Jinja's tags.
 MARKS = re.compile(r"[\ufdd0-\ufdef]|<\?pbj-|pbj-ulang-|\{\{|\{%")

@@ -6,7 +6,7 @@ import pytest
 
 from pbj_rules import InputError, with_values
 from pbj_rules.runtime.resources import samples_directory
-from tests.office.decision_papers.cases import (
+from tests.office.hosting.cases import (
     ACCOUNT,
     APPLICANT,
     AUDIT,

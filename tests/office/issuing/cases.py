@@ -9,7 +9,7 @@ from pbj_rules.office.issuing.doubts import Candidate, Subject
 from pbj_rules.office.issuing.finders.listing import list_doubts
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.runtime.resources import samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 WHO = "Staf"

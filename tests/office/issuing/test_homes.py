@@ -14,12 +14,12 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.issuing.doubts import DATE
 from pbj_rules.review.approval.reviewing import review_drafts
 from tests.app.workflow.money import CLERICAL, contract
-from tests.covering_samples import FILLED, SAMPLES
 from tests.docs.harness import ROOT
 from tests.documents.reading_word import parts_of, whole_text
 from tests.office.issuing.cases import find_doubts
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import FILLED, SAMPLES
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 EXAMPLE = Office.open()
 GUIDE = runpy.run_path(str(ROOT / "docs/contoh/four_decisions.py"))

@@ -2,18 +2,11 @@
 
 import pytest
 
-from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import clean_copy
 from pbj_rules.documents.ooxml.package import TYPES
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.review.approval.parts import COMMENTS
-
-
-@pytest.fixture(scope="module")
-def draft():
-    case = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
-    return Office.open().prepare(case).review()[0].draft.content
 
 
 def test_comment_of_a_reviewer_stays(draft):

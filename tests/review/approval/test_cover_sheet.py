@@ -28,10 +28,10 @@ from tests.documents.cases import CASES, TYPICAL, every_case, full_case
 from tests.documents.libreoffice import convert
 from tests.documents.reading_review import review_of, reviewed
 from tests.documents.reading_word import whole_text
-from tests.documents.review.drafts import EVERY, LOCAL, sheet_of
-from tests.documents.review.edited_templates import template_folder
 from tests.documents.validators import faults
-from tests.trials import sizes
+from tests.review.approval.drafts import EVERY, LOCAL, sheet_of
+from tests.review.approval.edited_templates import template_folder
+from tests.support.trials import sizes
 
 HOME = Path(__file__).resolve().parents[3]
 BLOCKS = tuple((HOME / "doc_templates" / "blok").glob("*.docx"))

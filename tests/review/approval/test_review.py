@@ -32,8 +32,8 @@ from tests.documents.reading_review import (
     reviewed,
 )
 from tests.documents.reading_word import W, parts_of, text_of, whole_text
-from tests.documents.review.drafts import EVERY, LOCAL
 from tests.documents.validators import faults
+from tests.review.approval.drafts import EVERY, LOCAL
 
 PERBUP = Engine.default().regulation
 

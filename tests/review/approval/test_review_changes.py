@@ -18,7 +18,7 @@ from pbj_rules.review.approval.basis import Change
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed
-from tests.trials import subset
+from tests.support.trials import subset
 
 CASE = full_case("tender")
 _SHEETS: dict[tuple[int, int], ReviewSheet] = {}

@@ -11,9 +11,9 @@ from lxml import etree
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from tests.documents.reading_review import comments_of, printed
 from tests.documents.reading_word import W, parts_of
-from tests.documents.review.edited_templates import TITLE, ordinary_and_draft
 from tests.documents.templates.markup import ROW, SKELETON, TABLE, line
 from tests.documents.validators import faults
+from tests.review.approval.edited_templates import TITLE, ordinary_and_draft
 
 RELATED = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 MAIN = "application/vnd.openxmlformats-officedocument.wordprocessingml"

@@ -17,9 +17,9 @@ from pbj_rules.documents.fields.template_folder import TemplateFolder
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_review import comments_of, printed, review_of, reviewed
 from tests.documents.reading_word import highlighted, whole_text
-from tests.documents.review.edited_templates import CONTEXT, TITLE, ordinary_and_draft, template_folder
 from tests.documents.templates.markup import BOLD, ROW, TABLE, line, template_of
-from tests.trials import examples
+from tests.review.approval.edited_templates import CONTEXT, TITLE, ordinary_and_draft, template_folder
+from tests.support.trials import examples
 
 
 def commented_words(path: Path) -> list[str]:

@@ -23,9 +23,9 @@ from pbj_rules.errors import InputError
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import parts_of
-from tests.documents.review.drafts import sheet_of
 from tests.documents.tampering import edited as edited_file
-from tests.trials import sizes
+from tests.review.approval.drafts import sheet_of
+from tests.support.trials import sizes
 
 
 def edited(data: Mapping[str, Any], change: Callable[[Any], None]) -> dict[str, Any]:

@@ -19,10 +19,10 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
 from pbj_rules.review.filing.bundling import bundle, index_page
-from tests import covering_samples
 from tests.documents.cases import CASES, COVERING, full_case, minimal_case
 from tests.documents.reading_word import parts_of
-from tests.trials import subset
+from tests.support import covering_samples
+from tests.support.trials import subset
 
 VOID = {"meta", "br"}
 

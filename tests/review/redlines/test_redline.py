@@ -30,7 +30,7 @@ from tests.documents.reading_word import W, digest, parts_of, whole_text
 from tests.documents.templates.markup import HOSTILE
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.documents.validators import faults
-from tests.trials import draw, scale, subset
+from tests.support.trials import draw, scale, subset
 
 DAY = date(2020, 5, 2)
 # Each comparison starts a program, which takes a second: most papers have theirs in the trials.

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.review.redlines.table_grids import with_fitting_columns
 from pbj_rules.review.redlines.whole_rows import with_whole_rows
-from tests.documents.redlines.markup import MARK, NAMESPACES, paragraph, row
+from tests.review.redlines.markup import MARK, NAMESPACES, paragraph, row
 
 STAMP = f'{MARK} w:date="2020-05-02T00:00:00Z"'
 

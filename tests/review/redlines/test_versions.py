@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from pbj_rules.review.redlines.versions import accepted_text, changes_of, rejected_text
-from tests.documents.redlines.markup import MARK, NAMESPACES, paragraph, row
+from tests.review.redlines.markup import MARK, NAMESPACES, paragraph, row
 
 
 def word(body: str, **headers: str) -> dict[str, bytes]:

@@ -2,7 +2,7 @@
 
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.review.remarks.reader import Versions, read_returned
-from tests.reviewer import Draft
+from tests.support.reviewer import Draft
 
 
 def read(draft, state=None):

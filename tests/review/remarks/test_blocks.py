@@ -3,9 +3,9 @@
 from pbj_rules import Office
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import whole_text
-from tests.documents.remarks.drafts import read
-from tests.reviewer import Draft
-from tests.staff import load_tender
+from tests.review.remarks.drafts import read
+from tests.support.reviewer import Draft
+from tests.support.staff import load_tender
 
 
 def test_a_remark_on_the_general_terms_names_their_block():

@@ -23,11 +23,11 @@ from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.review.remarks.alignment import align_stories, delete_struck
 from pbj_rules.review.remarks.reader import Versions, read_returned
 from pbj_rules.review.remarks.stories import Char, Place, Revision, Story
-from tests.documents.remarks.drafts import read
-from tests.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
-from tests.staff import load_tender
+from tests.review.remarks.drafts import read
+from tests.support.reviewer import Draft, create_mark, load_short_case, save_in_libreoffice
+from tests.support.staff import load_tender
 
-COMMENTED = Path(__file__).parents[1] / "resaved" / "draft-commented.docx"
+COMMENTED = Path(__file__).parents[1] / "verification/resaved/draft-commented.docx"
 BOTH = pytest.mark.parametrize("author", ["Sari", None])
 
 

@@ -31,7 +31,7 @@ from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import bearing_qr
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tampering import BODY, FOOTER, STYLES, edited, with_part, zipped
-from tests.trials import sizes, subset
+from tests.support.trials import sizes, subset
 
 Made = Callable[..., tuple[tuple[Paper, ...], CaseReference]]
 

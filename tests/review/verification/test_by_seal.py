@@ -17,7 +17,7 @@ from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of
 from tests.documents.tampering import BODY, FOOTER, STYLES, edited, with_part, zipped
-from tests.trials import subset
+from tests.support.trials import subset
 
 Change = Callable[[bytes], bytes]
 PARAGRAPH = "<w:p><w:r><w:t>Pemenang mendapat uang muka.</w:t></w:r></w:p>"

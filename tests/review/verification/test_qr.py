@@ -15,7 +15,7 @@ from pbj_rules.documents.ooxml.seal import QR_PICTURE, SEAL_PART, qr_picture, re
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of
-from tests.documents.verification.scanner import scanned
+from tests.review.verification.scanner import scanned
 
 
 @pytest.fixture(scope="module")

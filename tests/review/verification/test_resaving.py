@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import verify_paper
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
@@ -17,15 +16,9 @@ from pbj_rules.documents.ooxml.wording import likeness
 from pbj_rules.review.approval.parts import COMMENTS, WATERMARK
 from pbj_rules.review.filing.keeping import free_name
 
-FILES = Path(__file__).parents[1] / "resaved"
+FILES = Path(__file__).parent / "resaved"
 TEXT_BOX = "<w:drawing><w:txbxContent><w:p><w:r><w:t>DRAF</w:t></w:r></w:p></w:txbxContent></w:drawing>"
 HIDDEN_STYLE = '<w:style w:styleId="z-TopofForm"><w:rPr><w:vanish/></w:rPr></w:style>'
-
-
-@pytest.fixture(scope="module")
-def draft():
-    case = {"kasus": "a", "sop": "prakualifikasi", "tanggal": "2020-04-01"}
-    return Office.open().prepare(case).review()[0].draft.content
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from random import Random
 
 import yaml
 
-FOLDER = Path(__file__).parents[2] / "samples" / "mulai"
+FOLDER = Path(__file__).parents[3] / "samples/mulai"
 SAMPLES = sorted(file.stem for file in FOLDER.glob("*-*.yaml"))
 MILIAR = 10**9
 MONTHS = (

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Office
-from tests.documents.outcomes.choosing import list_values
-from tests.documents.outcomes.stories import LAWS
+from tests.documents.papers.outcomes.choosing import list_values
+from tests.documents.papers.outcomes.stories import LAWS
 from tests.documents.reading_word import whole_text
-from tests.first_samples.edits import FOLDER, SAMPLES
+from tests.samples.first.edits import FOLDER, SAMPLES
 
 DEMO = runpy.run_path(str(FOLDER.parent / "demo.py"))
 UNEDITED = {

@@ -10,8 +10,8 @@ import yaml
 
 from pbj_rules import InputError, Office, with_values
 from tests.documents.reading_word import highlighted, whole_text
-from tests.first_samples.edits import FOLDER, SAMPLES, expect, list_edits, list_values, load_sample, spell
-from tests.trials import scale, sizes
+from tests.samples.first.edits import FOLDER, SAMPLES, expect, list_edits, list_values, load_sample, spell
+from tests.support.trials import scale, sizes
 
 OFFICE = Office.open()
 DECISIONS = ("kuorum-penawaran", "kuorum-penawaran-perpanjangan", "penetap-pemenang", "daftar-hitam", "masa-audit")

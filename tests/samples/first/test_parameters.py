@@ -9,8 +9,8 @@ from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from tests.documents.reading_word import whole_text
-from tests.first_samples.edits import load_sample
-from tests.trials import subset
+from tests.samples.first.edits import load_sample
+from tests.support.trials import subset
 
 # The sample, the new value, and patterns of the new and the old wording.
 CHANGES = {

@@ -7,7 +7,7 @@ import yaml
 
 from pbj_rules import with_values
 from pbj_rules.cli.main import main
-from tests.first_samples.edits import load_sample
+from tests.samples.first.edits import load_sample
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-# A made-up regulation for tests of the engine: see tests/frozen_regulation.py. It does not follow the shipped law.
+# A made-up regulation for tests of the engine: see tests/support/frozen_regulation.py. It does not follow the shipped law.
 
 id: peraturan-uji
 judul: Peraturan uji

@@ -2,14 +2,13 @@ from datetime import UTC, datetime
 
 import pytest
 from attrs import evolve
-from starlette.testclient import TestClient
 
 from pbj_rules.office.layout import STORE
 from tests.app.offices import borrow_office, restore_store
 from tests.app.records.paper_review.steps import issue_until
-from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.reviewer import load_short_case
-from tests.staff import load_tender, staff_office
+from tests.support.desk_fixtures import key_as_client  # noqa: F401
+from tests.support.reviewer import load_short_case
+from tests.support.staff import load_tender, staff_office
 
 
 @pytest.fixture
@@ -17,11 +16,6 @@ def desk(tmp_path_factory, monkeypatch):
     """An account for each role, and no package."""
     with borrow_office(tmp_path_factory) as office:
         yield evolve(staff_office(office, monkeypatch), now=lambda: datetime(2026, 12, 1, tzinfo=UTC))
-
-
-@pytest.fixture
-def client(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from pathlib import Path
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from tests.documents.reading_word import whole_text
-from tests.reviewer import Draft
-from tests.yaml_files import load_yaml
+from tests.support.reviewer import Draft
+from tests.support.yaml_files import load_yaml
 
 GENSET = load_yaml((Path(__file__).parents[1] / "inputs/genset.yaml").read_bytes())
 COPIES = ("2 (dua) rangkap", "3 (tiga) rangkap")

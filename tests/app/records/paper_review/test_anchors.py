@@ -11,13 +11,13 @@ import pytest
 
 from pbj_rules import Desk, NotAllowedError, Office
 from pbj_rules.app.admin.upgrade_notes import list_draft_notes
-from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.markup import w
 from tests.app.web.forms import load_sample
-from tests.reviewer import load_short_case
-from tests.together.observations import read_lines
-from tests.together.office import choose_docxtpl, read_profile, write_profile
-from tests.trials import draw, subset
+from tests.journeys.customised_office.observations import read_lines
+from tests.journeys.customised_office.office import choose_docxtpl, read_profile, write_profile
+from tests.support.office_fixtures import folder_at_same_path  # noqa: F401
+from tests.support.reviewer import load_short_case
+from tests.support.trials import draw, subset
 
 SPK = "pengadaan-langsung/spk-lengkap-barang"
 DECREE = "sk-pejabat-pengadaan"
@@ -49,12 +49,6 @@ EDITS = [
     Edit(DECREE, "KEPALA DINAS KESEHATAN SELAKU", "kataberulang"),
     Edit(DECREE, "Peraturan Bupati Balangan", "dasarhukum"),
 ]
-
-
-@pytest.fixture
-def folder(same_path):
-    write_office(same_path / "kantor")
-    return same_path / "kantor"
 
 
 def open_draft(desk, paper):

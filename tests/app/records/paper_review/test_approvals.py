@@ -13,8 +13,8 @@ from tests.app.records.refusals import refuse
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
-from tests.reviewer import Draft, load_short_case
-from tests.trials import subset
+from tests.support.reviewer import Draft, load_short_case
+from tests.support.trials import subset
 
 REPORT = "laporan-reviu-spek-rab"
 PAGE = "/paket/1/tinjauan?hanya=hps"

@@ -5,7 +5,7 @@ import pytest
 from tests.app.records.paper_review.steps import list_warnings, propose, read, sign
 from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 OPEN = "catatan peninjau masih terbuka"
 

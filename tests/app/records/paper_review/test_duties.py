@@ -13,7 +13,7 @@ from tests.app.web.admin.imports import fields
 from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
 from tests.app.web.workflow.purchases import FIRST, Screen, row
-from tests.reviewer import load_short_case
+from tests.support.reviewer import load_short_case
 
 PLACE = "isian.hps.ubah_kata"
 REFUSAL = "hanya diterima oleh bagian hukum"

@@ -8,8 +8,8 @@ from tests.app.records.paper_review.steps import list_warnings, propose, read, r
 from tests.app.records.paper_review.wordings import LETTER, SPK, UNTIL, find_refusal, load_late_spk
 from tests.app.web.forms import load_sample, open_form
 from tests.app.web.pages import words_of
-from tests.reviewer import Draft
-from tests.trials import subset
+from tests.support.reviewer import Draft
+from tests.support.trials import subset
 
 DISTRICT = "Pemerintah Provinsi Andai c.q. "
 

@@ -6,10 +6,10 @@ from lxml import html
 from tests.app.records.paper_review.typing_in_word import WordDraft, list_paragraphs
 from tests.app.records.paper_review.wordings import SPK
 from tests.app.web.forms import load_sample
-from tests.covering_samples import SAMPLES
-from tests.staff import load_tender
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.covering_samples import SAMPLES
+from tests.support.staff import load_tender
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 # For each paper: where a paragraph is added after one, and beside which row a row with so many cells is added.
 PLACES = {

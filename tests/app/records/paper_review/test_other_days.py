@@ -18,13 +18,13 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.doubts import REVIEWED
 from pbj_rules.values.formatting import tanggal_panjang
-from tests import trials
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, sign
 from tests.app.web.days.diary import Diary
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
-from tests.yaml_files import dump_yaml
+from tests.support import trials
+from tests.support.yaml_files import dump_yaml
 
 PASSED = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 2, 3)}
 # An earlier start must not make the work late.

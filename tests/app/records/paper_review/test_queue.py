@@ -8,7 +8,7 @@ from pbj_rules import InputError
 from pbj_rules.app.packages.refusals import NotAllowedError
 from tests.app.records.paper_review.steps import list_warnings, log_in, propose, read, reword, sign
 from tests.app.web.pages import words_of
-from tests.reviewer import load_short_case
+from tests.support.reviewer import load_short_case
 
 pytestmark = pytest.mark.usefixtures("hps")
 

@@ -12,8 +12,8 @@ from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.markup import w
 from tests.app.web.forms import load_sample
-from tests.reviewer import Draft, create_mark
-from tests.trials import draw, subset
+from tests.support.reviewer import Draft, create_mark
+from tests.support.trials import draw, subset
 
 SAMPLES = [
     "pembelian-langsung/pembelian-lengkap-kuitansi",

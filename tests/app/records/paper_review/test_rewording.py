@@ -12,7 +12,7 @@ from tests.app.records.refusals import refuse
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
-from tests.reviewer import Draft, load_short_case
+from tests.support.reviewer import Draft, load_short_case
 
 PAGE = "/paket/1/tinjauan?hanya=hps"
 NEW = HEADING["menjadi"]

@@ -19,8 +19,8 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign
 from tests.documents.reading_word import whole_text
-from tests.reviewer import Draft
-from tests.trials import subset
+from tests.support.reviewer import Draft
+from tests.support.trials import subset
 
 DRAFT = "rancangan-kontrak"
 GUIDELINE = "Nomor 3 Tahun 2026 tentang Pedoman"

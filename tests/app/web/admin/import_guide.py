@@ -7,7 +7,7 @@ from lxml.html import fromstring
 
 from tests.app.web.admin.imports import take
 from tests.docs.harness import find_blocks
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 COMMANDS, VALUES = (block.code for block in find_blocks("samples/proses-utama/ekspor/README.md")[:2])
 ANSWERS = {
@@ -29,7 +29,7 @@ def issue_paper(client, name):
 
 
 def follow_guide(client, home):
-    """Take the guide's steps on the page, after its commands ran in ``home``. tests/test_packaging.py does so too."""
+    """Take the guide's steps on the page, after its commands ran in ``home``. test_packaging.py does so too."""
     exports = home / "contoh/proses-utama/ekspor"
     take(client, "/impor", (exports / "spse-paket.csv").read_bytes())
     take(client, "/paket/1/impor", (exports / "spse-peserta.csv").read_bytes())

@@ -15,9 +15,9 @@ from pbj_rules.documents.fields.scoring import scored
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.matching import identify_package, match_rows
 from tests.app.web.admin.imports import begun, fields, finish, shown, take, workbook
-from tests.trials import scale
+from tests.support.trials import scale
 
-INPUTS = Path(__file__).parents[3] / "office/importing/inputs"
+INPUTS = Path(__file__).parents[3] / "support/imported_tables"
 
 
 def given(name):

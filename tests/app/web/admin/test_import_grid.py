@@ -14,10 +14,10 @@ from pbj_rules.runtime.jobs import ignore_progress
 from pbj_rules.values.formatting import rupiah
 from tests.app.web.admin.previews import HPS, TABLES, Preview, list_packages, run_import
 from tests.documents.reading_word import whole_text
-from tests.office.importing import workbooks
-from tests.office.importing.workbooks import DETAILS, LAYOUTS
-from tests.reviewer import load_short_case
-from tests.trials import subset
+from tests.importing import workbooks
+from tests.importing.workbooks import DETAILS, LAYOUTS
+from tests.support.reviewer import load_short_case
+from tests.support.trials import subset
 
 
 @pytest.fixture

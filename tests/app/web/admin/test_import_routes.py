@@ -13,7 +13,7 @@ from pbj_rules.runtime.jobs import ignore_progress
 from tests.app.web.admin.previews import HPS, Preview, list_packages, run_import
 from tests.app.web.editor.forms import Clerk
 from tests.app.web.forms import load_sample, open_form
-from tests.trials import subset
+from tests.support.trials import subset
 
 AMOUNTS = [150_000_000, 80_000_000, 45_000_000]  # the cells show them in thousands, and the last is struck through
 BILL = "Uraian\tVolume\tSatuan\tHarga Satuan\nMeja\t10\tunit\t2000000"

@@ -9,7 +9,7 @@ from tests.app.web.admin.imports import run_import
 from tests.app.web.admin.previews import TABLES, Preview, list_packages
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.app.workflow.money import WHO, purchase
-from tests.trials import subset
+from tests.support.trials import subset
 
 DECEMBER, JANUARY = datetime(2026, 12, 14, 3, tzinfo=UTC), datetime(2027, 1, 4, 3, tzinfo=UTC)
 PAPER = "Belanja kertas"

@@ -28,7 +28,7 @@ from pbj_rules.importing.targets import PACKAGES_PLACE
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.admin.imports import SIRUP, begun, fields, shown, take, workbook
 from tests.app.web.pages import words_of
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 def test_packages_come_from_sirup_and_never_twice(program: TestClient, desk: Desk) -> None:

@@ -9,7 +9,7 @@ from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.runtime.jobs import MAX_RUNNING, Jobs, ignore_progress
 from tests.app.web.admin.imports import CASE, SIRUP, fields, finish
-from tests.staff import UNIT, staff_office
+from tests.support.staff import UNIT, staff_office
 
 
 @pytest.fixture(autouse=True)

@@ -12,7 +12,6 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.app.admin.letter_files import Conversion, LetterPlan
-from pbj_rules.cli.init import write_office
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.checking.own_templates import list_template_warnings
 from pbj_rules.values.formatting import angka
@@ -20,7 +19,8 @@ from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.office_fixtures import new_folder  # noqa: F401
+from tests.support.trials import subset
 
 TENDER = "proses-utama/pengadaan-lengkap-barang"
 WORKS = "proses-utama/pengadaan-lengkap-jalan"
@@ -52,12 +52,6 @@ def write_letter(*lines):
 def save(document):
     document.save(stream := BytesIO())
     return stream.getvalue()
-
-
-@pytest.fixture
-def folder(tmp_path):
-    write_office(tmp_path / "kantor")
-    return tmp_path / "kantor"
 
 
 def put_template(folder, paper, *lines, fields=""):

@@ -15,7 +15,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.rule_edits import WHO, open_desk
 from tests.app.web.admin.letters import PLAN, field, read_lines, runs
-from tests.staff import create_staffed_desk
+from tests.support.staff import create_staffed_desk
 
 BAST = {"ganti": "bast"}
 CONTRACT = "seratus dua puluh delapan juta tujuh ratus enam puluh ribu rupiah"

@@ -13,7 +13,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.layout import list_sources
 from tests.app.rule_edits import QUORUM, WHO, open_desk, set_rules
 from tests.app.web.admin.letters import LETTER, PLAN, create_letter, field, read_lines, runs
-from tests.staff import create_staffed_desk, load_tender
+from tests.support.staff import create_staffed_desk, load_tender
 
 NAME = "Meja & <Kursi>"
 

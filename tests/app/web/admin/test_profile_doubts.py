@@ -10,7 +10,7 @@ from tests.app.web.admin.settings_forms import connect, submit
 from tests.app.web.pages import words_of
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen
 from tests.documents.guards.cases import issue_paper, list_findings
-from tests.office.decision_papers.cases import ACCOUNT, AUDIT, PROFILE
+from tests.office.hosting.cases import ACCOUNT, AUDIT, PROFILE
 
 SHORT_NIP = "0000000000000120"
 LENGTH = "NIP harus 18 angka, bukan 16"

@@ -24,7 +24,7 @@ from tests.app.web.admin.settings_forms import ANSWERS
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.releases.fixtures import read_archive
 from tests.releases.full_office import describe_office, open_desk
-from tests.trials import subset
+from tests.support.trials import subset
 
 RELEASED = read_archive("e8163de/office.tar.xz")
 BACKUP, EXPECTED = RELEASED["cadangan.sqlite"], json.loads(RELEASED["expected.json"])

@@ -9,7 +9,7 @@ from pbj_rules import InputError
 from tests.app.rule_edits import WHO, open_desk
 from tests.app.web.admin.letters import create_letter, runs
 from tests.documents.reading_word import whole_text
-from tests.office.own_material.offices import CHECK, CLEAN, CLEARANCE, FAILED, LISTED, build_template
+from tests.journeys.own_material.offices import CHECK, CLEAN, CLEARANCE, FAILED, LISTED, build_template
 
 ASKS = "Satu langkah lagi"
 PAGE = f"/templat/{CHECK}"

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.app.web.admin.letters import create_letter
 from tests.app.web.inspections import inspect
 from tests.app.web.servers import serving
-from tests.office.own_material.offices import CHECK, CLEARANCE, build_template
+from tests.journeys.own_material.offices import CHECK, CLEARANCE, build_template
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 

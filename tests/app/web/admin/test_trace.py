@@ -17,7 +17,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.backup import restore
 from pbj_rules.store.tables import KEYS
 from tests.app.web.application import ADDRESS, KEY, NOW, create_app
-from tests.staff import GROUP, PASSWORD, UNIT
+from tests.support.staff import GROUP, PASSWORD, UNIT
 
 CASE = {"kasus": "kursi", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"perangkat_daerah": UNIT}}
 ADMIN, SARI, AUDITOR = 1, 2, 3

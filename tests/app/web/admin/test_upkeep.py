@@ -13,7 +13,7 @@ from tests.app.web.admin.settings_forms import connect
 from tests.app.web.pages import words_of
 from tests.app.workflow.money import Story, purchase
 from tests.engine.sanctions.firms import FIRM, upload
-from tests.staff import staff_office
+from tests.support.staff import staff_office
 
 NOW = datetime(2027, 1, 4, 3, tzinfo=UTC)
 UNREVIEWED = "tabel-pajak-belum-ditinjau"

@@ -15,7 +15,7 @@ from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import set_up_office
 from tests.app.web.outcomes.turns import GROUP, HOME, ChromiumTab, find_owner, separate_duties
 from tests.app.web.servers import serve
-from tests.trials import subset
+from tests.support.trials import subset
 
 pytestmark = pytest.mark.needs("Chromium")
 

@@ -26,7 +26,7 @@ from tests.app.web.outcomes.offices import _copy_store, _restore_store, open_sha
 from tests.app.web.outcomes.plans import spell
 from tests.app.web.outcomes.tab import ALERT, Tab, find_dates
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 DAY = "tanggal_naskah"
 HOME = f"/paket/{PACKAGE}"

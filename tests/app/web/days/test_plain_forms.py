@@ -17,8 +17,8 @@ from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import open_shared_office
 from tests.app.web.workflow.purchases import draw, plan
 from tests.app.workflow.money import WHO
-from tests.office.one_book.office import open_client, open_desk
-from tests.trials import subset
+from tests.journeys.letter_book.office import open_client, open_desk
+from tests.support.trials import subset
 
 GOODS = buy("pengadaan-langsung", "barang", 150)
 OWN_WALKS = {

@@ -5,7 +5,6 @@ from functools import cache
 
 import pytest
 
-from tests import trials
 from tests.app.web.days import checks
 from tests.app.web.days.clerks import HurriedClerk, LateClerk, PunctualClerk, RecordingClerk, WaitingClerk
 from tests.app.web.days.diary import Diary, WatchingTab
@@ -13,6 +12,7 @@ from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import open_shared_office
+from tests.support import trials
 
 MOST_FORMS = 125
 IN_CI = ("perbup-works-objection", "e-purchasing-late", "perbup-supplier-late")

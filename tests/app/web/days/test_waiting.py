@@ -10,7 +10,7 @@ from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
 from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.offices import _copy_store, _restore_store, set_up_office
-from tests.trials import subset
+from tests.support.trials import subset
 
 FORM = f"/paket/{PACKAGE}/tahap"
 WAIT, LATER = "*[@id='masa-tunggu']", "//details[@id='pertanyaan-nanti'][not(@open)]"

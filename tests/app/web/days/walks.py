@@ -8,7 +8,7 @@ from attrs import frozen
 
 from tests.app.web.outcomes.plans import Plan
 from tests.app.web.outcomes.stories import NATIONAL, PERBUP, ClerkStory, Procedure
-from tests.documents.outcomes import walks
+from tests.documents.papers.outcomes import walks
 
 START = date(2027, 4, 5)
 OBJECTION = ("ada_sanggah", True)

@@ -9,7 +9,7 @@ from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered
 from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert, save
 from tests.app.web.places import KIND, find_value
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 STATED, PROPOSED = "Uang, tenggat, dan pihak", "Diusulkan program"
 USER_ID = "isian.surat-info-akun.user_id"

@@ -17,7 +17,7 @@ from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.editor.forms import parse, submit
 from tests.app.web.workflow.drafts import TYPED, WHO, begin
-from tests.trials import draw, scale, sizes
+from tests.support.trials import draw, scale, sizes
 
 CONTRACT = "/paket/1/tahap?hanya=kontrak"
 

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules.app.workflow.methods import describe_method
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.forms import find_namesakes, load_sample, open_form, save
-from tests.totals import count_totals
+from tests.support.totals import count_totals
 
 SAMPLES = (
     "analisa-pelaku-usaha/dua-pelaku-usaha-memenuhi",

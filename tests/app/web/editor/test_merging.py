@@ -7,7 +7,7 @@ from pbj_rules.inputs.places import value_at
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.accounts import connect
 from tests.app.web.forms import load_bidders, open_form, read_alert, save
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 OTHER = "Rina Rekan"
 HOURS = "isian.bapp.waktu"

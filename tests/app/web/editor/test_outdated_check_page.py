@@ -2,7 +2,7 @@
 
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.forms import open_form, save
-from tests.reviewer import load_short_case
+from tests.support.reviewer import load_short_case
 
 
 def test_an_edit_in_another_tab_is_shown_before_it_issues(desk, program):

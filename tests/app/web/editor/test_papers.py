@@ -15,7 +15,7 @@ from starlette.testclient import TestClient
 from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.editor.forms import Clerk
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
 DIRECT = samples_directory() / "pengadaan-langsung" / "spk-lengkap-barang.yaml"

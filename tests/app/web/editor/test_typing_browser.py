@@ -13,7 +13,7 @@ from tests.app.web.forms import load_bidders
 from tests.app.web.inspections import check_screen
 from tests.app.web.servers import serve
 from tests.app.web.workflow.purchases import FIRST, plan, row
-from tests.staff import PASSWORD, staff_office
+from tests.support.staff import PASSWORD, staff_office
 
 pytestmark = pytest.mark.needs("Chromium")
 

@@ -24,7 +24,7 @@ from tests.app.web.outcomes.notebook import Notebook
 from tests.app.web.outcomes.plans import Plan
 from tests.app.web.outcomes.stories import NOW, PERBUP, ClerkStory
 from tests.app.web.outcomes.tab import StuckError, Tab
-from tests.together.office import customise
+from tests.journeys.customised_office.office import customise
 
 _MOST_TASKS = 90
 _SET_UP_AT = datetime(2027, 4, 5, 3, tzinfo=UTC)

@@ -10,8 +10,8 @@ from attrs import field, frozen
 
 from pbj_rules.engine.result import Result
 from tests.app.web.outcomes.stories import PROCEDURES, ClerkStory, Procedure
-from tests.documents.outcomes.choosing import list_values, name_outcome
-from tests.documents.outcomes.walks import Walk, search_walks
+from tests.documents.papers.outcomes.choosing import list_values, name_outcome
+from tests.documents.papers.outcomes.walks import Walk, search_walks
 
 
 @frozen(eq=False)

@@ -9,7 +9,7 @@ from attrs import frozen
 
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.vocabulary import Fact
-from tests.documents.outcomes.stories import CHAPTERS, Story
+from tests.documents.papers.outcomes.stories import CHAPTERS, Story
 
 PERBUP = "perbup-balangan-21-2020"
 NATIONAL = "peraturan-lkpp-3-2026"

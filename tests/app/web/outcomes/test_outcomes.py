@@ -5,13 +5,13 @@ from functools import partial
 
 import pytest
 
-from tests import trials
 from tests.app.web.clock import fix_clock
 from tests.app.web.outcomes.conditions import check_end, check_papers, read_papers
 from tests.app.web.outcomes.offices import copy_and_customise, open_shared_office
 from tests.app.web.outcomes.plans import choose_plans, drop_cause, find_plan, list_declared, list_plans
 from tests.app.web.outcomes.reports import describe_failure, write_walk
 from tests.app.web.outcomes.stories import NOW, PROCEDURES
+from tests.support import trials
 
 # One walk of each procedure, mostly adverse and short. The direct procurement goes on to payment.
 IN_CI = (

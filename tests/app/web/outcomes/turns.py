@@ -8,7 +8,7 @@ from tests.app.web.outcomes.clerk import PACKAGE, UNIT
 from tests.app.web.outcomes.tab import StuckError, Tab
 from tests.app.web.sittings.readers import ChromiumReader
 from tests.app.web.viewports import PHONE, TABLET, photograph
-from tests.staff import PASSWORD
+from tests.support.staff import PASSWORD
 
 GROUP = "Pokja 1"
 HOME = f"/paket/{PACKAGE}"

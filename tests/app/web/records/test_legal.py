@@ -19,7 +19,7 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import PURCHASE, issue_all, load_unnumbered
 from tests.app.web.pages import words_of
 from tests.app.web.records.cases import CASE
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "tender-seleksi" / "barang-di-atas-100-miliar-ditetapkan-pa.yaml"
 

@@ -10,8 +10,8 @@ from tests.app.records.paper_review.steps import COPIES, DAYS, read
 from tests.app.web.inspections import inspect
 from tests.app.web.records.remark_forms import close, upload
 from tests.app.web.servers import serving
-from tests.reviewer import Draft, save_in_libreoffice
-from tests.staff import PASSWORD, load_tender
+from tests.support.reviewer import Draft, save_in_libreoffice
+from tests.support.staff import PASSWORD, load_tender
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.needs("LibreOffice"), pytest.mark.lama]
 

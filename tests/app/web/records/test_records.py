@@ -13,7 +13,7 @@ from pbj_rules.store import Store
 from pbj_rules.store.faults import busy
 from tests.app.web.accounts import connect
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
-from tests.staff import load_tender, staff_office
+from tests.support.staff import load_tender, staff_office
 
 
 def test_upgrade_reports_the_migration_and_no_cited_number(tmp_path, capsys):

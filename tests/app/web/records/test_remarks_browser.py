@@ -6,8 +6,8 @@ from playwright.sync_api import expect
 from tests.app.web.inspections import inspect
 from tests.app.web.records.remark_forms import close, upload
 from tests.app.web.servers import serving
-from tests.reviewer import Draft, save_in_libreoffice
-from tests.staff import PASSWORD
+from tests.support.reviewer import Draft, save_in_libreoffice
+from tests.support.staff import PASSWORD
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.needs("LibreOffice")]
 

@@ -9,8 +9,8 @@ from tests.app.records.paper_review.wordings import LETTER, UNTIL, load_late_spk
 from tests.app.web.inspections import inspect
 from tests.app.web.records.remark_forms import upload
 from tests.app.web.servers import serving
-from tests.reviewer import Draft, save_in_libreoffice
-from tests.staff import PASSWORD, UNIT
+from tests.support.reviewer import Draft, save_in_libreoffice
+from tests.support.staff import PASSWORD, UNIT
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.needs("LibreOffice"), pytest.mark.lama]
 

@@ -12,8 +12,8 @@ from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import read_words
 from tests.app.web.sittings.conftest import NOW, connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
-from tests.staff import PASSWORD
-from tests.trials import subset
+from tests.support.staff import PASSWORD
+from tests.support.trials import subset
 
 PURCHASE = {
     "penyedia[1].nama": "Toko Pena Uji",

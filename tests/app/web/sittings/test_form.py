@@ -3,7 +3,7 @@
 import pytest
 
 from tests.app.web.sittings.walker import Walker, load_walk
-from tests.trials import subset
+from tests.support.trials import subset
 
 ORDERED = "isian.nota-pesanan.rincian"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.app.web.sittings.walker import Walker, load_walk
-from tests.trials import subset
+from tests.support.trials import subset
 
 FIRST = {"nilai": "tidak-tersedia", "lalu:dokumen_lengkap": "ya", "lalu:informasi_harga_tersedia": "tidak"}
 NOT_STORED = "tidak disimpan"

@@ -5,8 +5,8 @@ import pytest
 from tests.app.packages_in_work import read_words
 from tests.app.web.sittings.conftest import connect
 from tests.app.web.sittings.walker import UNIT, Walker, load_walk
-from tests.staff import PASSWORD
-from tests.trials import subset
+from tests.support.staff import PASSWORD
+from tests.support.trials import subset
 
 PAYMENT = "ba-pembayaran"
 

@@ -5,7 +5,7 @@ import pytest
 from tests.app.packages_in_work import WHO
 from tests.app.web.sittings.answers import ANSWERS, answer_screen
 from tests.app.web.sittings.walker import UNIT
-from tests.trials import subset
+from tests.support.trials import subset
 
 DAY = "2026-12-01"
 

@@ -1,7 +1,7 @@
 """What an office already knows: its blacklist and its PPK's details."""
 
 from pbj_rules.office.setup import find_unit
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 RANK = "pejabat.ppk.pangkat"
 LISTED, CLEAN = "01.234.567.8-901.000", "00.999.111.2-735.000"

@@ -8,7 +8,7 @@ from lxml import html
 
 from tests.app.packages_in_work import WHO
 from tests.app.web.places import KIND
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 NOW = datetime(2026, 12, 22, 9, 30, tzinfo=UTC)
 STATIONERY = Path(__file__).with_name("atk.tsv").read_text("utf-8")

@@ -1,24 +1,17 @@
 """Amounts that no paper asks for: a supplier's repayment, and a pagu that was guessed from an order."""
 
-from datetime import UTC, datetime
-
 import pytest
-from attrs import evolve
 from lxml import html
 
 from pbj_rules.app.packages.work import find_work
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, row
 from tests.documents.fields.payments import prepare
+from tests.support.desk_fixtures import desk_in_december  # noqa: F401
 
 REPAID = "isian.kontrak.disetor"
 PRICE = "isian.nota-pesanan.rincian[1].harga_satuan"
 OVER_BUDGET = "pesanan-melebihi-anggaran"
-
-
-@pytest.fixture
-def desk(desk):
-    return evolve(desk, now=lambda: datetime(2026, 12, 22, 9, tzinfo=UTC))
 
 
 def list_debts(desk):

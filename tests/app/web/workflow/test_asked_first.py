@@ -1,9 +1,8 @@
 """What the pages ask outright: the kind of spending, and what an addendum changes."""
 
-from datetime import UTC, date, datetime
+from datetime import date
 
 import pytest
-from attrs import evolve
 from lxml import html
 
 from tests.app.issuing.stages import open_stage
@@ -12,15 +11,11 @@ from tests.app.records.purchases import buy
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.documents.fields.payments import prepare
+from tests.support.desk_fixtures import desk_in_december  # noqa: F401
 
 RECEIPT = "/paket/1/naskah/kuitansi"
 ADDENDUM = "/paket/1/naskah/adendum-kontrak"
 NEW_VALUE, NEW_END = "isian.adendum-kontrak.nilai_baru", "isian.adendum-kontrak.selesai_baru"
-
-
-@pytest.fixture
-def desk(desk):
-    return evolve(desk, now=lambda: datetime(2026, 12, 22, 9, tzinfo=UTC))
 
 
 @pytest.fixture

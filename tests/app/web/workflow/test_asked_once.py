@@ -1,10 +1,8 @@
 """What the office knows is not asked, and a guess is not stored as typed."""
 
 import pytest
-from attrs import evolve
 from lxml.html import fromstring
 
-from pbj_rules import Desk
 from tests.app.issuing import stages as stage
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.web import accounts
@@ -12,15 +10,11 @@ from tests.app.web.admin.settings_forms import submit
 from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert, save
 from tests.app.web.pages import list_places
 from tests.app.web.workflow.known_values import BLACKLIST, CLEAN, LISTED, RANK, change_ppk
-from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
-from tests.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT
+from tests.app.web.workflow.purchases import FIRST, Screen, row
+from tests.support.desk_fixtures import own_desk_for_purchases  # noqa: F401
+from tests.support.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT
 
 VERIFIER = {"pejabat.verifikator_lpse.nama": "Vera Rekaan", "pejabat.verifikator_lpse.nip": "199001012015032001"}
-
-
-@pytest.fixture
-def desk(own_folder):
-    return evolve(Desk.open(own_folder), now=lambda: NOW)
 
 
 def test_an_emptied_abbreviation_is_free_for_another_unit(program):

@@ -10,7 +10,7 @@ from tests.app.web.inspections import inspect
 from tests.app.web.servers import serve
 from tests.app.web.workflow.cards import TYPED, list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
-from tests.trials import draw
+from tests.support.trials import draw
 
 pytestmark = [pytest.mark.needs("Chromium"), pytest.mark.lama]
 

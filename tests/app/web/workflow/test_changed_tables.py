@@ -15,8 +15,8 @@ from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
 from tests.app.web.accounts import connect
 from tests.app.web.application import NOW
 from tests.app.web.pages import words_of
-from tests.staff import load_tender, staff_office
-from tests.trials import subset
+from tests.support.staff import load_tender, staff_office
+from tests.support.trials import subset
 
 HOLIDAY = "naskah-bertanggal-hari-libur"
 WAITING = {"sop": "prakualifikasi", "tanggal": "2026-04-13", "fakta": {"jumlah_peserta": 5}}

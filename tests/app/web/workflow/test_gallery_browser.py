@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from tests.app.web.viewports import DESK, PHONE, TABLET, photograph
 from tests.documents.reading_word import highlighted, whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 pytestmark = pytest.mark.needs("Chromium")
 

@@ -16,7 +16,7 @@ from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.admin.settings_forms import connect
 from tests.app.web.workflow.cards import list_edits, open_real_office
 from tests.documents.reading_word import highlighted, whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 TODAY = date(2026, 12, 28)
 MARK = "CONTOH, bukan naskah resmi"

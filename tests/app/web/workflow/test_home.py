@@ -17,7 +17,7 @@ from pbj_rules.store.package_list.tasks import Task
 from tests.app.packages_in_work import approve_report
 from tests.app.web.accounts import connect
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.staff import load_tender
+from tests.support.staff import load_tender
 
 CASE = {"sop": "prakualifikasi", "tanggal": "2020-04-01"}
 YEAR = date(2020, 1, 1), date(2020, 12, 31)

@@ -13,7 +13,7 @@ from pbj_rules.cli.main import main
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.workflow.cards import list_edits, open_real_office
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 CARDS = subset(list(list_scenarios()), ["kuorum", "penetapan", "daftar-hitam", "masa-audit", "pengadaan-langsung"])
 NAME = "penyedia[1].nama"

@@ -13,13 +13,9 @@ from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.admin.settings_forms import connect, submit
 from tests.app.web.workflow.known_values import RANK, change_ppk
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen
-from tests.documents.bidders.tender import INPUTS, load_tender
-from tests.staff import UNIT
-
-
-@pytest.fixture
-def desk(own_folder):
-    return evolve(Desk.open(own_folder), now=lambda: NOW)
+from tests.documents.fields.bidders.tender import INPUTS, load_tender
+from tests.support.desk_fixtures import own_desk_for_purchases  # noqa: F401
+from tests.support.staff import UNIT
 
 
 @pytest.fixture

@@ -5,24 +5,19 @@ from datetime import date
 
 import pytest
 
-from pbj_rules import Office
 from pbj_rules.app.gallery.scenarios import list_scenarios
 from pbj_rules.app.gallery.trials import list_texts, try_sample
 from pbj_rules.values.formatting import MONTHS, bulan_romawi
 from tests.app.web.workflow.cards import list_edits
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.office_fixtures import example_as_office  # noqa: F401
+from tests.support.trials import subset
 
 TODAY = date(2027, 1, 4)
 # The report's day, the end of a year, the week before Idulfitri, a holiday, and a day under older law.
 DAYS = ["2027-01-04", "2026-12-28", "2027-03-05", "2026-08-17", "2023-06-14"]
 UNREVIEWED = "tabel-pajak-belum-ditinjau"
 CITATION = re.compile(rf"/([IVX]+)/(\d{{4}}) tanggal (\d+) ({'|'.join(MONTHS)}) (\d{{4}})")
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def move(office, card, day, edits):

@@ -1,18 +1,16 @@
 """The purchase form asks what a payment rests on: its invoice, what arrived, the tax status and the year."""
 
 import json
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from attrs import evolve
 
 from tests.app.issuing.stages import Screen as Stage
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued, row
+from tests.support.desk_fixtures import desk_in_january  # noqa: F401
 
-NOW = datetime(2027, 1, 4, 3, tzinfo=UTC)
 NPWP, PKP, STATUS = "penyedia[1].npwp", "penyedia[1].pkp", "penyedia[1].status_pph"
 DATES = ("tanggal", "isian.bast-pembelian.tanggal", "isian.kuitansi.tanggal")
 CHAIRS, CABINETS = "isian.bast-pembelian.rincian[1].volume", "isian.bast-pembelian.rincian[2].volume"
@@ -23,11 +21,6 @@ ESTIMATE = PRICES | {"isian.hps.sumber_data[1].uraian": "Harga dua toko", "paket
 TAX_BOXES = (PKP, STATUS, "penyedia[1].perorangan", "isian.kuitansi.pph_persen", "isian.kuitansi.pajak_daerah")
 # The fields of the furniture's form, as 0.10.0 posted them.
 OLD_POST = json.loads(Path(__file__).with_name("belanja-0.10.0.json").read_text("utf-8"))
-
-
-@pytest.fixture
-def desk(desk):
-    return evolve(desk, now=lambda: NOW)
 
 
 def fill(client, day, values):

@@ -1,19 +1,11 @@
 """A form of release 0.3 does not say what kind of thing is bought."""
 
-import pytest
-from attrs import evolve
-
 from tests.app.packages_in_work import read_words
 from tests.app.web.places import KIND
-from tests.app.web.workflow.purchases import FIRST, NOW, PAPERS, Screen, list_issued, row
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued, row
+from tests.support.desk_fixtures import desk_for_purchases  # noqa: F401
 
 REAMS = FIRST | {"tempelan": "", "aksi": "terbit"} | row("Kertas HVS", "50 rim", "55.500")
-
-
-@pytest.fixture
-def desk(desk):
-    """The desk on the day of the purchase."""
-    return evolve(desk, now=lambda: NOW)
 
 
 def test_a_post_without_the_kind_issues_and_names_the_assumed_tax(client, desk):

@@ -1,20 +1,15 @@
 """What a plan line has left after cancellations, and receipts that pass a tax threshold only together."""
 
 import pytest
-from attrs import evolve
 
 from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
-from tests.app.web.workflow.purchases import FIRST, NOW, PAPERS, Screen, draw, list_issued, plan, row
+from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, draw, list_issued, plan, row
 from tests.app.workflow.money import WHO, Story, purchase
-from tests.trials import subset
+from tests.support.desk_fixtures import desk_for_purchases  # noqa: F401
+from tests.support.trials import subset
 
 SPLIT = "transaksi yang dipecah"
-
-
-@pytest.fixture
-def desk(desk):
-    return evolve(desk, now=lambda: NOW)
 
 
 def read_line(client, line):

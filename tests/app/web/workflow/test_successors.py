@@ -13,8 +13,8 @@ from tests.app.web.application import KEY
 from tests.app.web.forms import open_form, save
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.office.issuing.cases import purchase
-from tests.staff import UNIT
-from tests.trials import subset
+from tests.support.staff import UNIT
+from tests.support.trials import subset
 
 CODE = "pejabat-berganti"
 RANK, LOW_RANK = "Penata (III/c)", "Pengatur (II/c)"

@@ -15,7 +15,7 @@ from pbj_rules.app.packages.work import find_work
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered
 from tests.app.web.accounts import connect as connect_as
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 CONSTRUCTION = "pengadaan-langsung/spk-lengkap-konstruksi-diulang"
 MAINTENANCE_END = date(2027, 5, 19)

@@ -3,7 +3,7 @@
 from pbj_rules import with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.workflow.money import CLERICAL, contract, purchase
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 WINNER, RESERVE, THIRD = "PT Contoh Meranti", "PT Contoh Ulin", "PT Contoh Kenari"
 PRICE = "isian.kontrak.barang[1].harga_satuan"

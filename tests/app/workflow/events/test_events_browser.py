@@ -3,12 +3,12 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.events.cases import NEW_ACCOUNT, OLD_ACCOUNT, PRICE, RESERVE, WINNER, monthly, sanction, tender
-from tests.app.events.routes import StoredPackage
 from tests.app.web.application import KEY
 from tests.app.web.servers import serve
 from tests.app.web.stage_clerk import StageClerk
 from tests.app.web.viewports import photograph
+from tests.app.workflow.events.cases import NEW_ACCOUNT, OLD_ACCOUNT, PRICE, RESERVE, WINNER, monthly, sanction, tender
+from tests.app.workflow.events.routes import StoredPackage
 
 pytestmark = pytest.mark.needs("Chromium")
 

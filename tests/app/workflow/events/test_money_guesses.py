@@ -2,12 +2,13 @@
 
 import pytest
 
-from pbj_rules import Office, with_values
-from tests.app.events.cases import AWARD, MONTH, monthly, tender, two_deliveries
-from tests.app.events.routes import StoredPackage, plain_in_trials
+from pbj_rules import with_values
+from tests.app.workflow.events.cases import AWARD, MONTH, monthly, tender, two_deliveries
+from tests.app.workflow.events.routes import StoredPackage, plain_in_trials
 from tests.app.workflow.money import CLERICAL, contract, purchase, read_amounts
 from tests.documents.reading_word import whole_text
-from tests.office.answers.routes import Page
+from tests.journeys.awaited_answers.routes import Page
+from tests.support.office_fixtures import example_as_office  # noqa: F401
 
 UNEVEN, UNKNOWN_PPN, SHORT = "nilai-bulanan-belum-pasti", "ppn-adendum-belum-pasti", "pesanan-kurang-sebesar-ppn"
 OVERHAUL = [(12, "bulan", MONTH), (1, "kali", 26_640_000)]
@@ -15,11 +16,6 @@ HALF = [(9.5, "bulan", MONTH)]
 MID_MARCH = {"isian.kontrak.mulai": "2026-03-16", "isian.kontrak.masa_hari": 291}
 TANK = {"uraian": "Bak penampung", "satuan": "unit", "harga_satuan": 7_500_000}
 CONCRETE = {"uraian": "Beton", "satuan": "m3", "harga_satuan": 760_000, "semula": 500, "menjadi": 650}
-
-
-@pytest.fixture(scope="module")
-def office():
-    return Office.open()
 
 
 def list_checks(office, case):

@@ -6,7 +6,11 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules.app.workflow.corrections import OF_ALL
-from tests.app.events.cases import (
+from tests.app.issuing.stages import Screen
+from tests.app.journeys import shared_journey
+from tests.app.packages_in_work import PURCHASE, load_unnumbered
+from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.workflow.events.cases import (
     AWARD,
     MONTH,
     NEW_ACCOUNT,
@@ -18,13 +22,9 @@ from tests.app.events.cases import (
     tender,
     two_deliveries,
 )
-from tests.app.events.routes import REASON, StoredPackage, begin_issued, plain_in_trials
-from tests.app.issuing.stages import Screen
-from tests.app.journeys import shared_journey
-from tests.app.packages_in_work import PURCHASE, load_unnumbered
-from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.workflow.events.routes import REASON, StoredPackage, begin_issued, plain_in_trials
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
-from tests.trials import subset
+from tests.support.trials import subset
 
 PAYMENTS = ["ba-pembayaran", "ba-pembayaran.2", "ba-pembayaran.3"]
 UNSETTLED = "selisih-sesudah-koreksi"

@@ -4,8 +4,8 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import with_values
-from tests.app.events.cases import RESERVE, THIRD, WINNER, leave, sanction, tender
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.workflow.events.cases import RESERVE, THIRD, WINNER, leave, sanction, tender
 from tests.app.workflow.money import WHO
 
 UNPROVEN = "pemenang-tanpa-pembuktian"

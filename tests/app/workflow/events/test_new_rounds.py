@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from pbj_rules.app.packages.work import find_work
-from tests.app.events.cases import AWARD, RESERVE, WINNER, load_sample, tender
-from tests.app.events.routes import PlainCase, StoredPackage
+from tests.app.workflow.events.cases import AWARD, RESERVE, WINNER, load_sample, tender
+from tests.app.workflow.events.routes import PlainCase, StoredPackage
 from tests.app.workflow.money import WHO
 
 RESULTS = ("ba-evaluasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang")

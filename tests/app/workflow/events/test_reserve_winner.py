@@ -7,7 +7,7 @@ import pytest
 
 from pbj_rules import InputError, ReasonRequiredError
 from pbj_rules.app.packages.winners import find_package_ending
-from tests.app.events.cases import (
+from tests.app.workflow.events.cases import (
     AGENDA,
     AWARD,
     MEETING,
@@ -24,11 +24,11 @@ from tests.app.events.cases import (
     sign,
     tender,
 )
-from tests.app.events.routes import PlainCase, StoredPackage, begin_issued, plain_in_trials
+from tests.app.workflow.events.routes import PlainCase, StoredPackage, begin_issued, plain_in_trials
 from tests.app.workflow.money import WHO, bond
 from tests.documents.reading_word import whole_text
-from tests.staff import staff_office
-from tests.trials import subset
+from tests.support.staff import staff_office
+from tests.support.trials import subset
 
 
 def award(begin, *later, changes=None):

@@ -6,11 +6,11 @@ import pytest
 from pbj_rules import Desk, InputError, ReasonRequiredError
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import templates_directory
-from tests.app.events.cases import NEW_ACCOUNT, NEW_BANK, OLD_ACCOUNT, amend, monthly, two_deliveries
-from tests.app.events.routes import PlainCase, StoredPackage, plain_in_trials
+from tests.app.workflow.events.cases import NEW_ACCOUNT, NEW_BANK, OLD_ACCOUNT, amend, monthly, two_deliveries
+from tests.app.workflow.events.routes import PlainCase, StoredPackage, plain_in_trials
 from tests.app.workflow.money import CLERICAL, bond, contract
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 UNFOLLOWED = "pembayaran-tidak-mengikuti-adendum"
 UNPRINTED = "adendum-tak-menyebut"

@@ -4,11 +4,11 @@ import pytest
 
 from pbj_rules import Office, with_values
 from pbj_rules.values.formatting import rupiah
-from tests.app.events.cases import PRICE
-from tests.app.events.routes import split_name, with_position
-from tests.app.events.walk import MonthlyWalk, TenderWalk, choose_walk, count_marks, flatten, read_day
+from tests.app.workflow.events.cases import PRICE
+from tests.app.workflow.events.routes import split_name, with_position
+from tests.app.workflow.events.walk import MonthlyWalk, TenderWalk, choose_walk, count_marks, flatten, read_day
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 DAY = r"\d{1,2} (?:Jan|Feb|Mar|Apr|Mei|Jun|Jul|Agu|Sep|Okt|Nov|Des)[a-z]* 20\d\d"
 PAYMENTS = ("kuitansi", "ba-pembayaran", "ba-uang-muka", "pembayaran-swakelola")

@@ -7,8 +7,8 @@ from datetime import date, timedelta
 
 from pbj_rules import InputError, ReasonRequiredError, with_values
 from pbj_rules.app.packages.winners import may_replace_winner
-from tests.app.events.cases import PRICE, amend, leave, load_sample, monthly, tender, two_deliveries
-from tests.app.events.routes import REASON, StoredPackage, name_paper, split_name, with_position
+from tests.app.workflow.events.cases import PRICE, amend, leave, load_sample, monthly, tender, two_deliveries
+from tests.app.workflow.events.routes import REASON, StoredPackage, name_paper, split_name, with_position
 from tests.app.workflow.money import WHO
 from tests.documents.reading_word import whole_text
 

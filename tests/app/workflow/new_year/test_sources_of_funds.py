@@ -9,7 +9,7 @@ from pbj_rules.values.budget_years import list_source_years
 from tests.app.direct_contracts import build_contract, build_purchase
 from tests.app.packages_in_work import WHO
 from tests.app.web.workflow.purchases import Screen
-from tests.staff import UNIT
+from tests.support.staff import UNIT
 
 OTHER_YEAR = "sumber-dana-tahun-lain"
 SOURCE = "paket.sumber_dana"

@@ -3,8 +3,8 @@ from datetime import UTC, datetime
 import pytest
 from attrs import evolve
 
-from tests.app.on_request.cases import WHO, load_planning
-from tests.staff import staff_office
+from tests.app.workflow.on_request.cases import WHO, load_planning
+from tests.support.staff import staff_office
 
 NOW = datetime(2020, 12, 21, 3, tzinfo=UTC)
 

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from pbj_rules import Office, with_values
-from tests.app.on_request.cases import (
+from tests.app.workflow.on_request.cases import (
     BUNDLE,
     CHECKLIST,
     DECREE,

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from pbj_rules.cli.main import main
-from tests.app.on_request.cases import ASSIGNMENT, DECREE, DECREE_NUMBER, DECREE_TITLE, load_planning, read
+from tests.app.workflow.on_request.cases import ASSIGNMENT, DECREE, DECREE_NUMBER, DECREE_TITLE, load_planning, read
 
 
 @pytest.fixture

@@ -6,7 +6,15 @@ from zipfile import ZipFile
 
 import pytest
 
-from tests.app.on_request.cases import ASSIGNMENT, DECREE, DECREE_NUMBER, DECREE_TITLE, WHO, load_planning, read
+from tests.app.workflow.on_request.cases import (
+    ASSIGNMENT,
+    DECREE,
+    DECREE_NUMBER,
+    DECREE_TITLE,
+    WHO,
+    load_planning,
+    read,
+)
 
 PAPER = f"/api/kasus/1/naskah/{DECREE}"
 

@@ -7,7 +7,7 @@ import pytest
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from tests.app.on_request.cases import (
+from tests.app.workflow.on_request.cases import (
     APPROVAL,
     ASSIGNMENT,
     DECREE,
@@ -20,7 +20,7 @@ from tests.app.on_request.cases import (
     load_tender,
     read,
 )
-from tests.office.one_view.hosts import Host
+from tests.journeys.case_views.hosts import Host
 
 
 @pytest.fixture

@@ -8,9 +8,9 @@ from docx.oxml import OxmlElement
 from pbj_rules import with_values
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.ooxml.markup import w
-from tests.app.on_request.cases import DECREE, DRAFT, WHO, load_planning, load_preparation, read
 from tests.app.web.forms import load_sample
-from tests.reviewer import Draft, create_mark
+from tests.app.workflow.on_request.cases import DECREE, DRAFT, WHO, load_planning, load_preparation, read
+from tests.support.reviewer import Draft, create_mark
 
 CLERK = {"nama": "Nama Pegawai", "nip": "000000000000000017", "pangkat": "Pengatur (II/c)", "jabatan": "Pengolah Data"}
 POWER = "menandatangani perjanjian dengan pihak lain"

@@ -2,7 +2,7 @@
 
 from pbj_rules.app.permissions.duties import Duties
 from pbj_rules.app.records.package_files import load_files
-from tests.app.on_request.cases import APPROVAL, WHO, load_preparation
+from tests.app.workflow.on_request.cases import APPROVAL, WHO, load_preparation
 
 
 def describe(desk):

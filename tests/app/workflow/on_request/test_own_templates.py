@@ -9,7 +9,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.runtime.resources import templates_directory
-from tests.app.on_request.cases import (
+from tests.app.workflow.on_request.cases import (
     ASSIGNMENT,
     BUNDLE,
     DECREE,
@@ -22,8 +22,8 @@ from tests.app.on_request.cases import (
     load_tender,
     read,
 )
-from tests.office.own_material.offices import build_template
-from tests.trials import subset
+from tests.journeys.own_material.offices import build_template
+from tests.support.trials import subset
 
 FIELDS = "kop: perangkat-daerah\nisian:\n  catatan: {judul: catatan, tipe: teks, wajib: false}\n"
 

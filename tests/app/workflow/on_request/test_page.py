@@ -5,7 +5,10 @@ from lxml import html
 
 from pbj_rules import InputError
 from pbj_rules.app.packages.refusals import NotAllowedError
-from tests.app.on_request.cases import (
+from tests.app.web.accounts import connect
+from tests.app.web.forms import open_form, save
+from tests.app.web.pages import words, words_of
+from tests.app.workflow.on_request.cases import (
     APPROVAL,
     ASSIGNMENT,
     DECREE,
@@ -17,9 +20,6 @@ from tests.app.on_request.cases import (
     load_tender,
     read,
 )
-from tests.app.web.accounts import connect
-from tests.app.web.forms import open_form, save
-from tests.app.web.pages import words, words_of
 
 
 def list_offers(client):

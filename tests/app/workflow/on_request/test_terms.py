@@ -10,11 +10,11 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.inputs.places import value_at
-from tests.app.on_request.cases import DRAFT, WHO, load_preparation, load_tender, read
 from tests.app.web.forms import load_sample
+from tests.app.workflow.on_request.cases import DRAFT, WHO, load_preparation, load_tender, read
 from tests.documents.reading_word import W, body_of, text_of
-from tests.reviewer import Draft
-from tests.trials import subset
+from tests.support.reviewer import Draft
+from tests.support.trials import subset
 
 FORMS = {"kontrak": "surat perjanjian", "spk": "surat perintah kerja"}
 DOTS = re.compile("…+")

@@ -1,19 +1,4 @@
-from datetime import UTC, datetime
-
-import pytest
-from starlette.testclient import TestClient
-
-from pbj_rules import Desk
-from tests.app.offices import borrow_office
-from tests.app.web.application import ADDRESS, KEY, create_app
-
-
-@pytest.fixture
-def desk(tmp_path_factory):
-    with borrow_office(tmp_path_factory) as office:
-        yield Desk(lambda: office, lambda: datetime(2026, 12, 28, tzinfo=UTC))
-
-
-@pytest.fixture
-def program(desk):
-    return TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
+from tests.support.desk_fixtures import (
+    desk_at_years_end,  # noqa: F401
+    key_as_program,  # noqa: F401
+)

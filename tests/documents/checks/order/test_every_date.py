@@ -5,7 +5,7 @@ a: another paper whose number or date it prints, and still prints when dated bef
 b: a date among its own fields, or a bidder's date that it prints;
 c: the papers of the preceding row, or the last papers up to the decision that triggered it.
 
-`python -m tests.documents.order.test_every_date [case ...]` prints the misses.
+`python -m tests.documents.checks.order.test_every_date [case ...]` prints the misses.
 """
 
 import random
@@ -23,11 +23,11 @@ from pbj_rules.documents.fields.declared import entry_at
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.values.formatting import tanggal_panjang
-from tests.documents.outcomes.choosing import FIELDS, list_papers
-from tests.documents.outcomes.composing import compose_case
-from tests.documents.outcomes.stories import STORIES
-from tests.documents.outcomes.walks import OFFICE, search_walks
-from tests.yaml_files import load_yaml
+from tests.documents.papers.outcomes.choosing import FIELDS, list_papers
+from tests.documents.papers.outcomes.composing import compose_case
+from tests.documents.papers.outcomes.stories import STORIES
+from tests.documents.papers.outcomes.walks import OFFICE, search_walks
+from tests.support.yaml_files import load_yaml
 
 # By reason: patterns of "kind paper < act".
 EXEMPTIONS = {

@@ -4,8 +4,8 @@ import pytest
 
 from pbj_rules import with_values
 from tests.app.web.forms import load_sample
+from tests.documents.checks.order.cases import OFFICE, build_goods, build_works, find_day, find_levels
 from tests.documents.checks.packages import changed
-from tests.documents.order.cases import OFFICE, build_goods, build_works, find_day, find_levels
 
 FAILED = {
     "fakta.sebab_gagal": "tidak-ada-yang-lulus", "fakta.tender_ulang": False, "fakta.penawaran_ulang": False,

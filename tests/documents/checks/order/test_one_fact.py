@@ -4,8 +4,7 @@ import pytest
 
 from pbj_rules import with_values
 from tests.app.web.forms import load_sample
-from tests.documents.checks.packages import OFFICE
-from tests.documents.order.cases import (
+from tests.documents.checks.order.cases import (
     SPSE,
     WHO,
     build_works,
@@ -16,6 +15,7 @@ from tests.documents.order.cases import (
     read_draft,
     read_word,
 )
+from tests.documents.checks.packages import OFFICE
 
 HANDED_OVER = {
     "fakta.hasil_sesuai": True, "isian.bast.tanggal": "2027-06-15",

@@ -9,7 +9,7 @@ from pbj_rules.app.editor.pasting import parse_table
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.admin.imports import run_import
 from tests.app.web.forms import load_sample, open_form
-from tests.documents.order.cases import SPSE, WHO, read_word
+from tests.documents.checks.order.cases import SPSE, WHO, read_word
 
 MASTER, ANNOUNCED = "isian.jadwal-pemilihan.tahapan", "isian.pengumuman-tender.jadwal"
 

@@ -8,7 +8,7 @@ from pbj_rules import Engine, Office, with_values
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from tests.app.rule_edits import set_rules
 from tests.app.web.forms import load_sample, open_form, save
-from tests.documents.order.cases import (
+from tests.documents.checks.order.cases import (
     WHO,
     build_goods,
     issue_until,

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.documents.checks.packages import OFFICE
-from tests.documents.order.cases import (
+from tests.documents.checks.order.cases import (
     ROUTES,
     WHO,
     build_goods,
@@ -13,6 +12,7 @@ from tests.documents.order.cases import (
     read_draft,
     send_answer,
 )
+from tests.documents.checks.packages import OFFICE
 
 UNANSWERED = {"fakta.ada_sanggah": None, "fakta.hasil_disetujui": None, "fakta.anggaran_tersedia": None}
 QUICK = {"isian.pengumuman-pemenang.tanggal": "2026-11-10", "isian.sppbj.tanggal": "2026-11-12"}

@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import with_values
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
-from tests.documents.order.cases import SPSE, WHO, list_unused
+from tests.documents.checks.order.cases import SPSE, WHO, list_unused
 
 PASSED = {"fakta.jumlah_peserta": 3, "isian.pengumuman-prakualifikasi.tanggal": "2026-09-07"}
 

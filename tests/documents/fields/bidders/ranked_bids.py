@@ -1,7 +1,7 @@
 """A tender whose bids are ranked by price."""
 
 from pbj_rules import with_values
-from tests.first_samples.edits import load_sample
+from tests.samples.first.edits import load_sample
 
 FAILED = {"gugur": "Alat kurang", "tahap_gugur": "teknis"}
 

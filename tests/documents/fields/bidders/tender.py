@@ -8,7 +8,7 @@ import docx
 
 from pbj_rules import Office
 from pbj_rules.inputs.places import with_values
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 INPUTS = Path(__file__).parent / "inputs"
 NAMES = ("PT Aspal Nusa", "CV Bina Jalan", "PT Batu Hitam Perkasa", "CV Delta Karya", "PT Eka Marga")

@@ -7,11 +7,11 @@ import pytest
 from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
-from tests.documents.bidders.ranked_bids import FAILED, price, tender
-from tests.documents.bidders.tender import INPUTS, list_rows
+from tests.documents.fields.bidders.ranked_bids import FAILED, price, tender
+from tests.documents.fields.bidders.tender import INPUTS, list_rows
 from tests.documents.reading_word import highlighted, whole_text
-from tests.trials import subset
-from tests.yaml_files import load_yaml
+from tests.support.trials import subset
+from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
 METHOD = "paket.metode_pemilihan"

@@ -7,11 +7,11 @@ import pytest
 
 from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
-from tests.documents.bidders.tender import AWARD, NAMES, list_rows, load_award, load_tender, open_office
 from tests.documents.cases import full_case
 from tests.documents.checks.packages import changed
+from tests.documents.fields.bidders.tender import AWARD, NAMES, list_rows, load_award, load_tender, open_office
 from tests.documents.reading_word import whole_text
-from tests.trials import scale, sizes
+from tests.support.trials import scale, sizes
 
 OFFICE = open_office()
 FAILURES = {

@@ -11,7 +11,7 @@ from pbj_rules.documents.fields.declared import REQUESTED
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.cases import PERBUP_CASES, full_case
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 HERE = Path(__file__).parent
 INPUT_FOLDERS = ("fields/pembayaran", "checks/hukum", "timeline/inputs", "papers/inputs")

@@ -1,6 +1,6 @@
 """Every declared fact and field changes a decision, a paper or a finding, or is reported as unused.
 
-`python -m tests.documents.typed.test_every_value [GROUP_PATTERN ...]` prints the silent values.
+`python -m tests.documents.fields.typed.test_every_value [GROUP_PATTERN ...]` prints the silent values.
 """
 
 import sys
@@ -11,9 +11,9 @@ from random import Random
 import pytest
 
 from pbj_rules import Office
-from tests.documents.typed.probing import list_groups, try_group
-from tests.documents.typed.samples import HERE, Samples, read_yaml
-from tests.trials import subset
+from tests.documents.fields.typed.probing import list_groups, try_group
+from tests.documents.fields.typed.samples import HERE, Samples, read_yaml
+from tests.support.trials import subset
 
 EXEMPTIONS = read_yaml(HERE / "exemptions.yaml")
 GROUPS = list_groups(Office.open())

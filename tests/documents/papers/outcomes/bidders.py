@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tests.documents.outcomes.walks import Walk
+from tests.documents.papers.outcomes.walks import Walk
 
 Firm = dict[str, Any]
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tests.documents.outcomes.choosing import Outcome, list_values
-from tests.documents.outcomes.reading import Reading
-from tests.documents.outcomes.showing import Shown, show_decision
-from tests.documents.outcomes.stories import LAWS
-from tests.documents.outcomes.walks import OFFICE
+from tests.documents.papers.outcomes.choosing import Outcome, list_values
+from tests.documents.papers.outcomes.reading import Reading
+from tests.documents.papers.outcomes.showing import Shown, show_decision
+from tests.documents.papers.outcomes.stories import LAWS
+from tests.documents.papers.outcomes.walks import OFFICE
 
 _PREFACE = (
     "Untuk setiap hasil keputusan: naskah yang mencatatnya, dan kalimat yang membedakannya dari hasil lainnya.\n"

@@ -10,8 +10,8 @@ from attrs import frozen
 from pbj_rules.documents.fields.required_papers import add_required_papers
 from pbj_rules.documents.papers.production import Production, productions
 from pbj_rules.engine.result import Keputusan
-from tests.documents.outcomes.stories import CAUSES, STORIES
-from tests.documents.outcomes.walks import OFFICE, Walk, search_walks
+from tests.documents.papers.outcomes.stories import CAUSES, STORIES
+from tests.documents.papers.outcomes.walks import OFFICE, Walk, search_walks
 
 FIELDS = OFFICE.templates.fields
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import combinations
 
-from tests.documents.outcomes.showing import Shown
+from tests.documents.papers.outcomes.showing import Shown
 
 
 def find_alike_outcomes(shown: Sequence[Shown]) -> Iterator[str]:

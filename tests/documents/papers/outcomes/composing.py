@@ -8,10 +8,10 @@ from typing import Any
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.prepared import PreparedCase
-from tests.documents.outcomes.bidders import find_price, list_firms
-from tests.documents.outcomes.choosing import FIELDS, list_papers
-from tests.documents.outcomes.entries import ENTRIES, invent_value, substitute, type_paper
-from tests.documents.outcomes.walks import OFFICE, Walk
+from tests.documents.papers.outcomes.bidders import find_price, list_firms
+from tests.documents.papers.outcomes.choosing import FIELDS, list_papers
+from tests.documents.papers.outcomes.entries import ENTRIES, invent_value, substitute, type_paper
+from tests.documents.papers.outcomes.walks import OFFICE, Walk
 
 _MOST_ROUNDS = 5  # filling one blank can show another
 _UNITS = 4  # of the one item that every package buys

@@ -11,8 +11,8 @@ from zlib import crc32
 
 from pbj_rules.documents.fields.declared import BIDDERS, OFFICIALS, Entry, entry_at
 from pbj_rules.documents.papers.production import Production
-from tests.documents.outcomes.choosing import FIELDS
-from tests.yaml_files import load_yaml
+from tests.documents.papers.outcomes.choosing import FIELDS
+from tests.support.yaml_files import load_yaml
 
 ENTRIES = load_yaml(Path(__file__).with_name("entries.yaml").read_text(encoding="utf-8"))
 _PARTS = {"penyedia": BIDDERS, "paket": FIELDS.package}

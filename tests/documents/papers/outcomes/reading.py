@@ -11,7 +11,7 @@ from attrs import frozen
 from lxml import etree
 
 from pbj_rules.documents.papers.rendering import Rendered
-from tests.documents.outcomes.entries import ENTRIES
+from tests.documents.papers.outcomes.entries import ENTRIES
 from tests.documents.reading_word import W, text_of
 
 _MONTH = "(?:Januari|Februari|Maret|April|Mei|Juni|Juli|Agustus|September|Oktober|November|Desember)"

@@ -12,11 +12,11 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import FALSE_PREMISE, Pemeriksaan
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.prepared import PreparedCase
-from tests.documents.outcomes.choosing import Outcome, choose_walks, list_values
-from tests.documents.outcomes.composing import compose_case
-from tests.documents.outcomes.reading import Reading, read_draft
-from tests.documents.outcomes.stories import LAWS, RULED_OUT
-from tests.documents.outcomes.walks import Walk
+from tests.documents.papers.outcomes.choosing import Outcome, choose_walks, list_values
+from tests.documents.papers.outcomes.composing import compose_case
+from tests.documents.papers.outcomes.reading import Reading, read_draft
+from tests.documents.papers.outcomes.stories import LAWS, RULED_OUT
+from tests.documents.papers.outcomes.walks import Walk
 
 
 @frozen

@@ -11,7 +11,7 @@ from attrs import frozen
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.runtime.resources import rules_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 _FILE = load_yaml(Path(__file__).with_name("stories.yaml").read_text(encoding="utf-8"))
 LAWS: dict[str, dict[str, Any]] = _FILE["laws"]

@@ -6,12 +6,12 @@ import pytest
 from syrupy.extensions.single_file import SingleFileSnapshotExtension, WriteMode
 
 from pbj_rules.engine.result import FALSE_PREMISE
-from tests.documents.outcomes.chapters import write_chapter
-from tests.documents.outcomes.choosing import list_values
-from tests.documents.outcomes.comparing import find_alike_outcomes, find_alike_papers
-from tests.documents.outcomes.showing import show_decision, show_sop
-from tests.documents.outcomes.stories import CHAPTERS, LAWS
-from tests.documents.outcomes.walks import OFFICE
+from tests.documents.papers.outcomes.chapters import write_chapter
+from tests.documents.papers.outcomes.choosing import list_values
+from tests.documents.papers.outcomes.comparing import find_alike_outcomes, find_alike_papers
+from tests.documents.papers.outcomes.showing import show_decision, show_sop
+from tests.documents.papers.outcomes.stories import CHAPTERS, LAWS
+from tests.documents.papers.outcomes.walks import OFFICE
 
 
 class Chapter(SingleFileSnapshotExtension):

@@ -6,9 +6,9 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
-from tests.documents.outcomes.comparing import find_alike_outcomes, find_alike_papers
-from tests.documents.outcomes.showing import render_case, show_decision
-from tests.documents.outcomes.walks import OFFICE
+from tests.documents.papers.outcomes.comparing import find_alike_outcomes, find_alike_papers
+from tests.documents.papers.outcomes.showing import render_case, show_decision
+from tests.documents.papers.outcomes.walks import OFFICE
 from tests.documents.tampering import edited
 
 LAW = "perbup-balangan-21-2020"

@@ -5,11 +5,11 @@ from typing import NamedTuple
 import pytest
 
 from pbj_rules.engine.language.tree import And, Compare, Not, OneOf, Operator, Symbol, symbols_of
-from tests.documents.outcomes.choosing import FIELDS, list_values
-from tests.documents.outcomes.stories import CHAPTERS, LAWS, STORIES, Story
-from tests.documents.outcomes.walks import OFFICE, search_walks
+from tests.documents.papers.outcomes.choosing import FIELDS, list_values
+from tests.documents.papers.outcomes.stories import CHAPTERS, LAWS, STORIES, Story
+from tests.documents.papers.outcomes.walks import OFFICE, search_walks
 from tests.documents.reading_word import whole_text
-from tests.trials import subset
+from tests.support.trials import subset
 
 PREFIX = "keputusan."
 

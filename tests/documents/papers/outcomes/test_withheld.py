@@ -8,10 +8,10 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
 from pbj_rules.inputs.paper_keys import find_paper
-from tests.documents.outcomes.choosing import FIELDS, choose_walks, list_values
-from tests.documents.outcomes.showing import render_walk
-from tests.documents.outcomes.stories import CHAPTERS, LAWS
-from tests.documents.outcomes.walks import OFFICE
+from tests.documents.papers.outcomes.choosing import FIELDS, choose_walks, list_values
+from tests.documents.papers.outcomes.showing import render_walk
+from tests.documents.papers.outcomes.stories import CHAPTERS, LAWS
+from tests.documents.papers.outcomes.walks import OFFICE
 
 LAWFULLY_EARLIER = {
     # They say that the sequel is still open.

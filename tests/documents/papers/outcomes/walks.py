@@ -14,7 +14,7 @@ from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.question import Question
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import Result
-from tests.documents.outcomes.stories import Story
+from tests.documents.papers.outcomes.stories import Story
 
 OFFICE = Office.open()
 _ENGINE = evolve(OFFICE.engine, evaluator=PlainEvaluator())  # the faster one

@@ -7,7 +7,7 @@ from attrs import Factory, frozen
 from pbj_rules import Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.schedule.usual_way import carried_on
-from tests.office.calculating.offices import write_files
+from tests.journeys.calculating.offices import write_files
 
 EXAMPLE = Office.open()
 PERBUP = "perbup-balangan-21-2020"

@@ -6,7 +6,7 @@ from random import Random
 import pytest
 
 from pbj_rules import Office
-from tests.documents.deadlines.scenes import (
+from tests.documents.schedule.deadlines.scenes import (
     EXAMPLE,
     LAWS,
     MISSED,
@@ -17,7 +17,7 @@ from tests.documents.deadlines.scenes import (
     draw_acts,
     write_own_office,
 )
-from tests.trials import sizes, subset
+from tests.support.trials import sizes, subset
 
 LATENESS = {scene.finding for scene in SCENES.values()}
 # A waiting period for the qualification's objections is tried through the answer's deadline, which runs from it.

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from pbj_rules import Desk, Office, with_values
-from tests.documents.deadlines.scenes import EXAMPLE, MISSED, PERBUP, REQUEST, date_case, write_own_office
 from tests.documents.reading_word import whole_text
-from tests.office.decision_papers.cases import TENDER, create_office
-from tests.trials import subset
+from tests.documents.schedule.deadlines.scenes import EXAMPLE, MISSED, PERBUP, REQUEST, date_case, write_own_office
+from tests.office.hosting.cases import TENDER, create_office
+from tests.support.trials import subset
 
 ANNOUNCEMENT, ANSWER = "pengumuman-pemenang", "jawaban-sanggah"
 LATE_ANSWER, LATE_OBJECTION = "jawaban-sanggah-terlambat", "sanggah-di-luar-masa-sanggah"

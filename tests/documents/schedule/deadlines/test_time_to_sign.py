@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from pbj_rules import Desk, PlannedDay, with_values
-from tests.documents.deadlines.scenes import EXAMPLE, PERBUP, SCENES, Scene, date_case
-from tests.office.decision_papers.cases import create_office
+from tests.documents.schedule.deadlines.scenes import EXAMPLE, PERBUP, SCENES, Scene, date_case
+from tests.office.hosting.cases import create_office
 
 LAW = "peraturan-lkpp-3-2026"
 TENDER = SCENES["kontrak"].build_case(LAW, date(2026, 10, 5))

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from pbj_rules.runtime.resources import rules_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 
 def read_holidays():

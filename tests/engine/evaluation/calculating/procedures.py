@@ -3,7 +3,7 @@
 import yaml
 
 from pbj_rules import Engine, Office
-from tests.engine.amendments.authoring import write_rules
+from tests.engine.regulation.amendments.authoring import write_rules
 
 HEAD = "id: layanan\njudul: SOP Layanan\n"
 PROFILE = """kantor: {nama: PPID Kota Uji, tempat: Kota Uji}

@@ -3,7 +3,7 @@
 import math
 from fractions import Fraction
 
-from tests.engine.calculating.random_expressions import (
+from tests.engine.evaluation.calculating.random_expressions import (
     OPEN,
     PRODUCT,
     SINGLE,

@@ -6,8 +6,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Engine
-from tests.engine.amendments.authoring import write_rules
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.procedures import (
     build_branches,
     build_case,
     build_sop,
@@ -18,6 +17,7 @@ from tests.engine.calculating.procedures import (
     load_procedure,
     open_office,
 )
+from tests.engine.regulation.amendments.authoring import write_rules
 
 INPUTS = Path(__file__).with_name("inputs")
 BALANCE = [

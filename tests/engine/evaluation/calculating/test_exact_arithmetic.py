@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from pbj_rules import Engine
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_signed_sop,
     build_sop,
@@ -17,7 +17,7 @@ from tests.engine.calculating.procedures import (
     list_awaited,
     write_procedure,
 )
-from tests.engine.calculating.random_expressions import PERCENT, Drawer, NoValueError, compute_value
+from tests.engine.evaluation.calculating.random_expressions import PERCENT, Drawer, NoValueError, compute_value
 
 pytestmark = pytest.mark.usefixtures("no_fallback")
 

@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import Engine, RuleError
 from pbj_rules.cli.main import main
-from tests.engine.amendments.authoring import PERBUP, write_rules
+from tests.engine.regulation.amendments.authoring import PERBUP, write_rules
 
 AMENDMENT = """sejak: 2026-10-01
 sampai: 2026-12-31

@@ -3,7 +3,7 @@
 import pytest
 
 from pbj_rules import InputError
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_check,
     build_sop,

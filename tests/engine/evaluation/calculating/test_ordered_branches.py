@@ -9,7 +9,13 @@ from typing import NamedTuple
 
 import pytest
 
-from tests.engine.calculating.procedures import build_branches, build_case, declare, list_awaited, load_engines
+from tests.engine.evaluation.calculating.procedures import (
+    build_branches,
+    build_case,
+    declare,
+    list_awaited,
+    load_engines,
+)
 
 pytestmark = pytest.mark.usefixtures("no_fallback")
 

@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from pbj_rules import Engine, RuleError
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.procedures import (
     ITEMS,
     build_case,
     build_check,

@@ -9,7 +9,14 @@ import pytest
 
 from pbj_rules import Engine, Result
 from pbj_rules.cli.main import main
-from tests.engine.calculating.procedures import build_case, build_sop, declare, get_results, load_procedure, open_office
+from tests.engine.evaluation.calculating.procedures import (
+    build_case,
+    build_sop,
+    declare,
+    get_results,
+    load_procedure,
+    open_office,
+)
 
 BUDGETS = [1000, 2000, 1005, Decimal("1234.56"), 1000, 999_999_999_999]
 TENTHS = [100, 200, Decimal("100.50"), Decimal("123.46"), 100, Decimal("99999999999.90")]

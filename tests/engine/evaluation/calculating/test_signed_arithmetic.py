@@ -10,8 +10,8 @@ from random import Random
 import pytest
 
 from pbj_rules import Result
-from tests.engine.calculating.holidays import add_working_days, read_holidays
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.holidays import add_working_days, read_holidays
+from tests.engine.evaluation.calculating.procedures import (
     ITEMS,
     build_case,
     build_signed_sop,
@@ -21,8 +21,8 @@ from tests.engine.calculating.procedures import (
     load_engines,
     load_procedure,
 )
-from tests.engine.calculating.random_expressions import NoValueError
-from tests.engine.calculating.signed_expressions import COLUMNS, SignedDrawer, round_exactly
+from tests.engine.evaluation.calculating.random_expressions import NoValueError
+from tests.engine.evaluation.calculating.signed_expressions import COLUMNS, SignedDrawer, round_exactly
 
 pytestmark = pytest.mark.usefixtures("no_fallback")
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_sop,
     declare,

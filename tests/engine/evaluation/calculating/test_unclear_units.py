@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.procedures import (
     ITEMS,
     build_branches,
     build_case,

@@ -6,9 +6,8 @@ from random import Random
 import pytest
 
 from pbj_rules import Engine
-from tests.engine.amendments.authoring import write_rules
-from tests.engine.calculating.holidays import add_working_days, read_holidays
-from tests.engine.calculating.procedures import (
+from tests.engine.evaluation.calculating.holidays import add_working_days, read_holidays
+from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_sop,
     declare,
@@ -18,7 +17,8 @@ from tests.engine.calculating.procedures import (
     open_office,
     write_procedure,
 )
-from tests.yaml_files import load_yaml
+from tests.engine.regulation.amendments.authoring import write_rules
+from tests.support.yaml_files import load_yaml
 
 ANSWER_PERIOD = """parameter: [{id: masa_jawab, judul: Masa jawab, tipe: hari, nilai: 10, satuan: hari kerja}]
 tenggat:

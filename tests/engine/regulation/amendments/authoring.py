@@ -12,8 +12,8 @@ from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.runtime.resources import rules_directory, samples_directory
-from tests.frozen_regulation import FROZEN
-from tests.yaml_files import load_yaml
+from tests.support.frozen_regulation import FROZEN
+from tests.support.yaml_files import load_yaml
 
 PERBUP = "perbup-balangan-21-2020"
 NEWEST = "peraturan-lkpp-3-2026"

@@ -9,7 +9,7 @@ from pbj_rules import Desk, Engine, Office
 from pbj_rules.audit.rulebook import rule_book
 from pbj_rules.engine.explanation.departures import Departures
 from pbj_rules.runtime.resources import rules_directory
-from tests.engine.amendments.authoring import (
+from tests.engine.regulation.amendments.authoring import (
     AMENDMENT,
     AUDIT,
     BASIS,

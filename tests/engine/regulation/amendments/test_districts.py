@@ -6,7 +6,7 @@ import pytest
 
 from pbj_rules import Desk, Engine, RuleError
 from pbj_rules.runtime.resources import rules_directory
-from tests.engine.amendments.authoring import (
+from tests.engine.regulation.amendments.authoring import (
     AUDIT,
     PERBUP,
     create_office,

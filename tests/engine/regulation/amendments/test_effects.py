@@ -13,7 +13,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.runtime.resources import holds_whole_regulation, rules_directory, samples_directory
-from tests.yaml_files import load_yaml
+from tests.support.yaml_files import load_yaml
 
 PERBUP, LATEST = "perbup-balangan-21-2020", "peraturan-lkpp-3-2026"
 HEAD = {"sejak": "2020-01-01", "dasar_hukum": "Pasal I Peraturan Bupati Nomor 30 Tahun 2020"}

@@ -13,9 +13,9 @@ from pbj_rules.values.formatting import angka
 from tests.documents.checks.packages import OFFICE, package
 from tests.documents.reading_word import whole_text
 from tests.documents.timeline.cases import load
-from tests.engine.amendments.limit_probes import APPEAL, LAW, LEAST, MOST, PROBES, QUICK, REFUSED, Period
-from tests.trials import subset
-from tests.yaml_files import dump_yaml
+from tests.engine.regulation.amendments.limit_probes import APPEAL, LAW, LEAST, MOST, PROBES, QUICK, REFUSED, Period
+from tests.support.trials import subset
+from tests.support.yaml_files import dump_yaml
 
 RULES = OFFICE.library[LAW]
 PARAMETERS = RULES.parameter

@@ -12,9 +12,9 @@ from pbj_rules import Engine
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.regulation.flow import find_reachable, successors
 from pbj_rules.runtime.resources import cases_in, samples_directory
-from tests.engine.amendments.authoring import HEADING, LAWS, NEWEST, PERBUP, load_rules
-from tests.trials import subset
-from tests.yaml_files import dump_yaml
+from tests.engine.regulation.amendments.authoring import HEADING, LAWS, NEWEST, PERBUP, load_rules
+from tests.support.trials import subset
+from tests.support.yaml_files import dump_yaml
 
 STEP = "99z"
 MOST_ROWS = 30

@@ -10,7 +10,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.runtime.resources import rules_directory
-from tests.engine.amendments.authoring import INPUTS, PERBUP, write_rules, write_template
+from tests.engine.regulation.amendments.authoring import INPUTS, PERBUP, write_rules, write_template
 
 TOY, NPWP, SUBMISSION = (
     (INPUTS / f"first-drafts/{name}.yaml").read_text(encoding="utf-8") for name in ("toy", "npwp", "submission")

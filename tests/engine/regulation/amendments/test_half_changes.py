@@ -11,8 +11,8 @@ from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.errors import RuleError
 from pbj_rules.runtime.resources import regulation_directories
 from tests.documents.cases import full_case
-from tests.documents.order.cases import read_word
-from tests.frozen_regulation import FROZEN
+from tests.documents.checks.order.cases import read_word
+from tests.support.frozen_regulation import FROZEN
 
 SHIPPED = regulation_directories()[0]
 HEADING = "sejak: 2020-03-19\ndasar_hukum: Pasal 3 Perbup 9/2020\n"

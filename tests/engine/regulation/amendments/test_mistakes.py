@@ -9,7 +9,7 @@ from pbj_rules import Engine, EvaluationError, Office, RuleError
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.quotes import quote_problems
 from pbj_rules.runtime.resources import rules_directory
-from tests.engine.amendments.authoring import (
+from tests.engine.regulation.amendments.authoring import (
     BY_HAND,
     FACT,
     HEADING,
@@ -23,7 +23,7 @@ from tests.engine.amendments.authoring import (
     load_sample,
     write_template,
 )
-from tests.frozen_regulation import FROZEN
+from tests.support.frozen_regulation import FROZEN
 
 PARAMETER = "parameter:\n  - id: %s\n    nilai: %s\n"
 CHANGE = PARAMETER % ("masa_audit_hari", 14)
@@ -165,7 +165,7 @@ def test_a_misquotation_points_to_the_offices_file(tmp_path):
 
 
 def test_the_tutorials_parameter_is_quoted_rightly(tmp_path):
-    page = (Path(__file__).parents[3] / "docs/integration/own-rules.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[4] / "docs/integration/own-rules.md").read_text(encoding="utf-8")
     files = dict(re.findall(r"# kantor/aturan/([\w-]+)\.yaml\n(.*?)```", page, re.DOTALL))
     for entry in re.findall(r"`(\{id: ambang_besar.*?)`", page):
         files["parameter"] = f"parameter: [{entry}]"

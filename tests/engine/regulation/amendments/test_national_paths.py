@@ -5,7 +5,7 @@ import pytest
 from pbj_rules import Engine
 from pbj_rules.engine.regulation.flow import successors
 from pbj_rules.engine.regulation.snapshot import RuleSnapshot, SnapshotLibrary, read_shipped_rules
-from tests.engine.amendments.authoring import (
+from tests.engine.regulation.amendments.authoring import (
     BY_HAND,
     FACT,
     HEADING,

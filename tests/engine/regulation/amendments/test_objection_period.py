@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 
 from pbj_rules import with_values
-from tests.engine.amendments.authoring import HEADING, create_office, load_sample
-from tests.trials import subset
+from tests.engine.regulation.amendments.authoring import HEADING, create_office, load_sample
+from tests.support.trials import subset
 
 PAPER = "pengumuman-pemenang"
 DEADLINE = "tenggat: [{id: masa-sanggah, lama: %d}]"

@@ -7,7 +7,7 @@ from fastapi.testclient import TestClient
 
 from pbj_rules import Desk, Office
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.engine.amendments.authoring import INPUTS, list_warnings, read_text, write_template
+from tests.engine.regulation.amendments.authoring import INPUTS, list_warnings, read_text, write_template
 
 CASE = INPUTS / "own-sop/kasus/ulang.yaml"
 

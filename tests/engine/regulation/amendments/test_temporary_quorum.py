@@ -4,9 +4,9 @@ import re
 from pathlib import Path
 
 from pbj_rules import Engine
-from tests.engine.amendments.authoring import NEWEST, PERBUP, write_rules
+from tests.engine.regulation.amendments.authoring import NEWEST, PERBUP, write_rules
 
-PAGE = Path(__file__).parents[3] / "docs/reference/rule-language.md"
+PAGE = Path(__file__).parents[4] / "docs/reference/rule-language.md"
 
 
 def has_quorum(engine, law, day, bids):
