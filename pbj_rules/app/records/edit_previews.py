@@ -14,8 +14,8 @@ from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.app.records.points import Point
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.documents.papers.vocabulary import PaperVocabulary
-from pbj_rules.documents.templates.body_writing import list_printed
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
+from pbj_rules.documents.templates.printed_lines import list_printed
 from pbj_rules.documents.templates.rewording import Rewording, Wording
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.values.formatting import rangkai
@@ -99,8 +99,10 @@ def _describe_other_papers(package: Package, paper: PaperVocabulary, after: Word
     sentences = []
     if paper.paper.id == embedder:
         sentences.append("Perubahan ini juga tercetak dalam kontraknya.")
+    elif any(issued[0] == embedder for issued in package.issued):
+        sentences.append(f"{titles[embedder][1]} sudah terbit; bila memuat kata ini, ubahlah pada koreksinya.")
     elif find_name(package, embedder):
-        sentences.append(f"Perubahan ini juga tercetak dalam {titles[embedder][1]} yang belum terbit.")
+        sentences.append(f"Perubahan ini juga tercetak dalam {titles[embedder][1]}.")
     terms = templates.definitions.papers.terms
     if terms is None:
         return sentences

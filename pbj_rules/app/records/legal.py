@@ -27,7 +27,7 @@ from pbj_rules.app.permissions.redaction import HIDDEN, PUBLIC_SUMMARY
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.records.edit_previews import EditPreview, preview_edits
 from pbj_rules.app.records.points import Point, read_points
-from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied
+from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied, list_superseded
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.papers.production import chosen
@@ -164,7 +164,13 @@ class LegalReview:
     @cached_property
     def unapplied(self) -> list[Point]:
         """The changes of wording that were closed as done, and do not stand in their papers."""
-        return [point for point in self.points if point.is_granted and self.arrivals.get(point.id) is False]
+        unprinted = [point for point in self.points if point.is_granted and self.arrivals.get(point.id) is False]
+        return [point for point in unprinted if point not in self.superseded]
+
+    @cached_property
+    def superseded(self) -> list[Point]:
+        """The accepted changes of wording whose words a later one has changed again."""
+        return list_superseded(self.package, (point for point in self.points if self.arrivals.get(point.id) is False))
 
     @cached_property
     def national(self) -> tuple[Perbedaan, ...]:

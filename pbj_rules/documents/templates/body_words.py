@@ -59,6 +59,11 @@ class Paragraph:
     origin: str = ""
 
     @property
+    def original(self) -> str:
+        """What its template prints."""
+        return "".join(word.text for word in self.versions[0])
+
+    @property
     def text(self) -> str:
         """What it prints now."""
         return "".join(word.text for word in self.versions[-1])

@@ -1,4 +1,4 @@
-"""Writes a body whose words were changed, and reads it as a person would."""
+"""Writes a body whose words were changed."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Final
 from pbj_rules.documents.templates.body_words import Paragraph
 from pbj_rules.documents.templates.empty_tables import repair_tables
 
-__all__ = ["is_simple", "list_printed", "write_body"]
+__all__ = ["is_simple", "write_body"]
 
 # A paragraph with one of these cannot be removed or split.
 _STRUCTURE: Final = re.compile(r"<w:(?:hyperlink|sdt|fld|ins |smartTag|sectPr|drawing|pict|bookmark|\w+Reference|br w)")
@@ -46,33 +46,6 @@ def write_body(paragraphs: Sequence[Paragraph]) -> str:
     if kept != body:
         kept = repair_tables(kept)
     return kept.replace(_EMPTIED, "")
-
-
-def list_printed(paragraphs: Sequence[Paragraph]) -> list[list[str]]:
-    """Return the paragraphs that have words. Those that stand side by side in a row are in one list."""
-    lines: list[list[str]] = []
-    markup = ""
-    for paragraph in paragraphs:
-        if not paragraph.versions[-1]:
-            markup += paragraph.write()
-            continue
-        first, *others = _split_at_breaks(paragraph)
-        if lines and "</w:tc>" in markup and "</w:tr>" not in markup:
-            lines[-1].append(first)
-        else:
-            lines.append([first])
-        lines += ([other] for other in others)
-        markup = ""
-    return lines
-
-
-def _split_at_breaks(paragraph: Paragraph) -> list[str]:
-    """A change of wording may have split a paragraph in two."""
-    text = ""
-    for piece in paragraph.pieces:
-        if piece.text and not piece.is_deleted:
-            text += "\n" if "</w:p>" in piece.xml and not piece.is_value else piece.text.replace("\n", " ")
-    return [" ".join(line.split()) for line in text.split("\n") if line.strip()] or [""]
 
 
 def _drop_if_emptied(row: re.Match[str]) -> str:

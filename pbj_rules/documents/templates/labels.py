@@ -8,7 +8,16 @@ from typing import Final, NamedTuple
 
 from pbj_rules.values.formatting import terbilang
 
-__all__ = ["ARTICLE", "DICTUM", "Label", "drop_label", "drop_list_number", "list_breaks", "read_label"]
+__all__ = [
+    "ARTICLE",
+    "DICTUM",
+    "Label",
+    "drop_label",
+    "drop_list_number",
+    "list_breaks",
+    "list_cited_dicta",
+    "read_label",
+]
 
 ARTICLE: Final = "pasal"
 DICTUM: Final = "diktum"
@@ -18,6 +27,7 @@ _ORDINALS: Final = {"PERTAMA": 1} | {
 # A sentence that begins with "Pasal 6" cites that article, and ends as a sentence does.
 _ARTICLE: Final = re.compile(r"(Pasal ([0-9]{1,3}))(?:\.|[.:]? (?!ayat)[^;]{0,80}[^.;:,])?", re.IGNORECASE)
 _DICTUM: Final = re.compile(r"([A-Za-z ]{5,30}?) ?(?::|$)")
+_CITED_DICTUM: Final = re.compile(r"\b[Dd]iktum (KE[A-Z]+|PERTAMA)\b")
 _LIST_NUMBER: Final = re.compile(r"\(?(?:[0-9]{1,2}(?:\.[0-9]{1,2})*|[a-z])[.)] ")
 
 
@@ -75,3 +85,8 @@ def list_breaks(paragraphs: Iterable[str]) -> list[str]:
         elif label.number != previous.number + 1:
             breaks.append(f"sesudah {previous.text} tercetak {label.text}")
     return breaks
+
+
+def list_cited_dicta(paragraph: str) -> list[str]:
+    """Return the labels of the dicta to which a paragraph refers."""
+    return _CITED_DICTUM.findall(paragraph)

@@ -9,11 +9,15 @@ from typing import Final
 
 from pbj_rules.documents.templates.body_words import Paragraph
 from pbj_rules.documents.templates.jinja.printing import properties_at
-from pbj_rules.documents.templates.labels import read_label
+from pbj_rules.documents.templates.labels import drop_list_number, read_label
 
-__all__ = ["NUMBERED", "copy_properties", "drop_numbering", "name_look", "read_look", "write_like"]
+__all__ = ["NUMBERED", "copy_properties", "drop_numbering", "hang_number", "name_look", "read_look", "write_like"]
 
 NUMBERED: Final = "#"
+_HANGING: Final = ">"  # as in `Butir>0`: the text begins with its number, which hangs as in a list of that level
+_STEP: Final = 454  # twips, as in the shipped lists
+_INDENT: Final = re.compile(r"<w:ind [^>]*/>")
+_AFTER_INDENT: Final = re.compile(r"<w:(?:contextualSpacing|jc|outlineLvl|rPr)\b|</w:pPr>")
 _PROPERTIES: Final = re.compile(r"<w:pPr>.*?</w:pPr>", re.DOTALL)
 _NUMBERING: Final = re.compile(r"<w:numPr>.*?</w:numPr>", re.DOTALL)
 _BREAKS: Final = re.compile(r"<w:pageBreakBefore/>|<w:sectPr.*</w:sectPr>", re.DOTALL)
@@ -29,7 +33,12 @@ def name_look(style: str, list_id: str, level: str) -> str:
 
 def drop_numbering(look: str) -> str:
     """Return the look of the same style without a number."""
-    return look.partition(NUMBERED)[0]
+    return look.partition(NUMBERED)[0].partition(_HANGING)[0]
+
+
+def hang_number(look: str) -> str:
+    """Return the look of a list's item whose number is written out."""
+    return look.replace(NUMBERED, _HANGING)
 
 
 def read_look(paragraph: Paragraph) -> str:
@@ -53,8 +62,21 @@ def write_like(text: str, look: str, models: Sequence[Paragraph]) -> str:
         properties = _NUMBERING.sub("", properties)
     if not text:
         return f"<w:p>{properties}</w:p>"
-    run = f'<w:r>{_copy_run_properties(model)}<w:t xml:space="preserve">{escape(text, quote=False)}</w:t></w:r>'
-    return f"<w:p>{properties}{run}</w:p>"
+    level = look.partition(_HANGING)[2]
+    if level.isdecimal():
+        properties = _indent(properties, min(int(level[:2]), 8))
+    words = escape(text, quote=False)
+    is_like_written_item = "w:hanging" in properties and "<w:tab/>" in model.write()
+    if level or (is_like_written_item and drop_list_number(text) != text):
+        words = words.replace(" ", '</w:t><w:tab/><w:t xml:space="preserve">', 1)
+    return f'<w:p>{properties}<w:r>{_copy_run_properties(model)}<w:t xml:space="preserve">{words}</w:t></w:r></w:p>'
+
+
+def _indent(properties: str, level: int) -> str:
+    """Return properties with the hanging indent of a list."""
+    rest = _INDENT.sub("", properties) or "<w:pPr></w:pPr>"
+    indent = f'<w:ind w:left="{_STEP * (level + 1)}" w:hanging="{_STEP}"/>'
+    return _AFTER_INDENT.sub(lambda following: indent + following[0], rest, count=1)
 
 
 def _choose_model(text: str, look: str, models: Sequence[Paragraph]) -> Paragraph:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
@@ -22,14 +21,14 @@ from pbj_rules.documents.templates.body_words import (
     open_plain_values,
     spell,
     split_words,
-    squeeze,
 )
-from pbj_rules.documents.templates.body_writing import is_simple, list_printed, write_body
+from pbj_rules.documents.templates.body_writing import is_simple, write_body
 from pbj_rules.documents.templates.insertions import AFTER, BEFORE, NoPlaceError, insert_text, list_lines
 from pbj_rules.documents.templates.jinja.printing import properties_at
-from pbj_rules.documents.templates.labels import list_breaks, read_label
+from pbj_rules.documents.templates.labels import read_label
 from pbj_rules.documents.templates.locked_words import LockedWords
 from pbj_rules.documents.templates.looks import copy_properties, read_look
+from pbj_rules.documents.templates.printed_lines import is_replaced, join_printed, list_lines_of
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _UNANCHORED: Final = "tempat ia diketik tidak ada lagi dalam naskah, atau kini ada lebih dari satu"
@@ -159,7 +158,10 @@ class Wording:
 
     def _plan_insertion(self, change: Rewording) -> tuple[int, list[Paragraph]]:
         """Return where new paragraphs belong, and those paragraphs. Raises NotChangeableError."""
-        neighbour = self._locate(change).paragraph
+        try:
+            neighbour = self._locate(change).paragraph
+        except NotChangeableError:
+            raise NotChangeableError(_UNANCHORED) from None
         side, text = change.sisip or AFTER, change.menjadi or ""
         lines = list_lines(text, side)
         if not lines or not neighbour.is_whole:
@@ -177,7 +179,7 @@ class Wording:
         cover = self._count_cover()
         terms = Wording(self.paragraphs[cover:], self.locked, added=self._added)
         for change in changes:
-            if change not in self._added and not terms.reads_as(change):
+            if not self.has_made(change) and not terms.reads_as(change):
                 terms.apply(change)
         self.paragraphs[cover:] = terms.paragraphs
         self.shared = terms.outcomes
@@ -266,18 +268,24 @@ class Wording:
             return evolve(change, jangkar=self._make_anchor(change))
         return change
 
+    def has_made(self, change: Rewording) -> bool:
+        """Return whether a change was made, though a later one may have changed its words again."""
+        return change in self._added
+
     def reads_as(self, change: Rewording) -> bool:
         """Return whether the paper prints a change's new words in their place, be it from its template."""
-        if change in self._added:
+        if self.has_made(change):
             return not any(word.is_deleted for word in self._added[change] if word.text.strip())
         if change.sisip:
             return self._has_beside(change)
-        lines = [squeeze(line) for line in self._list_lines_at(change)]
-        if change.menjadi is None:
-            return not _has_passage(lines, change.semula)
-        is_extended = squeeze(change.semula) in squeeze(change.menjadi)
-        has_new = all(_has_passage(lines, line) for line in change.menjadi.splitlines())
-        return has_new and (is_extended or not _has_passage(lines, change.semula))
+        try:
+            paragraph = self._locate(change).paragraph
+        except NotChangeableError:
+            return is_replaced(list_lines_of(self.paragraphs), change.semula, change.menjadi or "")
+        if not change.menjadi:
+            return not paragraph.text
+        following = list_lines_of(self.paragraphs[self.paragraphs.index(paragraph) :])
+        return is_replaced(following[: len(change.menjadi.splitlines())], change.semula, change.menjadi)
 
     def _has_beside(self, change: Rewording) -> bool:
         """Return whether the words of an insertion already stand where it would put them."""
@@ -285,27 +293,9 @@ class Wording:
             position, inserted = self._plan_insertion(change)
         except NotChangeableError:
             return False
-        wanted = _join_printed(inserted)
-        above, below = _join_printed(self.paragraphs[:position]), _join_printed(self.paragraphs[position:])
+        wanted = join_printed(inserted)
+        above, below = join_printed(self.paragraphs[:position]), join_printed(self.paragraphs[position:])
         return above.endswith(wanted) if str(change.sisip).startswith(BEFORE) else below.startswith(wanted)
-
-    def _list_lines_at(self, change: Rewording) -> list[str]:
-        """Return the printed paragraphs that a change is about; all of them if its old words cannot be told."""
-        try:
-            position = self.paragraphs.index(self._locate(change).paragraph)
-        except NotChangeableError:
-            return self.list_lines()
-        lines = [text for line in list_printed(self.paragraphs[position:]) for text in line]
-        return lines[: len((change.menjadi or change.semula).splitlines())]
-
-    def list_lines(self) -> list[str]:
-        """Return the paragraphs that it prints."""
-        return [text for line in list_printed(self.paragraphs) for text in line]
-
-    def list_new_breaks(self) -> list[str]:
-        """Return where its articles or dicta are out of sequence. An own template may number them in its own way."""
-        unchanged = Counter(list_breaks(_print(paragraph.versions[0]) for paragraph in self.paragraphs))
-        return list(Counter(list_breaks(self.list_lines())) - unchanged)
 
     def list_changed(self, heading_style: str) -> Iterator[ChangedParagraph]:
         """Yield the paragraphs that a change has touched."""
@@ -518,25 +508,6 @@ def _split_tokens(text: str) -> list[str]:
 
 def _drop_letters(text: str, count: int) -> str:
     return re.sub(rf"\A(?:\s*\S){{{count}}}", "", text)
-
-
-def _has_passage(lines: Iterable[str], quoted: str) -> bool:
-    """Return whether one of some squeezed paragraphs has a passage, whatever its values are."""
-    parts = [squeeze(part) for part in quoted.split(VALUE_SIGN)]
-    for line in lines:
-        position = 0
-        for part in parts:
-            position = line.find(part, position)
-            if position < 0:
-                break
-            position += len(part)
-        else:
-            return True
-    return False
-
-
-def _join_printed(paragraphs: Iterable[Paragraph]) -> str:
-    return "".join(f"\n{squeeze(paragraph.text)}\n" for paragraph in paragraphs if paragraph.text)
 
 
 def _print(words: Sequence[Piece]) -> str:

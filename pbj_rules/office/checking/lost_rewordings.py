@@ -11,6 +11,7 @@ from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
 from pbj_rules.documents.papers.vocabulary import list_shared_rewordings
 from pbj_rules.documents.templates.rewording import Rewording, Wording
+from pbj_rules.documents.templates.sequences import list_new_breaks
 from pbj_rules.engine.result import BROKEN_SEQUENCE, COUNTED_REWORDING, LOST_REWORDING, Pemeriksaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -40,7 +41,7 @@ def find_lost_rewordings(graph: ValueGraph, issued: Collection[PaperKey]) -> Ite
         wording = read_wording(graph, paper)
         if wording is None:
             continue
-        if breaks := wording.list_new_breaks():
+        if breaks := list_new_breaks(wording.paragraphs):
             message = (
                 f"Sesudah kata-katanya diubah, penomoran dalam {paper.title} tidak berurutan: {'; '.join(breaks)}. "
                 "Betulkan nomornya pada draf yang baru, atau urungkan perubahan itu."

@@ -8,7 +8,7 @@ from typing import Final
 
 from pbj_rules.documents.templates.insertions import AFTER, AFTER_ROW, AFTER_TABLE, BEFORE, BEFORE_ROW, join_cells
 from pbj_rules.documents.templates.labels import ARTICLE, drop_list_number, read_label
-from pbj_rules.documents.templates.looks import NUMBERED, drop_numbering
+from pbj_rules.documents.templates.looks import NUMBERED, drop_numbering, hang_number
 from pbj_rules.documents.templates.rewording import NotChangeableError, Rewording, Wording
 from pbj_rules.review.remarks.lines import Addition, Line
 from pbj_rules.review.remarks.stories import BREAK
@@ -60,15 +60,19 @@ def _list_neighbours(lines: Sequence[Line], addition: Addition) -> list[tuple[Li
     ranked = []
     if above and above[0].place.cell == first.place.cell:
         is_apart = first.start - above[0].end > 1
-        ranked.append(((is_apart, above[0].place.look != first.place.look), above[0], AFTER))
+        ranked.append(((is_apart, not _is_alike(above[0], first)), above[0], AFTER))
     if below and below[0].place.cell == first.place.cell:
         is_apart = below[0].start - last.end > 1
-        ranked.append(((is_apart, below[0].place.look != last.place.look), below[0], BEFORE))
+        ranked.append(((is_apart, not _is_alike(below[0], last)), below[0], BEFORE))
     neighbours = [(line, side) for _, line, side in sorted(ranked, key=lambda choice: choice[0])]
     if above and above[0].place.cell != first.place.cell and above[0].place.cell.startswith(first.place.cell):
         in_table = [line for line in above if line.place.table.rpartition("tabel")[0].rstrip(", ") == first.place.cell]
         neighbours += ((line, AFTER_TABLE) for line in in_table[:1] if line.place.row)
     return neighbours
+
+
+def _is_alike(neighbour: Line, added: Line) -> bool:
+    return (neighbour.place.look, neighbour.place.list_id) == (added.place.look, added.place.list_id)
 
 
 def _list_row_neighbours(lines: Sequence[Line], addition: Addition) -> list[tuple[Line, str]]:
@@ -107,26 +111,43 @@ def _read_paragraphs(lines: Sequence[Line], added: Sequence[Line]) -> tuple[list
     texts: list[str] = []
     looks = []
     article_look = next((line.place.look for line in lines if is_article(line.old)), "")
-    known_lists = {line.place.list_id for line in lines if line.old}
-    count = 0
+    items_of_article = None  # counted once a new article has begun
     for line in added:
         for number, part in enumerate(filter(str.strip, line.new.split(BREAK))):
             text, look = " ".join(part.split()), line.place.look
             is_title = bool(texts) and _is_bare_article(texts[-1]) and not text.endswith(_STOPS)
             if is_article(text) or is_title:
                 look = article_look or drop_numbering(look)
-                known_lists, count = set(), 0  # an article does not go on with the list of the one before
-            elif NUMBERED in look and number > 0:
+                items_of_article = 0
+            elif NUMBERED not in look or number > 0:
                 look = drop_numbering(look)
-            elif NUMBERED in look and line.place.list_id in known_lists:
+            elif not _continues_list(lines, line):
+                text, look = _write_number(line.place.number, text), hang_number(look)
+            elif items_of_article is None:
                 text = drop_list_number(text)  # Word prints the number
-            elif NUMBERED in look:  # the paper has no such list, so its numbers are written out
-                count += 1
-                look = drop_numbering(look)
-                text = f"{count}. {text}" if drop_list_number(text) == text else text
+            else:  # an article does not go on with the list of the one before
+                items_of_article += 1
+                text, look = _write_number(f"{items_of_article}.", text), hang_number(look)
             texts.append(text)
             looks.append(look)
     return texts, looks
+
+
+def _continues_list(lines: Sequence[Line], added: Line) -> bool:
+    """Return whether a new item is in the list of the paragraph that it will be formatted like: the nearest one."""
+    above = [line for line in reversed(lines) if line.old and line.start < added.start]
+    below = [line for line in lines if line.old and line.start > added.start]
+    beside = [line for line in (*above[:1], *below[:1]) if line.place.cell == added.place.cell]
+    alike = [line.place.list_id for line in beside if line.place.look == added.place.look]
+    if alike:
+        return added.place.list_id in alike
+    in_cell = [line for line in above if line.place.cell == added.place.cell and line.place.look == added.place.look]
+    return bool(in_cell) and in_cell[0].place.list_id == added.place.list_id
+
+
+def _write_number(number: str, text: str) -> str:
+    """The paper has no such list, so the number that the reviewer saw is written out."""
+    return f"{number} {drop_list_number(text)}".strip() if number else text
 
 
 def _is_bare_article(paragraph: str) -> bool:

@@ -50,6 +50,7 @@ class Remark:
         sidik: The same for this remark in every saved copy of its draft.
         ubah_kata: The edit as changes to the template's words in this paper; empty if it cannot be made so.
         di_samping_nilai: The edit leaves the value whole, so its ``usulan`` is taken only on request.
+        kerangka: Of a paragraph that it deletes, the template's words, with ``…`` for each value.
     """
 
     jenis: str
@@ -71,6 +72,7 @@ class Remark:
     sidik: str = ""
     ubah_kata: tuple[Rewording, ...] = ()
     di_samping_nilai: bool = False
+    kerangka: str = ""
 
     @property
     def heading(self) -> str:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Final, NamedTuple
 
 from attrs import define, field, frozen
 
+from pbj_rules.documents.ooxml.list_numbers import number_paragraphs
 from pbj_rules.documents.ooxml.markup import Element, parse, w
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.page_text import COUNTED
@@ -45,7 +46,7 @@ class Revision(NamedTuple):
 class Place:
     """A paragraph: where a reader finds it, its row and column in a table, and its words before any revision.
 
-    ``look``: its style and level of numbering. ``list_id``: the list that numbers it.
+    ``look``: its style and level of numbering. ``list_id``: the list that gives it its ``number``.
     """
 
     label: str = ""
@@ -54,6 +55,7 @@ class Place:
     text: str = ""
     look: str = ""
     list_id: str = ""
+    number: str = ""
 
     @property
     def cell(self) -> str:
@@ -116,7 +118,7 @@ def read_stories(parts: dict[str, bytes], body: str, file: str = "") -> list[Sto
     main, room = parse(parts[body]), MAX_CHARS
     styles = StyleSheet(parse(parts.get(Package(parts).find(body, "styles") or "", b"<none/>")))
     for name, kind in list_parts(parts, body).items():
-        reader = _Reader(Story(kind, []), file, room, styles)
+        reader = _Reader(Story(kind, []), file, room, styles, {} if kind else _number_lists(main, parts))
         for root in _list_roots(main, parse(parts[name]), kind) if kind else [main]:
             reader.read(root, Char("", Place(_NAMES.get(kind, ""))))
         chars = reader.story.chars
@@ -126,6 +128,13 @@ def read_stories(parts: dict[str, bytes], body: str, file: str = "") -> list[Sto
         if not kind or any(key[1:]):
             stories.setdefault(key, reader.story)
     return list(stories.values())
+
+
+def _number_lists(body: Element, parts: dict[str, bytes]) -> Mapping[Element, tuple[str, ...]]:
+    try:
+        return number_paragraphs(body, parts)
+    except KeyError:  # a list without its definition, which Word does not number either
+        return {}
 
 
 def read_comment(comment: Element) -> str:
@@ -194,6 +203,7 @@ class _Reader:
     file: str
     room: int
     styles: StyleSheet
+    numbers: Mapping[Element, tuple[str, ...]]
     comments: frozenset[str] = frozenset()
     fields: list[str] = field(factory=list)  # the instructions of the open ones
     counts: Counter[object] = field(factory=Counter)
@@ -248,6 +258,7 @@ class _Reader:
         outer, start = style.place, len(self.story.chars)
         place = Place(outer.label or f"alinea {self.counts['p'] + 1}", outer.row, outer.column)
         place.list_id = _read_setting(element, "numPr/{*}numId")
+        place.number = self.numbers.get(element, ("",))[-1]
         level = _read_setting(element, "numPr/{*}ilvl")
         place.look = name_look(_read_setting(element, "pStyle"), place.list_id, level)
         style = style._replace(place=place, formatted=_find_numbering(element) or style.formatted)

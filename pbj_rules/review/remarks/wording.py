@@ -8,7 +8,8 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.templates.body_words import squeeze
+from pbj_rules.documents.templates.body_words import VALUE_SIGN, squeeze
+from pbj_rules.documents.templates.printed_lines import has_passage
 from pbj_rules.documents.templates.rewording import NotChangeableError, ValueEditError
 from pbj_rules.review.remarks.additions import describe_additions
 from pbj_rules.review.remarks.lines import Addition, Line
@@ -32,6 +33,7 @@ def propose_rewording(
     """Return an edit with the changes that make it in this one paper, or with the reason why there are none."""
     if original.wording is None or remark.dahulu == remark.kini:
         return remark
+    remark = evolve(remark, kerangka=_spell_deleted(lines, chars, span))
     try:
         if part:
             raise NotChangeableError(_OUTSIDE_BODY)
@@ -46,6 +48,17 @@ def propose_rewording(
     if remark.usulan:
         return evolve(remark, ubah_kata=changes, di_samping_nilai=True)
     return evolve(remark, ubah_kata=changes, keterangan="")  # why it is no new value does not matter now
+
+
+def _spell_deleted(lines: Sequence[Line], chars: list[Char], span: slice) -> str:
+    """Return the longest paragraph that an edit deletes, without its values, which may change while it stays."""
+    spelt = []
+    for line in lines:
+        if line.is_gone and span.start <= line.start < span.stop:
+            runs = groupby(chars[line.start : line.end], lambda char: char.value is not None)
+            spelt.append("".join(VALUE_SIGN if is_value else join_old(run) for is_value, run in runs))
+    longest = max(spelt, key=len, default="")
+    return longest if any(map(str.isalpha, longest)) else ""
 
 
 def _keeps_values(span: list[Char]) -> bool:
@@ -92,6 +105,11 @@ def is_reworded(remark: Remark, original: Original) -> bool:
     return original.wording is not None and all(map(original.wording.reads_as, remark.ubah_kata))
 
 
+def is_made(remark: Remark, original: Original) -> bool:
+    """Return whether an accepted edit was made in a paper, though a later one may have changed its words again."""
+    return original.wording is not None and all(map(original.wording.has_made, remark.ubah_kata))
+
+
 def is_applied(remark: Remark, original: Original) -> bool:
     """Return whether a paper now reads as an edit wanted it."""
     printed = [value for value in original.values if remark.usulan and value.source.tempat == remark.sumber[0].tempat]
@@ -104,6 +122,9 @@ def is_applied(remark: Remark, original: Original) -> bool:
         return True
     if remark.ubah_kata and original.wording and (remark.adds_clause or not remark.usulan):
         return is_reworded(remark, original)
+    lines = [line for story in original.stories for line in join_old(story.chars).split("\n")]
+    if remark.kerangka and not remark.kini and has_passage(lines, remark.kerangka):
+        return False
     if insertion := _find_insertion(remark):
         is_unchanged = len(insertion.split()) < _FEWEST_WORDS and _is_quoted(remark.kutipan, text)
         return _fold(insertion) in text and not is_unchanged

@@ -1,8 +1,11 @@
 """A paragraph or row that a reviewer adds prints where it was typed, and can be taken out again."""
 
+from copy import deepcopy
+
 import pytest
 from lxml import html
 
+from pbj_rules import InputError
 from tests.app.records.paper_review.typing_in_word import WordDraft, list_paragraphs
 from tests.app.records.paper_review.wordings import SPK
 from tests.app.web.forms import load_sample
@@ -143,7 +146,10 @@ def test_an_insertion_prints_between_its_neighbours_until_it_is_deleted(desk, cl
         accept_as_shown(client, desk, paper, point)
 
     assert read_lines(desk, paper) == original
-    assert not any(desk.review(1).arrivals[point.id] for point in insertions)
+    review = desk.review(1)
+    assert not any(review.arrivals[point.id] for point in insertions)
+    assert review.unapplied == []
+    assert read_state(show_point(client, paper, insertions[0])) == "Diubah lagi oleh catatan lain"
 
 
 @pytest.mark.parametrize("is_tracked", [True, False])
@@ -157,6 +163,45 @@ def test_a_basis_and_a_recipient_can_be_struck_but_not_a_dictum_with_values(desk
     assert not [line for line in read_lines(desk, "sk-pokja") if line.startswith(struck)]
     assert "sebuah nilai" in dictum.remark.keterangan
     assert read_state(show_point(client, "sk-pokja", dictum)) == "Belum tercetak"
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_paragraph_is_not_deleted_by_a_change_of_its_value(desk):
+    (point,) = upload(desk, download(desk, "sk-pokja").strike("Segala biaya yang timbul"))
+    desk.fill(1, "Staf", {"paket.sumber_dana": "DAK Fisik"})
+    assert "DAK Fisik" in " ".join(read_lines(desk, "sk-pokja"))
+    assert desk.review(1).arrivals == {point.id: False}
+
+
+@pytest.mark.usefixtures("tender")
+def test_an_old_draft_does_not_delete_a_renamed_recipient(desk):
+    old_draft = download(desk, "sk-pokja").strike("Sekretaris Daerah Kabupaten Balangan")
+    accept_in_place(desk, download(desk, "sk-pokja").retype("Sekretaris Daerah Kabupaten Balangan", "Asisten Daerah"))
+    (point,) = upload(desk, old_draft)
+    assert desk.review(1).arrivals[point.id] is False
+    with pytest.raises(InputError, match="sudah berubah sejak draf"):
+        desk.remarks.accept(1, "Sari", point.id)
+
+
+@pytest.mark.usefixtures("tender")
+def test_the_items_of_another_list_keep_the_numbers_that_the_lawyer_saw(desk):
+    draft = download(desk, "sk-pokja")
+    numbering = draft.find("bahwa untuk melaksanakan persiapan").pPr.numPr
+    draft.enter("Dalam melaksanakan tugasnya", "gudang;", "listrik.")
+    for item in ("gudang;", "listrik."):
+        added = next(found for found in draft.document.element.iter("{*}p") if item in "".join(found.itertext()))
+        added.pPr.pStyle.addnext(deepcopy(numbering))
+    accept_in_place(desk, draft)
+    lines = read_lines(desk, "sk-pokja")
+    assert lines[lines.index("d. gudang;") + 1] == "e. listrik."
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_reference_to_a_renumbered_dictum_is_a_finding(desk):
+    draft = download(desk, "sk-pokja")
+    accept_in_place(desk, draft.retype(draft.find("KESATU"), "KEDUA"))
+    (finding,) = list_sequence_findings(desk)
+    assert "“diktum KESATU” masih dirujuk, padahal kini KEDUA" in finding
 
 
 def list_sequence_findings(desk):
