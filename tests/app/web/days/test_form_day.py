@@ -440,7 +440,8 @@ def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
     typed |= {"fakta.katalog_elektronik": "tidak-tersedia", "fakta.kebutuhan_strategis": "tidak"}
 
     def count_doubts(texts):
-        return sum("bukan hari kerja" in doubt.text for doubt in Purchases(desk).review("Sari", texts).doubts)
+        asked = [doubt for doubt in Purchases(desk).review("Sari", texts).doubts if doubt.field]
+        return sum("bukan hari kerja" in doubt.text for doubt in asked)
 
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat()}) == 1
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat(), "tanggal": "11/4/2027"}) == 0

@@ -142,6 +142,12 @@ def test_decembers_bill_asks_one_question_and_has_the_year_charged(client):
     assert YEAR_CHARGED in screen.fields
 
 
+def test_a_day_off_is_said_once_for_all_papers(client):
+    screen = fill_ink(client, "25/12/2026", "4200000")
+    assert screen.text.count("Jumat, 25 Desember 2026") == 1
+    assert list_reasons(screen) == []
+
+
 def test_the_receipt_prints_the_year_charged(client, desk):
     screen = fill_ink(client, "28/12/2026", "4200000", {"isian.kuitansi.tanggal": "4/1/2027"})
     screen.fill({YEAR_CHARGED: "2027"})
