@@ -24,14 +24,14 @@ pejabat:
     nip: "000000000000000101"
     pangkat: Pembina Utama Muda (IV/c)
     jabatan: Kepala Dinas Pekerjaan Umum dan Penataan Ruang selaku Pengguna Anggaran
-    alamat: Jalan Contoh Nomor 3, Paringin
+    alamat: Jalan Contoh Nomor 4, Paringin
   ppk:
     nama: Nama PPK Contoh
     nip: "000000000000000102"
     pangkat: Penata Tingkat I (III/d)
     jabatan: Pejabat Pembuat Komitmen Dinas Pekerjaan Umum dan Penataan Ruang
     sk: Keputusan Pengguna Anggaran Nomor 800/11/DPUPR/2020 tanggal 13 Januari 2020
-    alamat: Jalan Contoh Nomor 3, Paringin
+    alamat: Jalan Contoh Nomor 4, Paringin
   pokja:
     - {nama: Nama Ketua Pokja Satu, nip: "000000000000000121", pangkat: Penata (III/c), jabatan: Ketua, sertifikat: CONTOH-0000121}
     - {nama: Nama Anggota Pokja Satu, nip: "000000000000000122", pangkat: Penata Muda (III/a), jabatan: Anggota, sertifikat: CONTOH-0000122}

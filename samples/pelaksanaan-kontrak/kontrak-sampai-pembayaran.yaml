@@ -139,16 +139,18 @@ isian:
     permohonan_nomor: 44/CDP/IX/2020
     permohonan_tanggal: 2020-09-04
     hasil_periksa:
-      - {uraian: Aplikasi beserta kode sumber dan pedomannya, volume_kontrak: 1 paket, volume_diterima: 1 paket, mutu: Sesuai dengan kerangka acuan kerja, sesuai: ya}
+      - {uraian: Pembuatan aplikasi, volume_kontrak: 1 paket, volume_diterima: 1 paket, mutu: Sesuai dengan kerangka acuan kerja, sesuai: ya}
       - {uraian: Pemasangan dan pelatihan, volume_kontrak: 6 puskesmas, volume_diterima: 6 puskesmas, mutu: Sesuai dengan kerangka acuan kerja, sesuai: ya}
+      - {uraian: Analisis kebutuhan dan rancangan sistem, volume_kontrak: 1 paket, volume_diterima: 1 paket, mutu: Sesuai dengan kerangka acuan kerja, sesuai: ya}
   bast:
     nomor: 600/234/PPK-Dinkes/IX/2020
     tanggal: 2020-09-10
     tempat: Kantor Dinas Kesehatan
     masa_pemeliharaan: 90 (sembilan puluh) hari kalender sejak serah terima
     hasil_pekerjaan:
-      - {uraian: Aplikasi beserta kode sumber dan pedomannya, volume: 1 paket}
+      - {uraian: Pembuatan aplikasi, volume: 1 paket}
       - {uraian: Pemasangan dan pelatihan, volume: 6 puskesmas}
+      - {uraian: Analisis kebutuhan dan rancangan sistem, volume: 1 paket}
   perhitungan-denda: {nomor: 600/235/PPK-Dinkes/IX/2020, tanggal: 2020-09-10}
   penyerahan-ke-pa: {nomor: 600/237/PPK-Dinkes/IX/2020, tanggal: 2020-09-11}
   ba-pembayaran: # cukup surat permohonannya; yang ketiga membayar retensi setelah masa pemeliharaan

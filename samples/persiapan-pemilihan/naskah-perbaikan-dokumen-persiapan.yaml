@@ -34,7 +34,7 @@ isian:
     nomor: 027/58/BA-REVIU/PBJ/V/2020
     tanggal: 2020-05-14
     butir_reviu:
-      - {uraian: Spesifikasi teknis dan gambar, sesuai: tidak, catatan: Gambar instalasi listrik belum dilampirkan}
+      - {uraian: Spesifikasi teknis dan gambar, sesuai: tidak, catatan: Gambar instalasi listrik belum dilampirkan, tindak_lanjut: Dilengkapi PPK}
       - {uraian: Harga perkiraan sendiri, sesuai: ya}
       - {uraian: Rancangan kontrak, sesuai: ya}
   perbaikan-dpp:

@@ -118,7 +118,6 @@ isian:
   laporan-prakualifikasi-gagal:
     nomor: 027/41/LAP-PRAKUAL/PBJ/IV/2020
     tanggal: 2020-04-23
-    lampiran: 1 (satu) berkas
     kronologi:
       - tahapan: Pengumuman prakualifikasi
         tanggal: 2020-04-02

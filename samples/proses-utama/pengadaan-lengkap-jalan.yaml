@@ -26,14 +26,14 @@ pejabat:
     nip: "000000000000000101"
     pangkat: Pembina Utama Muda (IV/c)
     jabatan: Kepala Dinas Pekerjaan Umum dan Penataan Ruang selaku Pengguna Anggaran
-    alamat: Jalan Contoh Nomor 3, Paringin
+    alamat: Jalan Contoh Nomor 4, Paringin
   ppk:
     nama: Nama PPK Contoh
     nip: "000000000000000102"
     pangkat: Penata Tingkat I (III/d)
     jabatan: Pejabat Pembuat Komitmen Dinas Pekerjaan Umum dan Penataan Ruang
     sk: Keputusan Pengguna Anggaran Nomor 800/11/DPUPR/2020 tanggal 13 Januari 2020
-    alamat: Jalan Contoh Nomor 3, Paringin
+    alamat: Jalan Contoh Nomor 4, Paringin
   pjphp_pphp:
     nama: Nama PjPHP Contoh
     nip: "000000000000000103"
@@ -381,8 +381,10 @@ isian:
     permohonan_nomor: 61/CTP/X/2020
     permohonan_tanggal: 2020-10-12
     hasil_periksa:
+      - {uraian: Mobilisasi, volume_kontrak: 1 ls, volume_diterima: 1 ls, mutu: Sesuai spesifikasi, sesuai: ya}
       - {uraian: Galian untuk selokan drainase, volume_kontrak: 1.350 m³, volume_diterima: 1.350 m³, mutu: Sesuai gambar, sesuai: ya}
       - {uraian: Lapis fondasi agregat kelas A, volume_kontrak: 1.480 m³, volume_diterima: 1.480 m³, mutu: Kepadatan memenuhi syarat, sesuai: ya}
+      - {uraian: Lapis perekat aspal cair, volume_kontrak: 6.000 liter, volume_diterima: 6.000 liter, mutu: Sesuai spesifikasi, sesuai: ya}
       - {uraian: Laston lapis aus (AC-WC), volume_kontrak: 920 ton, volume_diterima: 920 ton, mutu: Tebal dan kepadatan memenuhi syarat, sesuai: ya}
       - {uraian: Marka jalan termoplastik, volume_kontrak: 300 m², volume_diterima: 300 m², mutu: Sesuai spesifikasi, sesuai: ya}
   bast-pertama:

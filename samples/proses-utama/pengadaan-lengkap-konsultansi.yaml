@@ -402,7 +402,6 @@ isian:
   usulan-perubahan:
     nomor: 027/81/USUL-PERUBAHAN/PBJ/VII/2020
     tanggal: 2020-07-20
-    lampiran: 1 (satu) berkas
     perubahan:
       - bagian: Kerangka acuan kerja, tenaga ahli
         semula: Ahli struktur 2 orang bulan

@@ -12,7 +12,7 @@ pejabat:
     jabatan: Auditor Muda
     sk: Surat Tugas Inspektur Nomor 700/77/ST/Inspektorat/2020 tanggal 3 September 2020
     alamat: Jalan Contoh Nomor 6, Paringin
-    instansi: Inspektorat Kabupaten
+    instansi: Inspektorat Kabupaten Balangan
   pimpinan_instansi_auditor:
     nama: Nama Inspektur Contoh
     jabatan: Inspektur Kabupaten
