@@ -214,6 +214,17 @@ turunan:
   persen_awal: {hitung: {tambah: [nilai_baru], kali: [100], bagi: [kontrak.nilai], desimal: 2}}
   selesai_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.selesai_baru, kontrak.selesai]}}
   karena_kahar: {menurut: {nilai: sebab, isi: {keadaan kahar: 1}, lain: 0}}
+  # Berita acaranya disebut sejauh kasus memuatnya.
+  tanggal_kahar:
+    tabel:
+      baris:
+        - bila:
+            sebelumnya.ba_keadaan_kahar.nomor: {ada: ya}
+            sebelumnya.ba_keadaan_kahar.tanggal: {ada: ya}
+            tanggal: {ada: ya, sejak: sebelumnya.ba_keadaan_kahar.tanggal}
+          maka: "{sebelumnya.ba_keadaan_kahar.tanggal}"
+  nomor_kahar:
+    tabel: {baris: [{bila: {sebelumnya.ba_keadaan_kahar.nomor: {ada: ya}}, maka: "{sebelumnya.ba_keadaan_kahar.nomor}"}]}
   hari_terhenti: {hitung: {tambah: [sebelumnya.ba_keadaan_kahar.tambahan_hari], kali: [karena_kahar]}}
   selesai_baru: {tanggal: {sesudah: selesai_semula, hari: hari_terhenti}}
   tambahan_hari: {hari: {dari: selesai_semula, sampai: selesai_baru}}

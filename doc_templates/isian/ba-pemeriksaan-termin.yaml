@@ -50,6 +50,7 @@ turunan:
         tertimbang: {hitung: {tambah: [berat_kini], bagi: [berat_seluruhnya], desimal: 2}}
   selisih: {hitung: {tambah: [kemajuan], kurang: [rencana]}}
   tertinggal: {hitung: {tambah: [rencana], kurang: [kemajuan]}}
+  di_bawah_jadwal: {tabel: {baris: [{bila: {tertinggal: {ada: ya, di_atas: 0}}, maka: 1}, {maka: 0}]}}
   batas_kritis:
     tabel:
       baris:

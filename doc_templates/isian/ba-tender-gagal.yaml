@@ -175,3 +175,14 @@ turunan:
         - {bila: {banyak_bernama: {ada: ya, di_atas: 0}}, maka: true}
         - {maka: false}
   zona_tenggat: {sertakan: zona-tenggat}
+  # Keputusan PA/KPA disebut sejauh kasus memuatnya.
+  tanggal_penolakan:
+    tabel:
+      baris:
+        - bila:
+            kode_sebab: {ada: ya, sama: [hasil-ditolak-pa]}
+            sebelumnya.keputusan_pa.nomor: {ada: ya}
+            sebelumnya.keputusan_pa.tanggal: {ada: ya}
+          maka: "{sebelumnya.keputusan_pa.tanggal}"
+  nomor_penolakan:
+    tabel: {baris: [{bila: {sebelumnya.keputusan_pa.nomor: {ada: ya}}, maka: "{sebelumnya.keputusan_pa.nomor}"}]}

@@ -34,3 +34,5 @@ turunan:
   rab: {setiap: {dari: rab, turunan: {jumlah: {judul: jumlah biaya, hitung: {tambah: [harga_satuan], kali: [volume]}}}}}
   jumlah_rab: {jumlah: {dari: rab, kolom: jumlah}}
   banyak_ahli: {judul: jumlah tenaga ahli, banyak: {dari: tenaga_ahli}}
+  dalam_peralihan: # batas masa peralihan tidak disebut bila pekerjaannya selesai lebih dahulu
+    tabel: {baris: [{bila: {selesai: {ada: ya, sebelum: 2026-04-30}}, maka: 1}, {maka: 0}]}

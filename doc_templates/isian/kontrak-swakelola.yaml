@@ -34,3 +34,5 @@ turunan:
   tahun_selesai: {tahun: {dari: selesai}}
   tahun_kontrak: {sertakan: tahun-kontrak}
   penetapan_ppk: {sertakan: keputusan-ppk}
+  dalam_peralihan: # batas masa peralihan tidak disebut bila pekerjaannya selesai lebih dahulu
+    tabel: {baris: [{bila: {selesai: {ada: ya, sebelum: 2026-04-30}}, maka: 1}, {maka: 0}]}

@@ -27,9 +27,15 @@ def test_a_paper_issued_in_the_old_words_needs_no_correction(desk, number, paper
     assert not desk.package(number).pending
 
 
-def test_only_the_paper_whose_words_changed_is_to_be_reviewed_again(desk):
-    (reworded,) = desk.review(APPROVED).list_reworded()
+def test_only_the_papers_whose_words_changed_are_to_be_reviewed_again(desk):
+    reworded, *others = desk.review(APPROVED).list_reworded()
     assert (reworded.title, reworded.now) == ("Pengumuman tender/seleksi", "09.00-11.00 WITA")
+    assert [paper.title for paper in others] == [
+        "BA pemberian penjelasan (BAPP)",
+        "Usulan perubahan dokumen pemilihan",
+        "Adendum dokumen pemilihan",
+        "BA hasil pemilihan (BAHP)",
+    ]
 
 
 @pytest.mark.parametrize("paper", ["hps", "sk-pokja", "kontrak"])

@@ -1,5 +1,7 @@
 """Papers say only what is so, as an official would write it."""
 
+import io
+
 import docx
 import pytest
 
@@ -179,3 +181,121 @@ def test_the_catalogue_assessment_cites_both_amendments():
 
 def test_the_contract_for_a_building_design_has_the_clause_on_building_failure():
     assert "Kegagalan Bangunan" in read(load_sample("seleksi-yang-diketik"), "kontrak")
+
+
+# ======== swakelola
+
+
+@pytest.mark.parametrize("paper", ["kak-swakelola", "kontrak-swakelola"])
+def test_work_that_ends_within_the_transition_does_not_name_its_end(paper):
+    case = load_sample("swakelola-tipe-iii-lengkap")
+    assert "sesuai dengan kesiapan pelaksana.\n" in read(case, paper)
+    assert "mulai tanggal 30 April 2026" in read(case, paper, {"isian.kak-swakelola.selesai": "2026-04-30"})
+
+
+@pytest.mark.parametrize(
+    ("kind", "words"),
+    [
+        ("i", "Tim Pelaksana, dan Tim Pengawas menurut Keputusan Pengguna Anggaran Nomor"),
+        ("iii", "Tim Persiapan dan Tim Pengawas menurut Keputusan Pengguna Anggaran Nomor"),
+        ("iv", "dan Tim Pengawas menurut Keputusan pimpinan Kelompok Masyarakat Contoh Nomor"),
+    ],
+)
+def test_the_terms_of_reference_name_the_teams_and_who_appointed_them(kind, words):
+    assert words in read(load_sample(f"swakelola-tipe-{kind}-lengkap"), "kak-swakelola")
+
+
+@pytest.mark.parametrize("paper", ["laporan-swakelola", "pembayaran-swakelola"])
+@pytest.mark.parametrize(("kind", "label"), [("i", "Rencana Anggaran Biaya"), ("ii", "Nilai Kontrak")])
+def test_the_limit_of_the_spending_is_called_what_it_is(paper, kind, label):
+    assert f"\n{label}\n:\nRp" in read(load_sample(f"swakelola-tipe-{kind}-lengkap"), paper)
+
+
+@pytest.mark.parametrize(
+    "sample", ["swakelola-tipe-iii-lengkap", "pembelian-lengkap-kuitansi", "kontrak-sampai-pembayaran"]
+)
+def test_no_empty_paragraph_can_make_an_empty_page(sample):
+    for paper in open_office().render(load_sample(sample)):
+        body = docx.Document(io.BytesIO(paper.content)).element.body
+        last_on_page = "following-sibling::*[1][self::w:sectPr or w:pPr/w:pageBreakBefore]"
+        assert not body.xpath(f"w:p[not(w:r)][{last_on_page}]"), paper.id
+
+
+# ======== what a paper rests on
+
+
+def test_the_payment_of_retention_rests_on_the_end_of_maintenance_and_not_on_a_settled_fine():
+    case = load_sample("kontrak-sampai-pembayaran")
+    first, second, third = (read(case, f"ba-pembayaran.{number}") for number in (1, 2, 3))
+    assert "Prestasi yang telah dibayar sebelumnya" in first
+    assert "surat pengenaan denda" in second
+    assert "surat pengenaan denda" not in third
+    assert "Prestasi yang telah diperhitungkan sebelumnya" in third
+    assert "karena masa pemeliharaan telah berakhir pada tanggal 9 Desember 2020;" in third
+
+
+def test_a_claim_on_a_bond_cites_the_contract_and_its_termination():
+    claim = [{"tanggal": "2020-09-16", "jenis": "pelaksanaan", "sebab_pencairan": "kontrak diputus"}]
+    text = read(load_sample("kontrak-diputus"), "surat-jaminan", {"isian.surat-jaminan": claim})
+    assert "Kontrak Nomor 620/50/KONTRAK/PPK-DPUPR/VI/2020 tanggal 8 Juni 2020" in text
+    assert "Surat Nomor 620/97/PPK-DPUPR/IX/2020 tanggal 15 September 2020" in text
+
+
+def test_a_letter_to_a_guarantor_has_a_place_and_names_its_attachment():
+    text = read(load_sample("kontrak-sampai-pembayaran"), "surat-jaminan.1")
+    assert "Yth. Pimpinan PT Penjaminan Contoh\ndi Tempat\n" in text
+    assert "Salinan jaminan tersebut terlampir." in text
+    assert "Dasar Perikatan" not in text
+
+
+def test_an_addendum_for_force_majeure_cites_the_minutes_if_there_are_any():
+    case = load_sample("pengadaan-lengkap-jalan")
+    assert "Keadaan Kahar Nomor 620/89/PPK-DPUPR/VIII/2020 tanggal 31 Agustus 2020." in read(case, "adendum-kontrak.2")
+    del case["isian"]["ba-keadaan-kahar"]
+    assert "Berita Acara Keadaan Kahar" not in read(case, "adendum-kontrak.2")
+
+
+def test_a_tender_that_the_budget_user_rejected_cites_that_decision():
+    text = read(load_sample("kembali-untuk-evaluasi-ulang"), "ba-tender-gagal", {"fakta.keputusan_pa": "tender-ulang"})
+    assert "dalam Keputusan Pengguna Anggaran Nomor 600/7/KEP-PA/PUPR/2020 tanggal 9 April 2020." in text
+
+
+@pytest.mark.parametrize("paper", ["bapp", "usulan-perubahan", "adendum"])
+def test_a_change_of_other_terms_says_other_than_what(paper):
+    text = read(load_sample("pengadaan-lengkap-barang"), paper)
+    assert "yaitu selain Harga Perkiraan Sendiri, Kerangka Acuan Kerja/spesifikasi teknis, dan rancangan" in text
+
+
+def test_the_number_of_an_approval_follows_its_name():
+    assert "Persetujuan Pejabat Pembuat Komitmen Nomor" in read(load_sample("pengadaan-lengkap-konsultansi"), "adendum")
+
+
+def test_a_delay_is_stated_once_and_without_a_minus():
+    case = load_sample("pengadaan-lengkap-jalan")
+    assert "Kemajuan menurut jadwal adalah 42,5%.\nKemajuan tertinggal 14,87%" in read(case, "ba-pemeriksaan-termin.1")
+    assert "60%, sehingga pekerjaan tertinggal 1,65%." in read(case, "ba-pemeriksaan-termin.2")
+
+
+def test_the_warnings_in_a_termination_are_introduced():
+    assert "telah diberikan kepada Saudara:\nNo." in read(load_sample("kontrak-diputus"), "pemutusan-kontrak.2")
+
+
+def test_a_works_contract_spells_protection_one_way():
+    assert "pelindungan" not in read(load_sample("kontrak-diputus"), "kontrak").lower()
+
+
+@pytest.mark.parametrize(
+    ("sample", "paper", "words"),
+    [("spk-lengkap-barang", "hps", "Harga pasar"), ("pengadaan-lengkap-barang", "bahp", "Batas akhir pemasukan")],
+)
+def test_a_single_item_has_no_number(sample, paper, words):
+    paragraphs = docx.Document(io.BytesIO(render(load_sample(sample), paper).content)).paragraphs
+    assert {item.style.name for item in paragraphs if item.text.startswith(words)} == {"Isi"}
+
+
+def test_a_single_bidder_is_named_in_the_sentence():
+    case = with_values(
+        load_sample("kuorum-gagal"), {"fakta.jumlah_penawaran": 1, "fakta.jumlah_penawaran_perpanjangan": 1}
+    )
+    del case["penyedia"][1:]
+    assert "Penawaran tersebut disampaikan oleh PT Contoh Enam." in read(case, "ba-tender-gagal")
