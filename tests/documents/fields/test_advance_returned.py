@@ -109,5 +109,5 @@ def test_a_termination_counts_the_deposit_that_a_payment_recorded(office):
 def test_a_final_account_names_no_maintenance_that_never_began(office):
     ended, _ = draft(prepare(office, TERMINATED), "ba-pembayaran.2")
     assert read_amounts(ended).released
-    assert "yang masanya sampai dengan" not in whole_text(ended)
-    assert "yang masanya sampai dengan" in whole_text(draft(prepare(office), "ba-pembayaran.3")[0])
+    assert not any(words in whole_text(ended) for words in ("yang masanya sampai dengan", "telah berakhir pada"))
+    assert "masa pemeliharaan telah berakhir pada" in whole_text(draft(prepare(office), "ba-pembayaran.3")[0])

@@ -46,7 +46,9 @@ def read_claim(text):
 
 
 def terminate(**entries):
-    return {"isian.pemutusan-kontrak": [NOTICE, {"nomor": "9/Q", "tanggal": "2020-08-07"} | entries]}
+    """The letter cites the termination, so the sample's later handover must not contradict that."""
+    letters = [NOTICE, {"nomor": "9/Q", "tanggal": "2020-08-07"} | entries]
+    return {"isian.pemutusan-kontrak": letters, "isian.bast": None, "isian.ba-pemeriksaan-hasil": None}
 
 
 @pytest.mark.parametrize(("position", "kind", "number"), list(product([None, 0, 1], repeat=3)))

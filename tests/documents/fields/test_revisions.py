@@ -150,7 +150,7 @@ def test_goods_consultancy_and_spk_are_amended_too(sample, contract):
 
 def test_the_form_binds_an_amended_value_to_the_addendum_that_set_it(road, addenda):
     addenda.append(make_addendum(volume=[DITCH | {"menjadi": 1400}]))
-    road["isian"]["ba-pemeriksaan-hasil"]["hasil_periksa"][0]["volume_diterima"] = "1.400 m³"
+    road["isian"]["ba-pemeriksaan-hasil"]["hasil_periksa"][1]["volume_diterima"] = "1.400 m³"
     values = OFFICE.form(road, None, "penyerahan-ke-pa").values
     assert values["isian.adendum-kontrak[3].nilai_baru"].value == 2_798_400_000
     assert values["isian.adendum-kontrak[3].volume[1].menjadi"].source == "ketik"
@@ -194,7 +194,7 @@ ADVANCE = {"kontrak.jaminan[1].jenis": "uang muka"}
         ({"adendum-kontrak[2].nilai_baru": 2_800_000_000}, "tulis volumenya"),
         ({"kontrak.nilai": 2_900_000_000}, "bukan nilai kontraknya"),
         ({"adendum-kontrak[2].volume": [DITCH | {"menjadi": 1400, "harga_satuan": 70000}]}, "berbeda dari kontrak"),
-        ({"ba-pemeriksaan-hasil.hasil_periksa[1].volume_kontrak": "1.200 m³"}, "masih menyebut"),
+        ({"ba-pemeriksaan-hasil.hasil_periksa[2].volume_kontrak": "1.200 m³"}, "masih menyebut"),
         ({"bast-pertama.nilai_retensi": 138_435_000}, "Rp139.755.000"),
         (ADVANCE | {"kontrak.jaminan[1].selesai": date(2020, 10, 7)}, "berakhir 17 Oktober"),
     ],
