@@ -218,7 +218,8 @@ def test_no_empty_paragraph_can_make_an_empty_page(sample):
     for paper in open_office().render(load_sample(sample)):
         body = docx.Document(io.BytesIO(paper.content)).element.body
         last_on_page = "following-sibling::*[1][self::w:sectPr or w:pPr/w:pageBreakBefore]"
-        assert not body.xpath(f"w:p[not(w:r)][{last_on_page}]"), paper.id
+        hairline = "w:pPr/w:spacing/@w:line = 20"  # LibreOffice saves the next page break into it
+        assert not body.xpath(f"w:p[not(w:r)][not({hairline})][{last_on_page}]"), paper.id
 
 
 # ======== what a paper rests on
