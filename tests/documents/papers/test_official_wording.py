@@ -1,6 +1,7 @@
 """Papers say only what is so, as an official would write it."""
 
 import io
+from itertools import count
 
 import docx
 import pytest
@@ -120,6 +121,15 @@ def test_a_target_that_may_have_been_met_is_not_called_missed():
 def test_what_the_earlier_warning_lacks_is_no_blank_in_the_next(missing):
     lacking = {f"isian.surat-peringatan[1].{missing}": None}
     assert render(load_sample("kontrak-diputus"), "surat-peringatan.2", lacking).kosong == ()
+
+
+def test_a_warning_cites_the_number_that_its_predecessor_gets_in_the_same_batch():
+    case, numbers = load_input("gedung-putus"), count(1)
+    names = [paper.key.name for paper in open_office().prepare(case).productions]
+    only = names[: names.index("surat-peringatan.2") + 1]
+    papers = open_office().render(case, only=only, final=True, numbers=lambda *_: str(next(numbers)))
+    first, second = (paper for paper in papers if paper.id == "surat-peringatan")
+    assert f"dengan surat Nomor {first.nomor} tanggal" in whole_text(second.content)
 
 
 # ======== an official without a NIP

@@ -117,10 +117,10 @@ class Worded(Formula):
         if all(isinstance(value, Blank) for value in values):
             return values[0]
         pieces = (*chain.from_iterable(zip(words, map(format_operand, values))), words[-1])  # noqa: B905  # one word more
-        if all(isinstance(piece, str) for piece in pieces):
-            return "".join(pieces)
-        parts_of_pieces = (piece.pieces if isinstance(piece, PartlyBlank) else (piece,) for piece in pieces)
-        return PartlyBlank(tuple(chain.from_iterable(parts_of_pieces)))  # flat, so that a number can still be filled in
+        texts: list[Any] = []
+        for piece in pieces:  # a letter's number stays in pieces after the register has given it
+            texts += piece.pieces if isinstance(piece, PartlyBlank) else (piece,)
+        return "".join(texts) if all(isinstance(text, str) for text in texts) else PartlyBlank(pieces)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         alone = _AMONG_WORDS.fullmatch(self.words)
