@@ -43,3 +43,4 @@ turunan:
   berubah: {judul: volume yang berubah, saring: {dari: pengukuran, kolom: perubahan, sama: [bertambah, berkurang]}}
   banyak_berubah: {banyak: {dari: berubah}}
   nilai_perubahan: {jumlah: {dari: berubah, kolom: nilai}}
+  arah_nilai: {menurut: {nilai: nilai_perubahan, isi: {"0": berubah}, sejak: {"0": bertambah}, lain: berkurang}}

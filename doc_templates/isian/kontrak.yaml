@@ -15,7 +15,19 @@ turunan:
   cacat_mutu: {sertakan: cacat-mutu}
   syarat: {sertakan: perjanjian}
   # Jaminan pemeliharaan baru ada pada serah terima, dan tidak boleh mengubah kontrak yang sudah ditandatangani.
-  jaminan_kontrak: {judul: jaminan, saring: {dari: kontrak.jaminan, kolom: jenis, selain: [pemeliharaan]}}
+  # Begitu pula tambahan atau pengganti yang baru berlaku, atau baru diterima, sesudah tanggal kontrak.
+  jaminan_bertanda:
+    setiap:
+      dari: kontrak.jaminan
+      turunan:
+        saat:
+          tabel:
+            baris:
+              - {bila: {sifat: {ada: ya}, mulai: {ada: ya}, tanggal: {ada: ya, sebelum: mulai}}, maka: kemudian}
+              - {bila: {sifat: {ada: ya}, tanggal_diterima: {ada: ya}, tanggal: {ada: ya, sebelum: tanggal_diterima}}, maka: kemudian}
+              - maka: sudah ada
+  jaminan_sudah_ada: {saring: {dari: jaminan_bertanda, kolom: saat, selain: [kemudian]}}
+  jaminan_kontrak: {judul: jaminan, saring: {dari: jaminan_sudah_ada, kolom: jenis, selain: [pemeliharaan]}}
   penetapan_ppk: {sertakan: keputusan-ppk}
   keputusan_penandatangan: # PPK yang menandatangani tanpa keputusan tersendiri
     judul: keputusan penetapan PPK yang menandatangani kontrak

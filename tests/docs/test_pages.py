@@ -91,10 +91,11 @@ def test_outcome_book_has_every_decision():
             assert f"Keputusan `{decision.id}`" in book
 
 
-def test_design_lists_the_layers_in_order():
+def test_the_map_lists_the_packages_in_the_order_of_their_layers():
     contract = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["importlinter"]["contracts"][0]
-    (order,) = re.findall(r"^The whole order, from the top, is (.+)", PAGES["docs/development/design.md"], re.MULTILINE)
-    assert re.findall(r"\w+", order) == re.findall(r"\w+", " ".join(contract["layers"]))
+    first_cells = re.findall(r"^\| (`.+?) \| (?:library|application|both) \|", PAGES["CONTRIBUTING.md"], re.MULTILINE)
+    packages = re.findall(r"\w+", " ".join(contract["layers"][:-1]))  # the last layer has single modules and data
+    assert re.findall(r"\w+", " ".join(first_cells)) == packages
 
 
 def test_readme_is_short():

@@ -1,5 +1,7 @@
 # Profil Kabupaten Andai. Kabupaten ini, semua orangnya, alamat, nomor, dan lambangnya rekaan.
 
+zona_waktu: WITA
+
 kantor:
   nama: Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kabupaten Andai
   tempat: Andaijaya

@@ -1,5 +1,7 @@
 # Profil Kecamatan Misal. Kecamatan ini, semua orangnya, alamat, dan nomornya rekaan.
 
+zona_waktu: WITA
+
 kantor:
   nama: Kecamatan Misal Kabupaten Andai
   tempat: Misalsari

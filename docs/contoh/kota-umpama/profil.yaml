@@ -1,5 +1,7 @@
 # Profil Kota Umpama. Kota ini, semua orangnya, alamat, dan nomornya rekaan.
 
+zona_waktu: WITA
+
 kantor:
   nama: Bagian Pengadaan Barang dan Jasa Sekretariat Daerah Kota Umpama
   tempat: Umpama

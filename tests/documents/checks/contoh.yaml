@@ -650,6 +650,9 @@
 - pemeriksaan: kontrak-kritis-tanpa-peringatan
   salah: {kasus: jalan, hapus: [isian.surat-peringatan]}
   boleh: {kasus: jalan, ubah: {'isian.ba-pemeriksaan-termin[1].rencana': "37,62"}, hapus: [isian.surat-peringatan], karena: tertinggal kurang dari 10%}
+- pemeriksaan: peringatan-tidak-runtut
+  salah: {kasus: jalan, ubah: {isian.surat-peringatan: [{tanggal: 2020-07-15}, {tanggal: 2020-07-14}]}}
+  boleh: {kasus: jalan, ubah: {isian.surat-peringatan: [{tanggal: 2020-07-15}, {tanggal: 2020-07-30}]}, karena: berurutan}
 - pemeriksaan: adendum-di-atas-sepuluh-persen
   salah: {kasus: jalan, ubah: {'isian.ba-pemeriksaan-bersama.pengukuran[5].lapangan': 1200}}
   boleh: {kasus: jalan, ubah: {'isian.adendum-kontrak[1].nilai_baru': 3045570000}, karena: tepat 110%}

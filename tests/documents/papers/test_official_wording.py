@@ -35,6 +35,15 @@ def folder(tmp_path):
 # ======== guarantees
 
 
+def test_a_contract_lists_no_guarantee_that_replaced_its_own_later():
+    case = load_input("gedung-kahar")
+    (first, *_) = case["isian"]["kontrak"]["jaminan"]
+    later = first | {"nomor": "JP-PENGGANTI", "mulai": "2026-10-01", "sifat": "pengganti"}
+    text = read(case, "kontrak", {"isian.kontrak.jaminan": [first, later]})
+    assert first["nomor"] in text
+    assert "JP-PENGGANTI" not in text
+
+
 @pytest.mark.parametrize("paper", ["adendum-kontrak.1", "adendum-kontrak.2"])
 def test_a_guarantee_that_outlasts_the_new_deadline_need_not_be_extended(paper):
     text = read(load_input("gedung-kahar"), paper)
