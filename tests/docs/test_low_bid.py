@@ -59,3 +59,11 @@ def test_the_smallest_decision_with_its_letter_is_short():
     lines = shown.splitlines()
     assert len(lines) <= 11
     assert max(map(len, lines)) <= 120
+
+
+def test_check_says_once_that_a_profile_has_no_time_zone(tmp_path, capsys):
+    folder = shutil.copytree(EXAMPLE, tmp_path / "umpama")
+    profile = folder / "profil.yaml"
+    profile.write_text(profile.read_text("utf-8").replace("zona_waktu: WITA", ""), "utf-8")
+    assert main(["check", "--kantor", str(folder)]) == 0
+    assert "".join(capsys.readouterr()).count("`zona_waktu` belum diisi") == 1

@@ -122,6 +122,15 @@ def test_retention_becomes_due_and_overdue_without_an_edit(desk):
     assert june.search().kasus[0].keadaan == "selesai"
 
 
+def test_the_rest_of_a_contract_is_not_due_before_the_payment_that_it_follows(desk):
+    desk, file = on_day(desk, 2026, 12, 1), load_unnumbered(CONSTRUCTION)
+    file["isian"]["ba-pembayaran"] = {"tanggal": "2026-12-01", "tagihan": "15/TAG/2026", "persen": 60}
+    desk.begin(file, WHO)
+    assert issue_all(desk, 1) == []
+    (rest,) = (task for title, task in list_tasks(desk).items() if title.startswith("Pembayaran sisa kontrak"))
+    assert rest.tenggat == date(2026, 12, 1)
+
+
 @pytest.mark.lama
 def test_retention_waits_for_the_last_instalment(desk):
     desk, file = on_day(desk, 2026, 12, 1), load_unnumbered(CONSTRUCTION)
