@@ -29,7 +29,7 @@ def test_git_shows_changed_words_of_body_table_and_header(tmp_path: Path) -> Non
     def git(*arguments: str) -> str:
         return subprocess.check_output(["git", *arguments], cwd=tmp_path, encoding="utf-8")
 
-    (tmp_path / "tests").mkdir()
+    (tmp_path / "tests/support").mkdir(parents=True)
     for name in (".gitattributes", "tests/support/docx_text.py"):
         shutil.copy(ROOT / name, tmp_path / name)
     page = (ROOT / "CONTRIBUTING.md").read_text(encoding="utf-8")
