@@ -130,7 +130,7 @@ isian:
         menjadi: Pembayaran sekaligus
         alasan: Rancangan baru dapat dimanfaatkan setelah laporan akhir diterima
   keputusan-ppk-perubahan: {nomor: 600/251/PPK-Dinkes/VII/2020}
-  ba-pembukaan-penawaran: [{}, {tanggal: 2020-08-12, waktu: 09.00 WITA}]
+  ba-pembukaan-penawaran: [{}, {waktu: 09.00 WITA}]
   pengumuman-hasil-teknis: {tanggal: 2020-08-11, pembukaan_harga: 2020-08-12, waktu: 09.00 WITA}
   ba-klarifikasi-negosiasi:
     tanggal: 2020-08-14 # menurut urutan Perbup; tanpa ini negosiasi diusulkan sesudah masa sanggah

@@ -62,7 +62,7 @@ def words(paper: Paper) -> list[str]:
     body = body_of(paper.content)
     dated = {row for row in body.iter(f"{W}tr") if any(_DAY.search(text_of(one)) for one in row.iter(f"{W}p"))}
     told = [text_of(one) for one in body.iter(f"{W}p") if dated.isdisjoint(one.iterancestors(f"{W}tr"))]
-    told = [re.sub(r"^(Batas akhir .*?\d{4}) pukul \d\d\.\d\d", r"\1", text) for text in told]  # of a typed schedule
+    told = [re.sub(r"^(Batas akhir .*?\d{4}) pukul [\d.]{5} WITA", r"\1", text) for text in told]  # of a typed schedule
     return [_NUMBER.sub("…", _DAY.sub("…", text)) for text in told]
 
 

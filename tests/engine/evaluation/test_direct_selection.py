@@ -138,7 +138,7 @@ def test_complete_samples_issue_without_tender_wording(name, tmp_path):
 
 def test_the_justification_prints_its_letter():
     (paper,) = OFFICE.prepare(load_sample(PATENT)).render(["justifikasi-penunjukan"])
-    assert "Pasal 38 ayat (5) huruf h Perpres 16/2018 sebagaimana diubah terakhir" in read_text(paper)
+    assert "Pasal 38 ayat (5) huruf h Perpres 16/2018 sebagaimana telah beberapa kali diubah" in read_text(paper)
 
 
 def test_an_appointment_after_a_failed_tender_is_approved_and_made_by_the_pa(tmp_path):

@@ -89,7 +89,7 @@ def test_a_register_gives_an_integer(office, number):
         (datetime(2020, 9, 14, 1, 15, 2, 345, tzinfo=UTC), "09.15 WITA"),
         (datetime(2020, 9, 13, 23, 30, tzinfo=WIB), "00.30 WITA"),
         ("2020-09-14T01:15:00Z", "09.15 WITA"),
-        ("09.00 s.d. selesai", "09.00 s.d. selesai"),
+        ("09.00 s.d. selesai", "09.00 WITA s.d. selesai"),
     ],
 )
 def test_an_hour_is_printed_in_the_offices_zone(office, route, hour, printed):

@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import datetime
 from decimal import Decimal
 from functools import wraps
+from itertools import pairwise
 from types import BuiltinFunctionType
 from typing import Any, ClassVar, Final, NoReturn
 
@@ -27,6 +28,7 @@ from pbj_rules.documents.templates.jinja.host_values import (
     restore_value,
 )
 from pbj_rules.documents.templates.jinja.met_blanks import collect_blanks, note_compared, note_printed
+from pbj_rules.documents.templates.jinja.noting import FULL_STOP
 from pbj_rules.documents.templates.jinja.operations import (
     FILTERS,
     OPERATORS,
@@ -55,6 +57,7 @@ _READ: Final = "_baca"
 _RESTORE: Final = "_pulihkan"
 _COMPARED: Final = "_dibandingkan"
 _JOINED: Final = "_disambung"
+_BEFORE_STOP: Final = "_sebelum_titik"
 # A case file's key under which a letter has no list.
 _OTHER_NAMES: Final = {
     "penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"
@@ -110,6 +113,7 @@ def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> E
     jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
     jinja.filters |= {_DECIMAL: normalize, _READ: read_value, _RESTORE: restore_value, _COMPARED: note_compared}
     jinja.filters[_JOINED] = note_printed
+    jinja.filters[_BEFORE_STOP] = _drop_stop
     jinja.own_filters = dict(jinja.filters)
     jinja.policies["json.dumps_kwargs"] = {"sort_keys": True, "default": float}
     return jinja
@@ -219,6 +223,14 @@ class _DecimalWriter(NodeTransformer):
         node.nodes = [_apply(_JOINED, self.visit(part)) for part in node.nodes]
         return node
 
+    def visit_Output(self, node: nodes.Output) -> nodes.Node:  # noqa: N802
+        self.generic_visit(node)
+        for position, (part, following) in enumerate(pairwise(node.nodes)):
+            is_value = not isinstance(part, nodes.TemplateData)
+            if is_value and isinstance(following, nodes.TemplateData) and FULL_STOP.match(following.data):
+                node.nodes[position] = _apply(_BEFORE_STOP, part)
+        return node
+
     def _note(self, operand: nodes.Expr) -> nodes.Filter:
         written = nodes.Const(_write_name(operand))
         return nodes.Filter(self.visit(operand), _COMPARED, [written], [], None, None, lineno=operand.lineno)
@@ -231,6 +243,11 @@ class _DecimalWriter(NodeTransformer):
             node.node = _apply(_RESTORE, node.node)
             node.args = [_apply(_RESTORE, argument) for argument in node.args]
         return _apply(_READ, node)
+
+
+def _drop_stop(value: Any) -> Any:
+    """As in a paper, a value such as "Tbk." shares its full stop with the sentence that it ends."""
+    return value.removesuffix(".") if type(value) is str else value
 
 
 def _write_name(node: nodes.Node) -> str:

@@ -20,7 +20,7 @@ _ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
 # Text of these is no text of the page.
 _UNSEEN: Final = ("w:instrText", "w:delText")
 _ORDERINGS: Final = frozenset({"gt", "gteq", "lt", "lteq"})
-_FULL_STOP: Final = re.compile(r"\.(?![.\w])")
+FULL_STOP: Final = re.compile(r"\.(?![.\w])")
 # People type a reason or an aim with these words, as they would in a letter.
 _LEAD_WORD: Final = re.compile(r"\b(?:bahwa|karena|agar|untuk|tentang) \Z")
 _LONGEST_NAME: Final = 500
@@ -78,7 +78,7 @@ class Noter:
         noted: list[nodes.Expr] = []
         for part in parts:
             follows_value = bool(noted) and isinstance(noted[-1], nodes.Call)
-            if follows_value and isinstance(part, nodes.TemplateData) and _FULL_STOP.match(part.data):
+            if follows_value and isinstance(part, nodes.TemplateData) and FULL_STOP.match(part.data):
                 noted.append(_note("stop"))
                 part.data = part.data[1:]
             if noted and is_plain(part):

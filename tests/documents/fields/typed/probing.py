@@ -18,7 +18,7 @@ MARKED = 5  # samples in which all texts of a group are typed at once
 ALWAYS_TRIED = 2  # samples, in search of one that makes the paper and ignores the field
 MOST_TRIED = 5  # samples, before a field counts as dead
 # They act only beside a `semula` that the paper prints, which the tests of rewording type.
-DEPENDENT = (["ubah_kata", "menjadi"], ["ubah_kata", "ke"], ["ubah_kata", "jangkar"])
+DEPENDENT = tuple(["ubah_kata", column] for column in ("menjadi", "ke", "jangkar", "sisip", "gaya"))
 
 HOUR = re.compile(r"^waktu$|(^|_)(jam|pukul)(_|$)")
 VALUES = {
