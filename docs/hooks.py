@@ -46,6 +46,7 @@ def on_page_markdown(markdown: str, **_: object) -> str:
     markdown = fill_section(markdown, "api", generate_api)
     markdown = fill_section(markdown, "outcomes", generate_outcomes)
     markdown = markdown.replace("](../../rules/README.md", "](../rules/README.md")
+    markdown = markdown.replace("](../../CONTRIBUTING.md", "](../CONTRIBUTING.md")
     return markdown.replace("](../../benchmarks/", "](../benchmarks/")
 
 
