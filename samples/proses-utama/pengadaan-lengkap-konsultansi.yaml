@@ -10,7 +10,7 @@ paket:
   kode_tender: "7100008"
   nama: Jasa Konsultansi Perencanaan Gedung RSUD
   jenis: konsultansi
-  konsultansi_konstruksi: ya
+  konsultansi_konstruksi: true
   pagu: 12000000000
   hps: 11500000000
   perangkat_daerah: Dinas Kesehatan
