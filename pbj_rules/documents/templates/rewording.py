@@ -301,11 +301,10 @@ class Wording:
         """Yield the paragraphs that a change has touched."""
         heading = ""
         for paragraph in self.paragraphs:
-            original = _print(paragraph.versions[0])
             if f'<w:pStyle w:val="{heading_style}"' in paragraph.write():
-                heading = original or paragraph.text
+                heading = paragraph.original or paragraph.text
             if len(paragraph.versions) > 1:
-                yield ChangedParagraph(heading, original, _print(paragraph.versions[-1]))
+                yield ChangedParagraph(heading, paragraph.original, paragraph.text)
 
     def write(self) -> str:
         """Return the body's XML."""

@@ -149,31 +149,35 @@ def describe_terms(profile: Profile, paper: str) -> str:
     return terms.notice
 
 
-def _review(case: Case, result: Result, profile: Profile, regulation: Regulation, one: Rendered) -> Review:
+def _review(case: Case, result: Result, profile: Profile, regulation: Regulation, rendered: Rendered) -> Review:
     """The paper printed once more, with marks where a rule decided."""
-    parts = unpack(one.paper.content)
-    printouts = one.compiled.printouts(first_number(parts))
-    body = one.compiled.render(one.context, printouts)[BODY].decode("utf-8")
+    parts = unpack(rendered.paper.content)
+    printouts = rendered.compiled.printouts(first_number(parts))
+    body = rendered.compiled.render(rendered.context, printouts)[BODY].decode("utf-8")
     marked = {number: names for number, (names, _) in printouts[BODY].anchors.items()}
-    foreign = set(find_foreign(marked, regulation, result, one.production))
-    explainer = explainer_of(result, profile, regulation, one.production)
+    foreign = set(find_foreign(marked, regulation, result, rendered.production))
+    explainer = explainer_of(result, profile, regulation, rendered.production)
     xml, anchors = placed(
-        body.replace(CODE_MARK, one.paper.kode), printouts[BODY], list_groundless(one.production, marked)
+        body.replace(CODE_MARK, rendered.paper.kode), printouts[BODY], list_groundless(rendered.production, marked)
     )
     parts[BODY] = xml.encode("utf-8")
-    provisional = describe_provisional(one)
-    comments = write_comments(explainer, anchors, profile, [*list_findings(case, result, profile, one), *provisional])
+    provisional = describe_provisional(rendered)
+    comments = write_comments(
+        explainer, anchors, profile, [*list_findings(case, result, profile, rendered), *provisional]
+    )
     content = pack(reseal_parts(commented(parts, comments, printouts[BODY].first or 0, case.tanggal)))
-    draft = evolve(one.paper, name=one.paper.name.removesuffix(".docx") + _SUFFIX, content=content)
-    origins = Origins(case, profile, one.production, one.context["tanggal"], one.context)
+    draft = evolve(rendered.paper, name=rendered.paper.name.removesuffix(".docx") + _SUFFIX, content=content)
+    origins = Origins(case, profile, rendered.production, rendered.context["tanggal"], rendered.context)
     unruled = {marked[number] for number in foreign}
     values = (value for printout in printouts.values() for value in printout.values())
     printed = [value for value in values if tuple(filter(is_ruled, value.names)) not in unruled]
-    place = f"isian.{one.production.id}.{REWORDINGS}"
-    changed = [Statement("kata templat", "perubahan kata", note, CASE, place) for note in describe_rewordings(one)]
-    notes = [Statement("tidak dicetak", "catatan", note, PROGRAM, _NOTES) for note in list_review_notes(one)]
+    place = f"isian.{rendered.production.id}.{REWORDINGS}"
+    changed = [Statement("kata templat", "perubahan kata", note, CASE, place) for note in describe_rewordings(rendered)]
+    notes = [Statement("tidak dicetak", "catatan", note, PROGRAM, _NOTES) for note in list_review_notes(rendered)]
     notes += [Statement("tidak dicetak", "tanggal sementara", note, SCHEDULE, "") for note in provisional]
-    return Review(one, draft, (*changed, *statements_of(anchors, printed, origins, explainer), *notes), tuple(anchors))
+    return Review(
+        rendered, draft, (*changed, *statements_of(anchors, printed, origins, explainer), *notes), tuple(anchors)
+    )
 
 
 def reseal_parts(parts: dict[str, bytes]) -> dict[str, bytes]:

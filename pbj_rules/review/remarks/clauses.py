@@ -45,8 +45,7 @@ def find_clause(
         return ""
     if any(is_article(line.new) for line in first.lines):
         return ""
-    texts = [" ".join(line.new.split()) for line in first.lines]
-    return "\n".join([drop_label(texts[0]), *texts[1:]]).strip()
+    return _join_clause([" ".join(line.new.split()) for line in first.lines])
 
 
 def propose_clause(remark: Remark, original: Original, clause: str) -> Remark:
@@ -88,7 +87,13 @@ def _read_dictum(row: Addition) -> str:
     label = read_label(texts[0]) if texts else None
     if label is None or label.kind != DICTUM:
         return ""
-    return "\n".join([drop_label(texts[0]), *texts[1:]]).strip()
+    return _join_clause(texts)
+
+
+def _join_clause(paragraphs: Sequence[str]) -> str:
+    """Return paragraphs as one additional term, without a typed label, as the paper numbers its terms itself."""
+    first, *others = paragraphs
+    return "\n".join([drop_label(first), *others]).strip()
 
 
 def _find_sentence(chars: list[Char], span: slice) -> str:
