@@ -322,3 +322,17 @@ def test_a_date_follows_a_picture_of_word() -> None:
 
 def test_sen_take_the_place_of_a_whole_amounts_ending() -> None:
     assert [formatting.angka_sen(amount, ",-") for amount in (1000, Decimal("1000.4"))] == ["1.000,-", "1.000,40"]
+
+
+@pytest.mark.parametrize(
+    ("text", "printed"),
+    [
+        ("10", "10 WITA"),
+        ("09.00-11.00", "09.00-11.00 WITA"),
+        ("12.03.2020", "12.03.2020"),
+        ("10.00, tanggal 12.03.2020", "10.00 WITA, tanggal 12.03.2020"),
+        ("menyusul, ruang 2", "menyusul, ruang 2"),
+    ],
+)
+def test_only_an_hour_gets_the_time_zone(text, printed):
+    assert formatting.jam(text, "WITA") == printed
