@@ -125,7 +125,6 @@ turunan:
         - {bila: {semua_gugur: ya}, maka: false}
         - {bila: {keputusan.pernyataan_gagal: [pokja, pa-kpa]}, maka: false}
         - {maka: true}
-  zona_tenggat: {sertakan: zona-tenggat}
   semula_nihil: {tabel: {baris: [{bila: {fakta.jumlah_penawaran: {ada: ya, sama: [0]}}, maka: 1}, {maka: 0}]}}
   semuanya: # tanpa persaingan hanya calon penyedia yang dimuat, bila sudah ada
     tabel: {baris: [{bila: {bersaing: {ada: ya, selain: [0]}}, maka: 1}, {bila: {pemenang.nama: {ada: tidak}}, maka: 1}, {maka: 0}]}

@@ -28,6 +28,9 @@ turunan: # dengan dua file, harga dibuka pada pembukaan kedua
   harga_dibuka: {menurut: {nilai: langkah, isi: {"0": 1, "1": 0, "2": 1}}}
   penawar_dibuka: {judul: penawaran yang harganya dibuka, saring: {dari: penawar, kolom: harga_tertutup, selain: [true]}}
   tanggal_hasil_teknis: {judul: tanggal pengumuman hasil teknis, ambil: {dari: sebelumnya.pengumuman_hasil_teknis, kolom: tanggal}}
+  hari_diumumkan: {judul: tanggal pembukaan yang diumumkan, ambil: {dari: sebelumnya.pengumuman_hasil_teknis, kolom: pembukaan_harga}}
+  jam_diumumkan: {judul: waktu pembukaan yang diumumkan, ambil: {dari: sebelumnya.pengumuman_hasil_teknis, kolom: waktu}}
+  waktu: {tabel: {baris: [{bila: {langkah: 2, jam_diumumkan: {ada: ya}, tanggal: {ada: ya, seperti: hari_diumumkan}}, maka: "{jam_diumumkan}"}]}}
   penawaran_dibuka:
     judul: jumlah penawaran cukup untuk dibuka
     tabel:
@@ -36,4 +39,3 @@ turunan: # dengan dua file, harga dibuka pada pembukaan kedua
         - {bila: {keputusan.kuorum_penawaran_perpanjangan: {ada: ya}}, maka: false}
         - {bila: {keputusan.kuorum_penawaran: kurang}, maka: false}
         - {maka: true}
-  zona_tenggat: {sertakan: zona-tenggat}

@@ -174,7 +174,6 @@ turunan:
         - {bila: {banyak_bernama: {bukan: penawaran_masuk}}, maka: false}
         - {bila: {banyak_bernama: {ada: ya, di_atas: 0}}, maka: true}
         - {maka: false}
-  zona_tenggat: {sertakan: zona-tenggat}
   # Keputusan PA/KPA disebut sejauh kasus memuatnya.
   tanggal_penolakan:
     tabel:

@@ -100,4 +100,3 @@ turunan:
     judul: sebutan harga penawaran
     tabel: {baris: [{bila: {jenis_paket: {ada: ya, sama: [konsultansi]}}, maka: biaya}, {maka: harga}]}
   sisa_penawaran: {sertakan: tanpa-pemenang}
-  zona_tenggat: {sertakan: zona-tenggat}

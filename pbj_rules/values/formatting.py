@@ -74,7 +74,7 @@ MONTHS: Final = (
     "Juli", "Agustus", "September", "Oktober", "November", "Desember",
 )  # fmt: skip
 _HOUR: Final = re.compile(r"(?<![0-9])(?<![0-9][.:])[0-9]{1,2}(?:[.:][0-9]{2}){1,2}(?![.:]?[0-9])")  # not 12.03.2020
-_WHOLE_HOUR: Final = re.compile(r"(?:pukul |jam )?[0-9]{1,2}(?: pagi| siang| sore| malam)?", re.IGNORECASE)
+_WHOLE_HOUR: Final = re.compile(r"(?:^|pukul |jam )[0-9]{1,2}(?: pagi| siang| sore| malam)?$", re.IGNORECASE)
 _NAMED_ZONE: Final = re.compile(r"(?<![a-z])(?:WIB|WITA?|UTC|GMT|waktu Indonesia)\b", re.IGNORECASE)
 _LOCAL_TIME: Final = re.compile("waktu setempat", re.IGNORECASE)
 _SIGNS: Final = str.maketrans(",.", ".,")
@@ -274,7 +274,7 @@ def jam(text: str, zone: str | None = None) -> str:
         return _LOCAL_TIME.sub(zone, text)
     hours = list(_HOUR.finditer(text))
     if not hours:
-        return f"{text} {zone}" if _WHOLE_HOUR.fullmatch(text) else text
+        return f"{text} {zone}" if _WHOLE_HOUR.search(text) else text
     end = hours[-1].end()
     return f"{text[:end]} {zone}{text[end:]}"
 
