@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-import re
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,7 @@ from hypothesis import strategies as st
 from lxml import etree
 
 from pbj_rules import Engine, Office
-from pbj_rules.documents import Profile
+from pbj_rules.documents import Profile, template_environment
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.pictures import with_emblem
@@ -23,7 +22,6 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import productions
 from pbj_rules.documents.templates.compiled import CompiledTemplate, compile_template
 from pbj_rules.documents.templates.composing import dressed_template
-from pbj_rules.documents.templates.jinja.sandbox import environment
 from pbj_rules.documents.templates.look import Look
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
@@ -38,8 +36,6 @@ def canonical(data: bytes) -> bytes:
     """The XML without the white space between its elements; lists of relations and types in one order."""
     root = etree.fromstring(data, etree.XMLParser(remove_blank_text=True))
     etree.strip_elements(root, f"{W}keepNext")  # what goes along with a signature depends on the lines that a paper has
-    for text in root.iter(f"{W}t"):  # plain docxtpl repeats the full stop of a value that ends with one
-        text.text = text.text and re.sub(r"(?<!\.)\.\.$", ".", text.text)
     if root.tag.endswith(("}Relationships", "}Types")):
         root[:] = sorted(root, key=lambda item: sorted(map(str, item.attrib.values())))
         for item in root:
@@ -66,7 +62,7 @@ def by_docxtpl(path: Path, look: Look, context: dict[str, Any]) -> dict[str, byt
         }
         parts |= dict.fromkeys(emblems, look.logo)
     template = DocxTemplate(io.BytesIO(pack(parts)))
-    template.render(dict(context), jinja_env=environment())
+    template.render(dict(context), jinja_env=template_environment())
     made = io.BytesIO()
     template.save(made)
     return unpack(io.BytesIO(made.getvalue()))

@@ -27,6 +27,8 @@ TAGS = {
     '{% if paket.perangkat_daerah == "PU & Tata Ruang" %}sama{% else %}beda{% endif %}': "sama",
     '{% if "&" in paket.perangkat_daerah and paket.pagu > 5 %}ada{% endif %}': "ada",
     "{% if paket.pagu % 2 == 1 and paket.pagu < 900000000 %}ganjil{% endif %}": "ganjil",
+    '{% set isi = "Benarkah?" %}{{ isi }}.': "Benarkah?",
+    '{% set isi = "bahwa benar." %}Tertulis bahwa {{ isi }}.': "Tertulis bahwa benar.",
     '{{ "A & B <c>" }}': "A & B <c>",
     "{{ “A & B” }}": "A & B",
     '{{ paket.perangkat_daerah | replace("&", "dan") }}': "PU dan Tata Ruang",
@@ -126,6 +128,23 @@ def test_the_tag_of_rich_text_takes_rich_and_plain_values(environment):
     assert whole_text(content) == "A & B C & D"
     assert runs["A & B"].find(f"{W}rPr/{W}i") is not None
     assert runs["C & D"].find(f"{W}rPr/{W}b") is not None
+
+
+@pytest.mark.parametrize("environment", [None, template_environment()], ids=["ours", "the host's"])
+@pytest.mark.parametrize(
+    ("reason", "sentence"),
+    [
+        ("hujan", "Ditunda karena hujan."),
+        ("hujan.", "Ditunda karena hujan."),
+        ("hujan?", "Ditunda karena hujan?"),
+        ("karena hujan!", "Ditunda karena hujan!"),
+        (7, "Ditunda karena 7."),
+    ],
+)
+def test_a_value_fits_its_sentence_as_in_a_paper(environment, reason, sentence):
+    letter = write_letter("{% if sebab %}Ditunda karena {{ sebab }}.{% endif %}")
+    assert whole_text(render_letter(letter, {"sebab": reason}, environment=environment)) == sentence
+    assert prepare_hosted(AUDIT).template(letter).get_undeclared_template_variables() == {"sebab"}
 
 
 def test_a_letter_that_would_be_broken_is_refused():

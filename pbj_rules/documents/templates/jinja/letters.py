@@ -7,7 +7,6 @@ from collections.abc import Callable, Collection, Mapping
 from datetime import datetime
 from decimal import Decimal
 from functools import wraps
-from itertools import pairwise
 from types import BuiltinFunctionType
 from typing import Any, ClassVar, Final, NoReturn
 
@@ -28,7 +27,6 @@ from pbj_rules.documents.templates.jinja.host_values import (
     restore_value,
 )
 from pbj_rules.documents.templates.jinja.met_blanks import collect_blanks, note_compared, note_printed
-from pbj_rules.documents.templates.jinja.noting import FULL_STOP
 from pbj_rules.documents.templates.jinja.operations import (
     FILTERS,
     OPERATORS,
@@ -40,6 +38,7 @@ from pbj_rules.documents.templates.jinja.operations import (
 )
 from pbj_rules.documents.templates.jinja.printing import printable
 from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING, template_filters
+from pbj_rules.documents.templates.jinja.sentences import SENTENCE_FILTERS, SentenceWriter
 from pbj_rules.engine.case.parts import MAX_AMOUNT, NIP, NPWP
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
@@ -57,7 +56,6 @@ _READ: Final = "_baca"
 _RESTORE: Final = "_pulihkan"
 _COMPARED: Final = "_dibandingkan"
 _JOINED: Final = "_disambung"
-_BEFORE_STOP: Final = "_sebelum_titik"
 # A case file's key under which a letter has no list.
 _OTHER_NAMES: Final = {
     "penyedia": "daftar pesertanya bernama `peserta`; yang menawar, `penawar`; pemenangnya, `pemenang`"
@@ -94,6 +92,7 @@ def template_environment(*, sandboxed: bool = False) -> Environment:
     jinja = _HostEnvironment(autoescape=True, undefined=StrictUndefined, finalize=_print_for_host)
     jinja.tests[IS_BLANK] = _is_missing
     jinja.filters |= template_filters() | {"d": _default_of_known, "default": _default_of_known}
+    jinja.filters |= SENTENCE_FILTERS
     return jinja
 
 
@@ -113,7 +112,7 @@ def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> E
     jinja.filters = {name: _adapt_filter(name, function, zone) for name, function in filters.items()}
     jinja.filters |= {_DECIMAL: normalize, _READ: read_value, _RESTORE: restore_value, _COMPARED: note_compared}
     jinja.filters[_JOINED] = note_printed
-    jinja.filters[_BEFORE_STOP] = _drop_stop
+    jinja.filters |= SENTENCE_FILTERS
     jinja.own_filters = dict(jinja.filters)
     jinja.policies["json.dumps_kwargs"] = {"sort_keys": True, "default": float}
     return jinja
@@ -156,6 +155,11 @@ class _LetterTemplate(Template):
 
 class _HostEnvironment(Environment):
     zone: str | None = None
+
+    def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
+        tree = super()._parse(source, name, filename)
+        SentenceWriter().visit(tree)
+        return tree.set_environment(self)  # type: ignore[return-value]
 
     def getattr(self, obj: Any, attribute: str) -> Any:
         return self._adapt(super().getattr(obj, attribute))
@@ -223,14 +227,6 @@ class _DecimalWriter(NodeTransformer):
         node.nodes = [_apply(_JOINED, self.visit(part)) for part in node.nodes]
         return node
 
-    def visit_Output(self, node: nodes.Output) -> nodes.Node:  # noqa: N802
-        self.generic_visit(node)
-        for position, (part, following) in enumerate(pairwise(node.nodes)):
-            is_value = not isinstance(part, nodes.TemplateData)
-            if is_value and isinstance(following, nodes.TemplateData) and FULL_STOP.match(following.data):
-                node.nodes[position] = _apply(_BEFORE_STOP, part)
-        return node
-
     def _note(self, operand: nodes.Expr) -> nodes.Filter:
         written = nodes.Const(_write_name(operand))
         return nodes.Filter(self.visit(operand), _COMPARED, [written], [], None, None, lineno=operand.lineno)
@@ -243,11 +239,6 @@ class _DecimalWriter(NodeTransformer):
             node.node = _apply(_RESTORE, node.node)
             node.args = [_apply(_RESTORE, argument) for argument in node.args]
         return _apply(_READ, node)
-
-
-def _drop_stop(value: Any) -> Any:
-    """As in a paper, a value such as "Tbk." shares its full stop with the sentence that it ends."""
-    return value.removesuffix(".") if type(value) is str else value
 
 
 def _write_name(node: nodes.Node) -> str:

@@ -9,8 +9,9 @@ from typing import Any, Final
 from attrs import define, field
 from jinja2 import nodes
 
-from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, is_plain
-from pbj_rules.documents.templates.jinja.source_names import Scope, list_name, names_of
+from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK
+from pbj_rules.documents.templates.jinja.sentences import take_lead_word, take_stop
+from pbj_rules.documents.templates.jinja.source_names import Scope, is_plain, list_name, names_of
 
 __all__ = ["Noter"]
 
@@ -20,9 +21,6 @@ _ESCAPED: Final = re.compile(r"(\{)_([{%])|([%}])_(\})")
 # Text of these is no text of the page.
 _UNSEEN: Final = ("w:instrText", "w:delText")
 _ORDERINGS: Final = frozenset({"gt", "gteq", "lt", "lteq"})
-FULL_STOP: Final = re.compile(r"\.(?![.\w])")
-# People type a reason or an aim with these words, as they would in a letter.
-_LEAD_WORD: Final = re.compile(r"\b(?:bahwa|karena|agar|untuk|tentang) \Z")
 _LONGEST_NAME: Final = 500
 
 
@@ -78,11 +76,11 @@ class Noter:
         noted: list[nodes.Expr] = []
         for part in parts:
             follows_value = bool(noted) and isinstance(noted[-1], nodes.Call)
-            if follows_value and isinstance(part, nodes.TemplateData) and FULL_STOP.match(part.data):
+            if follows_value and take_stop(part):
                 noted.append(_note("stop"))
-                part.data = part.data[1:]
-            if noted and is_plain(part):
-                noted += _move_lead_word(noted[-1], part)
+            word = take_lead_word(noted[-1], part) if noted else ""
+            if word:
+                noted.append(_note("lead", word, part))
             noted += self._value(part, scope)
         return noted
 
@@ -125,16 +123,6 @@ class Noter:
 
     def _site(self, names: tuple[str, ...]) -> int:
         return self.sites.setdefault(names, len(self.sites))
-
-
-def _move_lead_word(before: nodes.Expr, value: nodes.Expr) -> list[nodes.Expr]:
-    """Take a word such as "bahwa" from the text before a value, so that it is printed only if the value lacks it."""
-    found = _LEAD_WORD.search(before.data[-20:]) if isinstance(before, nodes.TemplateData) else None
-    if found is None:
-        return []
-    assert isinstance(before, nodes.TemplateData)
-    before.data = before.data.removesuffix(found[0])
-    return [_note("lead", found[0], value)]
 
 
 def _alone(what: str, *given: Any) -> nodes.Output:

@@ -13,6 +13,7 @@ from jinja2 import Undefined
 
 from pbj_rules.documents.fields.blanks import ABSENT, Blank
 from pbj_rules.documents.templates.jinja.printing import find_special, told
+from pbj_rules.documents.templates.jinja.sentences import choose_lead_word, choose_stop
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 
 __all__ = ["BEGIN", "END", "VOCABULARY", "Item", "Printed", "Printout"]
@@ -118,12 +119,11 @@ class Printout:
 
     def stop(self) -> str:
         """Prints the full stop that follows a value, unless the value ends its sentence itself."""
-        return "" if self._values and self._values[-1][1].endswith((".", "?", "!")) else "."
+        return choose_stop(self._values[-1][1] if self._values else "")
 
     def lead(self, words: str, value: Any) -> str:
         """Prints the words before a value, unless the value begins with them."""
-        is_repeated = type(value) is str and value.casefold().startswith(words)
-        return "" if is_repeated else words
+        return choose_lead_word(value, words)
 
     def weigh(self, xml: str) -> None:
         """Counts what is printed. Raises ValueError when it is too much."""

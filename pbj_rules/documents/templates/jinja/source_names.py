@@ -7,7 +7,7 @@ from typing import Final
 
 from jinja2 import nodes
 
-__all__ = ["Scope", "alternatives", "dotted", "is_ruled", "list_name", "names_of"]
+__all__ = ["Scope", "alternatives", "dotted", "is_plain", "is_ruled", "list_name", "names_of"]
 
 # The dotted name of the list of each loop variable; of lists that are joined, all of them, as `(a|b)`.
 Scope = Mapping[str, str]
@@ -55,3 +55,8 @@ def is_ruled(name: str) -> bool:
     """Whether a dotted name stands for what a rule decided or used."""
     head, _, rest = name.partition(".")
     return head in _RULE_NAMES and bool(rest)
+
+
+def is_plain(node: nodes.Node) -> bool:
+    """Whether an expression gives a value that is there already: no text and no list grows by being named."""
+    return isinstance(node, nodes.Const | nodes.Name) or (isinstance(node, nodes.Getattr) and is_plain(node.node))
