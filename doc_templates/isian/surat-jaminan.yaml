@@ -149,21 +149,15 @@ turunan:
   dasar_pencairan:
     tabel: {baris: [{bila: {jenis: {ada: ya, kata: [pelaksanaan, uang muka, pemeliharaan]}}, maka: "{rujukan_jaminan}"}, {maka: "{hukum_umum}"}]}
 
-  # Surat pencairan menyebut kontrak dan pemutusannya sejauh kasus memuatnya; yang tidak ada tidak ditanyakan di sini.
+  # Surat pencairan menyebut kontrak bila kasus memuatnya; nomor dan tanggalnya tidak ditanyakan di sini.
   tanggal_kontrak:
     tabel:
       baris:
         - bila:
             sebab_pencairan: {ada: ya}
-            jenis: {ada: ya, kata: [pelaksanaan, uang muka, pemeliharaan]}
+            sebutan_jenis: {ada: ya, sama: [pelaksanaan, uang muka, pemeliharaan]}
             kontrak.nomor: {ada: ya}
             kontrak.tanggal: {ada: ya}
             tanggal: {ada: ya, sejak: kontrak.tanggal}
           maka: "{kontrak.tanggal}"
   nomor_kontrak: {tabel: {baris: [{bila: {tanggal_kontrak: {ada: ya}}, maka: "{kontrak.nomor}"}]}}
-  tanggal_pemutusan:
-    tabel:
-      baris:
-        - {bila: {sebab_pencairan: {ada: ya}, pemutusan.nomor: {ada: ya}, pemutusan.tanggal: {ada: ya}}, maka: "{pemutusan.tanggal}"}
-  nomor_pemutusan:
-    tabel: {baris: [{bila: {tanggal_pemutusan: {ada: ya}, pemutusan.nomor: {ada: ya}}, maka: "{pemutusan.nomor}"}]}

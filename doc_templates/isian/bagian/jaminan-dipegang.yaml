@@ -5,7 +5,7 @@ turunan:
   surat_penyangkal: {saring: {dari: sebelumnya.surat_jaminan, kolom: jawaban_penerbit, sama: [tidak benar]}}
   jaminan_tercatat:
     setiap:
-      dari: kontrak.jaminan
+      dari: kontrak.jaminan_awal
       turunan:
         tanda: {kalimat: {bunyi: "{nomor} {nilai} {mulai} {selesai}"}} # perpanjangan dapat memakai nomor yang sama
         sejak: {tabel: {baris: [{bila: {tanggal_diterima: {ada: ya}}, maka: "{tanggal_diterima}"}, {maka: "{mulai}"}]}}

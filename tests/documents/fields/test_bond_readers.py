@@ -8,7 +8,7 @@ from tests.documents.reading_word import whole_text
 
 ROOT = Path(__file__).parents[3]
 TEMPLATES = ROOT / "doc_templates"
-RAW_LIST = re.compile(r"(?<![\w.])kontrak\.jaminan\b")
+RAW_LIST = re.compile(r"(?<![\w.])kontrak\.jaminan(?:_awal)?\b")
 
 FORMULAS = {
     "bagian/jaminan-dipegang.yaml": 1,
@@ -16,11 +16,11 @@ FORMULAS = {
     "bagian/perjanjian.yaml": 1,
     "kontrak.yaml": 1,
 }
-# These judge the list as it was typed. A paper's own list has the extensions that an addendum only demands.
+# These judge the list as it was typed.
 CHECKS = {
     "adendum-belum-selaras": 2,
     "jaminan-berakhir-sebelum-kontrak": 6,
-    "jaminan-perlu-dipastikan": 4,
+    "jaminan-perlu-dipastikan": 3,
     "jaminan-tidak-benar": 4,
     "nilai-jaminan-kurang": 5,
     "penerbit-jaminan-bukan-bank": 1,

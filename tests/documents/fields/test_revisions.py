@@ -123,11 +123,11 @@ def test_a_change_that_fits_no_item_is_not_guessed(road, addenda, slip, cause):
         read_paper(road, "penyerahan-ke-pa", final=True)
 
 
-def test_a_claim_on_the_bond_states_its_extended_term(road, addenda):
+def test_a_letter_about_the_bond_states_no_extension_that_was_only_demanded(road, addenda):
     addenda[1]["jaminan_baru"] = date(2020, 10, 31)
     road["isian"]["surat-jaminan"] = [{"tanggal": date(2020, month, 8), "jaminan_ke": 1} for month in (6, 10)]
     assert "sampai dengan 21 Oktober 2020" in read_paper(road, "surat-jaminan.1")
-    assert "sampai dengan 31 Oktober 2020" in read_paper(road, "surat-jaminan.2")
+    assert "sampai dengan 21 Oktober 2020" in read_paper(road, "surat-jaminan.2")
 
 
 @pytest.mark.parametrize(

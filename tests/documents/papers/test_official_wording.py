@@ -254,11 +254,10 @@ def test_the_payment_of_retention_rests_on_the_end_of_maintenance_and_not_on_a_s
     assert "karena masa pemeliharaan telah berakhir pada tanggal 9 Desember 2020;" in third
 
 
-def test_a_claim_on_a_bond_cites_the_contract_and_its_termination():
+def test_a_claim_on_a_bond_cites_the_contract():
     claim = [{"tanggal": "2020-09-16", "jenis": "pelaksanaan", "sebab_pencairan": "kontrak diputus"}]
     text = read(load_sample("kontrak-diputus"), "surat-jaminan", {"isian.surat-jaminan": claim})
     assert "Kontrak Nomor 620/50/KONTRAK/PPK-DPUPR/VI/2020 tanggal 8 Juni 2020" in text
-    assert "Surat Nomor 620/97/PPK-DPUPR/IX/2020 tanggal 15 September 2020" in text
 
 
 def test_a_letter_to_a_guarantor_has_a_place_and_names_its_attachment():
@@ -319,3 +318,28 @@ def test_a_single_bidder_is_named_in_the_sentence():
     )
     del case["penyedia"][1:]
     assert "Penawaran tersebut disampaikan oleh PT Contoh Enam." in read(case, "ba-tender-gagal")
+
+
+# ======== what other papers have said
+
+
+def test_a_claim_states_the_recorded_term_of_a_guarantee():
+    claim = {"jenis": "pelaksanaan", "sebab_pencairan": "penyedia lalai", "tanggal": "2026-11-02"}
+    values = {"isian.kontrak.jaminan[1].selesai": "2026-09-20", "isian.surat-jaminan": claim}
+    text = read(load_input("gedung-kahar"), "surat-jaminan", values)
+    assert "sampai dengan 20 September 2026" in text
+
+
+def test_the_prices_are_opened_at_the_announced_hour():
+    values = {"isian.ba-pembukaan-penawaran[2].waktu": None, "isian.pengumuman-hasil-teknis.waktu": "13.15"}
+    case = load_sample("seleksi-yang-diketik")
+    assert "pukul 13.15 WITA" in read(case, "ba-pembukaan-penawaran.2", values)
+    assert "pukul 10.30 WITA" in read(case, "ba-pembukaan-penawaran.1", values)
+
+
+def test_a_handover_after_the_termination_does_not_hold_back_the_claim():
+    claim = {"nomor": "9/J/2020", "jenis": "pelaksanaan", "sebab_pencairan": "penyedia lalai", "tanggal": "2020-09-21"}
+    values = {"isian.surat-jaminan": claim, "isian.bast-pertama": {"tanggal": "2020-10-05"}}
+    case = with_values(load_sample("kontrak-diputus"), values)
+    (paper,) = open_office().render(case, only=["surat-jaminan"], final=True)
+    assert "Dasar Perikatan" in whole_text(paper.content)
