@@ -53,7 +53,6 @@ judul:
   isian.kuitansi.tahun_beban: Tahun anggaran yang dibebani
   isian.kuitansi.pph: Atau jumlah seluruh PPh, dalam rupiah
 menurut_temuan: {pajak-berdasarkan-asumsi: isian.kuitansi.perlakuan_ppn} # yang disebut pesan sebuah peringatan
-hari_libur: naskah-bertanggal-hari-libur # pemeriksaan ini berbicara per naskah; layar menyebut setiap harinya sekali
 # Yang ditunjuk temuan, tetapi di layar ini mengikuti isian lain.
 sudah_ditanyakan: [paket.metode, paket.hps, isian.kuitansi.perlakuan_pph, isian.nota-pesanan.tanggal, isian.hps.tanggal]
 # Isian yang boleh diketik sebagai ganti isian lain.

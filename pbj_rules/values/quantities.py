@@ -20,6 +20,7 @@ _NUMBER: Final = (
     r"(?<![\w.,^])(?:[1-9][0-9]{0,2}(?:\s[0-9]{3})+(?![0-9])|[0-9]+)(?>(?:[.,][0-9]+)*)(?:[eE][-+][0-9]{1,2})?"
 )
 _MINUS: Final = r"[-\u2212][0-9]"
+_DASH: Final = r"[-\u2212\u2013\u2014]\s*(?=[0-9])"
 _TIMES: Final = r"(?<![^\W\d])[xX\u00d7*](?![^\W\d])"
 
 
@@ -49,8 +50,16 @@ def quantity_amount(text: str) -> Decimal | None:
 
 
 def describe_ambiguity(text: str) -> str:
-    """Name both readings of a bare `40.000`, which a decimal column writes for forty. Empty for any other quantity."""
+    """Name both readings of a quantity that has two; empty for any other.
+
+    A decimal column writes `40.000` for forty, and the dash of `- 3` may be a minus or a bullet.
+    """
     figures = text.strip()
+    dash = re.match(_DASH, figures)
+    if dash and not re.match(_MINUS, figures):
+        plain = figures[dash.end() :]
+        readings = f"dibaca {plain}, tetapi mungkin maksudnya minus"
+        return f"“{figures}” dapat berarti dua: {readings}; tulis `{plain}` atau `-{plain}`"
     # A decimal comma is how cases store fractions, but never as `,000`.
     if not is_ambiguous(figures) or not ("." in figures or figures.endswith(",000")):
         return ""

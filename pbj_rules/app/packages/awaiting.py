@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.plans import is_moot
+from pbj_rules.app.packages.shown_findings import merge_findings
 from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place, read_place
@@ -37,7 +38,7 @@ def list_void(package: Package) -> frozenset[PaperKey]:
 
 def list_due_findings(package: Package) -> list[Pemeriksaan]:
     """Return each finding once, without those that only say why a draft is not due, or what its form will ask."""
-    due: dict[tuple[str, str], Pemeriksaan] = {}
+    due = []
     unasked = _list_unasked(package) if package.result.pemeriksaan else set()
     for finding in package.result.pemeriksaan or ():
         if finding.id == AWAITED_ANSWER and find_paper(finding.tempat[0]) in list_awaiting(package):
@@ -50,9 +51,8 @@ def list_due_findings(package: Package) -> list[Pemeriksaan]:
             continue
         if is_moot(package, finding):
             continue
-        due.setdefault((finding.id, finding.pesan), finding)
-    covered = package.office.templates.definitions.findings.list_covered(check for check, _ in due)
-    return [finding for finding in due.values() if finding.id not in covered]
+        due.append(finding)
+    return merge_findings(due, package.office.templates.definitions.findings)
 
 
 def _awaits_blanks(package: Package, finding: Pemeriksaan) -> bool:

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 import pytest
 
 from pbj_rules import InputError, ReasonRequiredError
+from pbj_rules.app.packages.awaiting import list_due_findings
 from tests.app.workflow.money import (
     CLERICAL,
     THIRDS,
@@ -67,6 +68,17 @@ def test_a_short_delivery_is_certified_and_paid_as_received(desk):
     payment = story.pay("2026-09-04")
     assert (payment.gross, payment.advance, payment.total) == (77_700_000, 44_400_000, 33_300_000)
     assert "Pembayaran sisa kontrak" not in story.list_tasks()
+
+
+def test_a_shortage_is_said_once(desk):
+    story = Story(desk, contract("Pengadaan Meja Rapat", [("Meja", 40, 2_220_000)], SHORT))
+    story.issue(story.hand_over("2026-09-02", 35))
+    story.add("ba-pembayaran", "2026-09-04")
+    package = desk.package(story.id)
+    both = {"volume-kurang-tetapi-sesuai", "pembayaran-melebihi-yang-diterima"}
+    assert both <= {finding.id for finding in package.result.pemeriksaan}
+    (shown,) = [finding for finding in list_due_findings(package) if finding.id in both]
+    assert "adendum kontrak" in shown.pesan
 
 
 def test_goods_paid_for_that_never_came_are_settled_and_claimed_back(desk):

@@ -354,6 +354,12 @@ def test_a_day_off_asks(tab, desk, diary):
     assert set(read_days(desk).values()) == {SUNDAY}
 
 
+def test_a_day_off_is_said_once_before_it_is_issued(tab, diary):
+    diary.day = SUNDAY
+    assert tab.open(FORM).press("Periksa").text.count("Minggu, 11 April") == 1
+    assert tab.open(f"{HOME}/naskah/hps").text.count("Minggu, 11 April") == 1
+
+
 def test_a_check_page_of_another_day_asks(tab, desk, diary):
     tab.open(FORM).press("Periksa")
     diary.day = FRIDAY
@@ -446,6 +452,8 @@ def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat()}) == 1
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat(), "tanggal": "11/4/2027"}) == 0
     assert count_doubts(typed) == 0
+    doubts = Purchases(desk).review("Sari", typed | {"hari_dibuka": SUNDAY.isoformat()}).doubts
+    assert sum("Minggu, 11 April" in doubt.text for doubt in doubts) == 1
 
 
 def test_old_work_with_a_typed_handover_keeps_its_schedule(tmp_path_factory):

@@ -148,6 +148,12 @@ def test_a_day_off_is_said_once_for_all_papers(client):
     assert list_reasons(screen) == []
 
 
+def test_a_drafts_day_off_is_said_once_on_every_page(client):
+    fill_ink(client, "25/12/2026", "4200000").send("konsep")
+    for path in ("", "/tahap", "/tahap?periksa=1", "/naskah/kuitansi"):
+        assert client.get(f"/paket/1{path}").text.count("Jumat, 25 Desember 2026, hari libur") == 1, path
+
+
 def test_the_receipt_prints_the_year_charged(client, desk):
     screen = fill_ink(client, "28/12/2026", "4200000", {"isian.kuitansi.tanggal": "4/1/2027"})
     screen.fill({YEAR_CHARGED: "2027"})
@@ -187,6 +193,12 @@ def test_quantities_are_dropped_when_all_arrived_after_all(client, desk):
 def test_an_impossible_quantity_is_not_paid_unasked(client, desk, text):
     screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: text, CABINETS: "2"}).send("terbit")
     assert (screen.answer.status_code, desk.packages()) == (422, ())
+
+
+@pytest.mark.parametrize("text", ["- 3", "\u20133"])
+def test_a_dash_that_may_be_a_minus_is_asked_about(client, text):
+    screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: text, CABINETS: "2"})
+    assert screen.text.count("dibaca 3, tetapi mungkin maksudnya minus") == 1
 
 
 def test_a_draft_with_an_open_question_keeps_what_arrived_and_the_estimate(client, desk):
