@@ -1,13 +1,16 @@
 """Papers say only what is so, as an official would write it."""
 
 import io
+import re
 from itertools import count
 
 import docx
 import pytest
+from pypdf import PdfReader
 
 from pbj_rules import Desk, Office
 from pbj_rules.cli.init import write_office
+from pbj_rules.documents import to_pdf
 from pbj_rules.inputs.places import with_values
 from tests.documents.papers.samples import load_input, load_sample, open_office
 from tests.documents.reading_word import whole_text
@@ -343,3 +346,25 @@ def test_a_handover_after_the_termination_does_not_hold_back_the_claim():
     case = with_values(load_sample("kontrak-diputus"), values)
     (paper,) = open_office().render(case, only=["surat-jaminan"], final=True)
     assert "Dasar Perikatan" in whole_text(paper.content)
+
+
+# ======== long numbers and dates
+
+
+def read_page(paper):
+    (pdf,) = to_pdf([paper])
+    return PdfReader(io.BytesIO(pdf.content)).pages[0].extract_text()
+
+
+@pytest.mark.needs("LibreOffice")
+@pytest.mark.parametrize("start", ["1/BAST-PERTAMA", "1/BA-PENETAPAN", "123/BA-PENETAPAN", "123/BA-KLARIFIKASI"])
+def test_a_long_number_under_a_title_keeps_its_year_whole(start):
+    number = f"027/{start}/DINAS-PEKERJAAN-UMUM-DAN-PENATAAN-RUANG/VIII/2020"
+    paper = render(load_sample("pengadaan-lengkap-jalan"), "bast-pertama", {"isian.bast-pertama.nomor": number})
+    assert re.search(r"RUANG/\s*VIII/\s*2020", read_page(paper))
+
+
+@pytest.mark.needs("LibreOffice")
+def test_the_list_of_prepared_documents_keeps_a_date_on_one_line():
+    paper = render(load_sample("spk-lengkap-barang"), "dok-persiapan-pengadaan")
+    assert not re.search(r"Oktober(?! 2026)", read_page(paper))
