@@ -20,14 +20,19 @@ from pbj_rules.documents.templates.body_words import (
     Piece,
     open_plain_values,
     spell,
-    split_words,
 )
-from pbj_rules.documents.templates.body_writing import is_simple, write_body
+from pbj_rules.documents.templates.body_writing import write_body
 from pbj_rules.documents.templates.insertions import AFTER, BEFORE, NoPlaceError, insert_text, list_lines
-from pbj_rules.documents.templates.jinja.printing import properties_at
 from pbj_rules.documents.templates.labels import read_label
 from pbj_rules.documents.templates.locked_words import LockedWords
-from pbj_rules.documents.templates.looks import copy_properties, read_look
+from pbj_rules.documents.templates.looks import read_look
+from pbj_rules.documents.templates.passages import (
+    WordSpan,
+    compare_words,
+    find_neighbour,
+    find_sentence,
+    replace_passage,
+)
 from pbj_rules.documents.templates.printed_lines import is_replaced, join_printed, list_lines_of
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
@@ -94,15 +99,6 @@ class ChangedParagraph(NamedTuple):
     text: str
 
 
-class _Passage(NamedTuple):
-    """The words from ``start`` to ``end`` in one version of a paragraph."""
-
-    paragraph: Paragraph
-    words: list[Piece]
-    start: int
-    end: int
-
-
 @define
 class Wording:
     """The words of one paper. ``outcomes``: each change so far, with why it was not made; empty if it was.
@@ -140,7 +136,7 @@ class Wording:
         edits = self._plan(change)
         added = []
         for passage, text in edits:
-            added += _replace(passage, text)
+            added += replace_passage(passage, text)
         if edits:
             edits[0][0].paragraph.add_version()
         return added
@@ -310,10 +306,10 @@ class Wording:
         """Return the body's XML."""
         return write_body(self.paragraphs)
 
-    def _find(self, quoted: str) -> Iterator[_Passage]:
+    def _find(self, quoted: str) -> Iterator[WordSpan]:
         """Changes from one draft quote each other's old words, so earlier versions are searched too."""
         for paragraph in self.paragraphs:
-            found: dict[Piece, _Passage] = {}
+            found: dict[Piece, WordSpan] = {}
             for words in paragraph.versions:
                 text = spell(words)
                 if quoted not in text:
@@ -323,10 +319,10 @@ class Wording:
                 for match in re.finditer(re.escape(quoted), text):
                     if match.start() in index and match.end() in index:
                         start = index[match.start()]
-                        found[words[start]] = _Passage(paragraph, words, start, index[match.end()])
+                        found[words[start]] = WordSpan(paragraph, words, start, index[match.end()])
             yield from (found[piece] for piece in paragraph.pieces if piece in found)
 
-    def _locate(self, change: Rewording) -> _Passage:
+    def _locate(self, change: Rewording) -> WordSpan:
         """Return the passage that a change means. Raises NotChangeableError."""
         found = list(self._find(" ".join(change.semula.split())))
         if found and change.jangkar is not None:
@@ -339,7 +335,7 @@ class Wording:
                 raise NotChangeableError(_REPEATED)
         return found[(change.ke or 1) - 1]
 
-    def _follow_anchor(self, text: str, found: Sequence[_Passage]) -> _Passage:
+    def _follow_anchor(self, text: str, found: Sequence[WordSpan]) -> WordSpan:
         anchor = parse_anchor(text)
         if anchor is None:
             raise NotChangeableError(_UNANCHORED)
@@ -358,7 +354,7 @@ class Wording:
         rivals = [passage.paragraph for passage in found]
         return str(self._landmarks.make_anchor(paragraph, position, rivals))
 
-    def _plan(self, change: Rewording) -> list[tuple[_Passage, str]]:
+    def _plan(self, change: Rewording) -> list[tuple[WordSpan, str]]:
         """Return the smallest edits that make a change, so that the other words keep their format."""
         if not any(self._find(" ".join(change.semula.split()))):
             change = _respell_dots(change)
@@ -367,14 +363,14 @@ class Wording:
         lines = (" ".join(line.split()) for line in (change.menjadi or "").splitlines())
         new = WORD.findall("\n".join(filter(None, lines)))
         edits = []
-        for start, end, text in _compare(old, new):
+        for start, end, text in compare_words(old, new):
             passage = whole._replace(start=whole.start + start, end=whole.start + end)
             self._require_changeable(passage, text)
             edits.append((passage, text))
         self._refuse_together(whole, edits)
         return edits
 
-    def _require_changeable(self, passage: _Passage, text: str) -> None:
+    def _require_changeable(self, passage: WordSpan, text: str) -> None:
         _, words, start, end = passage
         before, old, after = spell(words[:start]), spell(words[start:end]), spell(words[end:])
         if any(word.is_deleted for word in words[start:end]):
@@ -384,11 +380,11 @@ class Wording:
             raise ValueEditError(_VALUE)
         if before.count("“") > before.count("”") or before.count('"') % 2 or set(old) & set('“”"'):
             raise NotChangeableError(_QUOTATION)
-        if _find_neighbour(passage) is None:
+        if find_neighbour(passage) is None:
             raise NotChangeableError(_LAYOUT)
         self._require_unlocked(passage, text)
 
-    def _refuse_together(self, whole: _Passage, edits: Sequence[tuple[_Passage, str]]) -> None:
+    def _refuse_together(self, whole: WordSpan, edits: Sequence[tuple[WordSpan, str]]) -> None:
         """Two edits that are harmless apart may spell a decision together."""
         if len(edits) < 2:
             return
@@ -396,16 +392,16 @@ class Wording:
         for passage, text in reversed(edits):
             texts[passage.start : passage.end] = [text]
         start, end = edits[0][0].start, edits[-1][0].end
-        opening, closing = _find_sentence(whole.words, start, end)
-        if _find_sentence(whole.words, start, start) == (opening, closing):
+        opening, closing = find_sentence(whole.words, start, end)
+        if find_sentence(whole.words, start, start) == (opening, closing):
             changed = "".join(texts[start : len(texts) - len(whole.words[end:])])
             self._require_unlocked(whole._replace(start=start, end=end), changed, is_decided=False)
 
-    def _require_unlocked(self, passage: _Passage, text: str, *, is_decided: bool = True) -> None:
+    def _require_unlocked(self, passage: WordSpan, text: str, *, is_decided: bool = True) -> None:
         """``is_decided``: False leaves aside whether a decision chose the sentence."""
         _, words, start, end = passage
         before, after = spell(words[:start]), spell(words[end:])
-        opening, closing = _find_sentence(words, start, end)
+        opening, closing = find_sentence(words, start, end)
         sentence = spell(words[opening:closing])
         changed = spell(words[opening:start]) + text + spell(words[end:closing])
         follows_sentence = before.rstrip()[-1:] in ("", ".") or text.startswith("\n")
@@ -426,60 +422,6 @@ def _respell_dots(change: Rewording) -> Rewording:
     old = _TYPED_DOTS.sub(VALUE_SIGN, change.semula)
     new = change.menjadi and _TYPED_DOTS.sub(VALUE_SIGN, change.menjadi)
     return evolve(change, semula=old, menjadi=new)
-
-
-def _compare(old: list[str], new: list[str]) -> Iterator[tuple[int, int, str]]:
-    """Yield the stretches of the old words that differ, each with its new text."""
-    head = _count_same(old, new)
-    tail = _count_same(old[head:][::-1], new[head:][::-1])
-    old, new = old[head : len(old) - tail], new[head : len(new) - tail]
-    for kind, start, end, new_start, new_end in SequenceMatcher(str.isspace, old, new).get_opcodes():
-        if kind != "equal":
-            yield head + start, head + end, "".join(new[new_start:new_end])
-
-
-def _count_same(old: list[str], new: list[str]) -> int:
-    differing = (at for at, pair in enumerate(zip(old, new, strict=False)) if pair[0] != pair[1])
-    return next(differing, min(len(old), len(new)))
-
-
-def _find_sentence(words: Sequence[Piece], start: int, end: int) -> tuple[int, int]:
-    """Return where the sentences around some words begin and end."""
-    stops = [at for at in range(2, len(words)) if spell(words[at - 2 : at]) == ". " and words[at].text[0].isupper()]
-    opening = max((at for at in stops if at <= start), default=0)
-    return opening, min((at for at in stops if at >= end and at > opening), default=len(words))
-
-
-def _find_neighbour(passage: _Passage) -> tuple[Piece, int] | None:
-    """Return the word whose format new text takes, and 1 if the text follows it."""
-    _, words, start, end = passage
-    choices = [(word, 0) for word in words[start:end]] + [(word, 1) for word in words[:start][-1:]]
-    choices += [(word, 0) for word in words[end : end + 1]]
-    return next((choice for choice in choices if choice[0].in_run), None)
-
-
-def _replace(passage: _Passage, text: str) -> list[Piece]:
-    """Put a text in the place of a passage, and return its words."""
-    pieces, neighbour = passage.paragraph.pieces, _find_neighbour(passage)
-    assert neighbour is not None  # checked while planning
-    at = pieces.index(neighbour[0]) + neighbour[1]
-    added = split_words(text)
-    for piece in added:
-        if "\n" in piece.xml:
-            piece.xml = _write_break(passage.paragraph, at)
-    pieces[at:at] = added
-    for word in passage.words[passage.start : passage.end]:
-        word.is_deleted = True
-    return added
-
-
-def _write_break(paragraph: Paragraph, at: int) -> str:
-    """Return what ends a paragraph within a run and begins another like it; else only a line."""
-    if not is_simple(paragraph):
-        return '</w:t><w:br/><w:t xml:space="preserve">'
-    before = "".join(piece.xml for piece in paragraph.pieces[:at])
-    look = copy_properties(paragraph)
-    return f'</w:t></w:r></w:p><w:p>{look}<w:r>{properties_at(before, len(before))}<w:t xml:space="preserve">'
 
 
 def _hide_values(text: str, words: Sequence[Piece]) -> str:

@@ -13,7 +13,7 @@ from pbj_rules.review.remarks.additions import is_article
 from pbj_rules.review.remarks.lines import Addition, Line
 from pbj_rules.review.remarks.model import Remark
 from pbj_rules.review.remarks.originals import Original
-from pbj_rules.review.remarks.stories import Char, join_new, join_old
+from pbj_rules.review.remarks.stories import Char, find_added_words, join_new, join_old
 
 __all__ = ["find_clause", "propose_clause"]
 
@@ -99,9 +99,9 @@ def _join_clause(paragraphs: Sequence[str]) -> str:
 def _find_sentence(chars: list[Char], span: slice) -> str:
     """Return the whole sentence that an edit adds within a paragraph; an empty text for any other edit."""
     old, new = (" ".join(text.split()) for text in (join_old(chars[span]), join_new(chars[span])))
-    if not (new.startswith(old) or new.endswith(old)) or not _is_between_sentences(chars, span.start, span.stop):
+    sentence = find_added_words(old, new).strip()
+    if not sentence or not _is_between_sentences(chars, span.start, span.stop):
         return ""
-    sentence = (new.removeprefix(old) if new.startswith(old) else new.removesuffix(old)).strip()
     if len(sentence.split()) < _FEWEST_WORDS or sentence.endswith("?"):
         return ""
     return sentence if sentence.endswith((".", ";")) or sentence[0].isupper() else ""

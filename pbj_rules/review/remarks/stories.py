@@ -18,7 +18,18 @@ from pbj_rules.errors import InputError
 from pbj_rules.review.approval.clean_copy import is_watermark
 from pbj_rules.review.redlines.versions import CHANGED, DELETED, INSERTED
 
-__all__ = ["Char", "Place", "Revision", "Story", "join_new", "join_old", "list_parts", "read_comment", "read_stories"]
+__all__ = [
+    "Char",
+    "Place",
+    "Revision",
+    "Story",
+    "find_added_words",
+    "join_new",
+    "join_old",
+    "list_parts",
+    "read_comment",
+    "read_stories",
+]
 
 MAX_CHARS: Final = 1_000_000
 BREAK: Final = "\v"  # within a paragraph, which ends with "\n"
@@ -277,3 +288,10 @@ class _Reader:
         if text:
             _, *rest = style._replace(comments=self.comments)
             self.story.chars.extend(Char._make((one, *rest)) for one in text)
+
+
+def find_added_words(old: str, new: str) -> str:
+    """Return what an edit adds before or after its old words; an empty text if it changes those."""
+    if new.startswith(old):
+        return new.removeprefix(old)
+    return new.removesuffix(old) if new.endswith(old) else ""

@@ -15,7 +15,7 @@ from pbj_rules.review.remarks.additions import describe_additions
 from pbj_rules.review.remarks.lines import Addition, Line
 from pbj_rules.review.remarks.model import Remark
 from pbj_rules.review.remarks.originals import Original
-from pbj_rules.review.remarks.stories import Char, join_new, join_old
+from pbj_rules.review.remarks.stories import Char, find_added_words, join_new, join_old
 
 _FEWEST_WORDS: Final = 4  # fewer may stand anywhere by chance
 _OUTSIDE_BODY: Final = "kepala dan kaki halaman diubah pada isiannya atau di halaman Templat"
@@ -125,7 +125,7 @@ def is_applied(remark: Remark, original: Original) -> bool:
     lines = [line for story in original.stories for line in join_old(story.chars).split("\n")]
     if remark.kerangka and not remark.kini and has_passage(lines, remark.kerangka):
         return False
-    if insertion := _find_insertion(remark):
+    if insertion := find_added_words(remark.dahulu, remark.kini).strip(" ¶"):
         is_unchanged = len(insertion.split()) < _FEWEST_WORDS and _is_quoted(remark.kutipan, text)
         return _fold(insertion) in text and not is_unchanged
     return _fold(remark.kini) in text and not _is_quoted(remark.kutipan, text)
@@ -138,14 +138,6 @@ def _has_clause(remark: Remark, original: Original, text: str) -> bool:
     if not original.values:  # a docxtpl template may leave its values unmarked
         terms = [text]
     return any(_fold(remark.usulan) in term for term in terms)
-
-
-def _find_insertion(remark: Remark) -> str:
-    """An edit is widened to whole words, so its old words may stand on either side of the new."""
-    old, new = remark.dahulu, remark.kini
-    if new.startswith(old):
-        return new.removeprefix(old).strip(" ¶")
-    return new.removesuffix(old).strip(" ¶") if new.endswith(old) else ""
 
 
 def _is_quoted(quotation: str, text: str) -> bool:
