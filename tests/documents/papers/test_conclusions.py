@@ -69,7 +69,7 @@ def test_the_report_of_failure_names_its_cause(render: Render) -> None:
         ("tender", "bapp", "setelah usulan perubahan disetujui oleh Pejabat Pembuat Komitmen"),
         ("tender", "bapp", "Kerangka Acuan Kerja/spesifikasi teknis dan rancangan kontrak"),
         ("tender", "adendum", "Persetujuan Pejabat Pembuat Komitmen Nomor"),
-        ("tender-sanggah-adendum-lain", "bapp", "menyangkut ketentuan lain dalam dokumen pemilihan, yaitu selain"),
+        ("tender-sanggah-adendum-lain", "bapp", "adendum. Perubahan tersebut tidak menyangkut Harga Perkiraan"),
         ("tender-sanggah-adendum-lain", "adendum", "tidak memerlukan persetujuan Pejabat Pembuat Komitmen"),
         ("tender-tanpa-perubahan-pa", "bapp", "tidak mengakibatkan perubahan isi dokumen pemilihan"),
         ("tender", "laporan-hasil-pemilihan", "Dalam masa sanggah tidak ada sanggah dari peserta."),

@@ -12,6 +12,7 @@ from pbj_rules import Desk, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents import to_pdf
 from pbj_rules.inputs.places import with_values
+from tests.documents.cases import full_case
 from tests.documents.papers.samples import load_input, load_sample, open_office
 from tests.documents.reading_word import whole_text
 from tests.journeys.customised_office.office import read_profile, write_profile
@@ -196,6 +197,18 @@ def test_the_receipt_of_an_advance_has_no_number_of_its_own():
     assert "KUITANSI\nLampiran Berita Acara Pembayaran Uang Muka Nomor" in text
 
 
+def test_the_checklist_of_an_advance_names_its_own_minutes():
+    text = read(load_input("gedung-kahar"), "ba-uang-muka")
+    assert "(LS)\nLampiran Berita Acara Pembayaran Uang Muka Nomor" in text
+
+
+def test_a_value_after_a_colon_starts_with_a_capital_and_has_no_second_colon():
+    text = read(load_sample("spk-lengkap-barang"), "ba-hasil-langsung")
+    assert ":\nAdministrasi, teknis, harga, dan kualifikasi; semuanya memenuhi syarat\n" in text
+    assert "Kepatuhan Perpajakan\n:\nPatuh\n" in text
+    assert ":\nWaktu tidak terpenuhi\n" in read(load_sample("pembelian-lengkap-kuitansi"), "penilaian-katalog")
+
+
 def test_the_catalogue_assessment_cites_both_amendments():
     text = read(load_sample("katalog-lengkap-tanpa-hps"), "penilaian-katalog")
     assert "telah beberapa kali diubah, terakhir dengan Peraturan Presiden Nomor 46 Tahun 2025" in text
@@ -283,9 +296,10 @@ def test_a_tender_that_the_budget_user_rejected_cites_that_decision():
 
 
 @pytest.mark.parametrize("paper", ["bapp", "usulan-perubahan", "adendum"])
-def test_a_change_of_other_terms_says_other_than_what(paper):
+def test_a_change_of_other_terms_says_what_it_leaves_alone(paper):
     text = read(load_sample("pengadaan-lengkap-barang"), paper)
-    assert "yaitu selain Harga Perkiraan Sendiri, Kerangka Acuan Kerja/spesifikasi teknis, dan rancangan" in text
+    assert "tidak menyangkut Harga Perkiraan Sendiri, Kerangka Acuan Kerja/spesifikasi teknis, maupun rancangan" in text
+    assert "ketentuan lain dalam dokumen pemilihan" not in text
 
 
 def test_the_number_of_an_approval_follows_its_name():
@@ -308,11 +322,38 @@ def test_a_works_contract_spells_protection_one_way():
 
 @pytest.mark.parametrize(
     ("sample", "paper", "words"),
-    [("spk-lengkap-barang", "hps", "Harga pasar"), ("pengadaan-lengkap-barang", "bahp", "Batas akhir pemasukan")],
+    [
+        ("spk-lengkap-barang", "hps", "Harga pasar"),
+        ("pengadaan-lengkap-barang", "bahp", "Batas akhir pemasukan"),
+        ("swakelola-tipe-i-lengkap", "kak-swakelola", "Ahli gizi masyarakat."),
+        ("kembali-untuk-evaluasi-ulang", "keputusan-reviu-hasil", "Kapasitas alat pencampur"),
+        ("naskah-persetujuan-dan-sosialisasi", "laporan-kinerja.2", "Penyesuaian jadwal dalam RUP"),
+        ("naskah-perubahan-disetujui-ppk", "pengumuman-tender", "Memiliki izin usaha"),
+    ],
 )
 def test_a_single_item_has_no_number(sample, paper, words):
     paragraphs = docx.Document(io.BytesIO(render(load_sample(sample), paper).content)).paragraphs
     assert {item.style.name for item in paragraphs if item.text.startswith(words)} == {"Isi"}
+
+
+def test_a_single_cause_of_failure_is_named_in_the_sentence():
+    values = {"isian.ba-tender-gagal.sebab": [{"uraian": "harga naik"}]}
+    assert "dinyatakan gagal karena harga naik." in read(
+        full_case("tender-tanpa-perubahan-pa"), "ba-tender-gagal", values
+    )
+
+
+def test_a_single_further_cause_of_failure_is_named_in_the_sentence():
+    case, causes = load_sample("kuorum-gagal"), [{"uraian": "harga naik"}, {"uraian": "waktu habis"}]
+    assert "Selain itu, harga naik." in read(case, "ba-tender-gagal", {"isian.ba-tender-gagal.sebab_lain": causes[:1]})
+    text = read(case, "ba-tender-gagal", {"isian.ba-tender-gagal.sebab_lain": causes})
+    assert "Selain itu:\nharga naik;\nwaktu habis." in text
+
+
+@pytest.mark.parametrize("field", ["sebab", "sebab_lain"])
+def test_a_single_remark_on_a_failure_follows_its_label(field):
+    values = {"fakta.keputusan_pa": "tender-ulang", f"isian.ba-tender-gagal.{field}": [{"uraian": "harga naik"}]}
+    assert "Keterangan: harga naik." in read(load_sample("kembali-untuk-evaluasi-ulang"), "ba-tender-gagal", values)
 
 
 def test_a_single_bidder_is_named_in_the_sentence():
@@ -346,6 +387,26 @@ def test_a_handover_after_the_termination_does_not_hold_back_the_claim():
     case = with_values(load_sample("kontrak-diputus"), values)
     (paper,) = open_office().render(case, only=["surat-jaminan"], final=True)
     assert "Dasar Perikatan" in whole_text(paper.content)
+
+
+# ======== taxes
+
+
+def test_a_typed_rate_is_stated_without_a_clerk_or_a_source():
+    text = read(load_sample("pengadaan-lengkap-jalan"), "ba-pembayaran.1")
+    assert "PPh dihitung dengan tarif 2% atas Rp1.206.975.000,00.\n" in text
+
+
+def test_a_typed_tax_that_follows_no_rate_is_not_called_calculated():
+    values = {"isian.kuitansi.pph": 123000, "isian.kuitansi.alasan_pajak": "sebagian telah disetor"}
+    text = read(load_sample("pembelian-lengkap-kuitansi"), "kuitansi", values)
+    assert "PPh yang dipungut berjumlah Rp123.000,00.\nPajak ini berbeda" in text
+    assert not re.search("petugas|PPh dihitung", text)
+
+
+def test_an_exemption_that_staff_stated_cites_no_source():
+    values = {"isian.belanja.jenis": "barang lain yang bebas PPN"}
+    assert "Harga dihitung tanpa PPN.\n" in read(load_sample("pembelian-lengkap-kuitansi"), "kuitansi", values)
 
 
 # ======== long numbers and dates

@@ -28,7 +28,7 @@ def texts(render: Render, case: dict[str, Any]) -> dict[str, str]:
         ("tender", "usulan-perubahan", "adendum dilakukan dengan persetujuan Pejabat Pembuat Komitmen"),
         ("tender", "usulan-perubahan", "menyangkut Kerangka Acuan Kerja/spesifikasi teknis dan rancangan kontrak"),
         ("tender-sanggah-adendum-lain", "usulan-perubahan", "MATERI ADENDUM DOKUMEN PEMILIHAN"),
-        ("tender-sanggah-adendum-lain", "usulan-perubahan", "menyangkut ketentuan lain"),
+        ("tender-sanggah-adendum-lain", "usulan-perubahan", "tersebut tidak menyangkut Harga Perkiraan Sendiri"),
         ("tender", "ba-evaluasi", "berjumlah 3 (tiga) penawaran, memenuhi jumlah paling sedikit 3 (tiga) penawaran"),
         ("tender-perpanjangan", "ba-evaluasi", "berjumlah 2 (dua) penawaran sehingga dilakukan perpanjangan waktu"),
         ("tender", "bahp", "sehingga pemenang ditetapkan oleh Kelompok Kerja Pemilihan"),
