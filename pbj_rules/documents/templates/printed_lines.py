@@ -21,8 +21,16 @@ def join_printed(paragraphs: Iterable[Paragraph]) -> str:
 
 def is_replaced(lines: Sequence[str], old: str, new: str) -> bool:
     """Return whether some paragraphs have the new words of a passage, and its old ones only among those."""
-    has_new = all(has_passage(lines, line) for line in new.splitlines())
-    return has_new and (squeeze(old) in squeeze(new) or not has_passage(lines, old))
+    return _has_lines(lines, new) and (squeeze(old) in squeeze(new) or not has_passage(lines, old))
+
+
+def _has_lines(lines: Sequence[str], quoted: str) -> bool:
+    """Return whether the lines of a passage stand in paragraphs of their own, one after the other."""
+    wanted = [line for line in quoted.splitlines() if line.strip()]
+    for start in range(len(lines) - len(wanted) + 1):
+        if all(has_passage([lines[start + number]], line) for number, line in enumerate(wanted)):
+            return True
+    return False
 
 
 def has_passage(lines: Iterable[str], quoted: str) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from itertools import groupby
 from typing import Final
 
+from pbj_rules.documents.templates.body_words import VALUE_SIGN
 from pbj_rules.documents.templates.insertions import AFTER, AFTER_ROW, AFTER_TABLE, BEFORE, BEFORE_ROW, join_cells
 from pbj_rules.documents.templates.labels import ARTICLE, drop_list_number, read_label
 from pbj_rules.documents.templates.looks import NUMBERED, drop_numbering, hang_number
@@ -42,13 +43,24 @@ def _describe_addition(wording: Wording, lines: Sequence[Line], addition: Additi
         text = "\n".join(texts)
         neighbours = _list_neighbours(lines, addition)
     refusals = []
+    anchored = []
     for neighbour, side in neighbours:
+        is_under_header = side == AFTER_ROW and neighbour.place.row == 1
+        if anchored and is_under_header:
+            break
         above = [line for line in lines if line.start < neighbour.start]
         twins = sum(line.old.split() == neighbour.old.split() for line in above)
         try:
-            return wording.describe_insertion(neighbour.old, twins, side, text, looks)
+            change = wording.describe_insertion(neighbour.old, twins, side, text, looks)
         except NotChangeableError as refusal:
             refusals.append(refusal)
+            continue
+        # Any cell places a row. One with words of its own is also found in the contract that follows a draft.
+        if not addition.is_row or (change.jangkar is None and VALUE_SIGN not in change.semula):
+            return change
+        anchored.append(change)
+    if anchored:
+        return anchored[0]
     raise refusals[0] if refusals else NotChangeableError(_NO_NEIGHBOUR)
 
 
@@ -76,23 +88,19 @@ def _is_alike(neighbour: Line, added: Line) -> bool:
 
 
 def _list_row_neighbours(lines: Sequence[Line], addition: Addition) -> list[tuple[Line, str]]:
-    """Return a paragraph of the row above and of the row below. A first row is often a header, and no model."""
+    """Return the paragraphs of the row above and of the row below. A first row is often a header, and no model."""
     table = addition.lines[0].place.table
     above = [line for line in lines[: addition.position] if line.old and line.place.table == table]
     below = [line for line in lines[addition.position :] if line.old and line.place.table == table]
-    neighbours = []
-    if above:
-        neighbours.append((_find_longest(above, above[-1].place.row), AFTER_ROW))
-    if below:
-        neighbours.append((_find_longest(below, below[0].place.row), BEFORE_ROW))
-    if above and above[-1].place.row == 1:
-        neighbours.reverse()
-    return neighbours
+    after = [(line, AFTER_ROW) for line in _sort_row(above, above[-1].place.row)] if above else []
+    before = [(line, BEFORE_ROW) for line in _sort_row(below, below[0].place.row)] if below else []
+    return [*before, *after] if above and above[-1].place.row == 1 else [*after, *before]
 
 
-def _find_longest(lines: Sequence[Line], row: int) -> Line:
-    """A row's label may be renumbered, and its colon is like any other."""
-    return max((line for line in lines if line.place.row == row), key=lambda line: len(line.old))
+def _sort_row(lines: Sequence[Line], row: int) -> list[Line]:
+    """Return a row's paragraphs, the longest first: its label may be renumbered, and its colon is like any other."""
+    in_row = [line for line in lines if line.place.row == row]
+    return sorted(in_row, key=lambda line: -len(line.old))
 
 
 def _read_row(lines: Sequence[Line], addition: Addition) -> tuple[str, list[str]]:

@@ -124,14 +124,16 @@ def _skip_added_rows(old: list[Char], old_following: Place, new: list[Char], new
 
 
 def _merge_gap(old: list[Char], new: list[Char], editor: Revision | None) -> list[Char]:
-    """Merge what stands between two matched words. Spacing alone is no edit."""
-    if editor is None or not (join_old(old).strip() or join_old(new).strip()):
+    """Merge what stands between two matched words. Spacing alone is no edit, unless it splits or joins paragraphs."""
+    before, after = join_old(old), join_old(new)
+    is_regrouped = bool(before and after) and ("\n" in before) != ("\n" in after)
+    if editor is None or not (before.strip() or after.strip() or is_regrouped):
         return new
     end = _count_shared_spaces(old[::-1], new[::-1])
-    old, new, after = old[: len(old) - end], new[: len(new) - end], new[len(new) - end :]
+    old, new, tail = old[: len(old) - end], new[: len(new) - end], new[len(new) - end :]
     start = _count_shared_spaces(old, new)
     deleted = [one._replace(deleted=editor) for one in old[start:]]
-    return [*new[:start], *deleted, *(one._replace(inserted=one.inserted or editor) for one in new[start:]), *after]
+    return [*new[:start], *deleted, *(one._replace(inserted=one.inserted or editor) for one in new[start:]), *tail]
 
 
 def _count_shared_spaces(old: list[Char], new: list[Char]) -> int:
@@ -148,12 +150,22 @@ def _match_words(original: list[Char], chars: list[Char]) -> Iterator[tuple[_Wor
     old_keys, new_keys = ([tuple(word.key for word in line) for line in lines] for lines in (old, new))
     for _, a, b, c, d in _compare(old_keys, new_keys).get_opcodes():
         left, right = old[a:b], new[c:d]
-        if len(left) != len(right):
-            left, right = ([[word for line in lines for word in line]] for lines in (left, right))
-        for before, after in zip(left, right, strict=True):
-            matcher = _compare([word.key for word in before], [word.key for word in after])
-            for i, j, size in matcher.get_matching_blocks():
-                yield from zip(before[i : i + size], after[j : j + size], strict=True)
+        if len(left) == len(right):
+            for before, after in zip(left, right, strict=True):
+                yield from _pair_words(before, after)
+            continue
+        before, after = list(chain.from_iterable(left)), list(chain.from_iterable(right))
+        pairs = _pair_words(before, after)
+        if len(pairs) >= _RETYPED * min(len(before), len(after)):  # else they share only words such as "dan"
+            yield from pairs
+
+
+def _pair_words(old: list[_Word], new: list[_Word]) -> list[tuple[_Word, _Word]]:
+    matcher = _compare([word.key for word in old], [word.key for word in new])
+    pairs: list[tuple[_Word, _Word]] = []
+    for old_start, new_start, size in matcher.get_matching_blocks():
+        pairs += zip(old[old_start : old_start + size], new[new_start : new_start + size], strict=True)
+    return pairs
 
 
 def _drop_lone_rows(

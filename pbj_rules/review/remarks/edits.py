@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from typing import Final
@@ -22,6 +23,7 @@ __all__ = ["Bind", "list_edits"]
 Bind = Callable[[PrintedValue], PrintedValue]
 _MOVED_WORDS: Final = 3  # fewer are deleted here and inserted there by chance
 _CONTEXT_WORDS: Final = 10
+_PARAGRAPH_GAP: Final = re.compile(r"\S([^\S\n]*+\n\s*+)(?=\S)")
 
 
 def list_edits(story: Story, original: Original, bind: Bind) -> Iterator[Remark]:
@@ -116,6 +118,7 @@ def _find_spans(chars: list[Char], lines: Sequence[Line]) -> list[tuple[int, int
     glued |= {a for a, _ in values if a and chars[a - 1].inserted and text[a - 1] != "\n"}
     glued |= {b for _, b in values if b < len(chars) and chars[b].inserted and text[b] != "\n"}
     glued |= {at for line in lines if line.is_new for at in range(line.start + 1, line.end)}  # whoever typed in it
+    glued |= _list_beside_splits(chars, text)
     cuts = [at for at in range(len(chars) + 1) if at not in glued]
     spans: list[tuple[int, int]] = []
     previous: list[Char] = []
@@ -125,6 +128,17 @@ def _find_spans(chars: list[Char], lines: Sequence[Line]) -> list[tuple[int, int
             spans.append((spans.pop()[0] if is_joined else start, end))
             previous = piece
     return spans
+
+
+def _list_beside_splits(chars: list[Char], text: str) -> set[int]:
+    """Return the positions that tie a new end of a paragraph to the old words on both its sides."""
+    positions: set[int] = set()
+    for gap in _PARAGRAPH_GAP.finditer(text):
+        spaces, edges = chars[slice(*gap.span(1))], (chars[gap.start(1) - 1], chars[gap.end(1)])
+        is_split = "\n" in join_new(spaces) and "\n" not in join_old(spaces)
+        if is_split and not _list_revisions(edges):
+            positions.update(range(gap.start(1), gap.end(1) + 1))
+    return positions
 
 
 def _continues(before: list[Char], gap: str, after: list[Char]) -> bool:

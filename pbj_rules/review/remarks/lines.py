@@ -87,13 +87,19 @@ def _take_row(lines: Sequence[Line], row: str) -> Addition:
 
 
 def _list_new_paragraphs(lines: Sequence[Line], chars: Sequence[Char], positions: Sequence[int]) -> list[Addition]:
-    """Each deleted paragraph is replaced by a new one, and only the rest are additions."""
-    replacing = sum(lines[position].is_gone for position in positions)
+    """Each deleted paragraph is replaced by the new one beside it, and only the rest are additions."""
+    worded = [position for position in positions if lines[position].old or lines[position].new]
+    runs = [list(group) for _, group in groupby(worded, lambda position: lines[position].is_new)]
+    unreplaced = [sum(lines[position].is_gone for position in run) for run in runs]
     additions = []
-    for is_new, group in groupby(positions, lambda position: not lines[position].old):
-        run = [position for position in group if is_new and lines[position].new]
-        added = run[replacing:]
-        replacing = max(replacing - len(run), 0)
+    for number, run in enumerate(runs):
+        if not lines[run[0]].is_new:
+            continue
+        added = run[unreplaced[number - 1] :] if number else run
+        if number + 1 < len(runs):
+            replacing = min(unreplaced[number + 1], len(added))
+            unreplaced[number + 1] -= replacing
+            added = added[: len(added) - replacing]
         if added and _is_between_paragraphs(chars, lines[added[0]].start, lines[added[-1]].end):
             additions.append(Addition(tuple(lines[position] for position in added), added[0], is_row=False))
     return additions

@@ -311,6 +311,18 @@ def test_what_is_inserted_in_a_draft_contract_reaches_the_contract(desk):
     assert lines[lines.index("Bahasa Indonesia") + 1] == "Penyesuaian harga"
 
 
+@pytest.mark.parametrize("label", ["Jaminan pelaksanaan", "Berdasarkan"])
+@pytest.mark.usefixtures("tender")
+def test_a_row_reaches_the_contract_though_its_neighbour_reads_otherwise_there(desk, label):
+    desk.fill(1, "Staf", {"isian.rancangan-kontrak.diminta": True})
+    draft = download(desk, "rancangan-kontrak")
+    (cell,) = draft.document.element.xpath(f".//w:tc[normalize-space() = '{label}']")
+    cells = ["Bentuk", ":"][: len(cell.getparent().tc_lst) - 1]
+    accept_in_place(desk, draft.add_row(cell.p_lst[0], *cells, "Bank garansi", below=True))
+    lines = read_lines(desk, "kontrak")
+    assert label in lines[: lines.index("Bank garansi")][-5:]
+
+
 @pytest.mark.usefixtures("tender")
 def test_an_upload_names_the_papers_that_compute_by_an_edited_term(desk):
     draft = download(desk, "kontrak").enter("Penyedia berhak menerima pembayaran", "Denda paling tinggi lima persen.")

@@ -52,6 +52,22 @@ class WordDraft:
             paragraph.addprevious(added)
         return self
 
+    def split(self, words, word_count):
+        """Press Enter after some words of a paragraph."""
+        paragraph = self.find(words)
+        runs = [run for run in paragraph.findall(qn("w:r")) if run.find(qn("w:t")) is not None]
+        cut = len(" ".join(paragraph.text.split(" ")[:word_count])) + 1
+        following = self._write_like(paragraph, "")
+        for run in runs:
+            text = run.text
+            if cut < len(text):
+                following.append(copy.deepcopy(run))
+                following[-1].text, run.text = text[max(cut, 0) :], text[: max(cut, 0)]
+            cut -= len(text)
+        paragraph.addnext(following)
+        self._track_mark(paragraph, "ins")
+        return self
+
     def add_row(self, words, *texts, below=False):
         """Insert a row above or below that of a paragraph, and fill its first cells."""
         row = next(self.find(words).iterancestors(qn("w:tr")))
