@@ -13,7 +13,6 @@ from attrs import frozen
 from pbj_rules.documents.fields.payments import Payment
 from pbj_rules.engine.sanctions.names import normalize_name
 from pbj_rules.values.dates import drop_dates, find_date
-from pbj_rules.values.formatting import MONTHS
 from pbj_rules.values.names import fold_number
 from pbj_rules.values.npwp import parse_npwp
 from pbj_rules.values.text import normalize_text
@@ -21,11 +20,12 @@ from pbj_rules.values.text import normalize_text
 __all__ = ["Invoice", "identify_invoice"]
 
 _DATE_WORD: Final = re.compile(r"\b(?:tertanggal|tanggal|tgl)(?![a-z])\.?")
-_DAY_AND_MONTH: Final = re.compile(rf"[ ,(][0-9]{{1,2}} (?:{'|'.join(MONTHS).lower()})\W*$")
+_DAY_AND_WORD: Final = re.compile(r"[ ,(]([0-9]{1,2}[ -][a-z]+)\W*$")
 _BEFORE_NUMBER: Final = re.compile(r"^[a-z ]*? (?:nomor|nomer|no)[ .:]")  # as in "faktur penjualan no. 5"
 _WEEKDAY: Final = re.compile(r"\b(?:hari )?(?:senin|selasa|rabu|kamis|jum'?at|sabtu|minggu)\b")
 _HEADING_WORDS: Final = "nomor|nomer|no|nota|faktur|invoice|bon|kuitansi|tagihan|surat|pembelian|penjualan"
 _HEADING: Final = re.compile(rf"^\W*(?:(?:{_HEADING_WORDS})(?![a-z])\W*)+")
+_LEAP_YEAR: Final = 2024
 _YEAR: Final = re.compile(r"(?<![0-9])20[0-9]{2}(?![0-9])")
 
 
@@ -35,7 +35,7 @@ class Invoice:
 
     Attributes:
         supplier: The supplier's name as it is compared. ``npwp`` has 16 digits, or is empty.
-        number: The invoice's number as it is compared; empty if the paper cites none.
+        number: The readings of the invoice's number, with a space between them; empty if the paper cites none.
         years: The first and the last year that the invoice may be of.
         day: The day of the payment, and ``amount`` its gross amount; None if that is unknown.
     """
@@ -56,14 +56,15 @@ class Invoice:
         if not is_same_supplier:
             return False
         if self.number and other.number:
-            return self.number == other.number and not set(self.years).isdisjoint(other.years)
+            is_same_number = not set(self.number.split()).isdisjoint(other.number.split())
+            return is_same_number and not set(self.years).isdisjoint(other.years)
         return self.amount is not None and (self.day, self.amount) == (other.day, other.amount)
 
     def list_marks(self) -> list[str]:
         """Return texts of which two payments of one invoice share at least one, whoever the supplier is."""
         marks = []
-        if self.number:
-            marks += [f"{year} {self.number}" for year in dict.fromkeys(self.years)]
+        for reading in self.number.split():
+            marks += [f"{year} {reading}" for year in dict.fromkeys(self.years)]
         if self.amount is not None:
             marks.append(f"{self.day} {self.amount:.2f}")
         return marks
@@ -93,7 +94,7 @@ def _fold_invoice_number(cited: str) -> str:
     """Return the number in a text such as "Nota No. F-19 tanggal 3 Desember 2026"; empty if it has no digit."""
     head, *dated = _DATE_WORD.split(normalize_text(cited))
     for part in (head, *dated):
-        undated = _DAY_AND_MONTH.sub("", _WEEKDAY.sub(" ", drop_dates(f" {part}")))
+        undated = _drop_day_and_month(_WEEKDAY.sub(" ", drop_dates(f" {part}")))
         number = _fold_bare_number(undated)
         if not number and part is head and dated:  # a number may look like a date, if the date follows it
             number = _fold_bare_number(head)
@@ -102,9 +103,18 @@ def _fold_invoice_number(cited: str) -> str:
     return ""
 
 
+def _drop_day_and_month(text: str) -> str:
+    """Return a text without the date that ends it and has no year, such as "3 Des"."""
+    found = _DAY_AND_WORD.search(text)
+    is_date = found is not None and find_date(f"{found[1]} {_LEAP_YEAR}").day is not None
+    return text[: found.start()] if found and is_date else text
+
+
 def _fold_bare_number(text: str) -> str:
+    """A space between two figures may mean nothing, as in "77 81", or stand for a slash, as in "001 2026"."""
     bare = _HEADING.sub("", _BEFORE_NUMBER.sub("", text.strip()))
-    return fold_number("".join(bare.split()))
+    readings = (fold_number("".join(bare.split())), fold_number(bare))
+    return " ".join(dict.fromkeys(readings))
 
 
 def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:

@@ -142,6 +142,8 @@ def test_every_repeat_is_noticed_and_nothing_else(stored_desk, seed):
         "F-19 tanggal 3-Des-2026",
         "F-19 tgl 3 Desember",
         "F-19, 3 Desember",
+        "F-19, 3 Des",
+        "F-19 (3-Des.)",
         "F-19 tgl3/12/2026",
         "F-19 3/12/2026",
         "tanggal 3 Desember 2026 nomor F-19",
@@ -152,6 +154,13 @@ def test_every_repeat_is_noticed_and_nothing_else(stored_desk, seed):
 )
 def test_a_spelling_does_not_hide_an_invoice(cited):
     assert is_found(identify("F-19 tanggal 3 Desember 2026"), identify(cited, amount=500_000))
+
+
+@pytest.mark.parametrize(
+    ("first", "second"), [("INV/001/2026", "INV 001 2026"), ("FK 2026 0088", "FK-2026-0088"), ("77 81", "7781")]
+)
+def test_a_space_may_be_a_separator_or_nothing(first, second):
+    assert is_found(identify(first), identify(second, amount=500_000))
 
 
 @pytest.mark.parametrize(
