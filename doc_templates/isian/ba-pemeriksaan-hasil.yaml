@@ -47,6 +47,12 @@ turunan:
         satuan_tertulis: {satuan: {dari: volume_diterima}}
         satuan_dipesan: {satuan: {dari: volume_kontrak}}
         banyak_dipesan: {hitung: {tambah: [1], kali: [volume_kontrak], desimal: 12}}
+        banyak_diterima: {hitung: {tambah: [1], kali: [volume_diterima], desimal: 12}}
+        tak_terhitung:
+          tabel:
+            baris:
+              - {bila: {volume_diterima: {ada: ya}, banyak_diterima: {ada: tidak}, setara: {ada: tidak}, banyak_dipesan: {ada: ya}}, maka: 1}
+              - maka: 0
         satuan_lain:
           tabel:
             baris:

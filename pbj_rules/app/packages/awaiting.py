@@ -62,7 +62,8 @@ def _awaits_blanks(package: Package, finding: Pemeriksaan) -> bool:
         draft = drafts.get(find_paper(place) or PaperKey(""))
         if draft is None or not is_listed(place, "dihitung") or value_at(package.stored.file, place) is not None:
             continue
-        if index_place(place) not in map(index_place, draft.usulan):
+        is_typable = find_entry(package.office.templates.fields, place) is not None
+        if is_typable and index_place(place) not in map(index_place, draft.usulan):
             return True
     return False
 

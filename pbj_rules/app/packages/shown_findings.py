@@ -14,15 +14,23 @@ from pbj_rules.engine.result import Pemeriksaan
 
 
 def merge_findings(findings: Iterable[Pemeriksaan], terms: FindingTerms) -> list[Pemeriksaan]:
-    """Join the findings that say the same, and leave out the warnings that another check covers."""
+    """Join the findings that say the same, and leave out those that another check covers.
+
+    One that blocks is left out only while the other blocks too.
+    """
     merged: dict[tuple[str, str], Pemeriksaan] = {}
     for finding in findings:
         words = finding.id, finding.pesan
         merged[words] = _join_findings(merged[words], finding) if words in merged else finding
-    covered: set[str] = set()
-    for check, _ in merged:
-        covered.update(terms.covered.get(check, ()))
-    return [finding for finding in merged.values() if finding.tingkat == "salah" or finding.id not in covered]
+    causes = [finding for finding in merged.values() if finding.id in terms.covered]
+    shown = []
+    for finding in merged.values():
+        covering = [cause for cause in causes if finding.id in terms.covered[cause.id]]
+        if finding.tingkat == "salah":
+            covering = [cause for cause in covering if cause.tingkat == "salah" and cause.alasan is None]
+        if not covering:
+            shown.append(finding)
+    return shown
 
 
 def warns_of_day_off(package: Package, finding: Pemeriksaan, day: date | None) -> bool:

@@ -1,8 +1,10 @@
 """A page says each problem once, and nothing that its reader cannot act on."""
 
+import pytest
 from attrs import evolve
 from lxml import html
 
+from pbj_rules.app.packages.awaiting import list_due_findings
 from pbj_rules.app.packages.shown_findings import merge_findings
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.engine.result import Pemeriksaan
@@ -29,12 +31,30 @@ def test_a_late_delivery_is_said_once(client, desk):
         assert read_page(client, f"/paket/{package.id}{path}").count(" 5 hari") == 1, path
 
 
-def test_a_warning_that_an_office_made_an_error_is_never_covered():
+def test_a_covered_error_shows_once_its_cause_has_a_reason():
     terms = SHIPPED.definitions.findings
-    unfined = Pemeriksaan(id="pembayaran-tanpa-denda", tingkat="salah", pesan="Tanpa denda.", tempat=(), dasar=(), alasan=None)
-    late = evolve(unfined, id="terlambat-tanpa-denda", pesan="Terlambat.")
-    assert merge_findings([unfined, late], terms) == [unfined, late]
-    assert merge_findings([unfined, evolve(late, tingkat="periksa")], terms) == [unfined]
+    cause = Pemeriksaan("pembayaran-tanpa-denda", "salah", "Tanpa denda.", tempat=(), dasar=(), alasan=None)
+    explained, late = evolve(cause, alasan="Disepakati"), evolve(cause, id="terlambat-tanpa-denda", pesan="Terlambat.")
+    assert merge_findings([cause, late], terms) == [cause]
+    assert merge_findings([explained, late], terms) == [explained, late]
+    assert merge_findings([explained, evolve(late, tingkat="periksa")], terms) == [explained]
+
+
+@pytest.mark.parametrize(
+    ("received", "check"),
+    [
+        ("tiga puluh", "volume-diterima-tak-terhitung"),
+        ("36-38 unit", "volume-diterima-tak-terhitung"),
+        ("3 lusin", "volume-kurang-tetapi-sesuai"),
+        ("3 unit", "volume-kurang-tetapi-sesuai"),
+    ],
+)
+def test_an_odd_quantity_of_a_contract_is_said_once(client, desk, received, check):
+    values = {"isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima": received}
+    package = desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), values), WHO)
+    assert [finding.id for finding in list_due_findings(package) if finding.id != "pajak-belum-ditinjau"] == [check]
+    form = f"/paket/{package.id}/tahap?hanya=ba-pemeriksaan-hasil,bast,ba-pembayaran&periksa=1"
+    assert "Belum dapat diperiksa apakah volume" not in read_page(client, form)
 
 
 def test_an_absent_value_is_shown_as_no_proposal(client, desk):

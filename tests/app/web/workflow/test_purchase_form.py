@@ -154,6 +154,38 @@ def test_a_drafts_day_off_is_said_once_on_every_page(client):
         assert client.get(f"/paket/1{path}").text.count("Jumat, 25 Desember 2026, hari libur") == 1, path
 
 
+def test_an_untyped_order_is_proposed_no_later_than_the_handover(client, desk):
+    screen = fill_ink(client, "22/12/2026", "4200000", {"tanggal": ""})
+    assert list_reasons(screen) == []
+    assert "22 Desember 2026" in read_words(desk, screen.issue(), "nota-pesanan")
+
+
+def test_a_payment_before_the_handover_is_said_once(client, desk):
+    screen = fill_ink(client, "21/12/2026", "4200000", {"isian.bast-pembelian.tanggal": "23/12/2026"})
+    assert screen.text.count("mendahului") == 1
+    (reason,) = list_reasons(screen)
+    screen.issue({reason: "Dibayar di muka"})
+    assert read_last_payment(desk).bruto == 4_200_000
+
+
+def test_a_handover_before_the_order_is_refused_and_asks_nothing_else(client, desk):
+    screen = fill_ink(client, "21/12/2026", "4200000", {"isian.bast-pembelian.tanggal": "18/12/2026"})
+    assert screen.tree.get_element_by_id("hasil").text_content().count("mendahului") == 1
+    assert list_required(screen) == []
+    assert (screen.send("terbit").answer.status_code, desk.packages()) == (422, ())
+
+
+def test_a_negative_total_is_said_once_at_its_item(client):
+    screen = fill(client, "21/12/2026", row("Kertas", "-3 rim", "5.550"))
+    assert "kurang dari nol; periksa volumenya" in screen.text
+    assert "di luar batas" not in screen.text
+
+
+def test_a_negative_row_of_the_order_needs_no_reason(client):
+    screen = fill(client, "21/12/2026", row("Kertas", "10 rim", "55.500") | row("Potongan", "-1 paket", "36.000", 2))
+    assert list_reasons(screen) == []
+
+
 def test_the_receipt_prints_the_year_charged(client, desk):
     screen = fill_ink(client, "28/12/2026", "4200000", {"isian.kuitansi.tanggal": "4/1/2027"})
     screen.fill({YEAR_CHARGED: "2027"})
@@ -193,6 +225,7 @@ def test_quantities_are_dropped_when_all_arrived_after_all(client, desk):
 def test_an_impossible_quantity_is_not_paid_unasked(client, desk, text):
     screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: text, CABINETS: "2"}).send("terbit")
     assert (screen.answer.status_code, desk.packages()) == (422, ())
+    assert "Belum dapat diperiksa" not in screen.text
 
 
 @pytest.mark.parametrize("text", ["- 3", "\u20133"])
