@@ -235,7 +235,18 @@ turunan:
   tanpa_denda_semula: {pakai: {yang_ada: [sebelumnya.adendum_kontrak.tanpa_denda_sampai, kontrak.selesai]}}
   tanpa_denda_sampai: {tanggal: {sesudah: tanpa_denda_semula, hari: hari_tanpa_denda}}
   jaminan_pelaksanaan: {saring: {dari: jaminan_tercatat, kolom: jenis, sama: [pelaksanaan]}}
-  jaminan_awal: {ambil: {dari: baris_pelaksanaan, kolom: selesai}}
+  masa_dinilai:
+    setiap:
+      dari: baris_pelaksanaan
+      turunan: {terlalu_pendek: {tabel: {baris: [{bila: {selesai: {ada: ya, sebelum: selesai_baru}}, maka: 1}]}}}
+  jaminan_pendek: {saring: {dari: masa_dinilai, kolom: terlalu_pendek, ada: true}}
+  akhir_pendek: {ambil: {dari: jaminan_pendek, kolom: selesai, ke: 1}}
+  akhir_terakhir: {ambil: {dari: baris_pelaksanaan, kolom: selesai}}
+  jaminan_awal: # jaminan tambahan tidak memperpanjang jaminan yang ditambahnya
+    tabel:
+      baris:
+        - {bila: {baris_pelaksanaan.sifat: {ada: ya, sama: [tambahan]}, akhir_pendek: {ada: ya}}, maka: "{akhir_pendek}"}
+        - maka: "{akhir_terakhir}"
   berjaminan: {saring: {dari: sebelumnya.adendum_kontrak, kolom: jaminan_baru, ada: true}} # kontrak boleh tanpa jaminan
   jaminan_lebih_lama: {tabel: {baris: [{bila: {jaminan_awal: {ada: ya, sejak: berjaminan.jaminan_baru}}, maka: "{jaminan_awal}"}]}}
   # Yang baru diminta adendum terdahulu belum dipegang: ia hanya menjadi titik tolak bila jaminannya perlu diperpanjang lagi.

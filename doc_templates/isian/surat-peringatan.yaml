@@ -19,7 +19,8 @@ isian:
   capaian: {judul: kemajuan pada akhir masa uji coba, tipe: bilangan, wajib: false}
 turunan:
   ketentuan: {sertakan: ketentuan-kontrak}
-  ke: {hitung: {tambah: [naskah_ke]}}
+  ke_berikut: {hitung: {tambah: [sebelumnya.surat_peringatan.ke, 1]}} # peringatan pertama dapat ditulis di luar program
+  ke: {tabel: {baris: [{bila: {ke_berikut: {ada: ya, di_atas: naskah_ke}}, maka: "{ke_berikut}"}, {maka: "{naskah_ke}"}]}}
   urutan: {menurut: {nilai: ke, isi: {"1": pertama, "2": kedua, "3": ketiga}, lain: berikutnya}}
   terakhir: {menurut: {nilai: ke, sejak: {"3": terakhir}}}
   rencana: {pakai: {yang_ada: [sebelumnya.ba_pemeriksaan_termin.rencana]}}
@@ -31,7 +32,8 @@ turunan:
   tanggal_lalu: {tabel: {baris: [{bila: {sebelumnya.surat_peringatan.tanggal: {ada: ya}}, maka: "{sebelumnya.surat_peringatan.tanggal}"}]}}
   # Templat hanya mencetak nomor yang sudah utuh (`is string`), supaya nomor yang belum diberikan tidak menjadi tempat kosong.
   nomor_lalu: {tabel: {baris: [{bila: {sebelumnya.surat_peringatan.nomor: {ada: ya}}, maka: "Nomor {sebelumnya.surat_peringatan.nomor}"}]}}
-  urutan_lalu: {menurut: {nilai: ke, isi: {"2": pertama, "3": kedua, "4": ketiga}, lain: sebelumnya}}
+  ke_lalu: {tabel: {baris: [{bila: {sebelumnya.surat_peringatan.ke: {ada: ya}}, maka: "{sebelumnya.surat_peringatan.ke}"}, {maka: 0}]}}
+  urutan_lalu: {menurut: {nilai: ke_lalu, isi: {"1": pertama, "2": kedua, "3": ketiga}, lain: sebelumnya}}
   sasaran_lalu:
     tabel:
       baris:

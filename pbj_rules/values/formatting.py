@@ -75,6 +75,7 @@ MONTHS: Final = (
 )  # fmt: skip
 _HOUR: Final = re.compile(r"(?<![0-9])(?<![0-9][.:])[0-9]{1,2}(?:[.:][0-9]{2}){1,2}(?![.:]?[0-9])")  # not 12.03.2020
 _WHOLE_HOUR: Final = re.compile(r"(?:^|pukul |jam )[0-9]{1,2}(?: pagi| siang| sore| malam)?$", re.IGNORECASE)
+_HOUR_WORD: Final = re.compile(r"^(?:pukul|pkl\.?|jam) ?(?=[0-9])", re.IGNORECASE)
 _NAMED_ZONE: Final = re.compile(r"(?<![a-z])(?:WIB|WITA?|UTC|GMT|waktu Indonesia)\b", re.IGNORECASE)
 _LOCAL_TIME: Final = re.compile("waktu setempat", re.IGNORECASE)
 _SIGNS: Final = str.maketrans(",.", ".,")
@@ -267,7 +268,7 @@ def jam(text: str, zone: str | None = None) -> str:
     >>> [jam(text, "WITA") for text in ("09.00-11.00", "10.00 waktu setempat", "9.00 sampai selesai", "08.00 WIB")]
     ['09.00-11.00 WITA', '10.00 WITA', '9.00 WITA sampai selesai', '08.00 WIB']
     """
-    text = str(text)
+    text = _HOUR_WORD.sub("", str(text))  # the paper has its own "pukul"
     if not zone or _NAMED_ZONE.search(text):
         return text
     if _LOCAL_TIME.search(text):

@@ -330,6 +330,7 @@ def test_sen_take_the_place_of_a_whole_amounts_ending() -> None:
         ("10", "10 WITA"),
         ("09.00-11.00", "09.00-11.00 WITA"),
         ("12.03.2020", "12.03.2020"),
+        ("Pukul 09.00", "09.00 WITA"),
         ("5 Mei 2020", "5 Mei 2020"),
         ("5 Mei 2020 pukul 10", "5 Mei 2020 pukul 10 WITA"),
         ("10.00, tanggal 12.03.2020", "10.00 WITA, tanggal 12.03.2020"),

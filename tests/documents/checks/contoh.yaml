@@ -479,6 +479,12 @@
 - pemeriksaan: volume-kurang-tetapi-sesuai
   salah: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].hasil_periksa[1].volume_diterima': 2 unit}}
   boleh: {kasus: konsultansi, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': masing-masing 7 eksemplar}, karena: lebih banyak daripada kontrak}
+- pemeriksaan: volume-diterima-tak-terhitung
+  salah: {kasus: barang, ubah: {'isian.ba-pemeriksaan-hasil[2].hasil_periksa[1].volume_diterima': dua unit}}
+  boleh: {kasus: konsultansi, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima': masing-masing 7 eksemplar}, karena: angkanya satu}
+- pemeriksaan: daftar-harga-kosong
+  salah: {kasus: barang, ubah: {isian.hps.rincian: []}}
+  boleh: {kasus: barang, hapus: [isian.hps.rincian], karena: rincian yang belum diisi ditanyakan naskahnya}
 - pemeriksaan: cacat-tetapi-sesuai
   salah: {kasus: konsultansi, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].cacat': Halaman 12 sampai 20 hilang}}
   boleh: {kasus: konsultansi, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].mutu': Isi sesuai; sampul diganti warna lain}, karena: catatan mutu bukan cacat}

@@ -68,6 +68,14 @@ def test_an_extension_that_was_received_is_held():
     assert "dari 30 September 2026 menjadi sekurang-kurangnya 30 Oktober 2026" in read(case, "adendum-kontrak.2")
 
 
+def test_a_top_up_does_not_extend_the_guarantee_that_it_adds_to():
+    case = with_values(load_input("gedung-kahar"), {"isian.kontrak.jaminan[1].selesai": "2026-09-20"})
+    bonds = case["isian"]["kontrak"]["jaminan"]
+    top_up = {"sifat": "tambahan", "nomor": "JP-2", "nilai": 1_000_000, "mulai": "2026-06-15", "selesai": "2026-12-31"}
+    bonds.append(bonds[0] | top_up)
+    assert "dari 20 September 2026 menjadi sekurang-kurangnya 27 September 2026" in read(case, "adendum-kontrak.1")
+
+
 def test_the_parties_may_agree_on_an_extension_that_is_not_needed():
     agreed = {"isian.adendum-kontrak[2].jaminan_baru": "2027-01-31"}
     text = read(load_input("gedung-kahar"), "adendum-kontrak.2", agreed)
@@ -82,6 +90,12 @@ def test_the_bid_deadline_has_its_zone():
     assert "sampai 10.00 WITA" in read(case, "pengumuman-tender")
     assert "pukul 09.00-11.00 WITA, " in read(case, "bapp")
     assert "pukul 10.00 WITA." in read(load_sample("pengadaan-lengkap-barang"), "bahp")
+
+
+def test_an_addendums_new_deadline_has_its_zone():
+    row = {"tahapan": "Pemasukan penawaran", "semula": "28 Juli 2020", "menjadi": "30 Juli 2020 pukul 12.00"}
+    text = read(load_sample("tender-yang-diketik"), "adendum", {"isian.adendum.perubahan_jadwal": [row]})
+    assert "28 Juli 2020\n30 Juli 2020 pukul 12.00 WITA" in text
 
 
 def test_an_office_without_a_zone_prints_hours_as_typed(folder):
@@ -123,6 +137,15 @@ def test_a_warning_cites_the_one_before_and_its_missed_target():
         "kemajuan 30% paling lambat tanggal 29 Juni 2026. Sasaran itu tidak tercapai."
     ) in read(case, "surat-peringatan.2")
     assert "peringatan kedua dengan surat tanggal 30 Juni 2026" in read(case, "surat-peringatan.3")
+
+
+def test_warnings_count_on_from_a_typed_ordinal():
+    case = load_input("gedung-putus")
+    second, third = case["isian"]["surat-peringatan"][1:]
+    case["isian"]["surat-peringatan"] = [second | {"ke": 2}, {name: third[name] for name in third if name != "ke"}]
+    text = read(case, "surat-peringatan.2")
+    assert "Surat Peringatan Ketiga" in text
+    assert "telah diberi peringatan kedua" in text
 
 
 def test_a_target_that_may_have_been_met_is_not_called_missed():
@@ -429,3 +452,24 @@ def test_a_long_number_under_a_title_keeps_its_year_whole(start):
 def test_the_list_of_prepared_documents_keeps_a_date_on_one_line():
     paper = render(load_sample("spk-lengkap-barang"), "dok-persiapan-pengadaan")
     assert not re.search(r"Oktober(?! 2026)", read_page(paper))
+
+
+def list_findings(values):
+    return {finding.id for finding in open_office().check(with_values(load_sample("tender-yang-diketik"), values))}
+
+
+def test_officials_without_a_nip_are_told_apart_by_name():
+    members = [{"nama": f"Anggota {letter}", "nip": "-", "jabatan": "Anggota", "sertifikat": "S-1"} for letter in "ABC"]
+    assert "ppk-anggota-pokja" not in list_findings({"pejabat.pa": SIGNER, "pejabat.pokja": members})
+    member = SIGNER | {"nama": "Anggota B"}
+    assert "ppk-anggota-pokja" in list_findings({"pejabat.pa": member, "pejabat.pokja": members})
+
+
+@pytest.mark.parametrize("table", ["isian.hps.rincian", "isian.kontrak.barang"])
+def test_a_price_list_without_items_is_a_finding(table):
+    assert "daftar-harga-kosong" not in list_findings({})
+    assert "daftar-harga-kosong" not in list_findings({table: None})
+    case = load_sample("tender-yang-diketik")
+    _, paper, name = table.split(".")
+    case["isian"][paper][name] = []
+    assert "daftar-harga-kosong" in {finding.id for finding in open_office().check(case)}
