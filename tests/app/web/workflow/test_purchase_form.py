@@ -154,10 +154,11 @@ def test_a_drafts_day_off_is_said_once_on_every_page(client):
         assert client.get(f"/paket/1{path}").text.count("Jumat, 25 Desember 2026, hari libur") == 1, path
 
 
-def test_an_untyped_order_is_proposed_no_later_than_the_handover(client, desk):
-    screen = fill_ink(client, "22/12/2026", "4200000", {"tanggal": ""})
+@pytest.mark.parametrize("day", ["22 Desember 2026", "25 Desember 2026"])
+def test_an_untyped_order_is_proposed_no_later_than_the_handover(client, desk, day):
+    screen = fill_ink(client, day, "4200000", {"tanggal": ""})
     assert list_reasons(screen) == []
-    assert "22 Desember 2026" in read_words(desk, screen.issue(), "nota-pesanan")
+    assert day in read_words(desk, screen.issue(), "nota-pesanan")
 
 
 def test_a_payment_before_the_handover_is_said_once(client, desk):
