@@ -71,7 +71,7 @@ def test_a_short_delivery_is_certified_and_paid_as_received(desk):
 
 
 def test_a_shortage_is_said_once(desk):
-    story = Story(desk, contract("Pengadaan Meja Rapat", [("Meja", 40, 2_220_000)], SHORT))
+    story = Story(desk, contract("Pengadaan Meja Pustaka", [("Meja", 40, 2_220_000)], SHORT))
     story.issue(story.hand_over("2026-09-02", 35))
     story.add("ba-pembayaran", "2026-09-04")
     package = desk.package(story.id)

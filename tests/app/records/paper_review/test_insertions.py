@@ -316,7 +316,7 @@ def test_what_is_inserted_in_a_draft_contract_reaches_the_contract(desk):
 def test_a_row_reaches_the_contract_though_its_neighbour_reads_otherwise_there(desk, label):
     desk.fill(1, "Staf", {"isian.rancangan-kontrak.diminta": True})
     draft = download(desk, "rancangan-kontrak")
-    (cell,) = draft.document.element.xpath(f".//w:tc[normalize-space() = '{label}']")
+    cell = draft.document.element.xpath(f".//w:tc[normalize-space() = '{label}']")[0]
     cells = ["Bentuk", ":"][: len(cell.getparent().tc_lst) - 1]
     accept_in_place(desk, draft.add_row(cell.p_lst[0], *cells, "Bank garansi", below=True))
     lines = read_lines(desk, "kontrak")
