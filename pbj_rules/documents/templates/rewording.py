@@ -280,6 +280,8 @@ class Wording:
             return is_replaced(list_lines_of(self.paragraphs), change.semula, change.menjadi or "")
         if not change.menjadi:
             return not paragraph.text
+        if _squeeze(change.menjadi) == _squeeze(change.semula):  # a split, and its words are still in one paragraph
+            return False
         following = list_lines_of(self.paragraphs[self.paragraphs.index(paragraph) :])
         return is_replaced(following[: len(change.menjadi.splitlines())], change.semula, change.menjadi)
 
@@ -431,15 +433,18 @@ def _hide_values(text: str, words: Sequence[Piece]) -> str:
     for word in words:
         tokens = _split_tokens(word.text)
         if word.is_value:
-            spans.append((len(old), len(old) + len(tokens)))
+            spans.append((len(old), len(old) + len(tokens), word.text))
         old += tokens
     new = [token for token in WORD.finditer(text) if not token[0].isspace()]
     kept = SequenceMatcher(None, old, [token[0] for token in new], autojunk=False).get_matching_blocks()
-    for start, end in reversed(spans):
+    for start, end, value in reversed(spans):
         shift = next((block.b - block.a for block in kept if block.a <= start < end <= block.a + block.size), None)
         if shift is None:
             raise ValueEditError(_VALUE)
-        text = text[: new[start + shift].start()] + VALUE_SIGN + text[new[end + shift - 1].end() :]
+        first, last = new[start + shift].start(), new[end + shift - 1].end()
+        if "\n" in text[first:last] and "\n" not in value:
+            raise ValueEditError(_VALUE)
+        text = text[:first] + VALUE_SIGN + text[last:]
     return text
 
 

@@ -43,7 +43,7 @@ def _describe_addition(wording: Wording, lines: Sequence[Line], addition: Additi
         text = "\n".join(texts)
         neighbours = _list_neighbours(lines, addition)
     refusals = []
-    anchored = []
+    anchored: list[Rewording] = []
     for neighbour, side in neighbours:
         is_under_header = side == AFTER_ROW and neighbour.place.row == 1
         if anchored and is_under_header:

@@ -97,7 +97,7 @@ def _align(chars: list[Char], original: list[Char], editor: Revision | None) -> 
         if rows_end:
             merged += [new_gap[0], *_merge_gap([], new_gap[1:rows_end], editor)]
             old_gap, new_gap = old_gap[1:], new_gap[rows_end:]
-        merged += _merge_gap(old_gap, new_gap, editor)
+        merged += _merge_by_paragraph(old_gap, new_gap, editor)
         sources = {at: original[source] for at, source in zip(new.at, old.at, strict=True)}
         old_end, new_end = old.at[-1] + 1, new.at[-1] + 1
         for at in range(new.at[0], new_end):
@@ -121,6 +121,18 @@ def _skip_added_rows(old: list[Char], old_following: Place, new: list[Char], new
     rows = [char.place.table_row for char in new]
     start = rows.index(new_following.table_row) if new_following.table_row in rows else 0
     return start if join_old(new[:start]).strip() else 0
+
+
+def _merge_by_paragraph(old: list[Char], new: list[Char], editor: Revision | None) -> list[Char]:
+    """Merge the end of the paragraph above, and the beginning of the one below, apart from what lies between."""
+    old_ends = [at for at, char in enumerate(old) if char.text == "\n"]
+    new_ends = [at for at, char in enumerate(new) if char.text == "\n" and not char.inserted]
+    if not old_ends or not new_ends:
+        return _merge_gap(old, new, editor)
+    above = _merge_gap(old[: old_ends[0]], new[: new_ends[0]], editor)
+    between = _merge_gap(old[old_ends[0] : old_ends[-1] + 1], new[new_ends[0] : new_ends[-1] + 1], editor)
+    below = _merge_gap(old[old_ends[-1] + 1 :], new[new_ends[-1] + 1 :], editor)
+    return [*above, *between, *below]
 
 
 def _merge_gap(old: list[Char], new: list[Char], editor: Revision | None) -> list[Char]:
@@ -153,11 +165,19 @@ def _match_words(original: list[Char], chars: list[Char]) -> Iterator[tuple[_Wor
         if len(left) == len(right):
             for before, after in zip(left, right, strict=True):
                 yield from _pair_words(before, after)
-            continue
-        before, after = list(chain.from_iterable(left)), list(chain.from_iterable(right))
-        pairs = _pair_words(before, after)
-        if len(pairs) >= _RETYPED * min(len(before), len(after)):  # else they share only words such as "dan"
-            yield from pairs
+        else:
+            yield from _pair_across_paragraphs(left, right)
+
+
+def _pair_across_paragraphs(old: list[list[_Word]], new: list[list[_Word]]) -> Iterator[tuple[_Word, _Word]]:
+    """Match words between paragraphs of which one is mostly in the other. Others share only "dan" or a full stop."""
+    old_line = {word.at[0]: number for number, line in enumerate(old) for word in line}
+    new_line = {word.at[0]: number for number, line in enumerate(new) for word in line}
+    pairs = _pair_words(list(chain.from_iterable(old)), list(chain.from_iterable(new)))
+    for (source, target), group in groupby(pairs, lambda pair: (old_line[pair[0].at[0]], new_line[pair[1].at[0]])):
+        shared = list(group)
+        if len(shared) >= _RETYPED * min(len(old[source]), len(new[target])):
+            yield from shared
 
 
 def _pair_words(old: list[_Word], new: list[_Word]) -> list[tuple[_Word, _Word]]:

@@ -18,6 +18,7 @@ from pbj_rules.review.remarks.originals import Original
 from pbj_rules.review.remarks.stories import Char, find_added_words, join_new, join_old
 
 _FEWEST_WORDS: Final = 4  # fewer may stand anywhere by chance
+_JOINED: Final = "dua paragraf tidak dapat digabung; ubah kata-katanya di setiap paragraf"
 _OUTSIDE_BODY: Final = "kepala dan kaki halaman diubah pada isiannya atau di halaman Templat"
 
 
@@ -86,6 +87,9 @@ def _split_edit(before: str, old: str, after: str, new: str) -> Iterator[tuple[s
     """Yield the arguments of `Wording.describe_edit` for each paragraph that an edit touches."""
     *above, lead = before.split("\n")
     old_lines = old.split("\n")
+    has_words_around = bool(lead.strip() and after.partition("\n")[0].strip())
+    if has_words_around and len(old_lines) > 1 and "\n" not in new:
+        raise NotChangeableError(_JOINED)
     new_lines = [line for line in new.split("\n") if line.strip()]
     if len(new_lines) != sum(bool(line.strip()) for line in old_lines):  # else each replaces its own
         new_lines = [new]
@@ -112,6 +116,10 @@ def is_made(remark: Remark, original: Original) -> bool:
 
 def is_applied(remark: Remark, original: Original) -> bool:
     """Return whether a paper now reads as an edit wanted it."""
+    lines = [line for story in original.stories for line in join_old(story.chars).split("\n")]
+    is_split = "¶" in remark.kini and _fold(remark.dahulu) == _fold(remark.kini)
+    if is_split and not remark.ubah_kata:
+        return not has_passage(lines, remark.dahulu)
     printed = [value for value in original.values if remark.usulan and value.source.tempat == remark.sumber[0].tempat]
     if any(value.typed.split() == remark.usulan.split() for value in printed):
         return True
@@ -122,12 +130,13 @@ def is_applied(remark: Remark, original: Original) -> bool:
         return True
     if remark.ubah_kata and original.wording and (remark.adds_clause or not remark.usulan):
         return is_reworded(remark, original)
-    lines = [line for story in original.stories for line in join_old(story.chars).split("\n")]
     if remark.kerangka and not remark.kini and has_passage(lines, remark.kerangka):
         return False
     if insertion := find_added_words(remark.dahulu, remark.kini).strip(" ¶"):
         is_unchanged = len(insertion.split()) < _FEWEST_WORDS and _is_quoted(remark.kutipan, text)
         return _fold(insertion) in text and not is_unchanged
+    if len(remark.dahulu.split()) >= _FEWEST_WORDS and _fold(remark.dahulu) in text:
+        return _fold(remark.dahulu) in _fold(remark.kini) and _fold(remark.kini) in text
     return _fold(remark.kini) in text and not _is_quoted(remark.kutipan, text)
 
 

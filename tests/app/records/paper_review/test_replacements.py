@@ -7,6 +7,7 @@ from docx.oxml.ns import qn
 
 from tests.app.records.paper_review.typing_in_word import WordDraft, list_paragraphs
 from tests.support.staff import load_tender
+from tests.support.trials import subset
 
 SENTENCES = (
     "Suku cadang tersedia selama lima tahun.",
@@ -91,12 +92,44 @@ def edit_at_random(draft, seed):
         draft.enter(paragraph, *others[cut:]).strike(paragraph)
 
 
-@pytest.mark.parametrize("seed", [*range(4), *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(4, 120))])
+@pytest.mark.parametrize("seed", subset(range(120), [0, 1, 2, 32]))
 def test_any_such_edit_prints_as_typed_or_says_why_not(desk, seed):
     desk.begin(load_tender(), "Staf")
     paper = ("kontrak", "sppbj", "kontrak", "bahp", "kontrak")[seed % 5]
     for point in edit_and_accept(desk, paper, lambda draft: edit_at_random(draft, seed), is_tracked=seed % 2 == 0):
         assert point.remark.keterangan or point.remark.usulan or point.remark.teks
+
+
+def edit_neighbours(draft, seed):
+    """Edit up to three paragraphs that follow each other, also in tables."""
+    random = Random(seed)
+    body = draft.document.element.body
+    paragraphs = [paragraph for paragraph in body.iter(qn("w:p")) if len(paragraph.text.split()) > 4]
+    first = random.randrange(len(paragraphs))
+    chosen = paragraphs[first : first + random.randint(1, 3)]
+    for paragraph, sentence in zip(chosen, random.sample(SENTENCES, 3), strict=False):
+        kind = random.choice(("enter", "above", "strike", "retype", "split", "extend", "replace"))
+        if kind == "enter":
+            draft.enter(paragraph, sentence)
+        elif kind == "above":
+            draft.type_above(paragraph, sentence)
+        elif kind == "strike":
+            draft.strike(paragraph)
+        elif kind == "retype":
+            draft.retype(paragraph, sentence)
+        elif kind == "split":
+            draft.split(paragraph, 2)
+        elif kind == "extend":
+            draft.enter(paragraph, sentence).extend(paragraph, " dengan segera")
+        else:
+            draft.type_above(paragraph, sentence, f"Lain lagi {sentence}").strike(paragraph)
+
+
+@pytest.mark.parametrize("seed", subset(range(420), [65, 75, 127, 145, 152, 386]))
+def test_edits_of_neighbours_stay_apart(desk, seed):
+    desk.begin(load_tender(), "Staf")
+    paper = ("kontrak", "sk-pokja", "sppbj", "bahp", "kontrak")[seed % 5]
+    edit_and_accept(desk, paper, lambda draft: edit_neighbours(draft, seed), is_tracked=seed % 2 == 0)
 
 
 def test_joining_two_paragraphs_is_noted_but_not_applied(desk):
@@ -109,3 +142,14 @@ def test_joining_two_paragraphs_is_noted_but_not_applied(desk):
     first.getparent().remove(first)
     (point,) = accept_all(desk, "kontrak", draft)
     assert "batas alinea" in point.remark.teks
+
+
+def test_words_deleted_across_two_paragraphs_are_refused(desk):
+    desk.begin(load_tender(), "Staf")
+    draft = WordDraft(desk.download(1, "kontrak", draft=True), is_tracked=False)
+    second = draft.find(SPARE_PARTS)
+    first = second.getprevious()
+    kept = first.text.rsplit(" ", 2)[0] + " " + second.text.split(" ", 3)[3]
+    draft.retype(first, kept).strike(second)
+    (point,) = accept_all(desk, "kontrak", draft)
+    assert "tidak dapat digabung" in point.remark.keterangan

@@ -87,6 +87,11 @@ class WordDraft:
         paragraph.append(self._write_run(text))
         return self
 
+    def extend(self, words, text):
+        """Type at the end of a paragraph."""
+        self.find(words).append(self._write_run(text))
+        return self
+
     def strike(self, *all_words):
         """Delete whole paragraphs."""
         for paragraph in [self.find(words) for words in all_words]:
