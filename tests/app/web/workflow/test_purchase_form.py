@@ -161,6 +161,11 @@ def test_an_untyped_order_is_proposed_no_later_than_the_handover(client, desk, d
     assert day in read_words(desk, screen.issue(), "nota-pesanan")
 
 
+def test_an_untyped_order_does_not_follow_a_payment_of_the_wrong_year(client):
+    screen = fill_ink(client, "21/12/2026", "4200000", {"tanggal": "", "isian.kuitansi.tanggal": "21/12/2025"})
+    assert "Tanggal dibayar mendahului tanggal pesanan" in screen.text
+
+
 def test_a_payment_before_the_handover_is_said_once(client, desk):
     screen = fill_ink(client, "21/12/2026", "4200000", {"isian.bast-pembelian.tanggal": "23/12/2026"})
     assert screen.text.count("mendahului") == 1
