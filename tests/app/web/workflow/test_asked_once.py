@@ -105,7 +105,7 @@ def test_answers_about_goods_are_kept_for_the_same_goods_only(desk, program):
     assert FIRST["paket.kode_rekening"] not in screen.answer.text
     assert not screen.fields.get(catalogue)
     assert screen.send("terbit").answer.status_code == 422
-    number = Screen(program).fill(unanswered | paper).issue()
+    number = Screen(program).fill(unanswered | row("Kertas HVS", "12 rim", "55.500")).issue()
     assert FIRST["paket.kode_rekening"] in read_words(desk, number, "kuitansi")
 
 

@@ -33,8 +33,8 @@ def begin(desk, name):
 def test_a_rank_is_typed_once_for_each_person(desk):
     change_ppk(desk)
     client = connect(desk)
-    Screen(client).fill(FIRST).fill({RANK: "Penata Rekaan"}).issue()
-    number = Screen(client).fill(FIRST).issue()
+    Screen(client).fill(FIRST | {"isian.kuitansi.bukti_pembelian": "N-1"}).fill({RANK: "Penata Rekaan"}).issue()
+    number = Screen(client).fill(FIRST | {"isian.kuitansi.bukti_pembelian": "N-2"}).issue()
     assert "Penata Rekaan" in read_words(desk, number, "bast-pembelian")
     laptop = begin(desk, "Laptop").typed
     assert not laptop.pejabat

@@ -156,7 +156,7 @@ def test_a_cancelled_receipt_adds_up_if_it_was_paid(desk, program, paid):
 def test_the_purchase_screen_warns_before_the_second_receipt_is_issued(program):
     typed = FIRST | {"tempelan": ""} | row("Kertas", "1 dus", "2.100.000")
     Screen(program).fill(typed).issue()
-    screen = Screen(program).fill(typed | {"paket.nama": "Kertas lagi"})
+    screen = Screen(program).fill(typed | {"paket.nama": "Kertas lagi"} | row("Kertas", "1 dus", "2.000.000"))
     assert SPLIT in screen.text
     screen.issue()
 
