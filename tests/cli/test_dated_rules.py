@@ -48,7 +48,7 @@ def test_run_names_unread_files(tmp_path, capsys):
 
 @pytest.mark.lama
 def test_check_names_conflicts_and_fails_on_a_missaved_file(tmp_path, capsys, monkeypatch):
-    monkeypatch.setattr("pbj_rules.audit.checking.offices.check_templates", lambda _: [])  # slow, and not the subject
+    monkeypatch.setattr("pbj_rules.audit.checking.offices.check_some", lambda *_: [])  # slow, and not the subject
     monkeypatch.setenv("PBJ_EVALUATOR", "plain")
     open_office(tmp_path, parameter=QUORUM)
     (tmp_path / "aturan/pemeriksaan.yaml.txt").touch()

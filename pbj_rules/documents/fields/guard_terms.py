@@ -57,6 +57,7 @@ class Precedence:
     name: str = key(Text(), name="tanggal")
     papers: tuple[str, ...] = key(TupleOf(ID), name="sebelum")
     earlier_papers: tuple[str, ...] = key(TupleOf(ID), name="sesudah", default=())
+    excepted_methods: tuple[str, ...] = key(TupleOf(ID), name="kecuali_metode", default=())
 
 
 @frozen(kw_only=True)

@@ -485,6 +485,9 @@
 - pemeriksaan: daftar-harga-kosong
   salah: {kasus: barang, ubah: {isian.hps.rincian: []}}
   boleh: {kasus: barang, hapus: [isian.hps.rincian], karena: rincian yang belum diisi ditanyakan naskahnya}
+- pemeriksaan: setoran-tanpa-tagihan
+  salah: {kasus: spk-lengkap-barang, ubah: {isian.kontrak.disetor: 1230000}}
+  boleh: {kasus: spk-lengkap-barang, ubah: {isian.kontrak.disetor: 0}, karena: tidak ada yang disetor}
 - pemeriksaan: cacat-tetapi-sesuai
   salah: {kasus: konsultansi, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].cacat': Halaman 12 sampai 20 hilang}}
   boleh: {kasus: konsultansi, ubah: {'isian.ba-pemeriksaan-hasil.hasil_periksa[1].mutu': Isi sesuai; sampul diganti warna lain}, karena: catatan mutu bukan cacat}
