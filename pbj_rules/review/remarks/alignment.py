@@ -144,8 +144,9 @@ def _merge_gap(old: list[Char], new: list[Char], editor: Revision | None) -> lis
     end = _count_shared_spaces(old[::-1], new[::-1])
     old, new, tail = old[: len(old) - end], new[: len(new) - end], new[len(new) - end :]
     start = _count_shared_spaces(old, new)
-    deleted = [one._replace(deleted=editor) for one in old[start:]]
-    return [*new[:start], *deleted, *(one._replace(inserted=one.inserted or editor) for one in new[start:]), *tail]
+    deleted = [char._replace(deleted=editor) for char in old[start:]]
+    inserted = [char._replace(inserted=char.inserted or editor) for char in new[start:]]
+    return [*new[:start], *deleted, *inserted, *tail]
 
 
 def _count_shared_spaces(old: list[Char], new: list[Char]) -> int:
