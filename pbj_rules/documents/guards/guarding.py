@@ -90,7 +90,7 @@ def _doubt_days(days: Sequence[DeclaredValue], case: Case, terms: GuardTerms, pa
 
     yield from Course(start, days, periods, path.made, path.read, terms.dates, closing).doubt_days()
     yield from doubt_periods(periods)
-    method = case.paket.get("metode")
+    method = case.paket.get("metode") if len(case.penyedia) > 1 else None  # a sole firm has no later round
     yield from doubt_precedence(days, [rule for rule in terms.dates.order if method not in rule.excepted_methods])
     for key, day in papers.items():
         if day.value >= case.tanggal:
