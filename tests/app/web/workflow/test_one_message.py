@@ -40,19 +40,30 @@ def test_a_covered_error_shows_once_its_cause_has_a_reason():
     assert merge_findings([explained, evolve(late, tingkat="periksa")], terms) == [explained]
 
 
-@pytest.mark.parametrize(
-    ("received", "check"),
-    [
-        ("tiga puluh", "volume-diterima-tak-terhitung"),
-        ("36-38 unit", "volume-diterima-tak-terhitung"),
-        ("3 lusin", "volume-kurang-tetapi-sesuai"),
-        ("3 unit", "volume-kurang-tetapi-sesuai"),
-    ],
-)
-def test_an_odd_quantity_of_a_contract_is_said_once(client, desk, received, check):
-    values = {"isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima": received}
-    package = desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), values), WHO)
-    assert [finding.id for finding in list_due_findings(package) if finding.id != "pajak-belum-ditinjau"] == [check]
+RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
+
+
+@pytest.mark.parametrize("received", ["3 lusin", "3 unit"])
+def test_a_short_quantity_of_a_contract_is_said_once(client, desk, received):
+    package = desk.begin(
+        with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), {RECEIVED: received}), WHO
+    )
+    shown = [finding.id for finding in list_due_findings(package) if finding.id != "pajak-belum-ditinjau"]
+    assert shown == ["volume-kurang-tetapi-sesuai"]
+    form = f"/paket/{package.id}/tahap?hanya=ba-pemeriksaan-hasil,bast,ba-pembayaran&periksa=1"
+    assert "Belum dapat diperiksa apakah volume" not in read_page(client, form)
+
+
+@pytest.mark.parametrize("received", ["tiga puluh", "36-38 unit"])
+def test_an_unreadable_quantity_does_not_hide_an_item_that_nobody_inspected(client, desk, received):
+    case = with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), {RECEIVED: received})
+    case["isian"]["kontrak"]["barang"].append(
+        {"uraian": "Meja lobi", "kuantitas": 1, "satuan": "unit", "harga_satuan": 0}
+    )
+    package = desk.begin(case, WHO)
+    shown = {finding.id: finding.pesan for finding in list_due_findings(package)}
+    assert received in shown["volume-diterima-tak-terhitung"]
+    assert "Meja lobi" in shown["butir-tidak-seluruhnya-diperiksa"]
     form = f"/paket/{package.id}/tahap?hanya=ba-pemeriksaan-hasil,bast,ba-pembayaran&periksa=1"
     assert "Belum dapat diperiksa apakah volume" not in read_page(client, form)
 
