@@ -11,8 +11,10 @@ from typing import Final
 from attrs import frozen
 
 from pbj_rules.documents.fields.payments import Payment
+from pbj_rules.documents.finals.suppliers import Supplier
 from pbj_rules.engine.sanctions.names import normalize_name
 from pbj_rules.values.dates import drop_dates, find_date
+from pbj_rules.values.formatting import bulan_romawi
 from pbj_rules.values.names import fold_number
 from pbj_rules.values.npwp import parse_npwp
 from pbj_rules.values.text import normalize_text
@@ -27,6 +29,9 @@ _HEADING_WORDS: Final = "nomor|nomer|no|nota|faktur|invoice|bon|kuitansi|tagihan
 _HEADING: Final = re.compile(rf"^\W*(?:(?:{_HEADING_WORDS})(?![a-z])\W*)+")
 _LEAP_YEAR: Final = 2024
 _YEAR: Final = re.compile(r"(?<![0-9])20[0-9]{2}(?![0-9])")
+_ROMAN_MONTHS: Final = {bulan_romawi(date(_LEAP_YEAR, month, 1)).lower(): month for month in range(1, 13)}
+_PERIOD: Final = re.compile(r"(?<=[ /.-])(?:(?P<month>[ivx]+)[ /.-]+)?(?:20)?(?P<year>[0-9]{2})\W*$")
+_THOUSANDS_DOT: Final = re.compile(r"(?<=[0-9])\.(?=[0-9]{3}(?![0-9]))")
 
 
 @frozen(kw_only=True)
@@ -34,14 +39,12 @@ class Invoice:
     """What a payment is for, without its spelling.
 
     Attributes:
-        supplier: The supplier's name as it is compared. ``npwp`` has 16 digits, or is empty.
         number: The readings of the invoice's number, with a space between them; empty if the paper cites none.
         years: The first and the last year that the invoice may be of.
         day: The day of the payment, and ``amount`` its gross amount; None if that is unknown.
     """
 
-    supplier: str
-    npwp: str
+    supplier: Supplier
     number: str
     years: tuple[int, int]
     day: date
@@ -49,11 +52,7 @@ class Invoice:
 
     def is_same(self, other: Invoice) -> bool:
         """Return whether both pay one invoice. If either has no number, the day and the amount decide."""
-        if self.npwp and other.npwp:
-            is_same_supplier = self.npwp == other.npwp
-        else:
-            is_same_supplier = bool(self.supplier) and self.supplier == other.supplier
-        if not is_same_supplier:
+        if not self.supplier.may_be(other.supplier):
             return False
         if self.number and other.number:
             is_same_number = not set(self.number.split()).isdisjoint(other.number.split())
@@ -70,19 +69,17 @@ class Invoice:
         return marks
 
     def list_keys(self) -> list[str]:
-        """Return the keys of the index: each mark with the supplier's name, and with its tax number."""
+        """Return the keys of the index: each mark with each key of the supplier."""
         keys = []
-        for party in dict.fromkeys((self.supplier, self.npwp)):
-            if party:
-                keys += [_digest(f"{party} {mark}") for mark in self.list_marks()]
+        for party in self.supplier.list_keys():
+            keys += [_digest(f"{party} {mark}") for mark in self.list_marks()]
         return keys
 
 
 def identify_invoice(payment: Payment, day: date) -> Invoice:
     """Return what a payment of this day is for."""
     return Invoice(
-        supplier=normalize_name(payment.penyedia)[0],
-        npwp=parse_npwp(payment.npwp) or "",
+        supplier=Supplier(normalize_name(payment.penyedia)[0], parse_npwp(payment.npwp) or ""),
         number=_fold_invoice_number(payment.tagihan),
         years=_find_years(payment.tagihan, payment.diserahkan or day, day),
         day=day,
@@ -113,8 +110,24 @@ def _drop_day_and_month(text: str) -> str:
 def _fold_bare_number(text: str) -> str:
     """A space between two figures may mean nothing, as in "77 81", or stand for a slash, as in "001 2026"."""
     bare = _HEADING.sub("", _BEFORE_NUMBER.sub("", text.strip()))
-    readings = (fold_number("".join(bare.split())), fold_number(bare))
-    return " ".join(dict.fromkeys(readings))
+    readings = ("".join(bare.split()), bare, _THOUSANDS_DOT.sub("", bare), _shorten_period(bare))
+    return " ".join(dict.fromkeys(map(fold_number, readings)))
+
+
+def _match_period(number: str) -> re.Match[str] | None:
+    """Return the month and year that follow a running number, as in "45/sj/xii/26". In "f-26" there are none."""
+    period = _PERIOD.search(number)
+    is_after_number = period is not None and bool(fold_number(number[: period.start()]))
+    return period if is_after_number else None
+
+
+def _shorten_period(number: str) -> str:
+    """Return a number with its month in figures and its year in two."""
+    period = _match_period(number)
+    if period is None:
+        return number
+    month = _ROMAN_MONTHS.get(period["month"], period["month"] or "")
+    return f"{number[: period.start()]}{month}/{period['year']}"
 
 
 def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:
@@ -125,6 +138,9 @@ def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:
     for year in (paid.year, paid.year - 1):
         if str(year) in _YEAR.findall(cited):
             return year, year
+    period = _match_period(normalize_text(cited))
+    if period is not None and int(period["year"]) == (paid.year - 1) % 100:  # two figures may also be no year
+        return paid.year - 1, paid.year
     return delivered.year, paid.year
 
 

@@ -11,6 +11,7 @@ from sqlalchemy import ColumnElement, Connection, func, select
 
 from pbj_rules.documents.fields.payments import AMOUNTS
 from pbj_rules.documents.finals.invoices import Invoice
+from pbj_rules.documents.finals.suppliers import Supplier
 from pbj_rules.documents.papers.printed_values import PrintedValues
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.store.access import Membership
@@ -99,8 +100,7 @@ class PaymentQueries:
         found = []
         for row in self.connection.execute(query):
             other = Invoice(
-                supplier=row.penyedia,
-                npwp=row.npwp,
+                supplier=Supplier(row.penyedia, row.npwp),
                 number=row.nomor,
                 years=(row.tahun, row.tahun_akhir),
                 day=row.tanggal,

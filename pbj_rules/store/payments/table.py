@@ -80,7 +80,7 @@ def save_invoice(connection: Connection, issued: int, payment: Payment, day: dat
         return
     invoice = identify_invoice(payment, day)
     lock(connection, Lock.INVOICE, invoice.list_marks())
-    row = {"terbit": issued, "penyedia": invoice.supplier, "npwp": invoice.npwp, "nomor": invoice.number}
+    row = {"terbit": issued, "penyedia": invoice.supplier.name, "npwp": invoice.supplier.npwp, "nomor": invoice.number}
     years = {"tahun": invoice.years[0], "tahun_akhir": invoice.years[1]}
     connection.execute(insert(INVOICES), {**row, **years, "bruto_sen": _to_sen(invoice.amount)})
     keys = [{"kunci": key, "terbit": issued} for key in invoice.list_keys()]

@@ -166,6 +166,60 @@ def test_a_space_may_be_a_separator_or_nothing(first, second):
 @pytest.mark.parametrize(
     ("first", "second"),
     [
+        ("045/SJ/XII/2026", "045/SJ/XII/26"),
+        ("045/SJ/XII/2026", "45/SJ/12/2026"),
+        ("045/SJ/XII/26", "45-sj-12-2026 tgl 3/12/26"),
+        ("INV/001/2026", "INV/001/26"),
+        ("7781", "7.781"),
+    ],
+)
+@pytest.mark.parametrize("day", [date(2026, 12, 17), date(2027, 1, 4)])
+def test_a_numbers_month_year_and_figures_have_several_spellings(first, second, day):
+    is_of_last_year = day.year == 2026 or first != "7781"
+    assert is_found(identify(first), identify(second, day, amount=500_000)) == is_of_last_year
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_asked"),
+    [
+        ("Warung Bu Sri", "Warung Ibu Sri", True),
+        ("Warung Ibu Sri", "Wr. Bu Sri", True),
+        ("Toko Jaya", "Tk. Jaya", True),
+        ("Rumah Makan Sederhana", "RM Sederhana", True),
+        ("Toko Sumber Rejeki", "Toko Sumber Rezeki", True),
+        ("CV Tunggal Jaya", "CV Tungal Jaya", True),
+        ("Warung Bu Sri", "Warung Bu Ani", False),
+        ("Toko Maju Jaya", "Toko Makmur Jaya", False),
+        ("Toko Karya 1", "Toko Karya 12", False),
+        ("Toko Sumber A", "Toko Sumber B", False),
+    ],
+)
+@pytest.mark.parametrize("cited", ["55", ""])
+def test_a_shortened_name_without_a_tax_number_is_asked_about(first, second, is_asked, cited):
+    assert is_found(identify(cited, name=first), identify(cited, name=second)) == is_asked
+    assert is_found(identify(cited, name=second), identify(cited, name=first, npwp="072345671735000")) == is_asked
+
+
+def test_the_doubt_names_the_supplier_as_it_was_written_then(desk):
+    shop = {CITED: "55", "penyedia[1].npwp": None, "penyedia[1].pkp": False, "penyedia[1].status_pph": "tanpa NPWP"}
+    pay(desk, "pertama", shop | {"penyedia[1].nama": "Warung Ibu Sri"})
+    second = pay(desk, "kedua", shop | {"penyedia[1].nama": "Wr. Bu Sri"})
+    assert "kepada Warung Ibu Sri" in second.catatan.partition(NOTICED)[2]
+
+
+@pytest.mark.parametrize("npwp", ["07.234.567.1-753.000", "6311010101800001"])
+def test_a_namesake_with_a_mistyped_or_personal_tax_number_is_asked_about(npwp):
+    first = identify("F-19", npwp="07.234.567.1-735.000")
+    assert is_found(first, identify("F-19", npwp=npwp))
+    assert not is_found(first, identify("F-19", name="CV Tunggal Jaya Abadi", npwp=npwp))
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("45/SJ/XI/2026", "45/SJ/XII/26"),
+        ("45/SJ/XII/25", "45/SJ/XII/26"),
+        ("F-26", "F-2026"),
         ("F-19", "F-190"),
         ("F-19", "G-19"),
         ("1/12/KU", "11/2/KU"),

@@ -109,7 +109,7 @@ def _name_stored(subject: Subject, kept: Kept, own: PaperPayment) -> list[str]:
         if is_of_this_case and _is_one_payment(terms, own, row.paper, from_sen(row.gross)):
             continue
         is_shown = row.id in visible and not subject.viewer.hides(f"{key.place}.nomor")
-        names.append(_name_row(terms, row) if is_shown else "pembayaran yang tidak dapat Anda lihat")
+        names.append(_name_row(terms, row, own.payment) if is_shown else "pembayaran yang tidak dapat Anda lihat")
     return names
 
 
@@ -119,13 +119,16 @@ def _is_one_payment(terms: Payments, own: PaperPayment, other_paper: str, other_
     return is_pair and other_amount == own.payment.bruto
 
 
-def _name_row(terms: Payments, row: PaymentRow) -> str:
+def _name_row(terms: Payments, row: PaymentRow, own: Payment) -> str:
+    """The supplier is named if it is written otherwise, since the reader must judge whether it is the same."""
     from pbj_rules.store.package_list.summaries import from_sen
 
     name = f"{terms.titles.get(row.paper, row.paper)} nomor {row.number} tanggal {tanggal_panjang(row.day)}"
     amount = from_sen(row.gross)
     if amount is not None:
         name += f" sebesar {rupiah(amount)}"
+    if row.supplier and row.supplier != own.penyedia:
+        name += f" kepada {row.supplier}"
     return f"{name} ({row.title})"
 
 
