@@ -72,6 +72,7 @@ turunan:
               - {bila: {banyak_senama: 0, banyak_dikenal: {ada: ya, di_atas: 0}, kuantitas: {ada: ya, di_atas: 0}}, maka: ragu}
               - {bila: {banyak_senama: 0}, maka: pasti}
               - {bila: {senama.satuan_datang: {bukan: satuan}}, maka: pasti}
+              - {bila: {senama.datang: {ada: tidak}, senama.volume_diterima: {ada: ya}, senama.dipesan: {ada: ya}, semua_dipesan: {ada: ya, sampai: semua_diperiksa}}, maka: pasti} # berita acaranya yang ditanyakan
               - {bila: {cara_menilai: lengkap, banyak_kurang: 0, semua_dipesan: {ada: ya, di_atas: semua_datang}}, maka: ragu}
               - maka: pasti
         harga: {hitung: {tambah: [kuantitas], kali: [harga_satuan]}}

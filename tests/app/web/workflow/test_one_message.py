@@ -43,13 +43,22 @@ def test_a_covered_error_shows_once_its_cause_has_a_reason():
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
 
 
-@pytest.mark.parametrize("received", ["3 lusin", "3 unit"])
-def test_a_short_quantity_of_a_contract_is_said_once(client, desk, received):
+@pytest.mark.parametrize(
+    ("received", "check"),
+    [
+        ("3 lusin", "volume-kurang-tetapi-sesuai"),
+        ("3 unit", "volume-kurang-tetapi-sesuai"),
+        ("0", "volume-kurang-tetapi-sesuai"),
+        ("tiga puluh", "volume-diterima-tak-terhitung"),
+        ("36-38 unit", "volume-diterima-tak-terhitung"),
+    ],
+)
+def test_a_short_or_unreadable_quantity_of_a_contract_is_said_once(client, desk, received, check):
     package = desk.begin(
         with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), {RECEIVED: received}), WHO
     )
     shown = [finding.id for finding in list_due_findings(package) if finding.id != "pajak-belum-ditinjau"]
-    assert shown == ["volume-kurang-tetapi-sesuai"]
+    assert shown == [check]
     form = f"/paket/{package.id}/tahap?hanya=ba-pemeriksaan-hasil,bast,ba-pembayaran&periksa=1"
     assert "Belum dapat diperiksa apakah volume" not in read_page(client, form)
 
