@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.plans import is_moot
-from pbj_rules.app.packages.shown_findings import merge_findings
+from pbj_rules.app.packages.shown_findings import drop_repeats
 from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place, read_place
@@ -52,7 +52,7 @@ def list_due_findings(package: Package) -> list[Pemeriksaan]:
         if is_moot(package, finding):
             continue
         due.append(finding)
-    return merge_findings(due, package.office.templates.definitions.findings)
+    return drop_repeats(package, due)
 
 
 def _awaits_blanks(package: Package, finding: Pemeriksaan) -> bool:

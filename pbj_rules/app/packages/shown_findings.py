@@ -11,6 +11,13 @@ from pbj_rules.app.packages.package import Package
 from pbj_rules.documents.fields.definitions import FindingTerms
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.inputs.paper_keys import find_paper
+
+
+def drop_repeats(package: Package, findings: Iterable[Pemeriksaan]) -> list[Pemeriksaan]:
+    """Return one finding for each problem."""
+    merged = merge_findings(findings, package.office.templates.definitions.findings)
+    return _drop_same_dates(package, merged)
 
 
 def merge_findings(findings: Iterable[Pemeriksaan], terms: FindingTerms) -> list[Pemeriksaan]:
@@ -33,12 +40,41 @@ def merge_findings(findings: Iterable[Pemeriksaan], terms: FindingTerms) -> list
     return shown
 
 
+def list_doubted_dates(package: Package, finding: Pemeriksaan) -> set[str]:
+    """Return the places of a finding's dates; none if it is about anything but dates or their year."""
+    case, terms = package.bound.case, package.office.templates.definitions.findings
+    dates = set()
+    for place in finding.tempat:
+        if find_paper(place, "tanggal") or isinstance(read_place(case, place), date):
+            dates.add(place)
+    is_about_dates = dates.issuperset(finding.tempat) or finding.id in terms.about_year
+    return dates if is_about_dates else set()
+
+
 def warns_of_day_off(package: Package, finding: Pemeriksaan, day: date | None) -> bool:
     """Return whether a finding only says that the office is closed on a day, which a form asks about itself."""
     terms = package.office.templates.definitions.findings
     if day is None or finding.tingkat != "periksa" or finding.id not in terms.about_day_off:
         return False
     return any(read_place(package.bound.case, place) == day for place in finding.tempat)
+
+
+def _drop_same_dates(package: Package, findings: list[Pemeriksaan]) -> list[Pemeriksaan]:
+    """Leave out what only doubts the dates that an open error names. It shows once that error has its reason."""
+    open_errors = [finding for finding in findings if finding.tingkat == "salah" and finding.alasan is None]
+    if not open_errors:
+        return findings
+    open_errors.sort(key=lambda error: len(list_doubted_dates(package, error)), reverse=True)
+    shown = findings
+    for error in open_errors:
+        if error in shown:
+            shown = [finding for finding in shown if finding is error or not _repeats_dates(package, finding, error)]
+    return shown
+
+
+def _repeats_dates(package: Package, finding: Pemeriksaan, error: Pemeriksaan) -> bool:
+    dates = list_doubted_dates(package, finding)
+    return bool(dates) and finding.alasan is None and dates <= list_doubted_dates(package, error)
 
 
 def _join_findings(first: Pemeriksaan, second: Pemeriksaan) -> Pemeriksaan:

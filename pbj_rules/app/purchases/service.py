@@ -29,7 +29,7 @@ from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import UNCHOSEN, drop_advice
+from pbj_rules.office.issuing.doubts import FINDING, UNCHOSEN, drop_advice
 from pbj_rules.values.parse import parse_value
 
 # Issue the caller's own papers, or all in their owners' names; keep a draft; go the ordinary way.
@@ -162,9 +162,11 @@ def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
     A draft needs some too: it already holds its share of the plan line, and it forgets the shop's earlier name.
     """
     reasons, is_issuing = {}, act in ("terbit", "wakili")
-    for name, kind in ((doubt.field, doubt.kind) for doubt in screen.doubts if doubt.field):
-        text = screen.draft.form.get_text(name)
-        if text or is_issuing or kind == RENAMED or name.startswith(f"{LINE}."):
+    for doubt in screen.doubts:
+        if not doubt.field:
+            continue
+        name, text = doubt.field, screen.get_reason(doubt)
+        if text or is_issuing or doubt.kind == RENAMED or name.startswith(f"{LINE}."):
             with Refusal() as refusal:
                 reasons[name] = require_reason(text)
             if refusal.problems:
@@ -175,9 +177,13 @@ def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
 def _build_consent(screen: Screen, reasons: Mapping[str, str]) -> Consent:
     """This screen has no ticks: a written reason also confirms."""
     by_key = {one.key: reasons[one.field] for one in screen.doubts if one.field in reasons}
+    confirmed = list(by_key)
+    preview = screen.draft.preview
+    if preview and any(error.slip and f"alasan.{error.id}" in reasons for error in preview.errors):
+        confirmed.append(FINDING)  # its message held a guard's question, which stands alone once it has a reason
     return Consent(
         Caller.PERSON,
-        confirmed=tuple(by_key),
+        confirmed=confirmed,
         reasons=by_key,
         reason=screen.draft.access.reasons.returned,
         as_program=(UNCHOSEN,),  # its form requires those values, or shows their proposals in open fields

@@ -40,6 +40,19 @@ def test_a_covered_error_shows_once_its_cause_has_a_reason():
     assert merge_findings([explained, evolve(late, tingkat="periksa")], terms) == [explained]
 
 
+def test_a_payment_in_the_wrong_year_is_said_once_until_it_has_a_reason(desk):
+    dates = {"isian.spk.tanggal": "2026-10-16", "isian.ba-pembayaran.tanggal": "2025-11-17"}
+    package = desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), dates), WHO)
+
+    def select_about_payment(findings):
+        return [finding for finding in findings if "isian.ba-pembayaran.tanggal" in finding.tempat]
+
+    assert len(select_about_payment(package.result.pemeriksaan)) > 1  # a program still gets each
+    (first,) = select_about_payment(list_due_findings(package))
+    package = desk.fill(package.id, WHO, {f"alasan.{first.id}": "Dibayar di muka"})
+    assert "pembayaran-sebelum-tahun-anggaran" in [finding.id for finding in list_due_findings(package)]
+
+
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
 
 

@@ -174,6 +174,24 @@ def test_a_payment_before_the_handover_is_said_once(client, desk):
     assert read_last_payment(desk).bruto == 4_200_000
 
 
+@pytest.mark.parametrize(
+    "dates",
+    [
+        {"isian.bast-pembelian.tanggal": "21/12/2027"},
+        {"isian.kuitansi.tanggal": "21/12/2027"},
+        {"tanggal": "22/12/2025", "isian.bast-pembelian.tanggal": "18/12/2026"},
+        dict.fromkeys(("tanggal", "isian.bast-pembelian.tanggal"), "21/12/2027")
+        | {"isian.kuitansi.tanggal": "22/12/2027"},
+    ],
+)
+def test_a_wrong_year_is_one_question(client, desk, dates):
+    screen = fill_ink(client, "21/12/2026", "4200000", dates)
+    assert len(screen.tree.xpath("//*[@id='temuan']/div[@class='temuan']")) == 1
+    (reason,) = list_reasons(screen)
+    package = screen.issue({reason: "Tanggalnya memang begitu"})
+    assert "Tanggalnya memang begitu" in repr(desk.history(package))
+
+
 def test_a_handover_before_the_order_is_refused_and_asks_nothing_else(client, desk):
     screen = fill_ink(client, "21/12/2026", "4200000", {"isian.bast-pembelian.tanggal": "18/12/2026"})
     assert screen.tree.get_element_by_id("hasil").text_content().count("mendahului") == 1
