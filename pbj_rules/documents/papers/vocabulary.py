@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import cache, partial
 from typing import Any
 
 from attrs import define
@@ -26,11 +27,13 @@ class PaperVocabulary:
     """The `printout.Vocabulary` of one paper. ``context``: the variables of its template.
 
     ``wording``: its words after the latest rendering that guarded its values. ``body``: what that rendering gave.
+    ``read_other``: renders another paper of the case with its own changes alone; None in such a rendering.
     """
 
     graph: ValueGraph
     paper: Production
     context: Mapping[str, Any]
+    read_other: Callable[[PaperKey], Wording | None] | None = None
     wording: Wording | None = None
     body: str = ""
 
@@ -52,8 +55,10 @@ class PaperVocabulary:
         wording = Wording(read_paragraphs(self.body), locked)
         own = _parse_rewordings(self.context.get(REWORDINGS))
         wording.apply_all([*own, *(change for change in proposed if change not in own)])
-        if shared := list_shared_rewordings(self.graph, self.paper):
-            wording.apply_shared(shared)
+        shared = list_shared_rewordings(self.graph, self.paper)
+        if shared and self.read_other is not None:
+            read_other = cache(self.read_other)  # one rendering serves all the changes of a paper
+            wording.apply_shared([(change, partial(read_other, other)) for change, other in shared])
         return wording
 
     def is_decided(self, names: tuple[str, ...]) -> bool:
@@ -102,8 +107,8 @@ class PaperVocabulary:
         return row
 
 
-def list_shared_rewordings(graph: ValueGraph, paper: Production) -> list[Rewording]:
-    """Return the changes of wording in the other papers that print this one's terms: a contract and its drafts."""
+def list_shared_rewordings(graph: ValueGraph, paper: Production) -> list[tuple[Rewording, PaperKey]]:
+    """Return the changes of wording in the other papers that print this one's terms, each with its paper."""
     embedder = graph.fields.find_embedder(paper.id)
     if not embedder:
         return []
@@ -113,10 +118,10 @@ def list_shared_rewordings(graph: ValueGraph, paper: Production) -> list[Rewordi
         others = [PaperKey(embedded) for embedded in graph.fields.embeddings[embedder].papers.values()]
         last = max(last, paper.number) + 1  # the next draft too, which the case may not have reached
     others += [PaperKey(embedder, number) for number in range(1, last + 1)]
-    changes = []
+    changes: list[tuple[Rewording, PaperKey]] = []
     for other in others:
         if other != paper.key:
-            changes += _parse_rewordings(graph.get_paper(*other).read(REWORDINGS))
+            changes += ((change, other) for change in _parse_rewordings(graph.get_paper(*other).read(REWORDINGS)))
     return changes
 
 

@@ -17,6 +17,7 @@ __all__ = [
     "BEFORE",
     "BEFORE_ROW",
     "NoPlaceError",
+    "count_opened",
     "insert_text",
     "join_cells",
     "list_lines",
@@ -114,7 +115,7 @@ def _cut_at_edge(paragraphs: list[Paragraph], inner: Paragraph, name: str, *, is
         if paragraph.is_whole:
             continue
         for index, piece in list(enumerate(paragraph.pieces))[::step]:
-            depth += step * _count_opened(piece.xml, name)
+            depth += step * count_opened(piece.xml, name)
             if depth < 0:
                 cut = index + 1 if is_forward else index
                 paragraphs.insert(position + 1, Paragraph(paragraph.pieces[cut:], [[]]))
@@ -123,7 +124,7 @@ def _cut_at_edge(paragraphs: list[Paragraph], inner: Paragraph, name: str, *, is
     raise NoPlaceError(_NO_TABLE)
 
 
-def _count_opened(tag: str, name: str) -> int:
+def count_opened(tag: str, name: str) -> int:
     """Return 1 for the tag that opens an element, -1 for the one that closes it, and else 0."""
     if tag == f"</w:{name}>":
         return -1
@@ -164,8 +165,8 @@ def _list_cells(row: Sequence[Paragraph]) -> list[list[Paragraph]]:
                 cells[-1].append(paragraph)
             continue
         for index, piece in enumerate(paragraph.pieces):
-            depth += _count_opened(piece.xml, "tbl")
-            if depth == 0 and _count_opened(piece.xml, "tc") > 0:
+            depth += count_opened(piece.xml, "tbl")
+            if depth == 0 and count_opened(piece.xml, "tc") > 0:
                 cells.append([Paragraph(paragraph.pieces[index:], [[]])])
     return cells
 

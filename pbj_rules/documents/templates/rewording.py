@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
 from itertools import accumulate
@@ -22,6 +22,7 @@ from pbj_rules.documents.templates.body_words import (
     spell,
 )
 from pbj_rules.documents.templates.body_writing import write_body
+from pbj_rules.documents.templates.counterparts import Place, find_nearest, find_twin
 from pbj_rules.documents.templates.insertions import AFTER, BEFORE, NoPlaceError, insert_text, list_lines
 from pbj_rules.documents.templates.labels import read_label
 from pbj_rules.documents.templates.locked_words import LockedWords
@@ -123,17 +124,17 @@ class Wording:
         if any(fault for _, fault in self.outcomes) and open_plain_values(self.paragraphs):
             self._retry_failed()
 
-    def apply(self, change: Rewording) -> None:
-        """Make a change whole, or not at all."""
+    def apply(self, change: Rewording, place: Place | None = None) -> None:
+        """Make a change whole, or not at all. ``place``: where it belongs, if its words do not lead there."""
         try:
-            self._added[change] = self._insert(change) if change.sisip else self._reword(change)
+            self._added[change] = self._insert(change, place) if change.sisip else self._reword(change, place)
         except NotChangeableError as error:
             self.outcomes.append((change, str(error)))
             return
         self.outcomes.append((change, ""))
 
-    def _reword(self, change: Rewording) -> list[Piece]:
-        edits = self._plan(change)
+    def _reword(self, change: Rewording, place: Place | None) -> list[Piece]:
+        edits = self._plan(change, place)
         added = []
         for passage, text in edits:
             added += replace_passage(passage, text)
@@ -141,8 +142,8 @@ class Wording:
             edits[0][0].paragraph.add_version()
         return added
 
-    def _insert(self, change: Rewording) -> list[Piece]:
-        position, inserted = self._plan_insertion(change)
+    def _insert(self, change: Rewording, place: Place | None) -> list[Piece]:
+        position, inserted = self._plan_insertion(change, place)
         added = []
         for number, paragraph in enumerate(inserted):
             if paragraph.versions[0]:
@@ -152,13 +153,20 @@ class Wording:
         self.paragraphs[position:position] = inserted
         return added
 
-    def _plan_insertion(self, change: Rewording) -> tuple[int, list[Paragraph]]:
-        """Return where new paragraphs belong, and those paragraphs. Raises NotChangeableError."""
+    def _find_place(self, change: Rewording) -> Place | None:
+        """Return where a change's own words put it."""
         try:
-            neighbour = self._locate(change).paragraph
+            return Place(self._locate(change).paragraph, change.sisip or AFTER)
         except NotChangeableError:
-            raise NotChangeableError(_UNANCHORED) from None
-        side, text = change.sisip or AFTER, change.menjadi or ""
+            return None
+
+    def _plan_insertion(self, change: Rewording, place: Place | None = None) -> tuple[int, list[Paragraph]]:
+        """Return where new paragraphs belong, and those paragraphs. Raises NotChangeableError."""
+        place = place or self._find_place(change)
+        if place is None:
+            raise NotChangeableError(_UNANCHORED)
+        neighbour, side = place
+        text = change.menjadi or ""
         lines = list_lines(text, side)
         if not lines or not neighbour.is_whole:
             raise NotChangeableError(_LAYOUT)
@@ -170,16 +178,30 @@ class Wording:
         except NoPlaceError as error:
             raise NotChangeableError(str(error)) from None
 
-    def apply_shared(self, changes: Sequence[Rewording]) -> None:
-        """Make other papers' changes outside the cover, unless this paper made the same ones itself."""
+    def apply_shared(self, changes: Sequence[tuple[Rewording, Callable[[], Wording | None]]]) -> None:
+        """Make other papers' changes outside the cover, unless this paper made the same ones itself.
+
+        Each change comes with what reads the paper in which it was made.
+        """
         cover = self._count_cover()
         terms = Wording(self.paragraphs[cover:], self.locked, added=self._added)
-        for change in changes:
-            if not self.has_made(change) and not terms.reads_as(change):
-                terms.apply(change)
+        for change, read_source in changes:
+            if self.has_made(change) or terms.reads_as(change):
+                continue
+            source = None if terms._find_place(change) else read_source()
+            terms.apply(change, source._carry_place(change, terms.paragraphs) if source else None)
         self.paragraphs[cover:] = terms.paragraphs
         self.shared = terms.outcomes
         self._retry_failed()  # they may quote words that the other paper brought
+
+    def _carry_place(self, change: Rewording, target: Sequence[Paragraph]) -> Place | None:
+        """Return where one of its changes belongs in another paper's terms; None for one on its cover."""
+        place = self._find_place(change)
+        if place is None:
+            return None
+        terms = self.paragraphs[self._count_cover() :]
+        twin = find_twin(place, terms, target)
+        return twin if twin or not change.sisip else find_nearest(place, terms, target)
 
     def _retry_failed(self) -> None:
         earlier, self.outcomes = self.outcomes, []
@@ -356,11 +378,18 @@ class Wording:
         rivals = [passage.paragraph for passage in found]
         return str(self._landmarks.make_anchor(paragraph, position, rivals))
 
-    def _plan(self, change: Rewording) -> list[tuple[WordSpan, str]]:
+    def _locate_within(self, change: Rewording, paragraph: Paragraph) -> WordSpan:
+        """Return the only passage of a paragraph that a change can mean. Raises NotChangeableError."""
+        found = [passage for passage in self._find(" ".join(change.semula.split())) if passage.paragraph is paragraph]
+        if len(found) != 1:
+            raise NotChangeableError(_UNANCHORED if found else _GONE)
+        return found[0]
+
+    def _plan(self, change: Rewording, place: Place | None = None) -> list[tuple[WordSpan, str]]:
         """Return the smallest edits that make a change, so that the other words keep their format."""
         if not any(self._find(" ".join(change.semula.split()))):
             change = _respell_dots(change)
-        whole = self._locate(change)
+        whole = self._locate_within(change, place.neighbour) if place else self._locate(change)
         old = [spell([word]) for word in whole.words[whole.start : whole.end]]
         lines = (" ".join(line.split()) for line in (change.menjadi or "").splitlines())
         new = WORD.findall("\n".join(filter(None, lines)))
