@@ -41,6 +41,7 @@ from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 __all__ = [
     "Review",
     "describe_terms",
+    "explain_draft",
     "explainer_of",
     "list_findings",
     "list_review_notes",
@@ -84,6 +85,11 @@ def review_papers(case: Case, result: Result, profile: Profile, regulation: Regu
 def review_drafts(papers: CasePapers, regulation: Regulation, only: Sequence[str] | None = None) -> tuple[Review, ...]:
     """Return the review drafts of some papers, or of all. Raises InputError."""
     return tuple(_review(papers.case, papers.result, papers.profile, regulation, draft) for draft in papers.draft(only))
+
+
+def explain_draft(case: Case, result: Result, profile: Profile, regulation: Regulation, rendered: Rendered) -> Paper:
+    """Return a review draft without its findings. They may change before it comes back, and then read as typed."""
+    return _review(case, result, profile, regulation, rendered, has_findings=False).draft
 
 
 def list_findings(
@@ -149,7 +155,15 @@ def describe_terms(profile: Profile, paper: str) -> str:
     return terms.notice
 
 
-def _review(case: Case, result: Result, profile: Profile, regulation: Regulation, rendered: Rendered) -> Review:
+def _review(
+    case: Case,
+    result: Result,
+    profile: Profile,
+    regulation: Regulation,
+    rendered: Rendered,
+    *,
+    has_findings: bool = True,
+) -> Review:
     """The paper printed once more, with marks where a rule decided."""
     parts = unpack(rendered.paper.content)
     printouts = rendered.compiled.printouts(first_number(parts))
@@ -162,9 +176,8 @@ def _review(case: Case, result: Result, profile: Profile, regulation: Regulation
     )
     parts[BODY] = xml.encode("utf-8")
     provisional = describe_provisional(rendered)
-    comments = write_comments(
-        explainer, anchors, profile, [*list_findings(case, result, profile, rendered), *provisional]
-    )
+    findings = [*list_findings(case, result, profile, rendered), *provisional] if has_findings else []
+    comments = write_comments(explainer, anchors, profile, findings)
     content = pack(reseal_parts(commented(parts, comments, printouts[BODY].first or 0, case.tanggal)))
     draft = evolve(rendered.paper, name=rendered.paper.name.removesuffix(".docx") + _SUFFIX, content=content)
     origins = Origins(case, profile, rendered.production, rendered.context["tanggal"], rendered.context)

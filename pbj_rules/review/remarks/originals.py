@@ -155,6 +155,7 @@ def render_original(state: CaseReference, made: BoundTemplate) -> Original:
     notes = [" ".join(" ".join(one).split()) for one in comments]
     notes += [_word_as_released(note, explainer) for note in notes]
     comments = write_comments(explainer, anchors, state.profile, [*findings, *describe_provisional(draft)])
+    comments += write_comments(explainer, anchors, state.profile, [])
     notes += [" ".join(" ".join(comment).split()) for comment in comments]
     notes += (" ".join(read_comment(one).split()) for one in parse(made.compiled.unpack().get(COMMENTS, b"<none/>")))
     template = made.compiled.path

@@ -31,8 +31,10 @@ from pbj_rules.documents import Paper, to_pdf
 from pbj_rules.documents.forms.form import FormValue
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Refusal, reraise_outage
+from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.issuing.consent import list_unconfirmed
+from pbj_rules.review.approval.reviewing import explain_draft
 from pbj_rules.values.parse import format_value
 
 ROUTES: Final = APIRouter(prefix="/paket/{number}/naskah/{paper}", include_in_schema=False)
@@ -89,9 +91,12 @@ def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
 
 
 @ROUTES.get("/konsep.docx")
-def word(request: Request, sheet: Shown, hari: str = "", bertanggal: str = "") -> Response:
-    """The Word file: the draft, or what left. ``bertanggal``: with its page's day, which 0.9.0 sent as ``hari``."""
-    paper = _date_paper(request, sheet, hari, bertanggal)
+def word(request: Request, sheet: Shown, hari: str = "", bertanggal: str = "", tinjau: str = "") -> Response:
+    """The Word file: the draft, or what left. ``bertanggal``: with its page's day, which 0.9.0 sent as ``hari``.
+
+    ``tinjau``: a draft comes with comments on why it exists, and on the words that rules decided.
+    """
+    paper = _explain_paper(sheet) if tinjau else _date_paper(request, sheet, hari, bertanggal)
     return _file(paper.content, paper.name, WORD)
 
 
@@ -182,6 +187,14 @@ def _date_paper(request: Request, sheet: Sheet, day: str, is_dated: str) -> Pape
     if not (day or is_dated) or sheet.issued is not None:
         return sheet.paper
     return preview_paper(desk_of(request), sheet, SentDay(day) if day else None).sheets[0].paper
+
+
+def _explain_paper(sheet: Sheet) -> Paper:
+    if sheet.copy is not None:
+        return sheet.paper
+    (draft,) = sheet.prepared.render_drafts([PaperKey.from_name(sheet.name).name])
+    state = sheet.prepared.reference
+    return explain_draft(state.case, state.result, state.profile, state.regulation, draft)
 
 
 def _paired(names: Sequence[str], values: Sequence[str]) -> dict[str, str]:

@@ -323,6 +323,19 @@ def test_a_row_reaches_the_contract_though_its_neighbour_reads_otherwise_there(d
     assert label in lines[: lines.index("Bank garansi")][-5:]
 
 
+@pytest.mark.parametrize("page", ["naskah/sk-pokja/tinjau", "tinjauan?hanya=sk-pokja"])
+@pytest.mark.usefixtures("tender")
+def test_the_downloaded_draft_says_why_it_exists_and_comes_back_with_only_what_was_typed(desk, client, page):
+    (link,) = html.fromstring(client.get(f"/paket/1/{page}").text).xpath("//a[contains(., 'dikomentari')]/@href")
+    draft = WordDraft(client.get(link).content)
+    assert "baris" in next(iter(draft.document.comments)).text
+    assert list_paragraphs(draft.save()) == read_lines(desk, "sk-pokja")
+
+    (point,) = upload(desk, draft.enter("Dalam melaksanakan tugasnya", DICTUM))
+
+    accept_as_shown(client, desk, "sk-pokja", point)
+
+
 @pytest.mark.usefixtures("tender")
 def test_an_upload_names_the_papers_that_compute_by_an_edited_term(desk):
     draft = download(desk, "kontrak").enter("Penyedia berhak menerima pembayaran", "Denda paling tinggi lima persen.")
