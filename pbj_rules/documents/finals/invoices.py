@@ -31,6 +31,7 @@ _LEAP_YEAR: Final = 2024
 _YEAR: Final = re.compile(r"(?<![0-9])20[0-9]{2}(?![0-9])")
 _ROMAN_MONTHS: Final = {bulan_romawi(date(_LEAP_YEAR, month, 1)).lower(): month for month in range(1, 13)}
 _PERIOD: Final = re.compile(r"(?<=[ /.-])(?:(?P<month>[ivx]+)[ /.-]+)?(?:20)?(?P<year>[0-9]{2})\W*$")
+_AND: Final = re.compile(r" (?:dan|serta) |[;&\n]")
 _THOUSANDS_DOT: Final = re.compile(r"(?<=[0-9])\.(?=[0-9]{3}(?![0-9]))")
 
 
@@ -80,11 +81,26 @@ def identify_invoice(payment: Payment, day: date) -> Invoice:
     """Return what a payment of this day is for."""
     return Invoice(
         supplier=Supplier(normalize_name(payment.penyedia)[0], parse_npwp(payment.npwp) or ""),
-        number=_fold_invoice_number(payment.tagihan),
+        number=_fold_cited_numbers(payment.tagihan),
         years=_find_years(payment.tagihan, payment.diserahkan or day, day),
         day=day,
         amount=payment.bruto,
     )
+
+
+def _fold_cited_numbers(cited: str) -> str:
+    """Return the readings of every number in a text. A comma parts only numbers of one series, and no remark."""
+    readings = _fold_invoice_number(cited).split()
+    for part in _AND.split(cited.lower()):
+        numbers = [number.split() for number in map(_fold_invoice_number, part.split(", ")) if number]
+        for number in numbers:
+            if _name_series(number[-1]) == _name_series(numbers[0][-1]):
+                readings += number
+    return " ".join(dict.fromkeys(readings))
+
+
+def _name_series(reading: str) -> str:
+    return "".join(filter(str.isalpha, reading))
 
 
 def _fold_invoice_number(cited: str) -> str:

@@ -200,6 +200,23 @@ def test_a_shortened_name_without_a_tax_number_is_asked_about(first, second, is_
     assert is_found(identify(cited, name=second), identify(cited, name=first, npwp="072345671735000")) == is_asked
 
 
+@pytest.mark.parametrize(
+    "cited",
+    [
+        "F-19 dan F-20",
+        "Nota F-18, F-19, F-20",
+        "F-19; G-3",
+        "G-3 & F-19",
+        "F-18 tanggal 1 Desember 2026 dan F-19 tanggal 3 Desember 2026",
+        "F-18 tgl 1/12/2026, F-19 tgl 3/12/2026",
+        "F-19, termin 2",
+    ],
+)
+def test_each_invoice_in_one_field_counts(cited):
+    assert is_found(identify(cited), identify("F-19", amount=500_000))
+    assert not is_found(identify(cited), identify("F-21, termin 2", amount=500_000))
+
+
 def test_the_doubt_names_the_supplier_as_it_was_written_then(desk):
     shop = {CITED: "55", "penyedia[1].npwp": None, "penyedia[1].pkp": False, "penyedia[1].status_pph": "tanpa NPWP"}
     pay(desk, "pertama", shop | {"penyedia[1].nama": "Warung Ibu Sri"})
