@@ -163,6 +163,14 @@ def test_termination_settles_the_advance():
         issue(prepare("07b"))
 
 
+def test_a_settlement_of_nothing_requests_no_payment():
+    text = issue(prepare("07a"))
+    assert "PERHITUNGAN TANPA PEMBAYARAN" in text
+    for words in ("sebagai dasar pembayaran", "PERMINTAAN PEMBAYARAN", "sebelum pembayaran dilakukan", "PPh dihitung"):
+        assert words not in text
+        assert words in issue(prepare("04c"), "ba-pembayaran.1")
+
+
 def test_a_changed_unit_price_reaches_addendum_and_payment():
     text = issue(prepare("09"), "adendum-kontrak")
     assert "semula Rp1.110.000,00, menjadi Rp1.200.000,00" in text
