@@ -6,6 +6,7 @@ import re
 from datetime import date
 from decimal import Decimal
 from hashlib import sha256
+from itertools import product
 from typing import Final
 
 from attrs import frozen
@@ -52,22 +53,32 @@ class Invoice:
     amount: int | Decimal | None
 
     def is_same(self, other: Invoice) -> bool:
-        """Return whether both pay one invoice. If either has no number, the day and the amount decide."""
+        """Return whether both pay one invoice. If either has no number, the day and the amount decide.
+
+        A number that is only part of the other, as "457" is of "INV 457", counts if the amounts are equal.
+        """
         if not self.supplier.may_be(other.supplier):
             return False
-        if self.number and other.number:
-            is_same_number = not set(self.number.split()).isdisjoint(other.number.split())
-            return is_same_number and not set(self.years).isdisjoint(other.years)
-        return self.amount is not None and (self.day, self.amount) == (other.day, other.amount)
+        is_same_amount = self.amount is not None and self.amount == other.amount
+        if not self.number or not other.number:
+            return is_same_amount and self.day == other.day
+        if set(self.years).isdisjoint(other.years):
+            return False
+        for reading, other_reading in product(self.number.split(), other.number.split()):
+            if reading == other_reading or (is_same_amount and _is_part(reading, other_reading)):
+                return True
+        return False
 
     def list_marks(self) -> list[str]:
         """Return texts of which two payments of one invoice share at least one, whoever the supplier is."""
         marks = []
-        for reading in self.number.split():
-            marks += [f"{year} {reading}" for year in dict.fromkeys(self.years)]
+        for reading, year in product(self.number.split(), self.years):
+            marks.append(f"{year} {reading}")
+            if self.amount is not None:
+                marks.append(f"{year} {_find_first_figure(reading)} {self.amount:.2f}")
         if self.amount is not None:
             marks.append(f"{self.day} {self.amount:.2f}")
-        return marks
+        return list(dict.fromkeys(marks))
 
     def list_keys(self) -> list[str]:
         """Return the keys of the index: each mark with each key of the supplier."""
@@ -86,6 +97,16 @@ def identify_invoice(payment: Payment, day: date) -> Invoice:
         day=day,
         amount=payment.bruto,
     )
+
+
+def _is_part(reading: str, other: str) -> bool:
+    is_within = reading in other or other in reading
+    return is_within and _find_first_figure(reading) == _find_first_figure(other)
+
+
+def _find_first_figure(reading: str) -> str:
+    """A reading has a dot after each figure."""
+    return "".join(filter(str.isdecimal, reading.partition(".")[0]))
 
 
 def _fold_cited_numbers(cited: str) -> str:
@@ -147,13 +168,12 @@ def _shorten_period(number: str) -> str:
 
 
 def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:
-    """Return the year of the invoice's date, else the one in its number, else those of the delivery and the payment."""
+    """Return the years of the invoice's date and in its number, else those of the delivery and the payment."""
     dated = find_date(_DATE_WORD.split(normalize_text(cited))[-1]).day
-    if dated is not None:
-        return dated.year, dated.year
-    for year in (paid.year, paid.year - 1):
-        if str(year) in _YEAR.findall(cited):
-            return year, year
+    written = [year for year in (paid.year, paid.year - 1) if str(year) in _YEAR.findall(cited)]
+    years = written[:1] if dated is None else [dated.year, *written]
+    if years:
+        return min(years), max(years)
     period = _match_period(normalize_text(cited))
     if period is not None and int(period["year"]) == (paid.year - 1) % 100:  # two figures may also be no year
         return paid.year - 1, paid.year

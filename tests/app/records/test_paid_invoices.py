@@ -217,6 +217,26 @@ def test_each_invoice_in_one_field_counts(cited):
     assert not is_found(identify(cited), identify("F-21, termin 2", amount=500_000))
 
 
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("Invoice 457", "INV 457"),
+        ("INV/012/XII/2026", "012/XII/2026"),
+        ("600 (ATK)", "600"),
+        ("700/14-12-2026", "700 tanggal 14 Desember 2026"),
+    ],
+)
+def test_part_of_a_number_is_asked_about_if_the_amount_is_the_same(first, second):
+    later = date(2026, 12, 17)
+    assert is_found(identify(first), identify(second, later))
+    assert not is_found(identify(first), identify(second, later, amount=500_000))
+
+
+def test_a_mistyped_year_does_not_hide_an_invoice_whose_number_has_the_right_one():
+    first, second = (f"INV/012/XII/2026 tanggal 14 Desember {year}" for year in (2026, 2025))
+    assert is_found(identify(first), identify(second, amount=500_000))
+
+
 def test_the_doubt_names_the_supplier_as_it_was_written_then(desk):
     shop = {CITED: "55", "penyedia[1].npwp": None, "penyedia[1].pkp": False, "penyedia[1].status_pph": "tanpa NPWP"}
     pay(desk, "pertama", shop | {"penyedia[1].nama": "Warung Ibu Sri"})
