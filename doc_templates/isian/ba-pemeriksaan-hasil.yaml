@@ -53,6 +53,14 @@ turunan:
             baris:
               - {bila: {volume_diterima: {ada: ya}, banyak_diterima: {ada: tidak}, setara: {ada: tidak}, banyak_dipesan: {ada: ya}}, maka: 1}
               - maka: 0
+        tertulis_bersatuan: {kalimat: {bunyi: "{volume_diterima} {satuan_dipesan}"}}
+        satuan_gabungan: {satuan: {dari: tertulis_bersatuan}}
+        berketerangan: # "kurang 2 unit" bukan dua yang diterima
+          tabel:
+            baris:
+              - {bila: {satuan_gabungan: {ada: ya}}, maka: 0}
+              - {bila: {setara: {ada: tidak}, tertulis_bersatuan: {ada: ya}, banyak_diterima: {ada: ya, sampai: banyak_dipesan}, banyak_dipesan: {ada: ya}}, maka: 1}
+              - maka: 0
         satuan_lain:
           tabel:
             baris:

@@ -66,6 +66,12 @@ turunan:
         satuan_gabungan: {satuan: {dari: tertulis_bersatuan}}
         satuan_tersirat: {tabel: {baris: [{bila: {satuan_gabungan: {seperti: satuan_pesanan}}, maka: "{satuan_pesanan}"}]}}
         tak_terhitung: {tabel: {baris: [{bila: {volume: {ada: ya}, datang: {ada: tidak}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
+        berketerangan: # "kurang 5 rim" bukan lima yang datang
+          tabel:
+            baris:
+              - {bila: {satuan_gabungan: {ada: ya}}, maka: 0}
+              - {bila: {setara: {ada: tidak}, tertulis_bersatuan: {ada: ya}, datang: {ada: ya, sampai: dipesan}, dipesan: {ada: ya}}, maka: 1}
+              - maka: 0
         berlebih: {tabel: {baris: [{bila: {naskah_ke: 1, datang: {ada: ya, di_atas: dipesan}, dipesan: {ada: ya}}, maka: 1}, {maka: 0}]}}
         hasil_kali: {hitung: {tambah: [harga_satuan], kali: [volume_dinilai], paling_sedikit: 0}}
         jumlah: {judul: jumlah harga, pakai: {yang_ada: [hasil_kali, pesanan.jumlah]}} # volume boleh tanpa angka: `LS`

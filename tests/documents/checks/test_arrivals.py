@@ -25,6 +25,19 @@ def test_an_impossible_quantity_is_one_finding(volume, level):
     assert [(finding.id, finding.tingkat) for finding in findings] == [(UNCOUNTED, level)]
 
 
+@pytest.mark.parametrize(
+    ("volume", "is_asked"),
+    [("kurang 3 unit", True), ("sisa 3", True), ("kurang 10 unit", True), ("3 unit", False), ("3", False)],
+)
+def test_words_before_the_number_may_turn_its_meaning(volume, is_asked):
+    assert (UNCOUNTED in [finding.id for finding in Office().evaluate(deliver(volume)).pemeriksaan]) == is_asked
+
+    contract = yaml.safe_load(SAMPLES["spk-lengkap-barang"].read_text("utf-8"))
+    received = with_values(contract, {"isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima": volume})
+    found = [finding.id for finding in Office().evaluate(received).pemeriksaan]
+    assert ("volume-diterima-tak-terhitung" in found) == is_asked
+
+
 @pytest.mark.parametrize(("volume", "unit"), [("7", "unit"), ("2,5", "unit"), ("7 unit", None), ("2 dus x 3", None)])
 def test_only_a_bare_number_gets_the_unit_of_the_order(volume, unit):
     (item,) = Office().context(deliver(volume), "bast-pembelian")["rincian"]
