@@ -60,7 +60,7 @@ def warns_of_day_off(package: Package, finding: Pemeriksaan, day: date | None) -
 
 
 def _drop_same_dates(package: Package, findings: list[Pemeriksaan]) -> list[Pemeriksaan]:
-    """Leave out what only doubts the dates that an open error names. It shows once that error has its reason."""
+    """Leave out what only doubts dates, while an error without a reason doubts one of them."""
     open_errors = [finding for finding in findings if finding.tingkat == "salah" and finding.alasan is None]
     if not open_errors:
         return findings
@@ -73,8 +73,8 @@ def _drop_same_dates(package: Package, findings: list[Pemeriksaan]) -> list[Peme
 
 
 def _repeats_dates(package: Package, finding: Pemeriksaan, error: Pemeriksaan) -> bool:
-    dates = list_doubted_dates(package, finding)
-    return bool(dates) and finding.alasan is None and dates <= list_doubted_dates(package, error)
+    shared = list_doubted_dates(package, finding) & list_doubted_dates(package, error)
+    return bool(shared) and finding.alasan is None
 
 
 def _join_findings(first: Pemeriksaan, second: Pemeriksaan) -> Pemeriksaan:

@@ -53,6 +53,23 @@ def test_a_payment_in_the_wrong_year_is_said_once_until_it_has_a_reason(desk):
     assert "pembayaran-sebelum-tahun-anggaran" in [finding.id for finding in list_due_findings(package)]
 
 
+@pytest.mark.parametrize("place", ["bast.tanggal", "ba-pemeriksaan-hasil.permohonan_tanggal"])
+@pytest.mark.parametrize("day", ["2025-11-13", "2027-11-12"])
+def test_one_mistyped_year_of_a_handover_shows_one_error(desk, place, day):
+    dates = {"isian.spk.tanggal": "2026-10-16", f"isian.{place}": day}
+    package = desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), dates), WHO)
+    (error,) = [finding for finding in list_due_findings(package) if finding.tingkat == "salah"]
+    assert day[:4] in error.pesan
+
+
+def test_the_form_asks_once_about_a_handover_in_the_wrong_year(client, desk):
+    dates = {"isian.spk.tanggal": "2026-10-16", "isian.bast.tanggal": "2025-11-13"}
+    package = desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), dates), WHO)
+    text = read_page(client, f"/paket/{package.id}/tahap?hanya=ba-pemeriksaan-hasil,bast&periksa=1")
+    assert text.count("Apakah maksudnya 13 November 2026?") == 1
+    assert "sebelum Tahun Anggaran" not in text
+
+
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
 
 

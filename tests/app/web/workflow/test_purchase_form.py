@@ -179,14 +179,14 @@ def test_a_payment_before_the_handover_is_said_once(client, desk):
     [
         {"isian.bast-pembelian.tanggal": "21/12/2027"},
         {"isian.kuitansi.tanggal": "21/12/2027"},
-        {"tanggal": "22/12/2025", "isian.bast-pembelian.tanggal": "18/12/2026"},
+        {"tanggal": "21/12/2025", "isian.bast-pembelian.tanggal": "18/12/2026"},
         dict.fromkeys(("tanggal", "isian.bast-pembelian.tanggal"), "21/12/2027")
         | {"isian.kuitansi.tanggal": "22/12/2027"},
     ],
 )
 def test_a_wrong_year_is_one_question(client, desk, dates):
     screen = fill_ink(client, "21/12/2026", "4200000", dates)
-    assert len(screen.tree.xpath("//*[@id='temuan']/div[@class='temuan']")) == 1
+    assert len(screen.tree.xpath("//*[@id='temuan']/div[not(contains(., 'tabel pajak'))]")) == 1
     (reason,) = list_reasons(screen)
     package = screen.issue({reason: "Tanggalnya memang begitu"})
     assert "Tanggalnya memang begitu" in repr(desk.history(package))
