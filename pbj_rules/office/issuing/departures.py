@@ -12,7 +12,7 @@ from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.ooxml.page_text import page_text
 from pbj_rules.documents.ooxml.shown_words import paragraphs_of
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import PrintedValues
+from pbj_rules.documents.papers.printed_values import PrintedValues, index_place
 from pbj_rules.documents.templates.body_words import EMBEDDED
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import values_at_places
@@ -35,12 +35,18 @@ def list_departures(fields: Fields, draft: IssuedPaper, now: PrintedValues, hide
     """Return, in words, each term that a paper with the values ``now`` states otherwise than the draft."""
     assert draft.values is not None
     embedding = fields.embeddings[draft.letter.paper]
+    replaced = [index_place(f"isian.{name}") for name in embedding.replaced]
     departures: dict[str, None] = {}
     for root in now.stated:
         is_wording = root.endswith(f".{REWORDINGS}")
         if not embedding.is_term(root) or (root not in draft.values.stated and not is_wording):
             continue
-        old = dict(values_at_places({root: draft.values.get(root)}))
+        printed = draft.values.get(root)
+        if printed is None and root.endswith(f".{embedding.chosen_by}"):
+            printed = draft.values.get(f"{draft.letter.key.place}.{embedding.chosen_by}")
+        if printed is None and now.stated[root] is None and root in replaced:
+            continue  # the draft printed a stand-in for what later papers give
+        old = dict(values_at_places({root: printed}))
         new = dict(values_at_places({root: now.get(root)}))
         for place in {**old, **new}:
             if old.get(place) == new.get(place):
