@@ -14,9 +14,10 @@ from pbj_rules.app.packages.titles import list_titles
 from pbj_rules.app.records.points import Point
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.documents.papers.vocabulary import PaperVocabulary
+from pbj_rules.documents.templates.changes import Rewording, find_alike
 from pbj_rules.documents.templates.jinja.printout import VOCABULARY
 from pbj_rules.documents.templates.printed_lines import list_printed
-from pbj_rules.documents.templates.rewording import Rewording, Wording
+from pbj_rules.documents.templates.rewording import Wording
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.values.formatting import rangkai
 
@@ -36,12 +37,13 @@ class PassageLine(NamedTuple):
 class EditPreview:
     """``passages``: each changed place between its neighbours. ``fault``: why the paper would not print the edit.
 
-    ``elsewhere``: sentences on what it does to other papers.
+    ``elsewhere``: sentences on what it does to other papers. ``repeats``: on earlier insertions that it may revise.
     """
 
     passages: Sequence[Sequence[PassageLine]] = ()
     fault: str = ""
     elsewhere: Sequence[str] = ()
+    repeats: Sequence[str] = ()
 
 
 def preview_edits(package: Package, points: Iterable[Point]) -> dict[int, EditPreview]:
@@ -87,7 +89,17 @@ def _preview_edit(package: Package, paper: PaperVocabulary, changes: Sequence[Re
             return EditPreview(fault=fault)
     passages = compare_wordings(paper.wording, after)
     is_in_terms = not all(map(after.is_on_cover, changes))
-    return EditPreview(passages, elsewhere=_describe_other_papers(package, paper, after) if is_in_terms else ())
+    elsewhere = _describe_other_papers(package, paper, after) if is_in_terms else ()
+    return EditPreview(passages, elsewhere=elsewhere, repeats=_describe_repeats(changes, after))
+
+
+def _describe_repeats(changes: Sequence[Rewording], after: Wording) -> list[str]:
+    earlier = [change for change, fault in after.outcomes if not fault and change not in changes]
+    sentences = []
+    for change in changes:
+        if alike := find_alike(change, earlier):
+            sentences.append(f"Sebelumnya {alike} di tempat yang sama. Bila ini penggantinya, urungkan yang lama.")
+    return sentences
 
 
 def _describe_other_papers(package: Package, paper: PaperVocabulary, after: Wording) -> list[str]:

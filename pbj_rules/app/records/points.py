@@ -8,7 +8,7 @@ from typing import Any
 from attrs import asdict, evolve, fields_dict, frozen
 
 from pbj_rules.app.permissions.redaction import PUBLIC_SUMMARY
-from pbj_rules.documents.templates.rewording import Rewording
+from pbj_rules.documents.templates.changes import Rewording
 from pbj_rules.office.issuing.review_points import ACT, read_stored_points
 from pbj_rules.review.remarks.model import Remark, Source
 from pbj_rules.store import Change

@@ -33,7 +33,7 @@ from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.app.workflow.known_values import carry_values
 from pbj_rules.app.workflow.tables import apply_values, list_rows
 from pbj_rules.documents.ooxml.opened import open_paper
-from pbj_rules.documents.templates.rewording import Rewording
+from pbj_rules.documents.templates.changes import Rewording, merge_changes
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs import node_from_python
@@ -177,8 +177,8 @@ class Remarks:
         if not point.remark.ubah_kata:
             raise _refuse_acceptance(point.remark)
         access.require_rewording(package.stored.file)
-        changes = dict.fromkeys((*list_stored_rewordings(package, point.paper)[1], *point.remark.ubah_kata))
-        after = self._save_words(access, package, point.paper, [*changes])
+        changes = merge_changes(list_stored_rewordings(package, point.paper)[1], point.remark.ubah_kata)
+        after = self._save_words(access, package, point.paper, changes)
         revision = after.revision if after.revision != package.revision else None
         closed = evolve(point, keadaan="diterima", ditutup_oleh=access.who, revisi=revision, di_naskah_ini=True)
         if not check_arrivals(after, [closed]).get(closed.id):
@@ -249,11 +249,11 @@ class Remarks:
 
 
 def _add_effects(found: Returned, package: Package, points: Sequence[Point]) -> Returned:
-    """Return an upload with a warning for each edit that would also concern other papers."""
+    """Return an upload with a warning for each edit that would also concern other papers, or repeat an insertion."""
     warnings = []
     for number, preview in preview_edits(package, points).items():
-        if preview.elsewhere:
-            warnings.append(f"Catatan {number}, bila diterima: {' '.join(preview.elsewhere)}")
+        if sentences := [*preview.repeats, *preview.elsewhere]:
+            warnings.append(f"Catatan {number}, bila diterima: {' '.join(sentences)}")
     return evolve(found, peringatan=(*warnings, *found.peringatan))
 
 

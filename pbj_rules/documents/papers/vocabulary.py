@@ -16,9 +16,10 @@ from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.templates.body_words import read_paragraphs
+from pbj_rules.documents.templates.changes import Rewording, drop_included, merge_changes
 from pbj_rules.documents.templates.jinja.source_names import is_ruled
 from pbj_rules.documents.templates.locked_words import LockedWords
-from pbj_rules.documents.templates.rewording import Rewording, Wording
+from pbj_rules.documents.templates.rewording import Wording
 from pbj_rules.inputs.paper_keys import PaperKey
 
 
@@ -51,10 +52,11 @@ class PaperVocabulary:
 
     def change_words(self, proposed: Sequence[Rewording]) -> Wording:
         """Return the words of the latest rendering as they would be if the case also held some changes."""
-        locked = LockedWords(self.graph.profile.templates.definitions.papers.fixed_sentences)
+        is_contract = bool(self.graph.fields.find_embedder(self.paper.id))
+        locked = LockedWords(self.graph.profile.templates.definitions.papers.fixed_sentences, is_contract)
         wording = Wording(read_paragraphs(self.body), locked)
         own = _parse_rewordings(self.context.get(REWORDINGS))
-        wording.apply_all([*own, *(change for change in proposed if change not in own)])
+        wording.apply_all(drop_included(merge_changes(own, proposed) if proposed else own))
         shared = list_shared_rewordings(self.graph, self.paper)
         if shared and self.read_other is not None:
             read_other = cache(self.read_other)  # one rendering serves all the changes of a paper
@@ -121,7 +123,8 @@ def list_shared_rewordings(graph: ValueGraph, paper: Production) -> list[tuple[R
     changes: list[tuple[Rewording, PaperKey]] = []
     for other in others:
         if other != paper.key:
-            changes += ((change, other) for change in _parse_rewordings(graph.get_paper(*other).read(REWORDINGS)))
+            stored = _parse_rewordings(graph.get_paper(*other).read(REWORDINGS))
+            changes += ((change, other) for change in drop_included(stored))
     return changes
 
 

@@ -19,9 +19,15 @@ _DEGREES: Final = re.compile(rf"(\b(?:Dra?s?|dr|Ir|Hj?|Prof)\. ){VALUE_SIGN}|{VA
 
 @frozen
 class LockedWords:
-    """``lists``: ``naskah.kalimat_tetap`` of the definitions."""
+    """``lists``: ``naskah.kalimat_tetap`` of the definitions. ``is_contract``: the paper agrees terms."""
 
     lists: Mapping[str, Sequence[str]]
+    is_contract: bool = False
+
+    def refuse_paragraph(self, text: str) -> str:
+        """Return why a paragraph may not be inserted. In a contract, "hak garansi gugur" is a term, and no verdict."""
+        locked = LockedWords({**self.lists, "keputusan": ()}) if self.is_contract else self
+        return locked.find_refusal("", text, is_decided=False, adds_clause=False)
 
     def find_refusal(self, old: str, new: str, *, is_decided: bool, adds_clause: bool) -> str:
         """Return why a sentence may not change so; an empty text if it may.

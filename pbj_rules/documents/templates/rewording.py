@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher
 from itertools import accumulate
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from attrs import Factory, define, evolve, field, fields_dict, frozen
+from attrs import Factory, define, evolve, field
 
 from pbj_rules.documents.templates.anchors import Landmarks, parse_anchor
 from pbj_rules.documents.templates.body_words import (
@@ -22,6 +22,7 @@ from pbj_rules.documents.templates.body_words import (
     spell,
 )
 from pbj_rules.documents.templates.body_writing import write_body
+from pbj_rules.documents.templates.changes import Rewording
 from pbj_rules.documents.templates.counterparts import Place, find_nearest, find_twin
 from pbj_rules.documents.templates.insertions import AFTER, BEFORE, NoPlaceError, insert_text, list_lines
 from pbj_rules.documents.templates.labels import read_label
@@ -34,7 +35,7 @@ from pbj_rules.documents.templates.passages import (
     find_sentence,
     replace_passage,
 )
-from pbj_rules.documents.templates.printed_lines import is_replaced, join_printed, list_lines_of
+from pbj_rules.documents.templates.printed_lines import has_passage, is_replaced, join_printed, list_lines_of
 
 _GONE: Final = "kata-kata yang digantinya tidak ada lagi dalam naskah"
 _UNANCHORED: Final = "tempat ia diketik tidak ada lagi dalam naskah, atau kini ada lebih dari satu"
@@ -53,43 +54,6 @@ class NotChangeableError(Exception):
 
 class ValueEditError(NotChangeableError):
     """The edit changes a value, or what belongs to it."""
-
-
-@frozen
-class Rewording:
-    """A passage and what it becomes; ``…`` stands for a value.
-
-    If the passage is repeated, ``jangkar`` says which one is meant. Without it, ``ke`` counts them from 1.
-
-    With ``sisip``, the passage stays, and ``menjadi`` is inserted beside its paragraph, row or table. ``gaya`` then
-    names the look of each new paragraph.
-    """
-
-    semula: str
-    menjadi: str | None = None
-    ke: int | None = None
-    jangkar: str | None = field(default=None, eq=False)
-    sisip: str | None = None
-    gaya: str | None = None
-
-    @classmethod
-    def from_row(cls, row: Mapping[str, Any]) -> Rewording:
-        """Return the change that a case stores."""
-        return cls(**{name: row.get(name) for name in fields_dict(cls)})  # type: ignore[arg-type]
-
-    def __str__(self) -> str:
-        if self.sisip:
-            return f"“{' '.join(list_lines(self.menjadi or '', self.sisip))}” disisipkan"
-        if not self.menjadi:
-            return f"“{self.semula}” dihapus"
-        if self.semula.strip(" .,;") == VALUE_SIGN:
-            return f"“{' '.join(self.menjadi.replace(VALUE_SIGN, '').split())}” di samping sebuah nilai"
-        return f"“{self.semula}” menjadi “{self.menjadi}”"
-
-    @property
-    def is_counted(self) -> bool:
-        """Whether only a count says where it belongs, which any value above it can shift."""
-        return self.ke is not None and self.jangkar is None
 
 
 class ChangedParagraph(NamedTuple):
@@ -171,7 +135,7 @@ class Wording:
         if not lines or not neighbour.is_whole:
             raise NotChangeableError(_LAYOUT)
         for line in lines:
-            if refusal := self.locked.find_refusal("", line, is_decided=False, adds_clause=False):
+            if refusal := self.locked.refuse_paragraph(line):
                 raise NotChangeableError(refusal)
         try:
             return insert_text(self.paragraphs, neighbour, side, text, (change.gaya or "").split())
@@ -189,19 +153,23 @@ class Wording:
             if self.has_made(change) or terms.reads_as(change):
                 continue
             source = None if terms._find_place(change) else read_source()
-            terms.apply(change, source._carry_place(change, terms.paragraphs) if source else None)
+            carried, place = source._carry(change, terms.paragraphs) if source else (change, None)
+            terms.apply(carried, place)
         self.paragraphs[cover:] = terms.paragraphs
         self.shared = terms.outcomes
         self._retry_failed()  # they may quote words that the other paper brought
 
-    def _carry_place(self, change: Rewording, target: Sequence[Paragraph]) -> Place | None:
-        """Return where one of its changes belongs in another paper's terms; None for one on its cover."""
-        place = self._find_place(change)
+    def _carry(self, change: Rewording, target: Sequence[Paragraph]) -> tuple[Rewording, Place | None]:
+        """Return one of its changes as another paper's terms can take it, and where. One on its cover has no place."""
+        place, terms = self._find_place(change), self.paragraphs[self._count_cover() :]
         if place is None:
-            return None
-        terms = self.paragraphs[self._count_cover() :]
+            return change, None
         twin = find_twin(place, terms, target)
-        return twin if twin or not change.sisip else find_nearest(place, terms, target)
+        if twin and (change.sisip or has_passage([twin.neighbour.text], change.semula)):
+            return change, twin
+        insertion = change if change.sisip else change.split_off_sentence()
+        nearest = find_nearest(place, terms, target)
+        return (insertion, nearest) if insertion and nearest else (change, None)
 
     def _retry_failed(self) -> None:
         earlier, self.outcomes = self.outcomes, []
@@ -288,12 +256,15 @@ class Wording:
 
     def has_made(self, change: Rewording) -> bool:
         """Return whether a change was made, though a later one may have changed its words again."""
-        return change in self._added
+        return change in self._added or any(made.includes(change) for made in self._added)
 
     def reads_as(self, change: Rewording) -> bool:
         """Return whether the paper prints a change's new words in their place, be it from its template."""
-        if self.has_made(change):
+        if change in self._added:
             return not any(word.is_deleted for word in self._added[change] if word.text.strip())
+        if self.has_made(change):
+            inserted = list_lines_of([paragraph for paragraph in self.paragraphs if paragraph.origin])
+            return all(has_passage(inserted, line) for line in str(change.menjadi).splitlines())
         if change.sisip:
             return self._has_beside(change)
         try:

@@ -10,7 +10,8 @@ from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.rendering import make_loader, prepare_draft
 from pbj_rules.documents.papers.vocabulary import list_shared_rewordings
-from pbj_rules.documents.templates.rewording import Rewording, Wording
+from pbj_rules.documents.templates.changes import Rewording
+from pbj_rules.documents.templates.rewording import Wording
 from pbj_rules.documents.templates.sequences import list_new_breaks
 from pbj_rules.engine.result import BROKEN_SEQUENCE, COUNTED_REWORDING, LOST_REWORDING, Pemeriksaan
 from pbj_rules.errors import InputError

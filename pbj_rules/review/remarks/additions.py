@@ -7,10 +7,11 @@ from itertools import groupby
 from typing import Final
 
 from pbj_rules.documents.templates.body_words import VALUE_SIGN
+from pbj_rules.documents.templates.changes import Rewording
 from pbj_rules.documents.templates.insertions import AFTER, AFTER_ROW, AFTER_TABLE, BEFORE, BEFORE_ROW, join_cells
 from pbj_rules.documents.templates.labels import ARTICLE, drop_list_number, read_label
 from pbj_rules.documents.templates.looks import NUMBERED, drop_numbering, hang_number
-from pbj_rules.documents.templates.rewording import NotChangeableError, Rewording, Wording
+from pbj_rules.documents.templates.rewording import NotChangeableError, Wording
 from pbj_rules.review.remarks.lines import Addition, Line
 from pbj_rules.review.remarks.stories import BREAK
 

@@ -6,7 +6,7 @@ from typing import Any, Final, Literal
 
 from attrs import asdict, frozen
 
-from pbj_rules.documents.templates.rewording import Rewording
+from pbj_rules.documents.templates.changes import Rewording
 
 __all__ = ["ADDED", "Remark", "Returned", "Source", "State", "shorten"]
 

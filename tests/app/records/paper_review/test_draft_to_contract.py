@@ -96,3 +96,39 @@ def test_a_label_that_the_cover_repeats_is_changed_in_the_contract_only_from_the
     lines = read_lines(desk, "spk")
     assert "Sumber Pendanaan" in lines
     assert {"Sumber Dana", "Tahun Pelaksanaan", "Hanya pada sampul."}.isdisjoint(lines)
+
+
+def test_a_sentence_reaches_a_contract_that_lacks_its_paragraph(desk):
+    draft = begin(desk, "spk")
+    accept_all(desk, draft.extend("Nilai tersebut sudah termasuk", " Ongkos kirim ditanggung Penyedia."))
+    desk.fill(1, "Staf", {"penyedia[1].pkp": False})
+    lines = read_lines(desk, "spk")
+    assert not [line for line in lines if line.startswith("Nilai tersebut sudah termasuk")]
+    assert " ".join(lines).count("Ongkos kirim ditanggung Penyedia.") == 1
+
+
+def test_an_insertion_is_reported_and_not_moved_if_the_contract_takes_another_form(desk):
+    draft = begin(desk, "spk")
+    desk.fill(1, "Staf", {f"isian.{DRAFT}.bentuk": "surat perintah kerja"})
+    accept_all(desk, draft.enter("Syarat umum dalam lampiran", "Barang dirakit di tempat."))
+    package = desk.fill(1, "Staf", {"paket.bentuk_kontrak": "surat-perjanjian"})
+    assert "Barang dirakit di tempat." not in read_lines(desk, "kontrak")
+    assert "perubahan-kata-tidak-tercetak" in [finding.id for finding in package.result.pemeriksaan]
+
+
+@pytest.mark.parametrize("form", ["spk", "surat-perjanjian"])
+def test_a_draft_from_before_the_bids_differs_only_if_the_form_changes(desk, form):
+    case = load_sample(SPK)
+    answers = {name: case["fakta"][name] for name in ("katalog_elektronik", "perlu_asistensi") if name in case["fakta"]}
+    entries = {"kontrak": {"masa_hari": 30}, DRAFT: {"diminta": True, "tanggal": "2026-10-01"}}
+    desk.begin(case | {"penyedia": [], "fakta": answers, "isian": entries}, "Staf")
+    desk.issue(1, "Staf", DRAFT)
+    later = {f"fakta.{name}": answer for name, answer in case["fakta"].items()}
+    later |= {f"isian.{paper}": values for paper, values in case["isian"].items()}
+    desk.fill(1, "Staf", later | {"penyedia": case["penyedia"], "paket.bentuk_kontrak": form})
+
+    doubts = desk.paper_sets.preview(1, ["spk" if form == "spk" else "kontrak"]).doubts
+
+    departures = [doubt.text for doubt in doubts if doubt.text.startswith("Syarat ini berbeda")]
+    assert len(departures) == (form != "spk"), departures
+    assert all("dari “surat perintah kerja” menjadi “surat perjanjian”" in text for text in departures)

@@ -323,6 +323,50 @@ def test_a_row_reaches_the_contract_though_its_neighbour_reads_otherwise_there(d
     assert label in lines[: lines.index("Bank garansi")][-5:]
 
 
+@pytest.mark.parametrize("kind", ["paragraph", "row"])
+@pytest.mark.parametrize("is_accepted_first", [True, False])
+@pytest.mark.usefixtures("tender")
+def test_going_on_in_the_same_file_prints_each_insertion_once(desk, client, kind, is_accepted_first):
+    draft = download(desk, "kontrak", is_tracked=False)
+
+    def insert(neighbour, text):
+        if kind == "row":
+            return upload(desk, draft.add_row(neighbour, "Catatan", text, below=True))
+        return upload(desk, draft.enter(neighbour, text))
+
+    (first,) = insert("Penyesuaian harga" if kind == "row" else "Penyedia berhak menerima pembayaran", "Sisipan satu.")
+    if is_accepted_first:
+        accept_as_shown(client, desk, "kontrak", first)
+    (second,) = insert("Sisipan satu.", "Sisipan dua.")
+    accept_as_shown(client, desk, "kontrak", second)
+    if not is_accepted_first:
+        desk.remarks.accept(1, "Sari", first.id, only_here=True)
+
+    assert read_lines(desk, "kontrak") == list_paragraphs(draft.save())
+    assert desk.review(1).arrivals == {first.id: True, second.id: True}
+
+
+@pytest.mark.usefixtures("tender")
+def test_a_revised_insertion_warns_that_the_earlier_one_stays(desk, client):
+    draft = download(desk, "kontrak", is_tracked=False).enter("Penyedia berhak menerima", "Garansi berlaku 12 bulan.")
+    accept_in_place(desk, draft)
+    draft.retype("Garansi berlaku 12 bulan.", "Garansi berlaku 24 bulan.")
+    found, (point,) = desk.remarks.upload(1, "Sari", "draf.docx", draft.save())
+    warning = "“Garansi berlaku 12 bulan.” disisipkan di tempat yang sama"
+    assert warning in found.peringatan[0]
+    assert warning in show_point(client, "kontrak", point).text_content()
+
+
+@pytest.mark.parametrize(
+    ("paper", "neighbour", "is_placed"),
+    [("kontrak", "Penyedia berhak menerima", True), ("bahp", "Pada hari ini", False)],
+)
+@pytest.mark.usefixtures("tender")
+def test_the_word_for_a_verdict_is_an_ordinary_word_in_a_contracts_new_term(desk, paper, neighbour, is_placed):
+    (point,) = upload(desk, download(desk, paper).enter(neighbour, "Hak garansi gugur bila segel dibuka."))
+    assert bool(point.remark.ubah_kata) == is_placed
+
+
 @pytest.mark.parametrize("page", ["naskah/sk-pokja/tinjau", "tinjauan?hanya=sk-pokja"])
 @pytest.mark.usefixtures("tender")
 def test_the_downloaded_draft_says_why_it_exists_and_comes_back_with_only_what_was_typed(desk, client, page):

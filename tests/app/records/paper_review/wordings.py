@@ -3,7 +3,7 @@
 from functools import cache
 
 from pbj_rules import Office
-from pbj_rules.documents.templates.rewording import Rewording
+from pbj_rules.documents.templates.changes import Rewording
 from tests.app.web.forms import load_sample
 
 SPK = "pengadaan-langsung/spk-lengkap-barang"
