@@ -24,11 +24,6 @@ class LockedWords:
     lists: Mapping[str, Sequence[str]]
     is_contract: bool = False
 
-    def refuse_paragraph(self, text: str) -> str:
-        """Return why a paragraph may not be inserted. In a contract, "hak garansi gugur" is a term, and no verdict."""
-        locked = LockedWords({**self.lists, "keputusan": ()}) if self.is_contract else self
-        return locked.find_refusal("", text, is_decided=False, adds_clause=False)
-
     def find_refusal(self, old: str, new: str, *, is_decided: bool, adds_clause: bool) -> str:
         """Return why a sentence may not change so; an empty text if it may.
 
@@ -55,6 +50,8 @@ class LockedWords:
         return [parts for parts in found if any(parts)] + _DEGREES.findall(text)
 
     def _states_decision(self, sentence: str) -> bool:
+        if self.is_contract:  # "hak garansi gugur" and "dinyatakan pailit" are terms, and no verdicts
+            return False
         words = [word for word in sentence.casefold().split() if word not in self.lists.get("ingkar", ())]
         if " ".join(words) in self.lists.get("keputusan_utuh", ()):
             return True

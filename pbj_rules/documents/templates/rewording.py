@@ -135,7 +135,7 @@ class Wording:
         if not lines or not neighbour.is_whole:
             raise NotChangeableError(_LAYOUT)
         for line in lines:
-            if refusal := self.locked.refuse_paragraph(line):
+            if refusal := self.locked.find_refusal("", line, is_decided=False, adds_clause=False):
                 raise NotChangeableError(refusal)
         try:
             return insert_text(self.paragraphs, neighbour, side, text, (change.gaya or "").split())

@@ -367,6 +367,12 @@ def test_the_word_for_a_verdict_is_an_ordinary_word_in_a_contracts_new_term(desk
     assert bool(point.remark.ubah_kata) == is_placed
 
 
+@pytest.mark.usefixtures("tender")
+def test_a_ground_for_termination_that_names_the_blacklist_can_be_struck(desk, client):
+    (point,) = upload(desk, download(desk, "kontrak").strike("dinyatakan pailit"))
+    accept_as_shown(client, desk, "kontrak", point)
+
+
 @pytest.mark.parametrize("page", ["naskah/sk-pokja/tinjau", "tinjauan?hanya=sk-pokja"])
 @pytest.mark.usefixtures("tender")
 def test_the_downloaded_draft_says_why_it_exists_and_comes_back_with_only_what_was_typed(desk, client, page):
