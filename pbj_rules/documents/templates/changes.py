@@ -57,8 +57,9 @@ class Rewording:
 
     def is_beside(self, other: Rewording) -> bool:
         """Return whether both insert at one place."""
-        place, other_place = ((change.semula, change.ke, change.jangkar, change.sisip) for change in (self, other))
-        return bool(self.sisip) and place == other_place
+        if not self.sisip or self.sisip != other.sisip:
+            return False
+        return (self.semula, self.ke, self.jangkar) == (other.semula, other.ke, other.jangkar)
 
     def includes(self, other: Rewording) -> bool:
         """Return whether it inserts all the paragraphs of another insertion at the same place, and more."""
