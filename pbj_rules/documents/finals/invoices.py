@@ -42,12 +42,14 @@ class Invoice:
 
     Attributes:
         number: The readings of the invoice's number, with a space between them; empty if the paper cites none.
+        dated: The invoice's own date, if the paper cites it.
         years: The first and the last year that the invoice may be of.
         day: The day of the payment, and ``amount`` its gross amount; None if that is unknown.
     """
 
     supplier: Supplier
     number: str
+    dated: date | None
     years: tuple[int, int]
     day: date
     amount: int | Decimal | None
@@ -61,7 +63,8 @@ class Invoice:
             return False
         is_same_amount = self.amount is not None and self.amount == other.amount
         if not self.number or not other.number:
-            return is_same_amount and self.day == other.day
+            is_same_date = self.dated is not None and self.dated == other.dated
+            return is_same_amount and (is_same_date or self.day == other.day)
         if set(self.years).isdisjoint(other.years):
             return False
         for reading, other_reading in product(self.number.split(), other.number.split()):
@@ -77,7 +80,7 @@ class Invoice:
             if self.amount is not None:
                 marks.append(f"{year} {_find_first_figure(reading)} {self.amount:.2f}")
         if self.amount is not None:
-            marks.append(f"{self.day} {self.amount:.2f}")
+            marks += (f"{day} {self.amount:.2f}" for day in (self.day, self.dated) if day)
         return list(dict.fromkeys(marks))
 
     def list_keys(self) -> list[str]:
@@ -90,10 +93,12 @@ class Invoice:
 
 def identify_invoice(payment: Payment, day: date) -> Invoice:
     """Return what a payment of this day is for."""
+    dated = find_date(_DATE_WORD.split(normalize_text(payment.tagihan))[-1]).day
     return Invoice(
         supplier=Supplier(normalize_name(payment.penyedia)[0], parse_npwp(payment.npwp) or ""),
         number=_fold_cited_numbers(payment.tagihan),
-        years=_find_years(payment.tagihan, payment.diserahkan or day, day),
+        dated=dated,
+        years=_find_years(payment.tagihan, dated, payment.diserahkan or day, day),
         day=day,
         amount=payment.bruto,
     )
@@ -167,9 +172,8 @@ def _shorten_period(number: str) -> str:
     return f"{number[: period.start()]}{month}/{period['year']}"
 
 
-def _find_years(cited: str, delivered: date, paid: date) -> tuple[int, int]:
+def _find_years(cited: str, dated: date | None, delivered: date, paid: date) -> tuple[int, int]:
     """Return the years of the invoice's date and in its number, else those of the delivery and the payment."""
-    dated = find_date(_DATE_WORD.split(normalize_text(cited))[-1]).day
     written = [year for year in (paid.year, paid.year - 1) if str(year) in _YEAR.findall(cited)]
     years = written[:1] if dated is None else [dated.year, *written]
     if years:

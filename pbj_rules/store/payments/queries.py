@@ -99,9 +99,11 @@ class PaymentQueries:
         query = select(INVOICES, ISSUED.c.tanggal).join(ISSUED).where(INVOICES.c.terbit.in_(indexed))
         found = []
         for row in self.connection.execute(query):
+            number, _, dated = row.nomor.partition("@")
             other = Invoice(
                 supplier=Supplier(row.penyedia, row.npwp),
-                number=row.nomor,
+                number=number,
+                dated=date.fromisoformat(dated) if dated else None,
                 years=(row.tahun, row.tahun_akhir),
                 day=row.tanggal,
                 amount=from_sen(row.bruto_sen),

@@ -49,7 +49,7 @@ INVOICES: Final = Table(
     Column("terbit", ForeignKey(ISSUED.c.id), primary_key=True),
     Column("penyedia", Text, nullable=False),
     Column("npwp", Text, nullable=False),
-    Column("nomor", Text, nullable=False),
+    Column("nomor", Text, nullable=False),  # its readings, then "@" and its date if that is cited
     Column("tahun", Integer, nullable=False),
     Column("tahun_akhir", Integer, nullable=False),
     Column("bruto_sen", BigInteger),
@@ -80,7 +80,8 @@ def save_invoice(connection: Connection, issued: int, payment: Payment, day: dat
         return
     invoice = identify_invoice(payment, day)
     lock(connection, Lock.INVOICE, invoice.list_marks())
-    row = {"terbit": issued, "penyedia": invoice.supplier.name, "npwp": invoice.supplier.npwp, "nomor": invoice.number}
+    cited = f"{invoice.number}@{invoice.dated}" if invoice.dated else invoice.number
+    row = {"terbit": issued, "penyedia": invoice.supplier.name, "npwp": invoice.supplier.npwp, "nomor": cited}
     years = {"tahun": invoice.years[0], "tahun_akhir": invoice.years[1]}
     connection.execute(insert(INVOICES), {**row, **years, "bruto_sen": _to_sen(invoice.amount)})
     keys = [{"kunci": key, "terbit": issued} for key in invoice.list_keys()]

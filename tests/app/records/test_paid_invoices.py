@@ -237,6 +237,14 @@ def test_a_mistyped_year_does_not_hide_an_invoice_whose_number_has_the_right_one
     assert is_found(identify(first), identify(second, amount=500_000))
 
 
+def test_a_note_without_a_number_is_known_by_its_own_date(stored_desk):
+    first = pay(stored_desk, "pertama", {CITED: "Nota tanggal 12 Oktober 2026"})
+    other = pay(stored_desk, "lain", {CITED: "Nota tanggal 9 Oktober 2026", "isian.kuitansi.tanggal": "2026-10-14"})
+    same = pay(stored_desk, "sama", {CITED: "nota tgl 12/10/2026", "isian.kuitansi.tanggal": "2026-10-15"})
+    assert NOTICED not in other.catatan
+    assert first.nomor in same.catatan.partition(NOTICED)[2]
+
+
 def test_the_doubt_names_the_supplier_as_it_was_written_then(desk):
     shop = {CITED: "55", "penyedia[1].npwp": None, "penyedia[1].pkp": False, "penyedia[1].status_pph": "tanpa NPWP"}
     pay(desk, "pertama", shop | {"penyedia[1].nama": "Warung Ibu Sri"})
