@@ -42,7 +42,8 @@ def list_departures(fields: Fields, draft: IssuedPaper, now: PrintedValues, hide
         if not embedding.is_term(root) or (root not in draft.values.stated and not is_wording):
             continue
         printed = draft.values.get(root)
-        if printed is None and root.endswith(f".{embedding.chosen_by}"):
+        names_form = root.endswith(f".{embedding.chosen_by}") and now.get(root) is not None
+        if printed is None and names_form:
             printed = draft.values.get(f"{draft.letter.key.place}.{embedding.chosen_by}")
         if printed is None and now.stated[root] is None and root in replaced:
             continue  # the draft printed a stand-in for what later papers give
