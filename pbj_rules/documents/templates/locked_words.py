@@ -24,6 +24,13 @@ class LockedWords:
     lists: Mapping[str, Sequence[str]]
     is_contract: bool = False
 
+    def select_for_paragraph(self) -> LockedWords:
+        """Return the locks on a whole paragraph that comes or goes.
+
+        In a contract it is a term, and no verdict, though it says "hak garansi gugur" or "dinyatakan pailit".
+        """
+        return LockedWords({**self.lists, "keputusan": ()}) if self.is_contract else self
+
     def find_refusal(self, old: str, new: str, *, is_decided: bool, adds_clause: bool) -> str:
         """Return why a sentence may not change so; an empty text if it may.
 
@@ -50,8 +57,6 @@ class LockedWords:
         return [parts for parts in found if any(parts)] + _DEGREES.findall(text)
 
     def _states_decision(self, sentence: str) -> bool:
-        if self.is_contract:  # "hak garansi gugur" and "dinyatakan pailit" are terms, and no verdicts
-            return False
         words = [word for word in sentence.casefold().split() if word not in self.lists.get("ingkar", ())]
         if " ".join(words) in self.lists.get("keputusan_utuh", ()):
             return True

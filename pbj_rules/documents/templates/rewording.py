@@ -134,8 +134,9 @@ class Wording:
         lines = list_lines(text, side)
         if not lines or not neighbour.is_whole:
             raise NotChangeableError(_LAYOUT)
+        locked = self.locked.select_for_paragraph()
         for line in lines:
-            if refusal := self.locked.find_refusal("", line, is_decided=False, adds_clause=False):
+            if refusal := locked.find_refusal("", line, is_decided=False, adds_clause=False):
                 raise NotChangeableError(refusal)
         try:
             return insert_text(self.paragraphs, neighbour, side, text, (change.gaya or "").split())
@@ -409,7 +410,9 @@ class Wording:
         follows_sentence = before.rstrip()[-1:] in ("", ".") or text.startswith("\n")
         if start == end and follows_sentence and (not after or text.rstrip().endswith(".")):  # a whole new sentence
             sentence, changed = "", text
-        refusal = self.locked.find_refusal(
+        strikes_paragraph = not (before + text + after).strip()
+        locked = self.locked.select_for_paragraph() if strikes_paragraph else self.locked
+        refusal = locked.find_refusal(
             sentence,
             changed,
             is_decided=is_decided and bool(sentence) and any(word.is_decided for word in words[opening:closing]),
