@@ -73,8 +73,10 @@ def _drop_same_dates(package: Package, findings: list[Pemeriksaan]) -> list[Peme
 
 
 def _repeats_dates(package: Package, finding: Pemeriksaan, error: Pemeriksaan) -> bool:
+    """An issued date is settled: a report and an award before the end of its objection period are two problems."""
     shared = list_doubted_dates(package, finding) & list_doubted_dates(package, error)
-    return bool(shared) and finding.alasan is None
+    shares_open_date = any(find_paper(place) not in package.issued for place in shared)
+    return shares_open_date and finding.alasan is None
 
 
 def _join_findings(first: Pemeriksaan, second: Pemeriksaan) -> Pemeriksaan:
