@@ -135,7 +135,11 @@ class Course:
         if not starts and not ends and not has_work:
             return None
         first = min(starts, default=self.start.value)
-        last = max(ends, default=date(max(starts, default=first).year, 12, 31))
+        year_end = date(max(starts, default=first).year, 12, 31)
+        last = max(ends, default=year_end)
+        if day.name in terms.starts:  # an end that is counted from this day moves with its slip
+            stated_ends = [other.value for other in self._neighbours if other.name in terms.ends]
+            last = min(last, max([year_end, *stated_ends]))
         added_days = min(self.read(terms.added_days) or 0, self.limits.farthest_days)
         return first, last + timedelta(days=added_days)
 
