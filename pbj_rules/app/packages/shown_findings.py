@@ -42,11 +42,8 @@ def merge_findings(findings: Iterable[Pemeriksaan], terms: FindingTerms) -> list
 
 def list_doubted_dates(package: Package, finding: Pemeriksaan) -> set[str]:
     """Return the places of a finding's dates; none if it is about anything but dates or their year."""
-    case, terms = package.bound.case, package.office.templates.definitions.findings
-    dates = set()
-    for place in finding.tempat:
-        if find_paper(place, "tanggal") or isinstance(read_place(case, place), date):
-            dates.add(place)
+    terms = package.office.templates.definitions.findings
+    dates = _list_dates(package, finding.tempat)
     is_about_dates = dates.issuperset(finding.tempat) or finding.id in terms.about_year
     return dates if is_about_dates else set()
 
@@ -57,6 +54,14 @@ def warns_of_day_off(package: Package, finding: Pemeriksaan, day: date | None) -
     if day is None or finding.tingkat != "periksa" or finding.id not in terms.about_day_off:
         return False
     return any(read_place(package.bound.case, place) == day for place in finding.tempat)
+
+
+def _list_dates(package: Package, places: Iterable[str]) -> set[str]:
+    dates = set()
+    for place in places:
+        if find_paper(place, "tanggal") or isinstance(read_place(package.bound.case, place), date):
+            dates.add(place)
+    return dates
 
 
 def _drop_same_dates(package: Package, findings: list[Pemeriksaan]) -> list[Pemeriksaan]:
@@ -75,6 +80,8 @@ def _drop_same_dates(package: Package, findings: list[Pemeriksaan]) -> list[Peme
 def _repeats_dates(package: Package, finding: Pemeriksaan, error: Pemeriksaan) -> bool:
     """An issued date is settled: a report and an award before the end of its objection period are two problems."""
     shared = list_doubted_dates(package, finding) & list_doubted_dates(package, error)
+    if error.slip and finding.slip == error.slip:
+        shared |= _list_dates(package, [error.slip])
     shares_open_date = any(find_paper(place) not in package.issued for place in shared)
     return shares_open_date and finding.alasan is None
 

@@ -70,6 +70,16 @@ def test_the_form_asks_once_about_a_handover_in_the_wrong_year(client, desk):
     assert "sebelum Tahun Anggaran" not in text
 
 
+def test_the_form_asks_once_about_a_contract_in_the_next_year(client, desk):
+    case = with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), {"isian.spk.tanggal": "2027-10-16"})
+    package = desk.begin(case, WHO)
+    form = f"/paket/{package.id}/tahap?hanya=spk&periksa=1"
+    (message,) = html.fromstring(client.get(form).text).xpath("//*[@id='temuan' or @id='ragu']//li")
+    assert "Apakah maksudnya 16 Oktober 2026?" in message.text_content()
+    desk.fill(package.id, WHO, {"alasan.kontrak-melewati-tahun-anggaran": "Kontrak tahun jamak"})
+    assert "sebelum kontrak ditandatangani" in read_page(client, form)
+
+
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
 
 
