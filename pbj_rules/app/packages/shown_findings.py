@@ -17,7 +17,7 @@ from pbj_rules.inputs.paper_keys import find_paper
 def drop_repeats(package: Package, findings: Iterable[Pemeriksaan]) -> list[Pemeriksaan]:
     """Return one finding for each problem."""
     merged = merge_findings(findings, package.office.templates.definitions.findings)
-    return _drop_same_dates(package, merged)
+    return _drop_same_slips(package, _drop_same_dates(package, merged))
 
 
 def merge_findings(findings: Iterable[Pemeriksaan], terms: FindingTerms) -> list[Pemeriksaan]:
@@ -84,6 +84,19 @@ def _repeats_dates(package: Package, finding: Pemeriksaan, error: Pemeriksaan) -
         shared |= _list_dates(package, [error.slip])
     shares_open_date = any(find_paper(place) not in package.issued for place in shared)
     return shares_open_date and finding.alasan is None
+
+
+def _drop_same_slips(package: Package, findings: list[Pemeriksaan]) -> list[Pemeriksaan]:
+    """Keep one warning of each check about a mistyped date. An order in the next year follows every later paper."""
+    shown = []
+    told = set()
+    for finding in findings:
+        if finding.tingkat == "periksa" and finding.slip and _list_dates(package, [finding.slip]):
+            if (finding.id, finding.slip) in told:
+                continue
+            told.add((finding.id, finding.slip))
+        shown.append(finding)
+    return shown
 
 
 def _join_findings(first: Pemeriksaan, second: Pemeriksaan) -> Pemeriksaan:

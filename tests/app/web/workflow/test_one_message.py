@@ -80,6 +80,24 @@ def test_the_form_asks_once_about_a_contract_in_the_next_year(client, desk):
     assert "sebelum kontrak ditandatangani" in read_page(client, form)
 
 
+@pytest.mark.parametrize(
+    ("sample", "paper", "day"),
+    [
+        ("pengadaan-langsung/spk-lengkap-barang", "hps", "2025-10-02"),
+        ("pengadaan-langsung/spk-lengkap-barang", "sppbj", "2027-10-15"),
+        ("pengadaan-langsung/spk-lengkap-barang", "spp", "2025-10-16"),
+        ("pengadaan-langsung/spk-lengkap-barang", "bast", "2027-11-13"),
+        ("pembelian-langsung/pembelian-lengkap-kuitansi", "nota-pesanan", "2027-10-06"),
+    ],
+)
+def test_a_warning_about_a_wrong_year_is_said_once_and_still_needs_its_tick(client, desk, sample, paper, day):
+    package = desk.begin(with_values(load_unnumbered(sample), {f"isian.{paper}.tanggal": day}), WHO)
+    page = html.fromstring(client.get(f"/paket/{package.id}/tahap?hanya={paper}&periksa=1").text)
+    messages = [item.text_content() for item in page.xpath("//*[@id='temuan' or @id='ragu']//li")]
+    assert len([message for message in messages if day[:4] in message]) == 1
+    assert day in page.get_element_by_id("pasti").get("value").split()
+
+
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
 
 
