@@ -10,6 +10,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.web.outcomes.tab import Tab
 
 LATE = "2026-11-19"
 DATED = ("ba-pemeriksaan-hasil.permohonan_tanggal", "ba-pemeriksaan-hasil.tanggal", "bast.tanggal")
@@ -96,6 +97,18 @@ def test_a_warning_about_a_wrong_year_is_said_once_and_still_needs_its_tick(clie
     messages = [item.text_content() for item in page.xpath("//*[@id='temuan' or @id='ragu']//li")]
     assert len([message for message in messages if day[:4] in message]) == 1
     assert day in page.get_element_by_id("pasti").get("value").split()
+
+
+@pytest.mark.parametrize(("day", "is_day_off"), [("5/10/2025", True), ("2/10/2025", False)])
+def test_a_doubted_year_does_not_hide_the_day_off_that_its_tick_confirms(client, desk, day, is_day_off):
+    case = load_unnumbered("pengadaan-langsung/spk-lengkap-barang")
+    case["isian"]["hps"].pop("tanggal", None)
+    package = desk.begin(case, WHO)
+    tab = Tab(client)
+    tab.open(f"/paket/{package.id}/tahap?hanya=hps").press("Periksa", {"tanggal_naskah": day})
+    assert "Apakah maksudnya" in tab.read("*[@id='temuan']")
+    assert ("bukan hari kerja" in tab.read("*[@id='ragu']")) == is_day_off
+    assert "Tahun Anggaran" not in tab.read("*[@id='ragu']")
 
 
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
