@@ -13,8 +13,8 @@ from attrs import evolve
 
 from benchmarks.measuring import ROOT, Must, Worker, costs
 
-RELEASE: Final[str] = "0.9.0"
-COMMIT: Final = "168e7d8"
+RELEASE: Final[str] = "0.10.0"
+COMMIT: Final = "e967f9f"
 IN_RELEASE: Final = f" in {RELEASE}"  # ends the name of a candidate that runs on that release
 MOST_SLOWDOWN: Final = 1.1  # the target of a job that this release does not set out to speed up
 
