@@ -22,7 +22,7 @@ from attrs import evolve
 from benchmarks.blacklist import draw_firm
 from benchmarks.first_call import DECISION, Program
 from benchmarks.measuring import Measurement, Must, Turn, Worker, costs, here, time_alone
-from benchmarks.release import IN_RELEASE, MOST_SLOWDOWN, RELEASE, compare_with_release, find_checkouts, start_worker
+from benchmarks.release import IN_RELEASE, RELEASE, compare_with_release, find_checkouts, start_worker
 from pbj_rules import Engine, Office
 
 Values = dict[str, Any]
@@ -64,7 +64,7 @@ def compare_reused(checkouts: Mapping[str, Path], home: Path) -> Iterator[Measur
     yield Measurement(
         "A reused `Engine.decide`",
         prepare_turns(workers, list(DECISIONS), "engine"),
-        list_targets(list(DECISIONS), most=0.6),
+        list_targets(list(DECISIONS)),
         rounds=ROUNDS,
         note=f"The guide's calls, {CALLS} a turn, with changing days, counts, budgets and firms. "
         "Both releases get the same values, and must give the same outcomes.",
@@ -73,7 +73,7 @@ def compare_reused(checkouts: Mapping[str, Path], home: Path) -> Iterator[Measur
         yield Measurement(
             f"A reused `Office.decide` under {title}",
             prepare_turns(workers, list(DECISIONS), "office", law),
-            list_targets(list(DECISIONS), most=1),
+            list_targets(list(DECISIONS)),
             rounds=ROUNDS,
             note=f"The same calls, with `regulasi: {law}` and only the values that the decision needs.",
         )
@@ -81,7 +81,7 @@ def compare_reused(checkouts: Mapping[str, Path], home: Path) -> Iterator[Measur
     yield Measurement(
         "Evaluating a shipped case",
         prepare_turns(workers, SHIPPED, "shipped", str(samples)),
-        list_targets(SHIPPED, most=MOST_SLOWDOWN),
+        list_targets(SHIPPED),
         rounds=13,
         note=f"The mean of `Engine.evaluate` over all samples of {RELEASE}, with the default evaluator. "
         "Each round has the same cases, so the last row turns off the evaluator's reuse of steps that it has seen.",
@@ -108,11 +108,11 @@ def ask_time(worker: Worker, question: Sequence[str]) -> float:
     return float(took)
 
 
-def list_targets(names: Sequence[str], most: float) -> list[Must]:
+def list_targets(names: Sequence[str]) -> list[Must]:
     """Return one target for each name, so that no gain can hide another's loss."""
     targets = []
     for name in names:
-        target = compare_with_release(name, most)
+        target = compare_with_release(name)
         targets.append(evolve(target, said=f"{name}: {target.said}"))
     return targets
 
@@ -129,7 +129,7 @@ def compare_processes(checkouts: Mapping[str, Path], home: Path) -> Measurement:
     return Measurement(
         "`Engine.decide` as a new process",
         turns,
-        list_targets(list(starts), most=1),
+        list_targets(list(starts)),
         unit="ms",
         rounds=15,
         note="A whole process that asks who names the winner.",
