@@ -15,10 +15,11 @@ from attrs import define, evolve, field, frozen
 
 from pbj_rules.audit.bpmn.documentation import Telling
 from pbj_rules.audit.bpmn.expressions import Expressions
+from pbj_rules.audit.bpmn.questions import TaskFact, list_task_facts
 from pbj_rules.documents.charts.sop_flow import flow_of
 from pbj_rules.engine.evaluation.program import FINISHED
 from pbj_rules.engine.explanation.rules import activity_in_short, short_title
-from pbj_rules.engine.language.tree import Not, Or, Symbol
+from pbj_rules.engine.language.tree import Not, Or
 from pbj_rules.engine.regulation.decisions import Branch, Decision
 from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.model import Regulation
@@ -55,7 +56,7 @@ class Node:
     lane: int
     documentation: str
     row: str = ""
-    fakta: tuple[Symbol, ...] = ()
+    fakta: tuple[TaskFact, ...] = ()
     dokumen: tuple[RowDocument, ...] = ()
     calls: str = ""
     status: str = ""
@@ -159,8 +160,7 @@ class _Maker:
             self.failures(row, row.panggil[0], name)
             self.onward(row, status, name)
             return name
-        read = (*(one for decision in row.keputusan for one in decision.fakta), *self.regulation.list_gate_facts(row))
-        asked = self.regulation.list_asked(read)
+        asked = list_task_facts(self.regulation, row)
         papers = () if row.panggil else row.dokumen  # what calls produce stands in the called SOPs
         self.add(row, Node(name, kind, _title(row), lane, told, row.id, asked, papers))
         if row.panggil:

@@ -114,7 +114,8 @@ class _Driver:
                 name, answers = fact["nama"], self.case.fakta.get(fact["nama"], ())
                 visit = self.visits[place]
                 task.data[name] = plain(answers[visit - 1]) if visit <= len(answers) else None
-            if fact["wajib"] == "ya" and not given(task.data, fact):
+            is_needed = eval(fact.get("perlu_bila", "True"), dict(task.data))  # our own file's expression
+            if is_needed and fact["wajib"] == "ya" and not given(task.data, fact):
                 return False
         for paper in task.task_spec.data_output_associations:
             task.data[paper.bpmn_id] = paper.bpmn_name

@@ -3,6 +3,7 @@
 import json
 from datetime import date
 from decimal import Decimal
+from itertools import product
 
 import pytest
 from lxml.html import fromstring
@@ -12,7 +13,44 @@ from pbj_rules.audit.bpmn import bpmn_files
 from tests.app.admin.proposals import TERMS, approve
 from tests.app.web.pages import words
 from tests.audit.bpmn.spiff import Spiff
-from tests.journeys.calculating.offices import build_claim, connect_owner, open_desk, write_files, write_fuel_office
+from tests.journeys.calculating.offices import (
+    build_claim,
+    connect_owner,
+    open_desk,
+    write_files,
+    write_fuel_office,
+    write_small_office,
+)
+
+# Both decisions read `tinggi` in a later branch, and only one result reads `tarif`.
+TWO_DECISIONS = """
+fakta:
+  - {id: luas, tipe: jumlah}
+  - {id: tinggi, tipe: jumlah}
+  - {id: lantai, tipe: jumlah}
+  - {id: tarif, tipe: rupiah}
+sop:
+  - sop: izin
+    judul: Izin bangunan
+    kolom: [{judul: PPID, peran: ppid}]
+    baris:
+      - label: "1"
+        kegiatan: Menggolongkan bangunan
+        keputusan:
+          - id: golongan
+            pilih: pertama
+            cabang:
+              - {nilai: kecil, jika: luas < 10, lanjut: "2"}
+              - {nilai: rendah, jika: tinggi < 5, hasil: {biaya: luas kali tarif}, lanjut: "2"}
+              - {nilai: besar, jika: selain itu, lanjut: "2"}
+          - id: tangga
+            pilih: pertama
+            cabang:
+              - {nilai: tanpa, jika: lantai = 1, lanjut: "2"}
+              - {nilai: biasa, jika: tinggi < 5, lanjut: "2"}
+              - {nilai: darurat, jika: selain itu, lanjut: "2"}
+      - {label: "2", kegiatan: Memberi izin}
+"""
 
 
 def explain(pbj, office, folder, **answers):
@@ -64,10 +102,19 @@ def test_another_engine_takes_the_same_branches_from_the_process(fuel, spiff):
     assert spiff.walk(regulation, fuel.engine.read(build_claim(liter=20))).status == "menunggu"
 
 
-def test_the_process_asks_all_facts_of_a_row_at_once(fuel, spiff):
-    """A stated limit of the export: a missing fact must never be taken for "no"."""
-    case = fuel.engine.read(build_claim(liter=1))
-    assert spiff.walk(fuel.engine.regulation, case).status == "menunggu"
+def test_the_process_waits_for_the_same_facts_as_the_engine(tmp_path):
+    engine = Office.open(write_small_office(tmp_path, TWO_DECISIONS)).engine
+    process = Spiff({file.name: file.content for file in bpmn_files(engine.regulation, ["izin"])})
+    choices = {"luas": (None, 5, 50), "tinggi": (None, 1, 9), "lantai": (None, 1, 3), "tarif": (None, 7)}
+    statuses = set()
+    for values in product(*choices.values()):
+        answers = {name: value for name, value in zip(choices, values, strict=True) if value is not None}
+        case = engine.read(build_claim("izin", **answers))
+        result = engine.evaluate(case)
+        walk = process.walk(engine.regulation, case)
+        assert (walk.rows, walk.status) == (result.jalur, result.status), answers
+        statuses.add(walk.status)
+    assert statuses == {"menunggu", "selesai"}
 
 
 @pytest.mark.parametrize(
