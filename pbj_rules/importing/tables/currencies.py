@@ -1,4 +1,4 @@
-"""Finds a foreign currency in a heading, a currency column or a cell format. Amounts are only ever read as rupiah."""
+"""Finds a foreign currency in a table's headings, columns, notes or formats. Amounts are only ever read as rupiah."""
 
 from __future__ import annotations
 
@@ -6,16 +6,17 @@ import re
 from typing import Final
 
 from pbj_rules.errors import Problem
-from pbj_rules.importing.tables.cells import Cell, cell_text
+from pbj_rules.importing.tables.cells import Cell, Row, cell_text
 from pbj_rules.importing.tables.vocabulary import find_phrase, is_blank, matches, mentions
 
 __all__ = [
-    "find_currency", "find_format_currency", "is_currency_column", "read_currency", "refuse_currency",
-    "states_currency",
+    "find_currency", "find_currency_note", "find_format_currency", "is_currency_column", "read_currency",
+    "refuse_currency", "states_currency",
 ]  # fmt: skip
 
 FOREIGN_CURRENCY: Final = "mata-uang-asing"
 
+_MAX_NOTE_CELLS: Final = 3  # `Mata uang | : | USD`
 _SIGN: Final = re.compile(r"[$€£¥₩₹฿]")
 _STATED: Final = re.compile(
     r"\b(?:dalam|mata uang|currency)\b(\W*(?:ribuan |jutaan |ribu |juta )?\w*\$?)", re.IGNORECASE
@@ -39,6 +40,15 @@ def states_currency(title: str) -> bool:
     """Return whether a title says that a table is in a foreign currency, as `(dalam USD)` does, but not `Kurs USD`."""
     stated = _STATED.search(title)
     return stated is not None and bool(find_currency(stated[1]))
+
+
+def find_currency_note(row: Row) -> str:
+    """Return the text of a row that only states a foreign currency, such as `Harga dalam USD`; else an empty text."""
+    cells = [cell for cell in row.cells if cell is not None]
+    if len(cells) > _MAX_NOTE_CELLS or not all(isinstance(cell, str) for cell in cells):
+        return ""
+    text = " ".join(map(cell_text, cells))
+    return text if states_currency(text) else ""
 
 
 def find_format_currency(code: str) -> str:

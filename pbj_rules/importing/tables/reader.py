@@ -13,7 +13,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.tables.account import Account, FileTotal
 from pbj_rules.importing.tables.cells import Row, Sheet, cell_name, fill_merged
 from pbj_rules.importing.tables.conversion import Converter, Record
-from pbj_rules.importing.tables.currencies import is_currency_column
+from pbj_rules.importing.tables.currencies import find_currency_note, is_currency_column
 from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.importing.tables.layout import Field, Layout
 from pbj_rules.importing.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
@@ -134,6 +134,8 @@ class Table:
             if len(row.cells) > len(self.headings) and not (reason or row.problem):
                 column = cell_name(1, len(self.headings))[:-1]
                 account.note(f"Isi mulai kolom {column} tidak dibaca, karena kolomnya tidak berjudul.")
+            if note := find_currency_note(row):
+                account.note(f"Catatan “{note:.60}” menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah.")
             yield row, reason
 
     def records(self, account: Account) -> Iterator[Record]:

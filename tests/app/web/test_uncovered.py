@@ -134,6 +134,19 @@ def test_a_foreign_cell_format_is_doubted(program, name):
     assert "format selnya menampilkan USD, tetapi angkanya dibaca sebagai rupiah" in preview.text
 
 
+@pytest.mark.parametrize("name", FORMATTED_TABLES)
+@pytest.mark.parametrize(
+    ("note", "warns"),
+    [("*) Harga dalam USD", True), ("Mata uang;:;EUR", True), ("Harga dalam rupiah", False), ("Kurs USD 16.000", False)],
+)
+def test_a_footnote_about_a_foreign_currency_warns(program, name, note, warns):
+    address, headings, cells = FORMATTED_TABLES[name]
+    begun(program)
+    lines = [";".join(headings), ";".join(map(str, cells)), note]
+    preview = Preview(program, "\n".join(lines), address)
+    assert ("menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah" in preview.text) is warns
+
+
 @pytest.mark.parametrize("number_format", ["[$Rp-421]#,##0", '"Rp"#,##0.00', "[$-421]#,##0"])
 def test_a_format_of_rupiah_is_not(program, number_format):
     address, headings, cells = FORMATTED_TABLES["bill"]
