@@ -99,8 +99,9 @@ def _prove_decision(prover: Prover, row: Row, number: int) -> Iterator[tuple[str
         for overlap in prover.overlaps(row, number, decision):
             yield f"cabang `{'` dan `'.join(overlap.cabang)}` tumpang tindih", _show_case(overlap.kasus)
         for dead in prover.dead_branches(row, number, decision) if decision.is_ordered else ():
-            message = f"cabang `{dead.cabang}` tidak pernah berlaku, karena cabang di atasnya selalu mendahuluinya"
-            yield message, "tulis syarat yang lebih sempit lebih dahulu"
+            reason = "cabang di atasnya selalu mendahuluinya, atau syaratnya mustahil"
+            remedy = "tulis syarat yang lebih sempit lebih dahulu, dan periksa batas-batasnya"
+            yield f"cabang `{dead.cabang}` tidak pernah berlaku, karena {reason}", remedy
     except PbjError as error:  # too large to prove is not wrong
         yield f"keputusan `{decision.id}` tidak dapat diperiksa", str(error)
 

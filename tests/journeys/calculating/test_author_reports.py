@@ -22,6 +22,7 @@ sop:
         keputusan: [{id: d, %s}]
 """
 THREE_BANDS = "cabang: [{nilai: a, jika: x <= p}, {nilai: b, jika: x > p dan x <= q}, {nilai: c, jika: x > q}]"
+ONE_BAND = "cabang: [{nilai: a, jika: selain itu}]"
 # The file, and the line of the name.
 CLASHES = {
     "list": ((INPUTS / "clashing-list.yaml").read_text("utf-8"), 3),
@@ -123,3 +124,12 @@ def test_no_shipped_rule_or_check_is_unclear(law, tmp_path, monkeypatch):
     assert checks.findings
     assert dict(regulation.unclear) == {}
     assert dict(checks.unclear) == {}
+
+
+@pytest.mark.parametrize("write", [write_shipped_office, write_small_office])
+def test_an_error_counts_the_entries_of_its_own_file(write, pbj, tmp_path):
+    folder = write(tmp_path / "kantor", BANDS.replace("p,", "bawah,").replace("q,", "atas,") % ONE_BAND)
+    write_files(folder, {"aturan/z.yaml": "fakta:\n  - {id: lebar, tipe: bilangan}\n  - {id: tinggi, tipe: bilanga}"})
+    printed = pbj("check", "--kantor", folder, status=2)
+    assert "z.yaml:3: fakta[2].tipe: `bilanga` tidak dikenal" in printed
+    assert " 1 kesalahan" in printed

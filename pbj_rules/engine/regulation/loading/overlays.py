@@ -83,7 +83,6 @@ def _lay_over(base: RuleFiles, log: ProblemLog) -> RuleFiles:
     office = _lay_office_folders(overlay, base)
 
     folders = [*amendments, *office.folders]
-    log.written = _list_nodes(folders)
     amending_tables = tuple(table for folder in folders for table in folder.tables)
     paths = AmendedPaths(overlay, base.files.tables, national_tables, amending_tables) if amending_tables else None
 
@@ -96,7 +95,7 @@ def _lay_over(base: RuleFiles, log: ProblemLog) -> RuleFiles:
         gone=overlay.gone,
         taken_out=taken_out,
         deferred=overlay.deferred,
-        written=log.written,
+        written=_list_nodes(folders),
         district=office.district,
         paths=paths,
     )

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from attrs import Factory, define, evolve, frozen
 
-from pbj_rules.engine.regulation.amending.folders import read_folder
+from pbj_rules.engine.regulation.amending.folders import read_folder, read_rule_file
 from pbj_rules.engine.regulation.citations import Override
 from pbj_rules.engine.regulation.known import Known
 from pbj_rules.engine.regulation.setting_errors import renumber_path
@@ -73,11 +73,10 @@ def find_sources(directory: Path, over: tuple[Path, ...], day: date) -> Sources:
 
 @define
 class ProblemLog:
-    """The ``problems`` found so far. ``written``: the overlaid files as written, by which their paths are numbered."""
+    """The ``problems`` found so far."""
 
     sources: Sources
     problems: list[Problem] = Factory(list)
-    written: tuple[Node, ...] = ()
 
     def raise_if_any(self) -> None:
         """Raise RuleError with all problems, if there are any."""
@@ -89,11 +88,22 @@ class ProblemLog:
 
         A problem in an office's file also names the layer of national law, if any, under which it arose.
         """
+        written = _read_faulty_files(self.problems)
         worded = []
         for problem in self.problems:
-            located = renumber_path(problem, self.written)
+            located = renumber_path(problem, written)
             worded.append(_name_law(located, self.sources))
         return tuple(dict.fromkeys(worded))
+
+
+def _read_faulty_files(problems: list[Problem]) -> list[Node]:
+    """Read again each file in which a problem has a numbered place. Loading has joined its lists with others."""
+    files = []
+    for name in {problem.file for problem in problems if problem.file and "[" in problem.path}:
+        file = read_rule_file(Path(name), [])
+        if file is not None:
+            files.append(file)
+    return files
 
 
 def _name_law(problem: Problem, sources: Sources) -> Problem:
