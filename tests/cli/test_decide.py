@@ -130,3 +130,11 @@ def test_the_warning_about_the_law_says_if_a_local_setting_holds_under_both(deci
     _, printed, _ = decide("kuorum-penawaran", DAY, "fakta.jumlah_penawaran=2", *setting)
     assert "hukum nasional yang berlaku memutus `terpenuhi`" in printed
     assert ("Setelan lokal tetap berlaku pada kedua pilihan" in printed) == is_said
+
+
+def test_it_gives_the_outcome_under_national_law_if_a_local_setting_makes_it_a_third(decide):
+    values = ["paket.jenis=barang", "paket.pagu=60000000000", "parameter.ambang_pa_umum=50000000000"]
+    _, printed, _ = decide("penetap-pemenang", DAY, *values)
+    assert "jadi dengan `regulasi: berlaku` hasilnya `pa`" in printed
+    _, chosen, _ = decide("penetap-pemenang", DAY, "regulasi=berlaku", *values)
+    assert chosen.startswith("Pejabat yang menetapkan pemenang: pa karena")

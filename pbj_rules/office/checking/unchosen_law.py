@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from pbj_rules.engine.result import Perbedaan
     from pbj_rules.office.parts import OfficeParts
 
-_SETTING_HOLDS: Final = "Setelan lokal tetap berlaku pada kedua pilihan, jadi hasilnya sama. "
+_SETTING_HOLDS: Final = "Setelan lokal tetap berlaku pada kedua pilihan"
 
 
 def is_law_unchosen(engine: Engine, case: Case) -> bool:
@@ -30,7 +30,7 @@ def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> lis
     if difference.nilai_berlaku == "" or _has_same_signer(office, case, difference):
         return []
     national = f"memutus `{difference.nilai_berlaku}`" if difference.nilai_berlaku else "tidak mengenal langkah itu"
-    setting = _SETTING_HOLDS if _is_held_by_setting(office.engine, case, difference) else ""
+    setting = _describe_setting(office.engine, case, difference)
     return [
         f"Kasus dan profil tidak memilih peraturan, jadi “{difference.judul}” diputus `{difference.nilai}` menurut "
         f"`{case.regulasi}`; hukum nasional yang berlaku {national} ({difference.pasal}). {setting}"
@@ -38,14 +38,18 @@ def warn_reversal(office: OfficeParts, case: Case, difference: Perbedaan) -> lis
     ]
 
 
-def _is_held_by_setting(engine: Engine, case: Case, difference: Perbedaan) -> bool:
-    """Return whether choosing national law would change nothing, because a local setting overrides it."""
+def _describe_setting(engine: Engine, case: Case, difference: Perbedaan) -> str:
+    """Return what choosing national law would give, if a local setting overrides that law; else an empty text."""
     has_setting = engine.national is not engine or bool(case.parameter)
     if not has_setting or difference.keputusan is None:
-        return False
+        return ""
     chosen = evolve(case, regulasi=IN_FORCE, regulasi_bawaan=False)
     decision = try_decision(engine, difference.keputusan, chosen)
-    return decision is not None and decision.nilai == difference.nilai
+    if decision is None or decision.nilai == difference.nilai_berlaku:
+        return ""
+    if decision.nilai == difference.nilai:
+        return f"{_SETTING_HOLDS}, jadi hasilnya sama. "
+    return f"{_SETTING_HOLDS}, jadi dengan `{LAW}: {IN_FORCE}` hasilnya `{decision.nilai}`. "
 
 
 def _has_same_signer(office: OfficeParts, case: Case, difference: Perbedaan) -> bool:
