@@ -31,8 +31,8 @@ def select_findings(
     """Return the findings that a paper's signer can act on, each with its level for that paper.
 
     An error holds back every paper that prints one of its values. A warning stays at home, and a missed deadline
-    with the late paper. An error about the bidders also warns whoever chooses among them. A slip warns every paper
-    that prints it.
+    with the late paper. A sanction, or an error about the bidders, also warns whoever chooses among them. A slip warns
+    every paper that prints it.
 
     Args:
         findings: Those of the case.
@@ -63,7 +63,9 @@ def _select_finding(
         weighed = weigh(finding, paper, prints) if weigh else finding
         is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
         return weighed if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers) else None
-    if finding.tingkat == "salah" and is_about_bidders(finding.conflicting) and chooses_firm(paper, prints, papers):
+    is_sanction = finding.id in papers.profile.templates.definitions.findings.sanctions
+    is_bidders_error = finding.tingkat == "salah" and is_about_bidders(finding.conflicting)
+    if (is_sanction or is_bidders_error) and chooses_firm(paper, prints, papers):
         return evolve(finding, tingkat="periksa")
     return None
 

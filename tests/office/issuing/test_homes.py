@@ -146,6 +146,22 @@ def test_a_skipped_check_of_the_bidders_reaches_the_papers_that_choose_a_firm():
     assert "sppbj" in list_carriers(EXAMPLE.prepare(unlisted), "pemenang-dalam-daftar-hitam")
 
 
+@pytest.mark.parametrize("is_award_dated", [True, False])
+def test_a_sanction_after_the_evaluation_warns_the_paper_that_proposes_the_firm(is_award_dated):
+    case = load_yaml((ROOT / "samples/mulai/pemenang-oleh-pa.yaml").read_text("utf-8"))
+    firm = case["penyedia"][0]
+    period = {"mulai": "2020-06-23", "selesai": "2021-06-22"}
+    case["daftar_hitam"] = [{"nama": firm["nama"], "npwp": firm["npwp"], **period}]
+    if not is_award_dated:
+        for paper in ("ba-penetapan-pemenang", "pengumuman-pemenang", "laporan-hasil-pemilihan"):
+            del case["isian"][paper]
+    prepared = EXAMPLE.prepare(case)
+    (minutes,) = prepared.render(["bahp"])
+    told = [(warning.pemeriksaan, warning.tingkat) for warning in minutes.peringatan]
+    assert ("pemenang-dalam-daftar-hitam", "periksa") in told
+    assert not list_carriers(prepared, "pemenang-dalam-daftar-hitam") & (PLANNING | BIDDING)
+
+
 def test_an_error_still_holds_back_every_paper_that_prints_it():
     prepared = EXAMPLE.prepare(load("tender-cepat-lengkap", {"paket.pagu": 250_000_000}))
     for paper in prepared.render(["hps", "bahp"]):
