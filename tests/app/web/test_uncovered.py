@@ -137,7 +137,12 @@ def test_a_foreign_cell_format_is_doubted(program, name):
 @pytest.mark.parametrize("name", FORMATTED_TABLES)
 @pytest.mark.parametrize(
     ("note", "warns"),
-    [("*) Harga dalam USD", True), ("Mata uang;:;EUR", True), ("Harga dalam rupiah", False), ("Kurs USD 16.000", False)],
+    [
+        ("*) Harga dalam USD", True),
+        ("Mata uang;:;EUR", True),
+        ("Harga dalam rupiah", False),
+        ("Kurs USD 16.000", False),
+    ],
 )
 def test_a_footnote_about_a_foreign_currency_warns(program, name, note, warns):
     address, headings, cells = FORMATTED_TABLES[name]
