@@ -176,6 +176,8 @@ def _find_years(cited: str, dated: date | None, delivered: date, paid: date) -> 
     """Return the years of the invoice's date and in its number, else those of the delivery and the payment."""
     written = [year for year in (paid.year, paid.year - 1) if str(year) in _YEAR.findall(cited)]
     years = written[:1] if dated is None else [dated.year, *written]
+    if dated is not None and abs(dated.year - paid.year) > 1:  # it may be mistyped, by more than a guard can tell
+        years.append(delivered.year)
     if years:
         return min(years), max(years)
     period = _match_period(normalize_text(cited))

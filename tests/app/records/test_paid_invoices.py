@@ -22,7 +22,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.store.payments.queries import PaymentQueries
 from pbj_rules.store.payments.table import save_invoice
 from pbj_rules.store.tables import ISSUED
-from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.records.purchases import buy, date_purchase
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
@@ -235,6 +235,28 @@ def test_part_of_a_number_is_asked_about_if_the_amount_is_the_same(first, second
 def test_a_mistyped_year_does_not_hide_an_invoice_whose_number_has_the_right_one():
     first, second = (f"INV/012/XII/2026 tanggal 14 Desember {year}" for year in (2026, 2025))
     assert is_found(identify(first), identify(second, amount=500_000))
+
+
+@pytest.mark.parametrize(
+    ("paper", "entry", "sample"),
+    [
+        ("kuitansi", "bukti_pembelian", PURCHASE),
+        ("ba-pembayaran", "tagihan", "pengadaan-langsung/spk-lengkap-barang"),
+    ],
+)
+def test_a_wrong_year_is_doubted_in_the_text_as_in_the_dates_own_field(desk, paper, entry, sample):
+    case, place = load_unnumbered(sample), f"isian.{paper}.{entry}"
+    paid = desk.office().prepare(case).context(paper)["tanggal"]
+    wrong = paid.replace(year=paid.year - 1)
+    spellings = {
+        place: {place: f"F-19 tanggal {wrong:%d/%m/%Y}"},
+        f"{place}_tanggal": {place: "F-19", f"{place}_tanggal": wrong},
+    }
+    for doubted, values in spellings.items():
+        findings = desk.office().check(with_values(case, values))
+        (doubt,) = [finding for finding in findings if doubted in finding.tempat]
+        assert (doubt.tingkat, doubt.tempat[0]) == ("periksa", doubted)
+        assert str(wrong.year) in doubt.pesan
 
 
 def test_a_note_without_a_number_is_known_by_its_own_date(stored_desk):

@@ -14,6 +14,7 @@ from tests.support.desk_fixtures import desk_in_january  # noqa: F401
 NPWP, PKP, STATUS = "penyedia[1].npwp", "penyedia[1].pkp", "penyedia[1].status_pph"
 DATES = ("tanggal", "isian.bast-pembelian.tanggal", "isian.kuitansi.tanggal")
 CHAIRS, CABINETS = "isian.bast-pembelian.rincian[1].volume", "isian.bast-pembelian.rincian[2].volume"
+INVOICE = "isian.kuitansi.bukti_pembelian"
 YEAR_CHARGED = "isian.kuitansi.tahun_beban"
 FURNITURE = row("Kursi", "10 unit", "1.250.000") | row("Lemari", "2 unit", "3.400.000", 2)
 PRICES = {"isian.hps.rincian[1].harga_satuan": "1.150.000", "isian.hps.rincian[2].harga_satuan": "3.100.000"}
@@ -62,6 +63,24 @@ def test_a_second_purchase_on_one_invoice_needs_one_reason(client, desk):
     (reason,) = list_reasons(screen)
     screen.issue({reason: "Dibayar dua tahap"})
     assert desk.recap.read(2026).jumlah.bruto == 8_880_000
+
+
+@pytest.mark.parametrize("year", [2025, 2027, 2016])
+def test_a_mistyped_year_in_the_invoices_box_is_one_question(client, desk, year):
+    fill_ink(client, "3/12/2026", "4440000", {INVOICE: "F-19 tanggal 3 Desember 2026"}).issue()
+
+    screen = fill_ink(client, "4/12/2026", "4440000", {INVOICE: f"F-19 tanggal 3 Desember {year}"}).send("terbit")
+
+    assert (screen.answer.status_code, len(desk.packages())) == (422, 1)
+    assert ("sudah pernah dibayar" if year == 2016 else "Apakah maksudnya 3 Desember 2026?") in screen.text
+    (reason,) = list_reasons(screen)
+    screen.issue({reason: "Notanya memang begitu"})
+
+
+@pytest.mark.parametrize("cited", ["F-19 tanggal 28 Desember 2026", "No. 01/12/2026", "INV-2026-12-03", "F-19"])
+def test_decembers_invoice_is_not_doubted_in_january(client, cited):
+    screen = fill_ink(client, "4/1/2027", "4440000", {INVOICE: cited})
+    assert list_reasons(screen) == []
 
 
 # ======== the tax status
