@@ -7,7 +7,7 @@ import pytest
 from pbj_rules import Office, with_values
 from pbj_rules.cli.main import main
 from tests.docs.harness import ROOT, find_blocks
-from tests.documents.reading_word import every_text
+from tests.documents.reading_word import every_text, parts_of
 
 EXAMPLE = ROOT / "docs/contoh/kota-umpama"
 CASE = EXAMPLE / "kasus/dua-rendah.yaml"
@@ -51,6 +51,14 @@ def test_the_letter_lists_the_bids_that_the_rule_counted(folder):
     text = every_text(letter.content)
     assert "1 (satu) penawaran" in text
     assert [name for name in ("Jati", "Ulin", "Rotan") if name in text] == ["Rotan"]
+
+
+def test_the_review_draft_credits_the_letter_to_the_office(folder, tmp_path):
+    assert main(["review", str(CASE), "--kantor", str(folder), "--out", str(tmp_path)]) == 0
+    (file,) = tmp_path.rglob(f"*{LETTER}*.docx")
+    comments = parts_of(file.read_bytes())["word/comments.xml"].decode()
+    assert "yang ditetapkan kantor" in comments
+    assert "ditetapkan kasus ini" not in comments
 
 
 def test_the_smallest_decision_with_its_letter_is_short():

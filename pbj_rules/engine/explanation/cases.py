@@ -121,8 +121,10 @@ class CaseTeller:
 
     def _set_by_office(self, of: Keputusan | Dokumen) -> bool:
         """Whether the rule that concluded this, or a number that it read, is a local setting of every case."""
-        if of.dasar != Basis.LOCAL_SETTING.value or not isinstance(of, Keputusan):
+        if of.dasar != Basis.LOCAL_SETTING.value:
             return False
+        if not isinstance(of, Keputusan):  # a case can set numbers, but cannot add a paper to a row
+            return True
         read = [self.regulation.parameter[name].citation for name in of.parameter]
         read += [branch.cite(of.parameter) for branch in self.named(of).cabang if branch.aturan == of.aturan]
         return any(citation.dasar is Basis.LOCAL_SETTING for citation in read)
