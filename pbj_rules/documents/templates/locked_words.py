@@ -11,6 +11,10 @@ from attrs import frozen
 from pbj_rules.documents.templates.body_words import VALUE_SIGN
 
 _DECISION: Final = "kata ini menyatakan keputusan; ubah jawabannya di halaman paket, atau bunyinya di halaman Templat"
+_NEW_DECISION: Final = (
+    "kata ini dapat terbaca menyatakan keputusan; untuk mengubah keputusan, ubah jawabannya di halaman paket. "
+    "Bila bukan itu maksudnya, pakai kata lain, atau ubah bunyinya di halaman Templat"
+)
 _TAX: Final = "kata ini menyatakan dasar pajak suatu jumlah; ubah isian pajaknya, atau bunyinya di halaman Templat"
 _TERMS: Final = "cara bayar, uang muka, retensi, dan pemeliharaan menentukan pembayaran; ubah pada isian kontraknya"
 _FIGURE: Final = r"(?: sebesar)? [0-9][0-9,.]*"
@@ -43,7 +47,7 @@ class LockedWords:
         if self._list_terms(old) != self._list_terms(new) or (self._list_terms(old) and is_denial_changed):
             return _TERMS
         if self._states_decision(new) and not self._states_decision(old):
-            return _DECISION
+            return _NEW_DECISION
         is_guarded = any(map(self._states_decision, versions)) or (is_decided and not adds_clause)
         if is_guarded and (is_denial_changed or not self._keeps_outcome(old, new)):
             return _DECISION
