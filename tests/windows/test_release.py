@@ -171,7 +171,7 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, chromium,
 
         with visit(chromium, wine, shortcut) as page:
             set_up_office(page, [*PEOPLE[1:5], ("Pejabat Pengadaan", "Indah Sengon")])
-            buy(page, EVERY_TIME | FIRST_TIME)
+            buy(page, EVERY_TIME | FIRST_TIME | {"nota toko": "F-1"})
             issued = download_issued(page)
             assert len(issued) == 3
             assert "/147/" in issued[0][0]
@@ -207,7 +207,7 @@ def test_the_data_stays_whole_from_installing_to_uninstalling(release, chromium,
         with visit(chromium, wine, shortcut) as page:
             (backup,) = set(data.rglob("*.sqlite")) - earlier
             assert download_issued(page) == issued
-            buy(page, EVERY_TIME)
+            buy(page, EVERY_TIME | {"nota toko": "F-2"})
             later = download_issued(page, 2)
         assert len({number for number, _ in issued + later if number}) == 2 * sum(bool(one) for one, _ in issued)
         restore(backup, tmp_path / "sebelum")
