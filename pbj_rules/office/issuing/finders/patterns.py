@@ -7,16 +7,16 @@ from datetime import date
 
 from pbj_rules.documents.papers.numbering import find_pattern
 from pbj_rules.documents.papers.printed_values import read_place
-from pbj_rules.documents.papers.profile_guards import find_written_year, has_stray_brace, list_patterns
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.profile_guards import find_written_year, has_stray_brace
 from pbj_rules.office.issuing.doubts import NUMBER, Doubt, Level, Subject
 
 
 def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each paper whose number prints another year than its own, or a stray brace."""
-    patterns = set(list_patterns(subject.binding.prepared.profile).values())
-    if not any(find_written_year(pattern) or has_stray_brace(pattern) for pattern in patterns):
-        return
     for paper in subject.new:
+        if not _may_be_spoilt(subject.binding.prepared.profile, paper.key.id):
+            continue
         view = subject.get_view(paper)
         if paper.day is None or read_place(view.entered, f"{paper.key.place}.nomor") is not None:
             continue
@@ -27,6 +27,13 @@ def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
             remedy = "Minta administrator membetulkannya dalam profil, atau ketik nomornya"
             text = f"Pola nomornya, “{pattern}”, {fault}. {remedy}"
             yield Doubt(NUMBER, Level.CONFIRM, text, (paper.name,), spares_programs=True)
+
+
+def _may_be_spoilt(profile: Profile, paper: str) -> bool:
+    """Test each pattern that a paper could get. That is much cheaper than finding out which one it gets."""
+    patterns = {profile.nomor.pola, profile.nomor.pola_naskah.get(paper)}
+    patterns.update(unit.pola_nomor for unit in profile.perangkat_daerah.values())
+    return any(find_written_year(pattern) or has_stray_brace(pattern) for pattern in patterns if pattern)
 
 
 def _describe_fault(pattern: str, day: date) -> str:
