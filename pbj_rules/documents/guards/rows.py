@@ -108,17 +108,24 @@ def _find_shared_label(listed: DeclaredList, read: Callable[[str], Any], index: 
     """Rows without a label answer proposed rows by position. They print alike only if those have one label too."""
     has_text = any(isinstance(cell, str) for cell in listed.rows[index].values())
     printed = read(listed.name) if has_text and "." in listed.name else None
-    if not printed or len(printed) != len(listed.rows) or _fold_row(printed[index]) != _fold_row(printed[other]):
+    if not printed or len(printed) != len(listed.rows):
         return ""
-    return printed[index].get(listed.label) or ""
+    label = printed[index].get(listed.label) or ""
+    if _fold_cell(label) != _fold_cell(printed[other].get(listed.label)):  # most rows, and a printed one is wide
+        return ""
+    return label if _fold_row(printed[index]) == _fold_row(printed[other]) else ""
 
 
 def _fold_row(row: Row) -> Hashable:
     cells = set()
     for key, value in row.items():
         if value is not None and key not in _POSITIONS:
-            cells.add((key, " ".join(str(value).casefold().split())))
+            cells.add((key, _fold_cell(value)))
     return frozenset(cells)
+
+
+def _fold_cell(value: Any) -> str:
+    return " ".join(str(value).casefold().split())
 
 
 def _shorten(text: str) -> str:

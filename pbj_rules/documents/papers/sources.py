@@ -15,6 +15,7 @@ from pbj_rules.documents.fields.blanks import Blank, MissingList, PartlyBlank
 from pbj_rules.documents.fields.declared import Entry, Fields
 from pbj_rules.documents.fields.derived import Derived, Each
 from pbj_rules.documents.fields.formulas.arithmetic import Calculated, Days, Later
+from pbj_rules.documents.fields.formulas.operands import SINGLE_VALUES
 from pbj_rules.documents.fields.formulas.tables import Counted, Summed
 from pbj_rules.documents.fields.formulas.wording import First
 from pbj_rules.engine.case.model import PlannedHour, PlannedValue
@@ -237,14 +238,18 @@ def _is_exact(formula: Derived, siblings: Sequence[Derived]) -> bool:
 
 def drop_blanks(value: Any) -> Any:
     """Return a value with None for each part that nobody knows, and tuples for lists."""
-    if not isinstance(value, (dict, list, Blank, PartlyBlank)):  # most cells
+    if not isinstance(value, (dict, list, Blank, PartlyBlank)):
         return value
     if isinstance(value, PartlyBlank) and all(isinstance(piece, str) for piece in value.pieces):
         return "".join(value.pieces)  # a number that the register has just completed
     if isinstance(value, (Blank, PartlyBlank, MissingList)):
         return None
     if isinstance(value, dict):
-        return {key: drop_blanks(part) for key, part in value.items()}
+        record = dict(value.items())
+        for key, part in record.items():
+            if part is not None and type(part) not in SINGLE_VALUES:  # most cells stay as they are
+                record[key] = drop_blanks(part)
+        return record
     return tuple(map(drop_blanks, value))
 
 

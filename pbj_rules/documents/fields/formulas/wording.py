@@ -12,6 +12,7 @@ from typing import Any, Final
 from pbj_rules.documents.fields.blanks import Blank, PartlyBlank
 from pbj_rules.documents.fields.formulas.base import COUNT, NAME, NUMBER_OR_TEXT, TERMS, Formula, Use
 from pbj_rules.documents.fields.formulas.operands import (
+    SINGLE_VALUES,
     Sparse,
     Term,
     Values,
@@ -112,6 +113,10 @@ class Worded(Formula):
         if len(parts) == 3 and parts[0] == parts[2] == "":  # a value alone keeps its type
             return look_up(known, parts[1])
         words, values = parts[::2], [look_up(known, name) for name in parts[1::2]]
+        if SINGLE_VALUES.issuperset(map(type, values)):  # as in most cells of a long table
+            sentence = list(parts)
+            sentence[1::2] = map(format_operand, values)
+            return "".join(sentence)
         if any(value is None for value in values):
             return None
         if all(isinstance(value, Blank) for value in values):
