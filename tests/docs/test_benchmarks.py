@@ -128,11 +128,11 @@ def test_further_hardware_names_its_parts(write_pages):
 
 
 def test_each_decision_has_its_own_verdict_beside_the_release():
-    medians = {"quorum": 1, "quorum" + IN_RELEASE: 10, "blacklist": 7, "blacklist" + IN_RELEASE: 10}
-    result = make_result("Decide", medians, list_targets(["quorum", "blacklist"], most=0.6))
+    medians = {"quorum": 1, "quorum" + IN_RELEASE: 10, "blacklist": 12, "blacklist" + IN_RELEASE: 10}
+    result = make_result("Decide", medians, list_targets(["quorum", "blacklist"]))
     assert [(target.figure, target.verdict) for target in result.targets] == [
         (f"quorum: 0.1 times its time{IN_RELEASE}", "met"),
-        (f"blacklist: 0.7 times its time{IN_RELEASE}", "**missed**"),
+        (f"blacklist: 1.2 times its time{IN_RELEASE}", "**missed**, and **slower**"),
     ]
 
 
