@@ -19,6 +19,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.payments import Payment
 from pbj_rules.documents.finals.invoices import identify_invoice
 from pbj_rules.inputs.places import with_values
+from pbj_rules.office.issuing.finders import invoices
 from pbj_rules.store.payments.queries import PaymentQueries
 from pbj_rules.store.payments.table import save_invoice
 from pbj_rules.store.tables import ISSUED
@@ -352,6 +353,19 @@ def test_an_instalment_is_compared_with_its_own_package(desk, cited, is_repeat):
     for name in ("ba-uang-muka", "ba-pembayaran"):
         assert NOTICED not in desk.issue(contract, WHO, name).catatan
     assert (NOTICED in desk.issue(contract, WHO, "ba-pembayaran.2").catatan) == is_repeat
+
+
+def test_payments_that_are_issued_together_are_each_calculated_once(desk, monkeypatch):
+    contract = begin_contract(desk, {})
+    read, keys = invoices._read_payment, []
+
+    def count_reading(graph, terms, key):
+        keys.append(key)
+        return read(graph, terms, key)
+
+    monkeypatch.setattr(invoices, "_read_payment", count_reading)
+    desk.paper_sets.issue(contract, WHO, ["ba-uang-muka", "ba-pembayaran", "ba-pembayaran.2"])
+    assert len(keys) == len(set(keys)) == 3
 
 
 def test_funds_for_swakelola_are_compared_by_day_and_amount(desk):

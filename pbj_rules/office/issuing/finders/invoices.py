@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from functools import cache, partial
+from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
 from attrs import evolve
 
@@ -17,6 +18,7 @@ from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 if TYPE_CHECKING:  # the store is imported only where there is one
     from pbj_rules.documents.papers.graph import ValueGraph
+    from pbj_rules.office.case_view import CaseView
     from pbj_rules.store import Kept
     from pbj_rules.store.payments.queries import PaymentRow
 
@@ -29,9 +31,13 @@ class PaperPayment(NamedTuple):
     invoice: Invoice
 
 
+PaymentReader: TypeAlias = Callable[[PaperKey], PaperPayment | None]
+
+
 def find_paid_invoices(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each new payment whose invoice another payment has paid."""
     terms = subject.templates.definitions.payments
+    readers: dict[CaseView, PaymentReader] = {}
     for paper in subject.new:
         if paper.key.id not in terms.papers:
             continue
@@ -39,11 +45,13 @@ def find_paid_invoices(subject: Subject) -> Iterator[Doubt]:
         neighbours = _list_neighbours(subject, paper)
         if subject.kept is None and (is_correction or not neighbours):
             continue
-        graph = subject.get_view(paper).papers.build_graph()
-        own = _read_payment(graph, terms, paper.key)
+        view = subject.get_view(paper)
+        if view not in readers:  # each instalment is compared with all before it, but is calculated once
+            readers[view] = cache(partial(_read_payment, view.papers.build_graph(), terms))
+        own = readers[view](paper.key)
         if own is None:
             continue
-        earlier = [] if is_correction else _name_neighbours(graph, terms, own, neighbours)
+        earlier = [] if is_correction else _name_neighbours(readers[view], terms, own, neighbours)
         if subject.kept is not None:
             earlier += _name_stored(subject, subject.kept, own)
         if earlier:
@@ -75,10 +83,10 @@ def _read_payment(graph: ValueGraph, terms: Payments, key: PaperKey) -> PaperPay
     return PaperPayment(key, payment, identify_invoice(payment, date(day.year, day.month, day.day)))
 
 
-def _name_neighbours(graph: ValueGraph, terms: Payments, own: PaperPayment, neighbours: list[PaperKey]) -> list[str]:
+def _name_neighbours(read: PaymentReader, terms: Payments, own: PaperPayment, neighbours: list[PaperKey]) -> list[str]:
     names = []
     for key in neighbours:
-        other = _read_payment(graph, terms, key)
+        other = read(key)
         if other is None or not own.invoice.is_same(other.invoice):
             continue
         if not _is_one_payment(terms, own, key.id, other.payment.bruto):
