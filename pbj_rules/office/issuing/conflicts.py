@@ -44,6 +44,8 @@ def _list_clashes(binding: Binding, read: Collection[str]) -> set[str]:
 
 def describe_overruled(binding: Binding, sources: Collection[ValueSource]) -> str:
     """Return a warning if a new paper prints an issued value in place of an entered one; else an empty text."""
+    if not binding.pending:
+        return ""
     read = {index_place(source.place) for source in sources}
     names, changes = [], []
     for key, pending in binding.pending.items():
