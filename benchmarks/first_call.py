@@ -98,7 +98,7 @@ STARTS: Final = {
     "empty cache": Start(
         Program.time_cold,
         "A prequalification with an empty cache",
-        11,
+        41,
         MOST_SLOWDOWN,
         "One decision and five Word drafts, as a whole process.",
     ),
