@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from datetime import date
 from typing import Final
 
 from attrs import evolve
@@ -12,8 +13,10 @@ from pbj_rules.documents.papers.contradicting import Weigh, is_touched
 from pbj_rules.documents.papers.lateness import find_late_paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import EVERY_PAPER, SLIPS, Pemeriksaan
+from pbj_rules.engine.sanctions.screening import screen_bidders
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
+from pbj_rules.inputs.places import value_at
 
 __all__ = ["chooses_firm", "find_first_evaluation", "is_about_bidders", "select_findings"]
 
@@ -31,8 +34,8 @@ def select_findings(
     """Return the findings that a paper's signer can act on, each with its level for that paper.
 
     An error holds back every paper that prints one of its values. A warning stays at home, and a missed deadline
-    with the late paper. A sanction, or an error about the bidders, also warns whoever chooses among them. A slip warns
-    every paper that prints it.
+    with the late paper. An error about the bidders also warns whoever chooses among them, and so does a sanction
+    while it lasts. A slip warns every paper that prints it.
 
     Args:
         findings: Those of the case.
@@ -63,11 +66,24 @@ def _select_finding(
         weighed = weigh(finding, paper, prints) if weigh else finding
         is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
         return weighed if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers) else None
-    is_sanction = finding.id in papers.profile.templates.definitions.findings.sanctions
     is_bidders_error = finding.tingkat == "salah" and is_about_bidders(finding.conflicting)
-    if (is_sanction or is_bidders_error) and chooses_firm(paper, prints, papers):
+    if (is_bidders_error or _may_fall_in_sanction(finding, paper, papers)) and chooses_firm(paper, prints, papers):
         return evolve(finding, tingkat="periksa")
     return None
+
+
+def _may_fall_in_sanction(finding: Pemeriksaan, paper: Production, papers: CasePapers) -> bool:
+    """Return whether a finding is about a sanction, and the paper is undated or dated within that sanction."""
+    if finding.id not in papers.profile.templates.definitions.findings.sanctions:
+        return False
+    day = value_at(papers.case.isian, f"{paper.id}[{paper.number}].tanggal")
+    if not isinstance(day, date):
+        return True
+    entries = {place.partition(".")[0] for place in finding.tempat}
+    for match in screen_bidders(papers.case):
+        if f"daftar_hitam[{match.number}]" in entries and match.first <= day <= match.last:
+            return True
+    return False
 
 
 def _is_at_home(finding: Pemeriksaan, paper: Production, prints: Prints, papers: CasePapers) -> bool:

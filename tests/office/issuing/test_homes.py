@@ -162,6 +162,16 @@ def test_a_sanction_after_the_evaluation_warns_the_paper_that_proposes_the_firm(
     assert not list_carriers(prepared, "pemenang-dalam-daftar-hitam") & (PLANNING | BIDDING)
 
 
+def test_a_sanction_spares_the_papers_that_were_dated_before_it():
+    case = load("pengadaan-lengkap-barang")
+    firm = next(firm for firm in case["penyedia"] if firm["penawaran"].get("peringkat") == 1)
+    period = {"mulai": case["isian"]["kontrak"]["tanggal"], "selesai": date(2021, 9, 1)}
+    case["daftar_hitam"] = [{"nama": firm["nama"], "npwp": firm["npwp"], **period}]
+    carriers = list_carriers(EXAMPLE.prepare(case), "pemenang-dalam-daftar-hitam")
+    assert "kontrak" in carriers
+    assert not carriers & {"ba-evaluasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang"}
+
+
 def test_an_error_still_holds_back_every_paper_that_prints_it():
     prepared = EXAMPLE.prepare(load("tender-cepat-lengkap", {"paket.pagu": 250_000_000}))
     for paper in prepared.render(["hps", "bahp"]):
