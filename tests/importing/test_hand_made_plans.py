@@ -130,6 +130,11 @@ def test_a_unit_in_a_title_or_footnote(read, above, below, budget):
     assert read(f"{above}\nNo;Nama Paket;Pagu;HPS\n1;Meja;450;\n{below}", "pagu") == [(budget,)]
 
 
+@pytest.mark.parametrize("note", ["*) Pagu indikatif", "* Pagu indikatif", "**Harga dalam USD;;"])
+def test_a_footnote_with_a_star_is_no_package(read, note):
+    assert read(f"Nama Paket;Pagu\nMeja;450000\n{note}", "nama", "pagu") == [("Meja", 450_000)]
+
+
 def test_units_that_disagree_are_asked_about(read):
     with pytest.raises(InputError, match="satuan angkanya disebut berbeda"):
         read("(dalam juta rupiah)\nNama Paket;Pagu\nMeja;450\n*) dalam ribuan rupiah")

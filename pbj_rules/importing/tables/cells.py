@@ -25,11 +25,13 @@ __all__ = [
     "cell_text",
     "clean_text",
     "fill_merged",
+    "join_note",
     "name_part",
     "name_sheet",
     "trim_cells",
 ]
 
+_MAX_NOTE_CELLS: Final = 3  # `Satuan | : | juta rupiah`
 _ERROR: Final = re.compile(r"#(?:N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|CALC!|#{3,})")
 _SCIENTIFIC: Final = re.compile(r"[0-9](?:[.,]([0-9]+))?E\+([0-9]{1,3})")  # how Excel saves a long number in CSV
 _CONTROL: Final = re.compile(r"[\x01-\x08\x0b\x0c]")  # invisible in Excel; text copied from PDF or Word brings them
@@ -204,6 +206,12 @@ def cell_text(cell: Cell) -> str:
         case datetime() if cell.time() == time.min:
             return cell.date().isoformat()
     return str(cell)
+
+
+def join_note(row: Row) -> str:
+    """Return the text of a row that has few enough cells to be a note; else an empty text."""
+    cells = [cell for cell in row.cells if cell is not None]
+    return " ".join(map(cell_text, cells)) if len(cells) <= _MAX_NOTE_CELLS else ""
 
 
 def fill_merged(rows: Iterable[Row], merges: Iterable[Merge]) -> Iterator[Row]:

@@ -6,7 +6,7 @@ import re
 from typing import Final
 
 from pbj_rules.errors import Problem
-from pbj_rules.importing.tables.cells import Cell, Row, cell_text
+from pbj_rules.importing.tables.cells import Cell, Row, cell_text, join_note
 from pbj_rules.importing.tables.vocabulary import find_phrase, is_blank, matches, mentions
 
 __all__ = [
@@ -16,7 +16,6 @@ __all__ = [
 
 FOREIGN_CURRENCY: Final = "mata-uang-asing"
 
-_MAX_NOTE_CELLS: Final = 3  # `Mata uang | : | USD`
 _SIGN: Final = re.compile(r"[$€£¥₩₹฿]")
 _STATED: Final = re.compile(
     r"\b(?:dalam|mata uang|currency)\b(\W*(?:ribuan |jutaan |ribu |juta )?\w*\$?)", re.IGNORECASE
@@ -44,10 +43,7 @@ def states_currency(title: str) -> bool:
 
 def find_currency_note(row: Row) -> str:
     """Return the text of a row that only states a foreign currency, such as `Harga dalam USD`; else an empty text."""
-    cells = [cell for cell in row.cells if cell is not None]
-    if len(cells) > _MAX_NOTE_CELLS or not all(isinstance(cell, str) for cell in cells):
-        return ""
-    text = " ".join(map(cell_text, cells))
+    text = join_note(row)
     return text if states_currency(text) else ""
 
 

@@ -17,7 +17,7 @@ from pbj_rules.importing.tables.currencies import find_currency_note, is_currenc
 from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.importing.tables.layout import Field, Layout
 from pbj_rules.importing.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
-from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows
+from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows, lacks_figures
 from pbj_rules.importing.tables.scales import find_unit_note
 from pbj_rules.importing.tables.shared_columns import can_share, join_row
 from pbj_rules.importing.tables.sources import Source
@@ -26,6 +26,7 @@ __all__ = ["ABOVE_HEADINGS", "HIDDEN_ROWS", "Record", "Table", "find_tables"]
 
 ABOVE_HEADINGS: Final = "di atas judul kolom"
 HIDDEN_ROWS: Final = "Baris yang disembunyikan atau tersaring di Excel ikut dibaca."
+_FOREIGN_NOTE: Final = "Catatan “{:.60}” menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah."
 
 
 @frozen(slots=False)
@@ -128,14 +129,18 @@ class Table:
 
     def classify(self, account: Account) -> Iterator[tuple[Row, str]]:
         """Each row below the headings with the reason to skip it, which the caller records. It is empty for data."""
+        numbers = [at for at, field in enumerate(self.fields) if field and field.kind in NUMBER_KINDS]
+        currency_note = ""
         for row, reason in classify_rows(self._body(account), self.header):
             if row.hidden and not reason:
                 account.note(HIDDEN_ROWS)
             if len(row.cells) > len(self.headings) and not (reason or row.problem):
                 column = cell_name(1, len(self.headings))[:-1]
                 account.note(f"Isi mulai kolom {column} tidak dibaca, karena kolomnya tidak berjudul.")
-            if note := find_currency_note(row):
-                account.note(f"Catatan “{note:.60}” menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah.")
+            if not currency_note and lacks_figures(row, numbers):
+                currency_note = find_currency_note(row)
+                if currency_note:
+                    account.note(_FOREIGN_NOTE.format(currency_note))
             yield row, reason
 
     def records(self, account: Account) -> Iterator[Record]:

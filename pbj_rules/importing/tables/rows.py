@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from string import ascii_lowercase
 from typing import Final
 
@@ -27,6 +27,7 @@ __all__ = [
     "is_figure",
     "is_ordinal",
     "is_section_number",
+    "lacks_figures",
 ]
 
 NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", SIGNED})
@@ -65,6 +66,12 @@ def classify_rows(rows: Iterable[Row], header: Header) -> Iterator[tuple[Row, st
 def is_figure(cell: Cell) -> bool:
     """Whether a cell is typed, or begins like a number, a date or a masked number."""
     return _FIGURE.match(cell) is not None if isinstance(cell, str) else cell is not None
+
+
+def lacks_figures(row: Row, columns: Collection[int]) -> bool:
+    """Return whether a table has columns of numbers, and a row has a figure in none. Only such a row can be a note."""
+    cells = [row.cells[at] for at in columns if at < len(row.cells)]
+    return bool(columns) and not any(is_figure(cell) and not is_blank(cell) for cell in cells)
 
 
 def is_ordinal(cell: Cell) -> bool:
@@ -106,7 +113,7 @@ class _Classifier:
         used = {at: cell for at, cell in cells.items() if at <= max(self.fields, default=0)}
         if (after_headings and _numbers_columns(cells)) or (self.is_bill and len(used) > 4 and _numbers_columns(used)):
             return "nomor kolom"
-        if self.numbers and not any(is_figure(cells.get(at)) for at in self.numbers) and find_unit_note(row):
+        if lacks_figures(row, self.numbers) and find_unit_note(row):
             return UNIT_NOTE
         if self.other_table:
             return ""
@@ -192,6 +199,9 @@ class _Classifier:
         label_at, label = _find_label(cells)
         others = [at for at in self.fields if at in cells and at != label_at]
         first = next(iter(cells.values()))
+        # A star also begins a masked number, but that stands in a column of numbers, or in the blacklist.
+        if len(cells) == 1 and self.numbers and self.numbers.isdisjoint(cells) and cell_text(first).startswith("*"):
+            return SECTION
         # A row with a running number, a code or other text is data, whatever it is called.
         if not label or is_figure(first) or not all(at in self.numbers or _is_number(cells[at]) for at in others):
             return ""

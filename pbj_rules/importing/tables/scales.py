@@ -7,13 +7,12 @@ from collections.abc import Iterable
 from typing import Final
 
 from pbj_rules.errors import InputError
-from pbj_rules.importing.tables.cells import Row, cell_text
+from pbj_rules.importing.tables.cells import Row, join_note
 from pbj_rules.values.columns import find_scale
 
 __all__ = ["find_unit", "find_unit_note", "select_unit"]
 
 _MAX_LENGTH: Final = 300
-_MAX_CELLS: Final = 3  # `Satuan | : | juta rupiah`
 _RP: Final = r"(?:(?:rp|idr)\.? ?)"
 _END: Final = r"(?= ?(?:$|rupiah|rp\b|[^\w ]))"
 _SAYS_MONEY: Final = re.compile(r"\b(?:rp|idr|rupiah|dalam|dlm|satuan)", re.IGNORECASE)
@@ -37,8 +36,7 @@ def find_unit(text: str) -> str:
 
 def find_unit_note(row: Row) -> str:
     """The text of a row that only states a unit; else empty. `Brosur (ribuan)` is an item."""
-    cells = [cell for cell in row.cells if cell is not None]
-    text = " ".join(map(cell_text, cells)) if len(cells) <= _MAX_CELLS else ""
+    text = join_note(row)
     return text[:_MAX_LENGTH] if _SAYS_MONEY.search(text) and find_unit(text) else ""
 
 

@@ -152,6 +152,18 @@ def test_a_footnote_about_a_foreign_currency_warns(program, name, note, warns):
     assert ("menyebut mata uang asing, tetapi angkanya dibaca sebagai rupiah" in preview.text) is warns
 
 
+def test_an_item_that_names_a_currency_is_no_footnote(program):
+    preview = Preview(program, "Nama Paket;Pagu;Jenis Pengadaan\nLisensi dalam USD;480000000;Barang\n")
+    assert "Lisensi dalam USD" in preview.text
+    assert "menyebut mata uang asing" not in preview.text
+
+
+def test_many_footnotes_about_a_currency_warn_once(program):
+    notes = "".join(f"*) Harga butir {number} dalam USD\n" for number in range(30))
+    preview = Preview(program, f"Nama Paket;Pagu;Jenis Pengadaan\nLisensi;30000;Barang\n{notes}")
+    assert preview.text.count("menyebut mata uang asing") == 1
+
+
 @pytest.mark.parametrize("number_format", ["[$Rp-421]#,##0", '"Rp"#,##0.00', "[$-421]#,##0"])
 def test_a_format_of_rupiah_is_not(program, number_format):
     address, headings, cells = FORMATTED_TABLES["bill"]
