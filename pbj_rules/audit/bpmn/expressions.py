@@ -14,6 +14,7 @@ from typing import Any, Final
 
 from attrs import frozen
 
+from pbj_rules.audit.bpmn.questions import guard_branch
 from pbj_rules.engine.language.python import Writer, all_of, any_of, item_of, name_of
 from pbj_rules.engine.language.tree import (
     Compare,
@@ -59,7 +60,7 @@ class Expressions(Writer):
             case OneOf(name, values) if name.source is Source.DECISION:
                 return self._decided(name, [literal.value for literal in values], True)
             case Present(name):
-                return _given(name.name)
+                return self._known(name)
             case Exists(element, collection, condition):
                 loop = ast.comprehension(ast.Name(element, ast.Store()), name_of(collection), [], 0)
                 return ast.Call(name_of("any"), [ast.GeneratorExp(self.condition(condition), [loop])], [])
@@ -74,7 +75,10 @@ class Expressions(Writer):
                 message = f"`{asked.name}` tidak dapat dibaca kembali dalam BPMN: `{symbol.name}` ditanyakan berulang"
                 remedy = "beri setiap baris faktanya sendiri"
                 raise RuleError.of(message, path=asked.name, remedy=remedy)
-        branches = [self.condition(branch.jika) for branch in decision.cabang if branch.nilai in values]
+        branches = []
+        for branch in decision.cabang:
+            if branch.nilai in values:
+                branches.append(self.condition(guard_branch(self.regulation, decision, branch)))
         held = any_of(branches)
         return held if wanted else _not(held)
 
@@ -90,6 +94,13 @@ class Expressions(Writer):
             case Literal(Decimal() as number):  # a process has plain numbers
                 return ast.Constant(float(number))
         return super().term(term)
+
+    def _known(self, symbol: Symbol) -> ast.expr:
+        """That a name was given, or that a list of the process answers for it."""
+        fact = self.regulation.fakta.get(symbol.name)
+        if fact is None or not fact.lookups:
+            return _given(symbol.name)
+        return any_of([self._derivable(fact), _given(symbol.name)])
 
     def _derived(self, fact: Fact) -> ast.expr:
         """The fact as its condition gives it; as it was answered where the process lacks a list that it reads."""

@@ -15,7 +15,7 @@ from attrs import define, evolve, field, frozen
 
 from pbj_rules.audit.bpmn.documentation import Telling
 from pbj_rules.audit.bpmn.expressions import Expressions
-from pbj_rules.audit.bpmn.questions import TaskFact, list_task_facts
+from pbj_rules.audit.bpmn.questions import TaskFact, guard_branch, list_task_facts
 from pbj_rules.documents.charts.sop_flow import flow_of
 from pbj_rules.engine.evaluation.program import FINISHED
 from pbj_rules.engine.explanation.rules import activity_in_short, short_title
@@ -208,7 +208,8 @@ class _Maker:
             else:
                 after = row.status or after
                 target = self.close(row, after) if branch.lanjut == END else self.arrive(branch.lanjut, after)
-            condition = self.expressions.of(Or(tuple(other.jika for other in outcome)))
+            conditions = tuple(guard_branch(self.regulation, decision, other) for other in outcome)
+            condition = self.expressions.of(Or(conditions))
             told = self.telling.branches(outcome)
             values = ", ".join(dict.fromkeys(other.nilai for other in outcome))
             self.flows.append(Flow(f"alur-{branch.aturan}{suffix}", name, target, values, condition, told, outcome))

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules import Engine
+from pbj_rules.audit.bpmn import bpmn_files
 from tests.audit.bpmn.spiff import Place, Spiff, Walk
 from tests.support.drawing import draw_case
 from tests.support.perbup_samples import PERBUP_SAMPLES
@@ -40,6 +41,20 @@ def test_random_cases_are_walked_as_by_our_engine(per_sop, oracle: Engine, spiff
             case = oracle.read(draw_case(oracle.regulation, sop, rng))
             result, walk = oracle.evaluate(case), spiff.walk(oracle.regulation, case)
             assert (walk.rows, walk.status) == (result.jalur, result.status), f"kasus acak {sop} nomor {number}"
+
+
+@pytest.mark.parametrize("method", ["swakelola", "e-purchasing", "pengadaan-langsung", "tender"])
+def test_a_national_process_waits_for_a_packages_kind_only_where_our_engine_does(method, engine: Engine) -> None:
+    regulation = engine.regulations["perpres-16-2018"]
+    process = Spiff({file.name: file.content for file in bpmn_files(regulation, ["penentuan-metode"])})
+    rng = random.Random(SEED)
+    for _ in range(5):
+        drawn = draw_case(regulation, "penentuan-metode", rng)
+        package = {"metode": method, "pagu": 150_000_000}
+        case = engine.read(drawn | {"regulasi": regulation.id, "paket": package, "parameter": {}})
+        result = engine.evaluate(case)
+        walk = process.walk(regulation, case)
+        assert (walk.rows, walk.status) == (result.jalur, result.status)
 
 
 def test_the_samples_reach_every_row_and_every_end_of_every_process(

@@ -51,6 +51,36 @@ sop:
               - {nilai: darurat, jika: selain itu, lanjut: "2"}
       - {label: "2", kegiatan: Memberi izin}
 """
+ASKED_IF_NEEDED = """
+fakta:
+  - {id: luas, tipe: jumlah}
+  - {id: tinggi, tipe: jumlah}
+  - {id: lantai, tipe: jumlah}
+  - {id: tarif, tipe: rupiah}
+sop:
+  - sop: izin
+    judul: Izin bangunan
+    kolom: [{judul: PPID, peran: ppid}]
+    baris:
+      - label: "1"
+        kegiatan: Menggolongkan bangunan
+        keputusan:
+          - id: golongan
+            tanya_bila_perlu: [tinggi, lantai]
+            cabang:
+              - {nilai: rendah, jika: tinggi < 5 dan luas >= 10, hasil: {biaya: luas kali tarif}, lanjut: "2"}
+              - {nilai: datar, jika: tinggi >= 5 dan lantai = 1 dan luas >= 10, lanjut: "2"}
+              - {nilai: besar, jika: tinggi >= 5 dan lantai != 1 dan luas >= 10, lanjut: "3"}
+              - {nilai: kecil, jika: luas < 10, lanjut: "2"}
+      - label: "2"
+        kegiatan: Memilih pemberi izin
+        keputusan:
+          - id: pemberi
+            cabang:
+              - {nilai: camat, jika: keputusan.golongan = rendah, lanjut: selesai}
+              - {nilai: dinas, jika: keputusan.golongan != rendah, lanjut: "3"}
+      - {label: "3", kegiatan: Memberi izin}
+"""
 
 
 def explain(pbj, office, folder, **answers):
@@ -102,8 +132,9 @@ def test_another_engine_takes_the_same_branches_from_the_process(fuel, spiff):
     assert spiff.walk(regulation, fuel.engine.read(build_claim(liter=20))).status == "menunggu"
 
 
-def test_the_process_waits_for_the_same_facts_as_the_engine(tmp_path):
-    engine = Office.open(write_small_office(tmp_path, TWO_DECISIONS)).engine
+@pytest.mark.parametrize("rules", [TWO_DECISIONS, ASKED_IF_NEEDED], ids=["in order", "asked if needed"])
+def test_the_process_waits_for_the_same_facts_as_the_engine(rules, tmp_path):
+    engine = Office.open(write_small_office(tmp_path, rules)).engine
     process = Spiff({file.name: file.content for file in bpmn_files(engine.regulation, ["izin"])})
     choices = {"luas": (None, 5, 50), "tinggi": (None, 1, 9), "lantai": (None, 1, 3), "tarif": (None, 7)}
     statuses = set()
