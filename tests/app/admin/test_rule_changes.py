@@ -16,6 +16,7 @@ from pbj_rules.store.tables import FILES
 from tests.app.admin.proposals import QUORUM, TERMS, approve, build_tender, change_signs
 from tests.app.offices import borrow_office
 from tests.app.rule_edits import NOW, WHO, open_desk, set_rules
+from tests.journeys.calculating.offices import connect_owner
 
 
 def list_groups(proposal):
@@ -71,6 +72,20 @@ def test_a_change_is_previewed_approved_and_withdrawn(desk, monkeypatch):
     desk.begin(build_tender("mahal", 3, hps=950_000_000), WHO)
     level = changes.propose(WHO, {"jenis": "pemeriksaan", "id": "hps-melebihi-pagu", "nilai": "periksa", **TERMS})
     assert list_groups(level) == {"temuan_lain": {"mahal"}, "aturan_lama": {"dua"}, "tak_terperiksa": {"rusak"}}
+
+
+@pytest.mark.lama
+def test_the_preview_of_papers_says_when_a_package_has_older_rules(desk):
+    desk.begin(build_tender("dua", 2), WHO)
+    client = connect_owner(desk)
+    desk.rule_changes.propose(WHO, QUORUM)
+    page = client.get("/usulan/1").text
+    assert "Apa yang berubah dalam naskahnya?" in page
+    assert "bukan dari usulan ini" not in page
+
+    set_rules(desk.office().folder, {"parameter.yaml": "parameter: [{id: kuorum_peserta, nilai: 2}]"})
+    desk.rule_changes.propose(WHO, QUORUM)
+    assert "bukan dari usulan ini" in client.get("/usulan/2?paket=1").text
 
 
 @pytest.mark.lama
