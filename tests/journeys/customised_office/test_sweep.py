@@ -52,6 +52,8 @@ ROUTES = [*WITH_WARNING_CODES, ways.issue_by_http, ways.issue_by_command]
 OF_THE_OFFICE = "warnings .*: (tak-terperiksa .*daftar-hitam.*|nilai-contoh)"
 # A restored office doubts its numbers, issuing confirms proposals, and the evaluation confirms results.
 OF_EARLIER_PAPERS = "warnings .*: (nomor|usulan)|warnings (?!ba-evaluasi:).*: hasil-peserta"
+# Findings are read before papers are issued together, but after the last single one. This one ends with its draft.
+UNTIL_ISSUED = "periksa ketentuan-kontrak-diubah"
 
 
 def load_case(sample):
@@ -120,7 +122,9 @@ def test_drafts_read_as_the_issued_papers(sample, issued_together, folder):
 def test_papers_issued_singly_read_as_those_issued_together(sample, issue, issued_together, folder):
     singly = issue(folder, load_case(sample))
     assert singly.pop("afterwards") == []
-    assert excuse(singly, OF_EARLIER_PAPERS) == excuse(issued_together, OF_EARLIER_PAPERS)
+    expected = excuse(issued_together, OF_EARLIER_PAPERS)
+    expected["findings"] = [finding for finding in expected["findings"] if finding != UNTIL_ISSUED]
+    assert excuse(singly, OF_EARLIER_PAPERS) == expected
 
 
 @pytest.mark.parametrize(("sample", "issue"), subset(product(SAMPLES, ROUTES), product([AUDIT], ROUTES)))
