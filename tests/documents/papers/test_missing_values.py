@@ -27,6 +27,11 @@ MENTIONED_IF_KNOWN = {
     "isian.bahp.tanggal": "ba-penetapan-pemenang",
     "isian.jawaban-sanggah.tanggal": "laporan-hasil-pemilihan",
     "isian.jawaban-sanggah-banding.tanggal": "laporan-hasil-pemilihan",
+    # What a warning recalls of the one before it, which asks for these values itself.
+    "isian.surat-peringatan.batas": "surat-peringatan",
+    "isian.surat-peringatan.nomor": "surat-peringatan",
+    "isian.surat-peringatan.sasaran": "surat-peringatan",
+    "isian.surat-peringatan.tanggal": "surat-peringatan",
     # Lines about the package, which not every method has.
     "paket.hps": "ba-evaluasi ba-klarifikasi-negosiasi ba-pembukaan-penawaran ba-pembuktian ba-reviu-dpp bapp "
     "dok-persiapan-pengadaan permohonan-pemilihan sppbj",
