@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import TypeAlias
+from collections.abc import Iterator, Sequence
 
 from attrs import frozen
 
@@ -14,7 +13,14 @@ from pbj_rules.engine.regulation.tables import Row
 
 __all__ = ["TaskFact", "guard_branch", "list_task_facts"]
 
-_Need: TypeAlias = "tuple[list[Symbol], Condition | None]"  # some names, and the condition under which they are read
+
+@frozen
+class _Need:
+    """Some names, and the condition under which they are read. The task does not wait for those it only offers."""
+
+    symbols: Sequence[Symbol]
+    condition: Condition | None
+    is_offer: bool = False
 
 
 @frozen
@@ -23,6 +29,7 @@ class TaskFact:
 
     symbol: Symbol
     needed_if: Condition | None
+    is_required: bool
 
 
 def list_task_facts(regulation: Regulation, row: Row) -> tuple[TaskFact, ...]:
@@ -32,15 +39,16 @@ def list_task_facts(regulation: Regulation, row: Row) -> tuple[TaskFact, ...]:
         needs += _list_condition_needs(decision)
         needs += _list_occasional_needs(regulation, decision)
         needs += _list_result_needs(regulation, decision)
-    needs.append((list(regulation.list_gate_facts(row)), None))
+    needs.append(_Need(regulation.list_gate_facts(row), None))
     facts = []
     always_asked = set()
-    for symbols, condition in needs:
-        for symbol in regulation.list_asked(symbols):
+    for need in needs:
+        for symbol in regulation.list_asked(need.symbols):
             if symbol in always_asked:
                 continue
-            facts.append(TaskFact(symbol, condition))
-            if condition is None:
+            is_required = symbol.wajib and not need.is_offer
+            facts.append(TaskFact(symbol, need.condition, is_required))
+            if need.condition is None and not need.is_offer:
                 always_asked.add(symbol)
     return tuple(facts)
 
@@ -64,15 +72,20 @@ def _list_occasional(decision: Decision) -> list[Symbol]:
 def _list_occasional_needs(regulation: Regulation, decision: Decision) -> Iterator[_Need]:
     """Yield each fact under `tanya_bila_perlu`. It is needed unless a branch holds without it."""
     occasional = _list_occasional(decision)
-    occasional.sort(key=lambda fact: fact.source is not Source.ANSWER)  # an answer can only be read once it is asked
-    for position, fact in enumerate(occasional):
-        later_answers = [symbol for symbol in occasional[position:] if symbol.source is Source.ANSWER]
-        unknown = {fact, *later_answers}
-        others = []
-        for branch in decision.cabang:
-            if unknown.isdisjoint(symbols_of(branch.jika)):
-                others.append(guard_branch(regulation, decision, branch))
-        yield [fact], Not(Or(tuple(others))) if others else None
+    answers = [fact for fact in occasional if fact.source is Source.ANSWER]
+    if len(occasional) > 1:  # any one of them may decide, so all are offered before one is required
+        yield _Need(answers, _build_undecided(regulation, decision, answers), is_offer=True)
+    for fact in occasional:
+        yield _Need([fact], _build_undecided(regulation, decision, [fact]))
+
+
+def _build_undecided(regulation: Regulation, decision: Decision, unknown: Sequence[Symbol]) -> Condition | None:
+    """Return the condition that no branch holds without some facts; None if every branch reads one of them."""
+    others = []
+    for branch in decision.cabang:
+        if set(unknown).isdisjoint(symbols_of(branch.jika)):
+            others.append(guard_branch(regulation, decision, branch))
+    return Not(Or(tuple(others))) if others else None
 
 
 def _list_condition_needs(decision: Decision) -> Iterator[_Need]:
@@ -85,9 +98,9 @@ def _list_condition_needs(decision: Decision) -> Iterator[_Need]:
         untested = [symbol for symbol in symbols_of(branch.written) if symbol not in tested]
         tested.update(untested)
         if decision.is_ordered and earlier:
-            yield untested, Not(Or(tuple(earlier)))
+            yield _Need(untested, Not(Or(tuple(earlier))))
         else:
-            yield untested, None
+            yield _Need(untested, None)
         earlier.append(branch.written)
 
 
@@ -96,4 +109,4 @@ def _list_result_needs(regulation: Regulation, decision: Decision) -> Iterator[_
         read: list[Symbol] = []
         for result in branch.hasil.values():
             read += symbols_of(result)
-        yield read, guard_branch(regulation, decision, branch)
+        yield _Need(read, guard_branch(regulation, decision, branch))

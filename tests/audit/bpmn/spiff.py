@@ -109,12 +109,15 @@ class _Driver:
     def ready(self, task: Any) -> bool:
         """Whether the task can be done; gives it what it asks for."""
         place = place_of(task)
+        answered = {}
         for fact in self.spiff.asked.get(place, ()):
+            is_needed = eval(fact.get("perlu_bila", "True"), dict(task.data))  # our own file's expression
             if fact["sumber"] == "fakta":
                 name, answers = fact["nama"], self.case.fakta.get(fact["nama"], ())
                 visit = self.visits[place]
-                task.data[name] = plain(answers[visit - 1]) if visit <= len(answers) else None
-            is_needed = eval(fact.get("perlu_bila", "True"), dict(task.data))  # our own file's expression
+                if is_needed and visit <= len(answers):
+                    answered[name] = plain(answers[visit - 1])
+                task.data[name] = answered.get(name)
             if is_needed and fact["wajib"] == "ya" and not given(task.data, fact):
                 return False
         for paper in task.task_spec.data_output_associations:

@@ -6,10 +6,12 @@ import random
 from pathlib import Path
 
 import pytest
+import yaml
 
 from pbj_rules import Engine
 from pbj_rules.audit.bpmn import bpmn_files
 from tests.audit.bpmn.spiff import Place, Spiff, Walk
+from tests.support.covering_samples import SAMPLES
 from tests.support.drawing import draw_case
 from tests.support.perbup_samples import PERBUP_SAMPLES
 from tests.support.trials import sizes
@@ -55,6 +57,19 @@ def test_a_national_process_waits_for_a_packages_kind_only_where_our_engine_does
         result = engine.evaluate(case)
         walk = process.walk(regulation, case)
         assert (walk.rows, walk.status) == (result.jalur, result.status)
+
+
+def test_a_quick_tender_waits_for_each_missing_answer_only_where_our_engine_does(engine: Engine) -> None:
+    sample = yaml.safe_load(SAMPLES["tender-cepat-tanpa-perpanjangan"].read_text("utf-8"))
+    regulation = engine.ruling(engine.read(sample)).regulation
+    files = bpmn_files(regulation, ["tender-cepat", "penentuan-metode", "persiapan-pengadaan", "kontrak-nasional"])
+    process = Spiff({file.name: file.content for file in files})
+    for missing in (None, *sample["fakta"]):
+        answers = {name: answer for name, answer in sample["fakta"].items() if name != missing}
+        case = engine.read(sample | {"fakta": answers})
+        result = engine.evaluate(case)
+        walk = process.walk(regulation, case)
+        assert (walk.rows, walk.status) == (result.jalur, result.status), missing
 
 
 def test_the_samples_reach_every_row_and_every_end_of_every_process(

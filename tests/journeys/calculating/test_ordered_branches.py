@@ -81,6 +81,16 @@ sop:
               - {nilai: dinas, jika: keputusan.golongan != rendah, lanjut: "3"}
       - {label: "3", kegiatan: Memberi izin}
 """
+# `lantai` alone can decide, although the branches name `tinggi` before it.
+LATER_DECIDES = ASKED_IF_NEEDED.replace("tinggi >= 5 dan lantai = 1", "lantai = 1")
+LATER_DECIDES = LATER_DECIDES.replace("tinggi < 5 dan", "tinggi < 5 dan lantai != 1 dan")
+WAITING_RULES = {
+    "in order": TWO_DECISIONS,
+    "asked if needed": ASKED_IF_NEEDED,
+    "a later answer decides": LATER_DECIDES,
+    "one asked if needed": LATER_DECIDES.replace("[tinggi, lantai]", "[tinggi]"),
+    "all asked if needed": LATER_DECIDES.replace("[tinggi, lantai]", "[tinggi, lantai, luas]"),
+}
 
 
 def explain(pbj, office, folder, **answers):
@@ -132,7 +142,7 @@ def test_another_engine_takes_the_same_branches_from_the_process(fuel, spiff):
     assert spiff.walk(regulation, fuel.engine.read(build_claim(liter=20))).status == "menunggu"
 
 
-@pytest.mark.parametrize("rules", [TWO_DECISIONS, ASKED_IF_NEEDED], ids=["in order", "asked if needed"])
+@pytest.mark.parametrize("rules", WAITING_RULES.values(), ids=list(WAITING_RULES))
 def test_the_process_waits_for_the_same_facts_as_the_engine(rules, tmp_path):
     engine = Office.open(write_small_office(tmp_path, rules)).engine
     process = Spiff({file.name: file.content for file in bpmn_files(engine.regulation, ["izin"])})
