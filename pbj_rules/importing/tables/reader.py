@@ -17,7 +17,7 @@ from pbj_rules.importing.tables.currencies import find_currency_note, is_currenc
 from pbj_rules.importing.tables.headings import SEARCHED_ROWS, Header, find_header
 from pbj_rules.importing.tables.layout import Field, Layout
 from pbj_rules.importing.tables.rivals import ask_about_rivals, find_qualified_field, settle_rivals
-from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows, lacks_figures
+from pbj_rules.importing.tables.rows import NUMBER_KINDS, UNIT_NOTE, classify_rows, lacks_figures, list_number_columns
 from pbj_rules.importing.tables.scales import find_unit_note
 from pbj_rules.importing.tables.shared_columns import can_share, join_row
 from pbj_rules.importing.tables.sources import Source
@@ -129,7 +129,7 @@ class Table:
 
     def classify(self, account: Account) -> Iterator[tuple[Row, str]]:
         """Each row below the headings with the reason to skip it, which the caller records. It is empty for data."""
-        numbers = [at for at, field in enumerate(self.fields) if field and field.kind in NUMBER_KINDS]
+        numbers = list_number_columns(self.header)
         currency_note = ""
         for row, reason in classify_rows(self._body(account), self.header):
             if row.hidden and not reason:

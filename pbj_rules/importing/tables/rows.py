@@ -28,6 +28,7 @@ __all__ = [
     "is_ordinal",
     "is_section_number",
     "lacks_figures",
+    "list_number_columns",
 ]
 
 NUMBER_KINDS: Final = frozenset({"rupiah", "jumlah", "bilangan", "ukuran", SIGNED})
@@ -68,6 +69,10 @@ def is_figure(cell: Cell) -> bool:
     return _FIGURE.match(cell) is not None if isinstance(cell, str) else cell is not None
 
 
+def list_number_columns(header: Header) -> list[int]:
+    return [at for at, field in enumerate(header.fields) if field and field.kind in NUMBER_KINDS]
+
+
 def lacks_figures(row: Row, columns: Collection[int]) -> bool:
     """Return whether a table has columns of numbers, and a row has a figure in none. Only such a row can be a note."""
     cells = [row.cells[at] for at in columns if at < len(row.cells)]
@@ -90,7 +95,7 @@ class _Classifier:
     def __init__(self, header: Header) -> None:
         self.fields = {at: field for at, field in enumerate(header.fields) if field}
         self.roles = {field.role: at for at, field in self.fields.items() if field.role}
-        self.numbers = {at for at, field in self.fields.items() if field.kind in NUMBER_KINDS}
+        self.numbers = set(list_number_columns(header))
         self.is_bill = Role.DESCRIPTION in self.roles and len(self.roles) > 1
         self.heading_lines = [fold_row(row) for row in header.rows]
         self.heading_words = {text for line in self.heading_lines for text in line if text}
