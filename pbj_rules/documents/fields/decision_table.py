@@ -78,6 +78,12 @@ class Condition:
         tests = ((self.since, ge), (self.before, lt), (self.at_most, le), (self.above, gt))
         return tuple(one for one in tests if one[0] is not None)
 
+    @cached_property
+    def _compares(self) -> bool:
+        """Whether it looks at what a value is, and not only at whether there is one."""
+        matches = self.one_of or self.none_of or self.words or self.prefixes
+        return bool(matches or self._limits or self.alike or self.differs_from)
+
     def list_uses(self, name: str) -> Iterator[Use]:
         kind = "tanggal" if self.since or self.before else "bilangan" if self._limits or self.tolerance else "nilai"
         names = (name, self.differs_from, self.alike, *(limit for limit, _ in self._limits))
@@ -85,6 +91,8 @@ class Condition:
 
     def test(self, value: Any, known: Values) -> bool | Blank:
         """Return whether the value satisfies it, or the blank that would decide."""
+        if self.present is not None and not self._compares:  # most conditions on the rows of a long table
+            return is_known(value) is self.present
         asks = self.present is None and not self.differs_from and not self.alike
         if not is_known(value):
             return value if asks and isinstance(value, Blank) else self.present is False
@@ -159,7 +167,10 @@ class TableRow:
 
     def compute_cells(self, known: Values) -> dict[str, Any]:
         """Return the result by column, with the values that its texts name."""
-        return {name: cell.value(known) if isinstance(cell, Worded) else cell for name, cell in self._parsed.items()}
+        cells = {}
+        for name, cell in self._parsed.items():
+            cells[name] = cell.value(known) if isinstance(cell, Worded) else cell
+        return cells
 
     def note_guesses(self, known: Values) -> None:
         """Record the missing values that its result takes for granted."""
@@ -168,14 +179,14 @@ class TableRow:
 
     def test(self, known: Values) -> bool | Blank:
         """Return whether all conditions hold, or the first blank that leaves this open."""
-        blanks = []
+        verdict: bool | Blank = True
         for name, condition in self.conditions.items():
             outcome = condition.test(look_up(known, name), known)
             if outcome is False:
                 return False
-            if isinstance(outcome, Blank):
-                blanks.append(outcome)
-        return blanks[0] if blanks else True
+            if verdict is True:
+                verdict = outcome
+        return verdict
 
 
 @frozen
@@ -209,17 +220,18 @@ class DecisionTable(Formula):
         if self.lists_all:
             rows = (row.compute_cells(known) for row in self.lines if row.test(known) is True)
             return [{name or "nilai": cell for name, cell in row.items()} for row in rows]
-        cells = dict.fromkeys(self.lines[0].cells)
+        cells = self._choose_cells(known)
+        return cells.get("", cells)
+
+    def _choose_cells(self, known: Values) -> dict[str, Any]:
         for row in self.lines:
             outcome = row.test(known)
             if outcome is True:
                 row.note_guesses(known)
-                cells = row.compute_cells(known)
-                break
+                return row.compute_cells(known)
             if outcome is not False:
-                cells = dict.fromkeys(row.cells, outcome)
-                break
-        return cells.get("", cells)
+                return dict.fromkeys(row.cells, outcome)
+        return dict.fromkeys(self.lines[0].cells)
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:
         columns = {

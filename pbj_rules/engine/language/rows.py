@@ -66,7 +66,9 @@ def elements_of(names: Bindings, of: tuple[str, ...]) -> Iterator[Row]:
         elif found:
             where = _place(names, path)
             for number, row in enumerate(found, 1):
-                yield Row({**row, "ke": number}, f"{where}[{number}]")
+                element = Row(row, f"{where}[{number}]")
+                element["ke"] = number
+                yield element
 
 
 def _place(names: Bindings, path: str) -> str:

@@ -51,6 +51,8 @@ class Calculated(Formula):
 
     def value(self, known: Values) -> Any:
         value = self._calculate(known)
+        if self.at_most is None and self.at_least is None:
+            return value
         for limit, choose in ((self.at_most, min), (self.at_least, max)):
             # At its floor a result does not depend on the ceiling, so that is not asked for.
             if limit is not None and is_known(value) and value != self.at_least:

@@ -71,10 +71,14 @@ class Looked(Formula):
         value = look_up(known, self.name)
         if value is None or isinstance(value, Blank):
             return self.rest if value is None else value
+        rest = self._find_latest(value) if self.since else self.rest
+        told = self._folded.get(str(value).casefold(), rest)
+        return quantity_amount(told) if shapes.Number.is_one(told) else told
+
+    def _find_latest(self, value: Any) -> Any:
         reached = [start for start in self.since if _start(start, value) <= value]
         latest = max(reached, key=lambda start: _start(start, value), default=None)
-        told = self._folded.get(str(value).casefold(), self.rest if latest is None else self.since[latest])
-        return quantity_amount(told) if shapes.Number.is_one(told) else told
+        return self.rest if latest is None else self.since[latest]
 
     def meaning(self, names: Mapping[str, Meaning]) -> Meaning:  # noqa: ARG002  # every way has this signature
         told = next(iter((*self.exact.values(), *self.since.values(), self.rest)))
