@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from contextlib import suppress
+from inspect import GEN_CREATED, getgeneratorstate
 from io import IOBase
 from itertools import islice
 from types import GeneratorType
@@ -14,6 +15,7 @@ from weakref import WeakKeyDictionary
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.characters import one_line
 from pbj_rules.inputs.nodes import MAX_NODES, too_many
+from pbj_rules.runtime.host_warnings import warn_host
 
 __all__ = ["read_rows", "unwrap_rows"]
 
@@ -48,19 +50,28 @@ def unwrap_rows(value: Any) -> Any:
 def read_rows(rows: Iterable[Any]) -> Iterator[Any]:
     """Yield the rows of a cursor, query or generator. A cursor's plain tuples get the names of its columns.
 
+    It warns where no row comes, and that may be because the rows were read before.
+
     Raises:
         InputError: A row names a column twice, or a generator or cursor was used up.
     """
     if _is_used_up(rows):  # else it would say that there are no rows
         remedy = "buat yang baru, atau simpan isinya dahulu dengan `list(…)`"
         raise InputError.of("generator atau kursor ini sudah habis dibaca", remedy=remedy, kode="jenis-tidak-dipakai")
+    may_be_used_up = _may_be_used_up(rows)
     description = None
     for row in rows:
+        may_be_used_up = False
         description = getattr(rows, "description", None)  # a server's cursor has it only after its first row
         if type(row) is tuple and isinstance(description, Sequence):
             yield _name_cells([column[0] for column in description], row)
         else:
             yield row
+    if may_be_used_up:
+        warn_host(
+            f"`{type(rows).__name__}` ini dibaca sebagai daftar kosong, padahal mungkin isinya sudah habis dibaca; "
+            "simpan isinya dengan `list(…)` begitu ia dibuat, lalu berikan daftar itu"
+        )
     if description is not None:
         with suppress(TypeError):  # it cannot be remembered
             _READ_CURSORS[rows] = description
@@ -80,6 +91,16 @@ def _is_used_up(rows: Iterable[Any]) -> bool:
     with suppress(TypeError):
         return _READ_CURSORS.get(rows) is description
     return False
+
+
+def _may_be_used_up(rows: Iterable[Any]) -> bool:
+    """Return whether something gives its rows only once, and does not show that it is still unread."""
+    if isinstance(rows, GeneratorType):
+        return getgeneratorstate(rows) != GEN_CREATED
+    if getattr(rows, "rownumber", None) == 0:
+        return False
+    is_cursor = hasattr(rows, "fetchone")
+    return is_cursor or isinstance(rows, Iterator)
 
 
 def _name_cells(columns: Sequence[Any], cells: Iterable[Any]) -> dict[Any, Any]:

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import os
-import sys
-import warnings
 from collections.abc import Callable
 from functools import reduce, wraps
 from importlib import import_module
 from typing import Any, TypeVar, cast
+
+from pbj_rules.runtime.host_warnings import warn_host
 
 __all__ = ["MovedModuleFinder", "OldMember", "accept_old_calls", "forward_old_names", "warn_deprecated"]
 
@@ -18,11 +18,7 @@ _Target = TypeVar("_Target", bound=Callable[..., Any])
 
 def warn_deprecated(old: str, new: str) -> None:
     """Issue a DeprecationWarning that points at the first caller outside this package."""
-    frame, level = sys._getframe(), 1
-    while frame.f_back and frame.f_globals.get("__name__", "").startswith(("pbj_rules.", "importlib")):
-        level += "_bootstrap" not in frame.f_code.co_filename  # `warn` skips the import system's frames itself
-        frame = frame.f_back
-    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=level)
+    warn_host(f"{old} is deprecated; use {new}", DeprecationWarning)
 
 
 def _load(adapter: str) -> Any:

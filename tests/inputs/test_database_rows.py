@@ -1,5 +1,6 @@
 """The rows of a database go in as its driver gives them, on every route that takes Python values."""
 
+import csv
 import sqlite3
 import subprocess
 import sys
@@ -18,6 +19,7 @@ FIRM = {"nama": "PT Contoh Meratus", "npwp": "00.111.222.3-735.000"}
 SANCTION = {**FIRM, "mulai": "2026-06-01", "selesai": "2027-05-31"}
 QUERY = "SELECT " + ", ".join(f"'{value}' AS {column}" for column, value in SANCTION.items())
 CASE = {"kasus": "pemohon", "sop": "registrasi-penyedia", "tanggal": "2027-03-01", "penyedia": [FIRM]}
+MAY_BE_USED_UP = "mungkin isinya sudah habis dibaca"
 DJANGO_HOST = """
 import django
 from django.conf import settings
@@ -145,21 +147,73 @@ def test_a_cursor_that_a_refused_call_used_up_clears_nobody(database):
     assert find_problem(cursor) == ("jenis-tidak-dipakai", "daftar_hitam")
 
 
+@pytest.fixture(params=["map", "filter", "iterator", "CSV", "suspended generator", "cursor", "SQLAlchemy", "mappings"])
+def used_up(request, database):
+    engine = create_engine("sqlite://")
+    with engine.connect() as connection:
+        rows = {
+            "map": map(dict, [FIRM]),
+            "filter": filter(None, [FIRM]),
+            "iterator": iter([FIRM]),
+            "CSV": csv.DictReader(["nama", "PT Contoh Meratus"]),
+            "suspended generator": (firm for firm in [FIRM]),
+            "cursor": database.execute(QUERY),
+            "SQLAlchemy": connection.execute(text(QUERY)),
+            "mappings": connection.execute(text(QUERY)).mappings(),
+        }[request.param]
+        next(rows)
+        yield rows
+    engine.dispose()
+
+
+ROUTES = {
+    "bidders": lambda rows: OFFICE.read(CASE | {"penyedia": rows}),
+    "a paper's table": lambda rows: OFFICE.read(CASE | {"isian": {"hps": {"rincian": rows}}}),
+    "a lone decision": lambda rows: OFFICE.decide("daftar-hitam", CASE | {"daftar_hitam": rows}),
+    "a value that is set": lambda rows: with_values(CASE, {"penyedia": rows}),
+    "an office's blacklist": lambda rows: Office.open(blacklist=rows),
+}
+
+
+@pytest.mark.parametrize("route", ROUTES)
+def test_rows_that_may_have_been_read_warn_once_at_the_hosts_line(used_up, route):
+    with pytest.warns(UserWarning, match=MAY_BE_USED_UP) as caught:
+        ROUTES[route](used_up)
+    assert [warning.filename for warning in caught] == [__file__]
+
+
+def test_a_stored_package_warns_of_rows_that_may_have_been_read(tmp_path):
+    write_office(tmp_path / "kantor")
+    desk = Desk.open(tmp_path / "kantor")
+    firms = map(dict, [FIRM])
+    package = desk.begin(CASE | {"penyedia": firms}, "Staf")
+    with pytest.warns(UserWarning, match=MAY_BE_USED_UP):
+        desk.begin(CASE | {"kasus": "kedua", "penyedia": firms}, "Staf")
+    with pytest.warns(UserWarning, match=MAY_BE_USED_UP):
+        desk.fill(package.id, "Staf", {"penyedia": firms})
+
+
+@pytest.mark.filterwarnings("error")
+def test_rows_that_are_certainly_none_do_not_warn():
+    unread = (firm for firm in [])
+    for rows in ([], (), {}.values(), unread):
+        assert OFFICE.read(CASE | {"penyedia": rows}).penyedia == ()
+
+
 def test_a_cursor_is_read_again_after_another_query(database):
     cursor = database.cursor()
     assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
-    assert OFFICE.read(CASE | {"daftar_hitam": cursor.execute(f"{QUERY} WHERE 0")}).daftar_hitam == ()
+    with pytest.warns(UserWarning, match=MAY_BE_USED_UP):
+        assert OFFICE.read(CASE | {"daftar_hitam": cursor.execute(f"{QUERY} WHERE 0")}).daftar_hitam == ()
     assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
 
 
 @pytest.mark.parametrize(
     ("listed", "is_warned"), [(FIRM, True), ({"nama": "CV Lain", "npwp": "007654321735000"}, False)]
 )
-def test_an_empty_list_does_not_silently_hide_the_offices_entry(database, listed, is_warned):
-    cursor = database.execute(QUERY)
-    cursor.fetchall()
+def test_an_empty_list_does_not_silently_hide_the_offices_entry(listed, is_warned):
     office = Office.open(blacklist=[SANCTION | listed])
-    result = office.evaluate(CASE | {"sop": "tender-seleksi", "daftar_hitam": cursor})
+    result = office.evaluate(CASE | {"sop": "tender-seleksi", "daftar_hitam": []})
     warnings = [warning for warning in result.peringatan if warning.startswith("daftar_hitam: daftar kosong")]
     assert ["PT Contoh Meratus" in warning for warning in warnings] == [True] * is_warned
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-import warnings
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from pbj_rules.errors import refuse_argument
 from pbj_rules.inputs import places
 from pbj_rules.inputs.python_values import unwrap_nested_rows
+from pbj_rules.runtime.host_warnings import warn_host
 
 if TYPE_CHECKING:
     from pbj_rules.engine.case.model import Case
@@ -31,7 +31,7 @@ def with_values(file: Mapping[str, Any] | Case, values: Mapping[str, Any]) -> di
     if not isinstance(file, Mapping) and not hasattr(file, "to_dict"):
         raise refuse_argument("file", file, "Case atau mapping, mis. `prepared.typed`")
     for warning in places.describe_shifted(values):
-        warnings.warn(warning, stacklevel=2)
+        warn_host(warning)
     if not isinstance(file, Mapping) and hasattr(file, "as_typed"):
         file = _add_edited_rows(file.as_typed().to_dict(), file.to_dict(), values)
     return places.with_values(file.to_dict() if hasattr(file, "to_dict") else file, values)
