@@ -13,10 +13,12 @@ from sqlalchemy import create_engine, text
 
 from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
+from pbj_rules.cli.main import main
 
 OFFICE = Office.open()
 FIRM = {"nama": "PT Contoh Meratus", "npwp": "00.111.222.3-735.000"}
 SANCTION = {**FIRM, "mulai": "2026-06-01", "selesai": "2027-05-31"}
+OTHER_SANCTION = SANCTION | {"nama": "CV Lain", "npwp": "007654321735000"}
 QUERY = "SELECT " + ", ".join(f"'{value}' AS {column}" for column, value in SANCTION.items())
 CASE = {"kasus": "pemohon", "sop": "registrasi-penyedia", "tanggal": "2027-03-01", "penyedia": [FIRM]}
 MAY_BE_USED_UP = "mungkin isinya sudah habis dibaca"
@@ -209,13 +211,34 @@ def test_a_cursor_is_read_again_after_another_query(database):
 
 
 @pytest.mark.parametrize(
-    ("listed", "is_warned"), [(FIRM, True), ({"nama": "CV Lain", "npwp": "007654321735000"}, False)]
+    ("offices", "own", "is_warned"),
+    [
+        (SANCTION, [], True),
+        (SANCTION, [OTHER_SANCTION], True),
+        (SANCTION, [OTHER_SANCTION, SANCTION], False),
+        (OTHER_SANCTION, [], False),
+    ],
 )
-def test_an_empty_list_does_not_silently_hide_the_offices_entry(listed, is_warned):
-    office = Office.open(blacklist=[SANCTION | listed])
-    result = office.evaluate(CASE | {"sop": "tender-seleksi", "daftar_hitam": []})
-    warnings = [warning for warning in result.peringatan if warning.startswith("daftar_hitam: daftar kosong")]
-    assert ["PT Contoh Meratus" in warning for warning in warnings] == [True] * is_warned
+@pytest.mark.parametrize("sop", ["tender-seleksi", "registrasi-penyedia"])
+def test_a_cases_list_does_not_silently_hide_the_offices_entry(sop, offices, own, is_warned):
+    office = Office.open(blacklist=[offices])
+    case = CASE | {"sop": sop, "daftar_hitam": own}
+    for answer in (office.evaluate(case), office.decide("daftar-hitam", CASE | {"daftar_hitam": own})):
+        warnings = [warning for warning in answer.peringatan if "menggantikan daftar hitam kantor" in warning]
+        assert ["PT Contoh Meratus" in warning for warning in warnings] == [True] * is_warned
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_hosts_empty_list_does_not_silently_hide_the_imported_one(tmp_path):
+    folder, table = tmp_path / "kantor", tmp_path / "daftar.csv"
+    write_office(folder)
+    Office.open(folder, blacklist=[])
+    table.write_text(f"{','.join(SANCTION)}\n{','.join(SANCTION.values())}\n", encoding="utf-8")
+    assert main(["blacklist", str(table), "--kantor", str(folder)]) == 0
+
+    Office.open(folder, blacklist=[OTHER_SANCTION])
+    with pytest.warns(UserWarning, match="menggantikan daftar hitam kantor"):
+        Office.open(folder, blacklist=(entry for entry in []))
 
 
 @pytest.mark.parametrize(

@@ -22,6 +22,7 @@ from pbj_rules.engine.evaluation.decision_days import asks_conflicts, collect_da
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.program import program_for
+from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.notices import has_excerpt
 from pbj_rules.engine.sanctions.screening import entries_for_rules, screen_applicant, screen_bidders
 from pbj_rules.runtime.rule_caches import cache_with_rules
@@ -29,9 +30,8 @@ from pbj_rules.values.npwp import canonical_npwp
 
 if TYPE_CHECKING:
     from pbj_rules.engine.regulation.model import Regulation
-    from pbj_rules.engine.sanctions.blacklist import Blacklist
 
-__all__ = ["attach_excerpt", "derived_facts", "doubt_empty_list", "protect_answer"]
+__all__ = ["attach_excerpt", "derived_facts", "doubt_own_list", "protect_answer"]
 
 _compile = cache_with_rules()(program_for)
 
@@ -60,18 +60,20 @@ def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulati
     return _note_days(_take_excerpt(case, blacklist), regulation)
 
 
-def doubt_empty_list(case: Case, blacklist: Blacklist | None) -> Case:
-    """Warn where a case's empty list hides a shared one's entry. A query that was read before looks empty too."""
-    if blacklist is None or case.daftar_hitam is None or case.daftar_hitam or has_excerpt(case):
+def doubt_own_list(case: Case, blacklist: Blacklist | None) -> Case:
+    """Warn where a case's own list hides a shared one's entry. A query lacks the rows that were read before."""
+    if blacklist is None or case.daftar_hitam is None or has_excerpt(case):
         return case
-    entries = blacklist.about(case.penyedia)
-    if not entries:
-        return case
-    doubt = (
-        f"{BLACKLIST}: daftar kosong ini menggantikan daftar hitam kantor, yang memuat {entries[0]['nama']}; "
-        "hapus kunci ini agar daftar kantor dipakai"
-    )
-    return evolve(case, doubts=(*case.doubts, doubt))
+    own = Blacklist.of(case.daftar_hitam)
+    for firm in case.penyedia:
+        entries = blacklist.about([firm])
+        if entries and not own.about([firm]):
+            doubt = (
+                f"{BLACKLIST}: daftar ini menggantikan daftar hitam kantor, padahal hanya daftar kantor yang memuat "
+                f"{entries[0]['nama']}; hapus kunci ini agar daftar kantor dipakai"
+            )
+            return evolve(case, doubts=(*case.doubts, doubt))
+    return case
 
 
 def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> Case:
