@@ -19,6 +19,7 @@ OFFICE = Office.open()
 FIRM = {"nama": "PT Contoh Meratus", "npwp": "00.111.222.3-735.000"}
 SANCTION = {**FIRM, "mulai": "2026-06-01", "selesai": "2027-05-31"}
 OTHER_SANCTION = SANCTION | {"nama": "CV Lain", "npwp": "007654321735000"}
+ENDED_SANCTION = SANCTION | {"mulai": "2012-01-01", "selesai": "2013-12-31"}
 QUERY = "SELECT " + ", ".join(f"'{value}' AS {column}" for column, value in SANCTION.items())
 CASE = {"kasus": "pemohon", "sop": "registrasi-penyedia", "tanggal": "2027-03-01", "penyedia": [FIRM]}
 MAY_BE_USED_UP = "mungkin isinya sudah habis dibaca"
@@ -217,6 +218,12 @@ def test_a_cursor_is_read_again_after_another_query(database):
         (SANCTION, [OTHER_SANCTION], True),
         (SANCTION, [OTHER_SANCTION, SANCTION], False),
         (OTHER_SANCTION, [], False),
+        (SANCTION, [ENDED_SANCTION], True),
+        (SANCTION, [SANCTION | {"mulai": "2027-04-01"}], True),
+        (SANCTION, [SANCTION | {"nama": "CONTOH MERATUS, PT"}], False),
+        (ENDED_SANCTION, [OTHER_SANCTION], False),
+        (SANCTION | {"status": "dibatalkan"}, [OTHER_SANCTION], False),
+        (SANCTION | {"npwp": "09.876.543.2-111.000"}, [OTHER_SANCTION], False),
     ],
 )
 @pytest.mark.parametrize("sop", ["tender-seleksi", "registrasi-penyedia"])

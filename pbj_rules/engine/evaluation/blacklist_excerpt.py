@@ -22,7 +22,6 @@ from pbj_rules.engine.evaluation.decision_days import asks_conflicts, collect_da
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
 from pbj_rules.engine.evaluation.program import program_for
-from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.notices import has_excerpt
 from pbj_rules.engine.sanctions.screening import entries_for_rules, screen_applicant, screen_bidders
 from pbj_rules.runtime.rule_caches import cache_with_rules
@@ -30,6 +29,8 @@ from pbj_rules.values.npwp import canonical_npwp
 
 if TYPE_CHECKING:
     from pbj_rules.engine.regulation.model import Regulation
+    from pbj_rules.engine.sanctions.blacklist import Blacklist
+    from pbj_rules.engine.sanctions.screening import Match
 
 __all__ = ["attach_excerpt", "derived_facts", "doubt_own_list", "protect_answer"]
 
@@ -61,19 +62,28 @@ def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulati
 
 
 def doubt_own_list(case: Case, blacklist: Blacklist | None) -> Case:
-    """Warn where a case's own list hides a shared one's entry. A query lacks the rows that were read before."""
+    """Warn where a case's own list lacks a sanction of the shared one that has not ended on the day of the case."""
     if blacklist is None or case.daftar_hitam is None or has_excerpt(case):
         return case
-    own = Blacklist.of(case.daftar_hitam)
-    for firm in case.penyedia:
-        entries = blacklist.about([firm])
-        if entries and not own.about([firm]):
-            doubt = (
-                f"{BLACKLIST}: daftar ini menggantikan daftar hitam kantor, padahal hanya daftar kantor yang memuat "
-                f"{entries[0]['nama']}; hapus kunci ini agar daftar kantor dipakai"
-            )
-            return evolve(case, doubts=(*case.doubts, doubt))
+    with_shared_list = evolve(case, daftar_hitam=blacklist.about(case.penyedia))
+    for match in screen_bidders(with_shared_list):
+        if match.is_listed is False or match.last < case.tanggal or _holds_sanction(case, match):
+            continue
+        doubt = (
+            f"{BLACKLIST}: daftar ini menggantikan daftar hitam kantor, padahal hanya daftar kantor yang memuat "
+            f"entri {match.description}; hapus kunci ini agar daftar kantor dipakai"
+        )
+        return evolve(case, doubts=(*case.doubts, doubt))
     return case
+
+
+def _holds_sanction(case: Case, sanction: Match) -> bool:
+    """Return whether the case's list has the same firm for all the days that a sanction still runs."""
+    first_day = max(sanction.first, case.tanggal)
+    for match in screen_bidders(case):
+        if match.bidder == sanction.bidder and match.first <= first_day and sanction.last <= match.last:
+            return True
+    return False
 
 
 def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> Case:
