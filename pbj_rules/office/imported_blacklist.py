@@ -5,7 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from pbj_rules.errors import blame_office
+from attrs import evolve
+
+from pbj_rules.errors import InputError, blame_office
 from pbj_rules.runtime.resources import is_absent
 
 if TYPE_CHECKING:  # most offices have none
@@ -18,11 +20,15 @@ class _Loaded(NamedTuple):
 
 
 class ImportedBlacklist:
-    """A program keeps its `Office` open for days, and must not clear a firm by the list of its first day."""
+    """A program keeps its `Office` open for days, and must not clear a firm by the list of its first day.
 
-    def __init__(self, file: Path) -> None:
+    ``given``: a host's list. It is used in place of the file's, and carries that as `Blacklist.replaced`.
+    """
+
+    def __init__(self, file: Path, given: Blacklist | None = None) -> None:
         self._file = file
-        self._loaded = _Loaded(None, None)
+        self._given = given
+        self._loaded = _Loaded(None, given)
 
     def read(self) -> Blacklist | None:
         """Return the list as it is now, or the last one while its file is out of reach. Raises OfficeError."""
@@ -35,8 +41,16 @@ class ImportedBlacklist:
         else:
             stamp = (status.st_ino, status.st_size, status.st_mtime_ns)
         if stamp is None or stamp != self._loaded.stamp:
-            from pbj_rules.engine.sanctions.storage import load_blacklist
-
-            with blame_office():
-                self._loaded = _Loaded(stamp, load_blacklist(self._file))
+            self._loaded = _Loaded(stamp, self._load())
         return self._loaded.blacklist
+
+    def _load(self) -> Blacklist:
+        from pbj_rules.engine.sanctions.storage import load_blacklist
+
+        if self._given is None:
+            with blame_office():
+                return load_blacklist(self._file)
+        try:
+            return evolve(self._given, replaced=load_blacklist(self._file))
+        except InputError:  # a damaged file must not stop a host that has its own list
+            return self._given

@@ -13,13 +13,10 @@ from sqlalchemy import create_engine, text
 
 from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
-from pbj_rules.cli.main import main
 
 OFFICE = Office.open()
 FIRM = {"nama": "PT Contoh Meratus", "npwp": "00.111.222.3-735.000"}
 SANCTION = {**FIRM, "mulai": "2026-06-01", "selesai": "2027-05-31"}
-OTHER_SANCTION = SANCTION | {"nama": "CV Lain", "npwp": "007654321735000"}
-ENDED_SANCTION = SANCTION | {"mulai": "2012-01-01", "selesai": "2013-12-31"}
 QUERY = "SELECT " + ", ".join(f"'{value}' AS {column}" for column, value in SANCTION.items())
 CASE = {"kasus": "pemohon", "sop": "registrasi-penyedia", "tanggal": "2027-03-01", "penyedia": [FIRM]}
 MAY_BE_USED_UP = "mungkin isinya sudah habis dibaca"
@@ -209,43 +206,6 @@ def test_a_cursor_is_read_again_after_another_query(database):
     with pytest.warns(UserWarning, match=MAY_BE_USED_UP):
         assert OFFICE.read(CASE | {"daftar_hitam": cursor.execute(f"{QUERY} WHERE 0")}).daftar_hitam == ()
     assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
-
-
-@pytest.mark.parametrize(
-    ("offices", "own", "is_warned"),
-    [
-        (SANCTION, [], True),
-        (SANCTION, [OTHER_SANCTION], True),
-        (SANCTION, [OTHER_SANCTION, SANCTION], False),
-        (OTHER_SANCTION, [], False),
-        (SANCTION, [ENDED_SANCTION], True),
-        (SANCTION, [SANCTION | {"mulai": "2027-04-01"}], True),
-        (SANCTION, [SANCTION | {"nama": "CONTOH MERATUS, PT"}], False),
-        (ENDED_SANCTION, [OTHER_SANCTION], False),
-        (SANCTION | {"status": "dibatalkan"}, [OTHER_SANCTION], False),
-        (SANCTION | {"npwp": "09.876.543.2-111.000"}, [OTHER_SANCTION], False),
-    ],
-)
-@pytest.mark.parametrize("sop", ["tender-seleksi", "registrasi-penyedia"])
-def test_a_cases_list_does_not_silently_hide_the_offices_entry(sop, offices, own, is_warned):
-    office = Office.open(blacklist=[offices])
-    case = CASE | {"sop": sop, "daftar_hitam": own}
-    for answer in (office.evaluate(case), office.decide("daftar-hitam", CASE | {"daftar_hitam": own})):
-        warnings = [warning for warning in answer.peringatan if "menggantikan daftar hitam kantor" in warning]
-        assert ["PT Contoh Meratus" in warning for warning in warnings] == [True] * is_warned
-
-
-@pytest.mark.filterwarnings("error")
-def test_a_hosts_empty_list_does_not_silently_hide_the_imported_one(tmp_path):
-    folder, table = tmp_path / "kantor", tmp_path / "daftar.csv"
-    write_office(folder)
-    Office.open(folder, blacklist=[])
-    table.write_text(f"{','.join(SANCTION)}\n{','.join(SANCTION.values())}\n", encoding="utf-8")
-    assert main(["blacklist", str(table), "--kantor", str(folder)]) == 0
-
-    Office.open(folder, blacklist=[OTHER_SANCTION])
-    with pytest.warns(UserWarning, match="menggantikan daftar hitam kantor"):
-        Office.open(folder, blacklist=(entry for entry in []))
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ BLACKLIST: Final = "daftar_hitam"
 OFFICE_LAW: Final = "hukum-kantor"
 DOUBTFUL_CALCULATION: Final = "hitungan-diragukan"  # its place is the id of a row
 DOUBTFUL_MATCH: Final = "daftar-hitam-ragu"
+CHANGED_LIST: Final = "daftar-hitam-berubah"
 
 
 class Notice(NamedTuple):

@@ -17,7 +17,6 @@ from attrs import evolve
 
 from pbj_rules.engine.case.blacklist_entries import LIST_DATES
 from pbj_rules.engine.case.model import Case, written_value
-from pbj_rules.engine.case.notices import BLACKLIST
 from pbj_rules.engine.evaluation.decision_days import asks_conflicts, collect_dated_decisions, list_applicant_checks
 from pbj_rules.engine.evaluation.memory import memory_of
 from pbj_rules.engine.evaluation.plain import PlainEvaluator
@@ -30,9 +29,8 @@ from pbj_rules.values.npwp import canonical_npwp
 if TYPE_CHECKING:
     from pbj_rules.engine.regulation.model import Regulation
     from pbj_rules.engine.sanctions.blacklist import Blacklist
-    from pbj_rules.engine.sanctions.screening import Match
 
-__all__ = ["attach_excerpt", "derived_facts", "doubt_own_list", "protect_answer"]
+__all__ = ["attach_excerpt", "derived_facts", "protect_answer"]
 
 _compile = cache_with_rules()(program_for)
 
@@ -59,31 +57,6 @@ def attach_excerpt(case: Case, blacklist: Blacklist | None, regulation: Regulati
     if blacklist is None or not (case.penyedia or derived_facts(regulation, case.sop)):
         return evolve(case, daftar_hitam=None, sumber_daftar_hitam={})
     return _note_days(_take_excerpt(case, blacklist), regulation)
-
-
-def doubt_own_list(case: Case, blacklist: Blacklist | None) -> Case:
-    """Warn where a case's own list lacks a sanction of the shared one that has not ended on the day of the case."""
-    if blacklist is None or case.daftar_hitam is None or has_excerpt(case):
-        return case
-    with_shared_list = evolve(case, daftar_hitam=blacklist.about(case.penyedia))
-    for match in screen_bidders(with_shared_list):
-        if match.is_listed is False or match.last < case.tanggal or _holds_sanction(case, match):
-            continue
-        doubt = (
-            f"{BLACKLIST}: daftar ini menggantikan daftar hitam kantor, padahal hanya daftar kantor yang memuat "
-            f"entri {match.description}; hapus kunci ini agar daftar kantor dipakai"
-        )
-        return evolve(case, doubts=(*case.doubts, doubt))
-    return case
-
-
-def _holds_sanction(case: Case, sanction: Match) -> bool:
-    """Return whether the case's list has the same firm for all the days that a sanction still runs."""
-    first_day = max(sanction.first, case.tanggal)
-    for match in screen_bidders(case):
-        if match.bidder == sanction.bidder and match.first <= first_day and sanction.last <= match.last:
-            return True
-    return False
 
 
 def _renew_excerpt(case: Case, blacklist: Blacklist, regulation: Regulation) -> Case:

@@ -16,17 +16,26 @@ from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.database_rows import read_rows
 from pbj_rules.inputs.nodes import MAX_PROBLEMS
 from pbj_rules.inputs.shapes import Host, parse_shape
+from pbj_rules.runtime.records import accept_old_pickles
 
 __all__ = ["Blacklist", "read_blacklist"]
 
 
+@accept_old_pickles
 @frozen
 class Blacklist:
-    """``day``: when the list was taken from its source, if known. ``unread``: how many of its rows gave no entry."""
+    """The entries of a list.
+
+    Attributes:
+        day: When the list was taken from its source, if known.
+        unread: How many of its rows gave no entry.
+        replaced: The office's imported list, if a host gave this one in its place. It decides nothing.
+    """
 
     entries: tuple[Entry, ...] = field(hash=False)
     day: date | None = None
     unread: int = 0
+    replaced: Blacklist | None = field(default=None, kw_only=True, repr=False)
 
     @classmethod
     def of(cls, entries: Iterable[Entry], day: date | None = None, unread: int = 0) -> Blacklist:

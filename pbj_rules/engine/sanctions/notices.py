@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any, Final
 
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.case.notices import BLACKLIST, DOUBTFUL_MATCH, Notice
+from pbj_rules.engine.case.notices import BLACKLIST, CHANGED_LIST, DOUBTFUL_MATCH, Notice
 from pbj_rules.engine.sanctions.identity import identify
 from pbj_rules.engine.sanctions.screening import list_mismatches, screen_applicant, screen_bidders
 from pbj_rules.engine.sanctions.vocabulary import load_vocabulary
@@ -50,7 +50,7 @@ def list_gaps(source: Mapping[str, Any], day: date) -> Iterator[Notice]:
         text = f"{angka(source['tak_terbaca'])} baris daftar hitam tidak terbaca dan tidak ikut dibandingkan"
         yield Notice("daftar-hitam-tak-terbaca", text, BLACKLIST)
     for change in source.get("perubahan", ()):
-        yield Notice("daftar-hitam-berubah", change, BLACKLIST)
+        yield Notice(CHANGED_LIST, change, BLACKLIST)
 
 
 def list_warnings(source: Mapping[str, Any], day: date) -> list[str]:
