@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from pbj_rules.engine.case.notices import BLACKLIST
 from pbj_rules.engine.sanctions.identity import compare_identities, identify
 from pbj_rules.engine.sanctions.notices import has_excerpt
 from pbj_rules.engine.sanctions.revocations import is_same_sanction
@@ -18,7 +17,7 @@ if TYPE_CHECKING:
     from pbj_rules.engine.case.model import Case
     from pbj_rules.engine.sanctions.blacklist import Blacklist
 
-__all__ = ["describe_hidden_sanction", "list_hidden_sanctions"]
+__all__ = ["describe_hidden_sanctions", "list_hidden_sanctions"]
 
 
 def list_hidden_sanctions(case: Case, blacklist: Blacklist | None) -> list[Match]:
@@ -41,12 +40,14 @@ def list_hidden_sanctions(case: Case, blacklist: Blacklist | None) -> list[Match
     return list(hidden.values())
 
 
-def describe_hidden_sanction(sanction: Match) -> str:
-    """Return the warning about one of `list_hidden_sanctions`."""
-    return (
-        f"{BLACKLIST}: daftar yang dipakai menggantikan daftar hitam kantor, padahal hanya daftar kantor yang memuat "
-        f"sanksi {sanction.description}. Pastikan di portal; bila sanksi itu berlaku, pakai daftar yang memuatnya"
-    )
+def describe_hidden_sanctions(sanctions: Iterable[Match]) -> list[str]:
+    """Return the warnings about some of `list_hidden_sanctions`: one for each entry, however many firms it fits."""
+    entries = dict.fromkeys(sanction.description for sanction in sanctions)
+    return [
+        f"kasus ini memakai daftar hitam tersendiri. Hanya daftar yang digantikannya memuat sanksi {entry}. "
+        "Pastikan di portal; bila berlaku, tambahkan sanksi itu dan periksa ulang"
+        for entry in entries
+    ]
 
 
 def _apply_list(case: Case, blacklist: Blacklist) -> Case:
@@ -60,10 +61,14 @@ def _list_unended(case: Case) -> Iterator[Match]:
 
 
 def _holds_sanction(case: Case, sanction: Match) -> bool:
-    """Return whether the case's list has the same firm for all the days that a sanction still runs."""
+    """Return whether the case's list has the firm, as certainly, for all the days that a sanction still runs."""
+    if sanction.entry in (case.daftar_hitam or ()):  # the dates of the two lists may give one entry other days
+        return True
     first_day = max(sanction.first, case.tanggal)
     for match in screen_bidders(case):
-        if match.bidder == sanction.bidder and match.first <= first_day and sanction.last <= match.last:
+        is_as_certain = match.is_listed in (True, sanction.is_listed)
+        has_its_days = match.first <= first_day and sanction.last <= match.last
+        if match.bidder == sanction.bidder and is_as_certain and has_its_days:
             return True
     return False
 
@@ -73,6 +78,6 @@ def _revokes_sanction(case: Case, sanction: Match) -> bool:
     for entry in case.daftar_hitam or ():
         if parse_status(entry.get("status")) != "dibatalkan" or not is_same_sanction(entry, sanction.entry):
             continue
-        if compare_identities(identify(entry), identify(sanction.entry)) is not None:
+        if compare_identities(identify(sanction.firm), identify(entry)) == "":  # no doubt that the firm is the same
             return True
     return False

@@ -2,21 +2,26 @@
 
 import json
 import pickle
+from datetime import UTC, datetime
 
 import pytest
+from starlette.testclient import TestClient
 
 from pbj_rules import Desk, Office, with_values
+from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.office.layout import BLACKLIST
 from pbj_rules.runtime.resources import samples_directory
-from tests.office.hosting.cases import APPLICANT, CLEARANCE, EXPIRED, SANCTION, create_office, list_codes
+from tests.office.hosting.cases import APPLICANT, CLEARANCE, EXPIRED, SANCTION, TENDER, create_office, list_codes
 
-WARNING = "menggantikan daftar hitam kantor"
+WARNING = "memakai daftar hitam tersendiri"
+BUTTON = "Tambahkan sanksi itu"
 CODE = "daftar-hitam-berubah"
 CASE = with_values(APPLICANT, {"daftar_hitam": None})
 OTHER = SANCTION | {"nama": "CV Lain", "npwp": "007654321735000", "nomor_sk": "8/SK/2026"}
 ENDED = SANCTION | {"mulai": "2012-01-01", "selesai": "2013-12-31", "nomor_sk": "1/SK/2012"}
+MASKED = {"npwp": "01.2**.***.*-735.000"}
 REVOKED = {"status": "dibatalkan"}
 PACKAGE = Office.open().read(samples_directory() / "proses-utama" / "pengadaan-lengkap-barang.yaml").to_dict()
 
@@ -30,6 +35,12 @@ def import_list(folder, entry):
 @pytest.fixture
 def folder(tmp_path):
     return create_office(tmp_path / "kantor").folder
+
+
+def open_client(office):
+    desk = Desk(lambda: office, lambda: datetime(2026, 3, 9, tzinfo=UTC))
+    app = application(desk, "k", "Staf")
+    return TestClient(app, "http://127.0.0.1:8731", headers={"Authorization": "Bearer k"})
 
 
 def count_warnings(warnings):
@@ -56,6 +67,8 @@ def run_batch(folder, entries):
         (SANCTION, [SANCTION | {"selesai": "2026-02-04"}], 1),
         (SANCTION, [SANCTION | {"nama": "UJI SATU, CV"}], 0),
         (SANCTION, [SANCTION | REVOKED], 0),
+        (SANCTION, [SANCTION | MASKED | REVOKED], 1),
+        (SANCTION | MASKED, [SANCTION | REVOKED], 0),
         (SANCTION, [ENDED | REVOKED], 1),
         (SANCTION, [OTHER | REVOKED], 1),
         (OTHER, [], 0),
@@ -82,6 +95,15 @@ def test_every_route_warns_of_the_same_hidden_sanctions(folder, offices, own, ex
         assert list_codes(letter).count(CODE) == expected, route
     if own:
         assert count_warnings(run_batch(folder, own)["peringatan"]) == expected
+
+
+@pytest.mark.parametrize(
+    ("offices", "own", "expected"),
+    [(SANCTION, SANCTION | MASKED, 1), (SANCTION | MASKED, SANCTION, 0), (SANCTION | MASKED, SANCTION | MASKED, 0)],
+)
+def test_a_doubtful_entry_does_not_hide_a_certain_one(offices, own, expected):
+    result = Office.open(blacklist=[offices]).evaluate(CASE | {"daftar_hitam": [own]})
+    assert count_warnings(result.peringatan) == expected
 
 
 def test_the_replaced_list_decides_nothing(folder):
@@ -113,6 +135,51 @@ def test_a_stored_package_warns_its_signer(folder):
     desk = Desk.open(folder)
     package = desk.begin(APPLICANT, "Staf").id
     assert list_codes(desk.issue(package, "Staf", CLEARANCE)).count(CODE) == 1
+
+
+@pytest.mark.parametrize(
+    ("case", "paper"),
+    [
+        (APPLICANT, CLEARANCE),
+        (APPLICANT | {"fakta": {"masuk_daftar_hitam": False}}, CLEARANCE),
+        (TENDER, "ba-evaluasi"),
+    ],
+    ids=["applicant", "applicant that an officer cleared", "tender"],
+)
+@pytest.mark.parametrize("sanction", [SANCTION, SANCTION | MASKED], ids=["certain", "masked"])
+def test_the_page_shows_the_sanction_once_and_adds_it_to_the_own_list(folder, case, paper, sanction):
+    import_list(folder, sanction)
+    client = open_client(Office.open(folder))
+    client.post("/api/kasus", json=case)
+    assert count_warnings(client.get("/api/kasus/1").json()["hasil"]["peringatan"]) == 1
+    assert client.get(f"/paket/1/naskah/{paper}").text.count(WARNING) == 1
+    page = client.get("/paket/1").text
+    assert (page.count(WARNING), page.count(BUTTON)) == (1, 1)
+
+    page = client.post("/paket/1/daftar-hitam/ulang").text
+    assert (page.count(WARNING), page.count(BUTTON)) == (0, 0)
+    assert "7/SK/2026" in page
+    entries = client.get("/api/kasus/1").json()["kasus"]["daftar_hitam"]
+    assert [entry["nama"] for entry in entries] == [EXPIRED["nama"], SANCTION["nama"]]
+
+
+def test_an_added_sanction_calls_for_the_correction_of_an_issued_clearance(folder):
+    import_list(folder, SANCTION)
+    client = open_client(Office.open(folder))
+    client.post("/api/kasus", json=APPLICANT)
+    assert client.post(f"/api/kasus/1/naskah/{CLEARANCE}/terbit").status_code < 300
+    client.post("/paket/1/daftar-hitam/ulang")
+    state = client.get("/api/kasus/1").json()
+    assert state["hasil"]["status"] == "ditolak"
+    assert [pending["naskah"] for pending in state["koreksi_tertunda"]] == [CLEARANCE]
+
+
+def test_the_page_does_not_offer_to_change_a_hosts_list(folder):
+    import_list(folder, SANCTION)
+    client = open_client(Office.open(folder, blacklist=[OTHER]))
+    client.post("/api/kasus", json=CASE)
+    page = client.get("/paket/1").text
+    assert (page.count(WARNING), page.count(BUTTON)) == (1, 0)
 
 
 @pytest.mark.parametrize(
