@@ -20,7 +20,9 @@ import yaml
 HERE = Path(__file__).resolve().parent
 PERBUP = "perbup-balangan-21-2020"
 # The releases that froze a full office, oldest first.
-RELEASES = ["e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99", "7244589"]
+RELEASES = [
+    "e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99", "7244589", "a5d2737",
+]  # fmt: skip
 
 
 def write_baseline(release, checkout):

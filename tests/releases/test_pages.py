@@ -51,7 +51,7 @@ RUNNABLE = [key for key in RELEASED if key[1] not in (HTTP, BULK) and key not in
 
 # These take longest, and today's pages run much the same examples. Every run of the trials has them.
 LONG_PAGES = ("integration/own-rules", "paper-life", "reference/rule-language", "reference/templates")
-LONG = [(release, f"docs/{page}.md") for release in ("dff8f99", "7244589") for page in LONG_PAGES]
+LONG = [(release, f"docs/{page}.md") for release in ("dff8f99", "7244589", "a5d2737") for page in LONG_PAGES]
 
 
 def list_releases(page):
