@@ -19,6 +19,7 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import Target, target_named
+from pbj_rules.office.parts import OfficeParts
 
 BOUGHT: Final = ROOT / "samples" / "proses-utama" / "tender-yang-diketik.yaml"
 DECIDED: Final = {"kasus": "contoh", "sop": "panjang", "tanggal": "2020-04-01", "fakta": {"jumlah": 3}}
@@ -34,7 +35,7 @@ def growth() -> Iterator[Measurement]:
     )
     yield growing("bidders in a case", 4800, bidding, lambda case: engine.evaluate(case).to_json())
     yield growing("rows in the table of a paper", 480, estimate, lambda case: office.render(case, only=["hps"]))
-    target = target_named(office, "isian.hps.rincian")
+    target = target_named(OfficeParts(), "isian.hps.rincian")
     yield growing("rows in an imported cost plan", 960, write_cost_plan, partial(read_cost_plan, target))
     with TemporaryDirectory() as folder:
         ruled = partial(long_sop, Path(folder))

@@ -27,6 +27,7 @@ from pbj_rules import Desk, InputError
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
 from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.case_view import CaseView
 from pbj_rules.runtime.resources import samples_directory
 
 SAMPLE: Final = samples_directory() / "proses-utama" / "pengadaan-lengkap-barang.yaml"
@@ -182,8 +183,8 @@ class Editor:
         return len(self.desk.package(1).left)
 
     def prepare(self) -> object:
-        prepared = self.desk.office().prepare(self.file)
-        return prepared.result, prepared.drafts
+        view = CaseView.of(self.desk.office(), self.file)
+        return view.result, view.drafts
 
     def type(self) -> None:
         form = {"tempat": FIELD, "dulu": self.typed, "nilai": (text := next(self.texts))}

@@ -22,12 +22,7 @@ A whole case, and the paper that its decision calls for:
 ``minutes.content`` is the Word file. Wrong or missing input raises `InputError`, which says what to change.
 """
 
-import sys
-
-from pbj_rules.runtime.deprecation import MovedModuleFinder
 from pbj_rules.runtime.exports import export_lazily
 
 # A program that only renders a paper from the cache must not wait for the engine.
 __all__, __getattr__ = export_lazily(__name__, __file__)
-
-sys.meta_path.insert(0, MovedModuleFinder())

@@ -9,6 +9,7 @@ from pbj_rules import InputError, Keputusan, Office, Paper, PreparedCase
 from pbj_rules.documents import write_papers
 from pbj_rules.engine.explanation.cases import CaseTeller, basis_in_short
 from pbj_rules.engine.explanation.quotations import find_source
+from pbj_rules.engine.regulation.model import Regulation
 
 SAMPLES = Path(__file__).parent / "mulai"
 # Each question, with the decisions that answer it and its two samples.
@@ -63,15 +64,15 @@ def describe_lookups(prepared: PreparedCase, decision: Keputusan) -> list[str]:
     return lookups
 
 
-def show_decision(prepared: PreparedCase, decision: Keputusan) -> None:
+def show_decision(prepared: PreparedCase, regulation: Regulation, decision: Keputusan) -> None:
     """Print an outcome, its meaning, the values that it was decided from, and its quotation."""
-    told = CaseTeller(prepared.regulation).decision(decision)
+    told = CaseTeller(regulation).decision(decision)
     show_line("Keputusan", f"{decision.id} = {decision.nilai}")
     if meaning := IN_ENGLISH.get((decision.id, decision.nilai)):
         show_line("English", meaning)
     values = [told[part] for part in ("fakta", "parameter", "hasil") if part in told]
     show_line("Nilai", "; ".join([*describe_lookups(prepared, decision), *values]))
-    source = find_source(prepared.regulation, decision) or decision.baris
+    source = find_source(regulation, decision) or decision.baris
     show_line("Dasar", f"“{decision.rumusan}” ({source}, {basis_in_short(decision)})")
     if decision.dasar == "tafsir":
         show_line("English", "This outcome rests on an interpretation (tafsir) of the text.")
@@ -99,7 +100,7 @@ def show_sample(office: Office, file: Path, decision_ids: list[str], folder: Pat
     taken = [decision for decision in prepared.result.keputusan if decision.id in decision_ids]
     decision = taken[-1] if taken else None
     if decision is not None:
-        show_decision(prepared, decision)
+        show_decision(prepared, office.engine.ruling(prepared.typed).regulation, decision)
     for waiting in prepared.result.menunggu:
         show_line("Menunggu", f"fakta.{waiting.fakta} (the case waits for this answer)")
     for warning in prepared.result.peringatan:

@@ -20,7 +20,7 @@ from benchmarks.load.trial import ISSUING, MIX, PAUSE, WITHOUT_PDF, Answer, Tria
 from benchmarks.measuring import WALL, Measurement, Turn, faster, limit_figure
 from pbj_rules import Desk
 from pbj_rules.cli.init import write_office
-from pbj_rules.documents import find_soffice
+from pbj_rules.documents.papers.pdf import find_soffice
 
 SECONDS: Final = 28  # of one run; the whole part takes about twelve times as long
 LIMIT: Final = 0.3  # seconds, at the 95th percentile

@@ -14,7 +14,8 @@ from pbj_rules.bulk.evaluating import evaluate_case, read_case
 from pbj_rules.bulk.refusing import escape_surrogates, refused
 from pbj_rules.errors import reraise_outage
 from pbj_rules.importing.tables.cells import Row
-from pbj_rules.office.model import Office
+from pbj_rules.office.model import Office, get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import list_issued_cases
 
 __all__ = ["evaluate_batches", "read_cases"]
@@ -61,13 +62,13 @@ def evaluate_batches(
         InputError: ``urutan_tanggal`` or ``desimal`` has another value.
         OfficeError: The office cannot be read on this worker.
     """
-    office = office or Office.open()
+    parts = get_parts(office or Office.open())
     stated = parse_convention(urutan_tanggal, desimal)
-    headings = CaseHeadings(office)
-    issued_cases = list_issued_cases(office)
+    headings = CaseHeadings(parts)
+    issued_cases = list_issued_cases(parts)
     for batch in batches:
         table = BatchRows.from_batch(batch, headings, stated, int96)
-        answers = (_answer(office, table, row, issued_cases, perbedaan, pemeriksaan) for row in table.rows)
+        answers = (_answer(parts, table, row, issued_cases, perbedaan, pemeriksaan) for row in table.rows)
         yield from _pack_answers(answers)
 
 
@@ -82,13 +83,13 @@ def read_cases(
     """Read rows as `evaluate_batches` does, with the same arguments, but leave them unevaluated.
 
     Yields:
-        Each row's case file, which `Office.render` takes, and the warnings about how the row was read.
+        Each row's case file, which `Office.prepare` takes, and the warnings about how the row was read.
 
     Raises:
         InputError: A row cannot be read.
     """
     stated = parse_convention(urutan_tanggal, desimal)
-    headings = CaseHeadings(office or Office.open())
+    headings = CaseHeadings(get_parts(office or Office.open()))
     for batch in batches:
         table = BatchRows.from_batch(batch, headings, stated, int96)
         yield from map(table.read_case, table.rows)
@@ -108,7 +109,7 @@ def _pack_answers(answers: Iterable[dict[str, Any]]) -> Iterator[pa.RecordBatch]
 
 
 def _answer(
-    office: Office, table: BatchRows, row: Row, issued_cases: frozenset[str], perbedaan: bool, pemeriksaan: bool
+    office: OfficeParts, table: BatchRows, row: Row, issued_cases: frozenset[str], perbedaan: bool, pemeriksaan: bool
 ) -> dict[str, Any]:
     try:
         file, notes = table.read_case(row)

@@ -17,7 +17,7 @@ from pbj_rules.importing.tables.headings import SEARCHED_ROWS
 from pbj_rules.importing.tables.layout import Field, find_alias, normalize_heading
 from pbj_rules.importing.tables.reader import Table
 from pbj_rules.importing.tables.vocabulary import ALIAS_FILE, UNUSED, is_blank, load_aliases, read_alias_file
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["CODES", "FIRM_NAME", "REQUIRED", "CaseHeadings", "describes_cases"]
 
@@ -34,7 +34,7 @@ _HELPERS: Final = {field.place for field in PACKAGE_HELPERS} - {"_status"}
 class CaseHeadings:
     """The headings that an office knows. Its aliases are loaded only for a heading that spells no place."""
 
-    office: Office
+    office: OfficeParts
     _fields: dict[str, Field | None] = Factory(dict)
 
     @cached_property

@@ -26,7 +26,7 @@ from pbj_rules.importing.tables.headings import Header
 from pbj_rules.importing.tables.reader import Table
 from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.importing.tables.sources import open_source
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.values.convention import FILE, Convention
 
 __all__ = ["REFUSAL", "CaseTable"]
@@ -53,7 +53,7 @@ class CaseTable:
     def open(
         cls,
         path: Path,
-        office: Office,
+        office: OfficeParts,
         supplied: Collection[str] = (),
         choice: Choice | None = None,
         stated: Convention = FILE,

@@ -18,7 +18,7 @@ from pbj_rules.importing.tables.vocabulary import choice_spellings
 from pbj_rules.inputs import MAX_BYTES, read_text, text_in
 from pbj_rules.inputs.json_text import parse_json_float
 from pbj_rules.inputs.places import steps_to
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.values.parse import SIGNED
 
 __all__ = ["LIMITS", "WHOLE_CASE", "CaseColumns", "case_of_json", "is_nested"]
@@ -40,7 +40,7 @@ class CaseColumns:
     zone: str = ""
 
     @classmethod
-    def of(cls, office: Office) -> CaseColumns:
+    def of(cls, office: OfficeParts) -> CaseColumns:
         """Return the columns of an office's cases."""
         return cls(office.engine.schema(blanks=False), office.templates.fields.words, office.zone or "")
 

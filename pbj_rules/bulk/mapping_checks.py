@@ -13,14 +13,14 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.tables.layout import Role
 from pbj_rules.importing.tables.vocabulary import ALIAS_FILE, UNUSED, read_alias_file
 from pbj_rules.importing.targets import PACKAGES_PLACE, target_named
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["list_mapping_problems"]
 
 _SECTIONS: Final = "paket, penyedia, rab, masa, daftar_hitam, atau tempat sebuah tabel, seperti isian.hps.rincian"
 
 
-def list_mapping_problems(office: Office) -> Iterator[Problem]:
+def list_mapping_problems(office: OfficeParts) -> Iterator[Problem]:
     """Yield each section and mapping that would have no effect. Raises InputError if the file cannot be read."""
     if office.folder is None:
         return
@@ -41,7 +41,7 @@ def list_mapping_problems(office: Office) -> Iterator[Problem]:
             yield Problem(message, str(file), path=section, remedy=remedy, kode="kunci-tidak-dikenal")
 
 
-def _list_places(office: Office, section: str) -> Collection[str]:
+def _list_places(office: OfficeParts, section: str) -> Collection[str]:
     """Return the places that a section may name; none if no reader uses the section."""
     if section == "daftar_hitam":
         return BLACKLIST_PLACES

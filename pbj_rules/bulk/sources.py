@@ -18,7 +18,7 @@ from pbj_rules.bulk.whole_cases import is_case
 from pbj_rules.errors import InputError
 from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.inputs import MAX_BYTES, read_file
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.open_files import open_to_read
 from pbj_rules.runtime.resources import CASE_ENDINGS, cases_in
 from pbj_rules.values.convention import FILE, Convention
@@ -52,7 +52,11 @@ class Source(Protocol):
 
 
 def open_cases(
-    path: Path, office: Office, supplied: Collection[str] = (), choice: Choice | None = None, stated: Convention = FILE
+    path: Path,
+    office: OfficeParts,
+    supplied: Collection[str] = (),
+    choice: Choice | None = None,
+    stated: Convention = FILE,
 ) -> Source:
     """``supplied``: the keys that options give. ``stated``: how a table is spelled. Raises InputError for no cases."""
     if path.is_dir():
@@ -70,7 +74,7 @@ def open_cases(
 
 
 def _open_folder(
-    path: Path, office: Office, supplied: Collection[str], choice: Choice | None, stated: Convention
+    path: Path, office: OfficeParts, supplied: Collection[str], choice: Choice | None, stated: Convention
 ) -> Source:
     """Return a folder's case files; if it has none, its Parquet files."""
     files = list_data_files(path)

@@ -20,7 +20,7 @@ from pbj_rules.engine.regulation.library import key_of_rules
 from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.inputs import read_file
 from pbj_rules.office.layout import stamps_of
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.cache import make_key
 
 __all__ = ["Task", "judge_rows", "lines", "take"]
@@ -30,7 +30,7 @@ __all__ = ["Task", "judge_rows", "lines", "take"]
 class Task:
     """``perbedaan``: also where national law would decide otherwise; ``pemeriksaan``: also what a case contradicts."""
 
-    office: Office
+    office: OfficeParts
     source: Source
     perbedaan: bool
     pemeriksaan: bool

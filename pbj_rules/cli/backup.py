@@ -9,6 +9,7 @@ from pathlib import Path
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import name_user
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -26,7 +27,7 @@ def arguments(command: Parser) -> None:
     )
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     if not office.keeps_numbers:
         raise UsageError("sebutkan kantornya dengan --kantor FOLDER, atau databasenya dengan --database ALAMAT")
     from pbj_rules.office.backup import back_up, back_up_rotating
@@ -35,7 +36,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     if options.simpan:
         file, inventory = back_up_rotating(office, Path(file), options.simpan, who=who)
     else:
-        inventory = back_up(office, file, who=who)
+        inventory = back_up(Office(office), file, who=who)
     if any(inventory.counts.values()):
         print(f"ditulis: {file}\nDari: {inventory.store}\nDiperiksa, utuh: {inventory}.")
     else:

@@ -36,7 +36,7 @@ from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.importing.tables.sources import open_source
 from pbj_rules.inputs import printable
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import list_issued_cases
 from pbj_rules.runtime.file_names import require_usable_path
 from pbj_rules.runtime.files import target_of, write_files
@@ -85,7 +85,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--proses", metavar="N", type=int, default=cores(), help="jumlah proses; bawaan: setiap inti")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Returns 0 if any case could be read, else 2. Refused cases have their lines too."""
     target = target_of(Path(options.out))
     defaults, plan_sop = _parse_defaults(options, office), load_plan_rules().sop
@@ -196,7 +196,7 @@ def _nothing_read(task: Task, remedy: str) -> InputError:
     return InputError.of(message, str(task.source.path), remedy=remedy, kode="bukan-kasus")
 
 
-def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str]) -> Task:
+def _task(options: argparse.Namespace, office: OfficeParts, defaults: dict[str, str]) -> Task:
     """What the options ask. Raises InputError."""
     choice = Choice(tuple(options.kolom or ()), "sebutkan judul atau huruf kolom yang dipakai dengan --kolom")
     if options.daftar_hitam is not None:
@@ -215,7 +215,7 @@ def _task(options: argparse.Namespace, office: Office, defaults: dict[str, str])
     return Task(office, source, options.perbedaan, options.pemeriksaan, defaults, list_issued_cases(office))
 
 
-def _parse_defaults(options: argparse.Namespace, office: Office) -> dict[str, str]:
+def _parse_defaults(options: argparse.Namespace, office: OfficeParts) -> dict[str, str]:
     """Validate the options once, rather than refuse every row. Raises InputError."""
     defaults = {}
     for key, kind in (("sop", "pilihan"), ("tanggal", "tanggal"), ("regulasi", "pilihan")):

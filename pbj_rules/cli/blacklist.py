@@ -10,7 +10,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import name_user
 from pbj_rules.engine.sanctions.notices import list_warnings
 from pbj_rules.office.layout import BLACKLIST
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store.events import Actor
 from pbj_rules.values.parse import parse_value
 
@@ -27,7 +27,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--database", metavar="ALAMAT", dest="register", help="bila paket kantor disimpan di sana")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     today = office.now().date()
     if options.file is not None:
         day = parse_value("tanggal", options.tanggal or "", today=today, place="--tanggal")

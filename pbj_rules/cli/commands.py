@@ -10,7 +10,7 @@ from typing import Final, Protocol, cast
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.wildcards import expand_wildcards
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import EXPECTATIONS
 
 __all__ = ["parse"]
@@ -22,7 +22,7 @@ class Command(Protocol):
     def arguments(self, command: Parser, /) -> None:
         """Declares what it takes."""
 
-    def run(self, options: argparse.Namespace, office: Office, /) -> int:
+    def run(self, options: argparse.Namespace, office: OfficeParts, /) -> int:
         """Does it for an office. Returns the exit status."""
 
 

@@ -14,7 +14,7 @@ from pbj_rules.cli.screen import basis_text, plain_table, print_json, screen, st
 from pbj_rules.engine.analysis.comparing import Comparison, DecisionPair, compare
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.result import Keputusan
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -34,7 +34,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai satu objek JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints what differs, for people or as one JSON object (``pbj-banding/1``); a difference is no failure."""
     engine = office.engine
     named: list[str] = options.regulasi

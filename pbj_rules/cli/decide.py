@@ -24,6 +24,7 @@ from pbj_rules.inputs import read_file, read_text
 from pbj_rules.inputs.places import with_values
 from pbj_rules.office.deciding import find_deciding_rules
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]
@@ -49,7 +50,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints a decision; without an id, the list of all."""
     if options.id is None:
         _list_decisions(office, as_json=options.json)
@@ -58,7 +59,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
         raise UsageError(f"sebutkan dahulu id keputusannya, seperti dalam: {_EXAMPLE}")
     case = _build_case(options.values, office)
     try:
-        decision = office.decide(options.id, case)
+        decision = Office(office).decide(options.id, case)
     except InputError as error:
         raise InputError(map(_show_how_to_add, error.problems)) from None
     if options.json:
@@ -68,7 +69,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     return 0
 
 
-def _build_case(words: Iterable[str], office: Office) -> Mapping[str, Any] | str:
+def _build_case(words: Iterable[str], office: OfficeParts) -> Mapping[str, Any] | str:
     """Return the file with the values, and with today if they have no day. A file that needs neither stays a name."""
     file, values = _parse_words(words)
     written = {} if file is None else read_file(file).plain()
@@ -140,7 +141,7 @@ def _print_detail(console: Console, label: str, words: str, style: str = "") -> 
     print_hanging(console, lead, Text(words, style=style), len(lead))
 
 
-def _list_decisions(office: Office, *, as_json: bool) -> None:
+def _list_decisions(office: OfficeParts, *, as_json: bool) -> None:
     """Print today's decisions of the office's regulation, then those that only national law has."""
     today = office.now().date()
     engine = office.engine.on(today)

@@ -76,10 +76,10 @@ def _serve(folder: Path) -> int:
     gc.set_threshold(250_000)  # as in `main`, for a quicker start
     from pbj_rules.cli.commands import parse
     from pbj_rules.cli.serve import serve_once
-    from pbj_rules.office.model import Office
+    from pbj_rules.office.parts import OfficeParts
 
     _, options = parse(["serve", "--kantor", str(folder), "--buka"])
-    return serve_once(options, Office(folder), _tell_no_browser)
+    return serve_once(options, OfficeParts(folder), _tell_no_browser)
 
 
 def _tell_no_browser(address: str) -> None:

@@ -8,7 +8,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.diff_papers import diff_papers
 from pbj_rules.cli.diff_rules import diff_rules
 from pbj_rules.cli.sides import kind_of_both, read_sides
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -33,7 +33,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="hasil sebagai satu objek JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Compares, tells, and writes what was asked for; a difference is no failure."""
     kind = kind_of_both(options.a, options.b, office)
     if kind == "aturan":

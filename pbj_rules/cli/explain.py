@@ -31,6 +31,8 @@ from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Dokumen, Jejak, Keputusan, Perbedaan, Result
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import read_case
 
 __all__ = ["arguments", "run"]
 
@@ -40,10 +42,10 @@ def arguments(command: Parser) -> None:
     command.add_argument("file", metavar="BERKAS", help="berkas kasus")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Evaluates the case and prints its story."""
-    case = office.read(options.file)
-    result = office.evaluate(case)
+    case = read_case(office, options.file)
+    result = Office(office).evaluate(case)
     _Story(office.engine.ruling(case).regulation, case, result, screen(), by_visit(result)).tell()
     return 0
 

@@ -8,9 +8,9 @@ from pbj_rules.audit.bpmn import bpmn_files
 from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.naming import add_rules_options, chosen_rules, find_national, parse_day
 from pbj_rules.cli.screen import screen
-from pbj_rules.documents import write_papers
 from pbj_rules.engine.regulation.loading import load_regulation
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.review.filing.bundling import write_papers
 
 __all__ = ["arguments", "run"]
 
@@ -26,7 +26,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--out", metavar="FOLDER", required=True, help="folder tujuan")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Writes every file, or none."""
     regulation = load_regulation(*chosen_rules(options, office), day=parse_day(options, office))
     if options.rules is None and options.sop not in (None, *regulation.sop):

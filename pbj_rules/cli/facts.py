@@ -15,7 +15,7 @@ from pbj_rules.engine.explanation.facts import describe_calculation, possible_an
 from pbj_rules.engine.language.saying import say, say_value
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -26,7 +26,7 @@ def arguments(command: Parser) -> None:
     add_day_option(command)
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints the vocabulary, for people or as JSON (``pbj-fakta/1``)."""
     regulation = office.engine.on(parse_day(options, office)).under(chosen_regulation(options, office)).regulation
     if options.json:

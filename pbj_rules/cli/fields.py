@@ -11,6 +11,7 @@ from pbj_rules.cli.argument_parser import Parser, unknown
 from pbj_rules.cli.screen import plain_table, print_json, screen
 from pbj_rules.documents.fields.names import NUMBERED
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -22,12 +23,12 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints the fields of a template, for people or as JSON (``pbj-isian/1``)."""
     templates = office.templates
     if options.id not in templates.files:
         raise unknown("templat naskah", options.id, templates.files)
-    fields = office.fields(options.id)
+    fields = Office(office).fields(options.id)
     extra = templates.fields.papers[options.id].extra
     if options.json:
         made = {

@@ -11,7 +11,7 @@ from typing import Final
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
 from pbj_rules.office.layout import LOCATION, PROFILE, STORE
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.setup import build_first_profile
 from pbj_rules.runtime.file_names import is_litter, quote_path
 from pbj_rules.runtime.files import write_files
@@ -60,7 +60,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--register", metavar="BERKAS", help="register nomor yang sudah ada: nomornya dilanjutkan")
 
 
-def run(options: argparse.Namespace, _office: Office) -> int:
+def run(options: argparse.Namespace, _office: OfficeParts) -> int:
     folder = Path(options.folder)
     write_office(folder, options.register, profile=None if options.register else build_first_profile())
     check = f"pbj check --kantor {quote_path(folder)}"
@@ -96,5 +96,5 @@ def _brought_over(register: str) -> bytes:
         if copy.exists():
             copy.chmod(0o600)  # the copy is migrated, even if the register is read-only
             register = str(copy)
-        Office(register=register).numbers()
+        OfficeParts(register=register).numbers()
         return copy.read_bytes()

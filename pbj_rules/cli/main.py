@@ -21,7 +21,7 @@ from pbj_rules.cli.argument_parser import UsageError
 from pbj_rules.cli.commands import parse
 from pbj_rules.errors import InputError, Problem, describe_problems, reason_of, refusal_of
 from pbj_rules.office.layout import UNFINISHED, is_office, require_readable
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.credentials import redact
 from pbj_rules.runtime.file_names import is_litter, quote_path
 from pbj_rules.runtime.open_files import FileInUseError, describe_in_use
@@ -77,24 +77,24 @@ def main(arguments: list[str] | None = None) -> int:
         return refused(_FAILED, refusal_of(error).problems)
 
 
-def _office(options: argparse.Namespace) -> Office:
+def _office(options: argparse.Namespace) -> OfficeParts:
     """The office that a command is for: that of its options, else of the variable, else the shipped example."""
     given = vars(options)
     folder = given.get("kantor")
     if folder is None and "kantor" in given:
         folder = os.environ.get(_VARIABLE) or None
     if given["command"] == "restore":  # it creates the folder
-        return Office(Path(folder) if folder else None, register=given["register"])
+        return OfficeParts(Path(folder) if folder else None, register=given["register"])
     if given["command"] == "serve" and folder and _is_new(Path(folder)):
-        return Office(Path(folder))  # it is set up on the page
+        return OfficeParts(Path(folder))  # it is set up on the page
     if (
         given["command"] == "serve"
         and folder
         and (is_office(Path(folder)) if given["buka"] else os.path.lexists(Path(folder, UNFINISHED)))
     ):
-        return Office(Path(folder))  # it is read once other starts and an interrupted restore are settled
+        return OfficeParts(Path(folder))  # it is read once other starts and an interrupted restore are settled
     # Not `Office.open`: a command keeps its working directory, and messages name files as they were typed.
-    office = Office(Path(folder) if folder is not None else None, given.get("profile"), given.get("register"))
+    office = OfficeParts(Path(folder) if folder is not None else None, given.get("profile"), given.get("register"))
     if office.folder is not None:
         require_readable(office.folder)
     if office.folder is not None and given["command"] not in _READ_ONLY:

@@ -24,7 +24,7 @@ from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Sop
 from pbj_rules.errors import InputError, RuleError, explain_missing_extra
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import samples_directory
 
@@ -55,7 +55,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--orphans", action="store_true", help="tampilkan hanya yang yatim dan ringkasannya")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Shows or writes the matrix. Returns 1 where there is an orphan."""
     for name in ("xlsx", "html"):
         given = getattr(options, name)
@@ -74,7 +74,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     return 1 if matrix.yatim else 0
 
 
-def _checks(office: Office, regulation: Regulation) -> tuple[ToldCheck, ...]:
+def _checks(office: OfficeParts, regulation: Regulation) -> tuple[ToldCheck, ...]:
     """The checks over papers; none where they cannot be read, which `pbj check` tells."""
     try:
         return office.checks(regulation).told()
@@ -93,7 +93,7 @@ def _files(matrix: Matrix, options: argparse.Namespace) -> Iterator[tuple[Path, 
         yield Path(options.html), matrix_page(matrix)
 
 
-def _sources(options: argparse.Namespace, office: Office) -> Sources:
+def _sources(options: argparse.Namespace, office: OfficeParts) -> Sources:
     rules = chosen_rules(options, office)
     samples = samples_directory() if options.samples is None else _folder(options.samples, "kasus")
     templates = office.templates

@@ -12,7 +12,8 @@ from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.screen import print_hanging, print_heading, print_json, screen
 from pbj_rules.engine.analysis.needs import Missing, Needed, missing
 from pbj_rules.engine.explanation.facts import possible_answers
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import read_case
 
 __all__ = ["arguments", "run"]
 
@@ -27,10 +28,10 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints what is missing; that something is, is an answer, no fault."""
     engine = office.engine
-    found = missing(engine, office.read(options.file))
+    found = missing(engine, read_case(office, options.file))
     if options.json:
         print_json(_as_json(found))
     else:

@@ -23,7 +23,7 @@ from pbj_rules.engine.language.saying import say
 from pbj_rules.engine.model import Engine
 from pbj_rules.engine.regulation.in_force import out_of_force
 from pbj_rules.engine.regulation.model import Regulation
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import cases_in, rules_directory, samples_directory
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -44,7 +44,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--out", metavar="FOLDER", help="tulis kasus bagi syarat yang pengaruhnya belum tampak")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Test the samples with mutants, or with ``--rules`` test a folder by the samples. Return 1 for a finding."""
     other = None if options.rules is None else Engine.from_directory(rules_of(options.rules))
     engine = Engine.default(evaluator="plain")

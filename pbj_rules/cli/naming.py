@@ -18,8 +18,8 @@ from pbj_rules.errors import InputError, Problem, RuleError, collect_problems
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Day, Host, parse_shape
 from pbj_rules.office.layout import RULES
-from pbj_rules.office.model import Office
-from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import RegisteredCase, prepare_case
 from pbj_rules.runtime.resources import HEAD_NAME, LAYER_NAME, is_absent, is_file, require_folder
 
 __all__ = [
@@ -67,13 +67,13 @@ def read_each(read: Callable[[str], T], files: Sequence[str]) -> list[T]:
     return found
 
 
-def prepare_stored(office: Office, file: str) -> PreparedCase:
+def prepare_stored(office: OfficeParts, file: str) -> RegisteredCase:
     """Prepare a case file; one that names a stored package gets that package's rules. Raises InputError."""
     pinned = office.pins.resolve_file(file) if office.keeps_numbers else office
     if pinned is not office:
         note = "paket ini tersimpan di kantor dan tetap memakai aturannya yang lama; pindahkan di halaman paket"
         print(f"Catatan: {file}: {note}.", file=sys.stderr)
-    return pinned.prepare(file)
+    return prepare_case(pinned, file)
 
 
 def add_rules_options(command: Parser) -> None:
@@ -85,7 +85,7 @@ def add_rules_options(command: Parser) -> None:
     add_day_option(command)
 
 
-def chosen_rules(options: argparse.Namespace, office: Office) -> tuple[Path, ...]:
+def chosen_rules(options: argparse.Namespace, office: OfficeParts) -> tuple[Path, ...]:
     """The folder that ``--rules`` or ``--regulasi`` names, else the office's regulation, and what lies over it."""
     if options.rules is not None and options.regulasi is not None:
         raise UsageError("pilih satu: --rules FOLDER, atau --regulasi ID untuk peraturan bawaan")
@@ -121,12 +121,12 @@ def add_day_option(command: Parser) -> None:
     command.add_argument("--tanggal", metavar="HARI", help="hari yang menentukan hukum yang berlaku (bawaan: hari ini)")
 
 
-def law_over(regulation: Regulation, options: argparse.Namespace, office: Office) -> tuple[str, ...]:
+def law_over(regulation: Regulation, options: argparse.Namespace, office: OfficeParts) -> tuple[str, ...]:
     """The national law over a regulation on the day that is named, or today; nothing where there is none."""
     return office.law_over(regulation, parse_day(options, office))
 
 
-def parse_day(options: argparse.Namespace, office: Office) -> date:
+def parse_day(options: argparse.Namespace, office: OfficeParts) -> date:
     """Return the day of ``--tanggal``, else today in the office's zone."""
     if options.tanggal is None:
         return office.now().date()
@@ -134,7 +134,7 @@ def parse_day(options: argparse.Namespace, office: Office) -> date:
     return day
 
 
-def find_national(regulation: Regulation, options: argparse.Namespace, office: Office) -> Regulation:
+def find_national(regulation: Regulation, options: argparse.Namespace, office: OfficeParts) -> Regulation:
     """Return the national law over a regulation on the named day, else the regulation itself."""
     with suppress(RuleError):  # an office's overlay need not fit every layer
         for name in law_over(regulation, options, office):
@@ -142,7 +142,7 @@ def find_national(regulation: Regulation, options: argparse.Namespace, office: O
     return regulation
 
 
-def chosen_regulation(options: argparse.Namespace, office: Office) -> str:
+def chosen_regulation(options: argparse.Namespace, office: OfficeParts) -> str:
     """The id of the regulation that ``--regulasi`` names, where ``berlaku`` is the law in force; else the office's."""
     own = office.engine.regulation
     if options.regulasi == IN_FORCE:

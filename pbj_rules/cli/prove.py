@@ -33,7 +33,7 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.errors import EvaluationError, RuleError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["arguments", "run"]
@@ -57,7 +57,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--out", metavar="FOLDER", help="tulis kasus setiap temuan ke folder ini")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Proves the rules of a folder. Returns 1 where something was found."""
     regulation, problems = survey_regulation(*chosen_rules(options, office))
     proof = Prover(regulation, Enumeration(regulation)).prove(problems)
@@ -93,7 +93,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     return 0 if whole.tuntas else 1
 
 
-def _prove_changes(regulation: Regulation, options: argparse.Namespace, office: Office) -> list[PeriodProof]:
+def _prove_changes(regulation: Regulation, options: argparse.Namespace, office: OfficeParts) -> list[PeriodProof]:
     """Prove every period of an office's changes, without repeating the counts and the literal findings."""
     if not regulation.periode and not any(one.is_formal for one in regulation.setelan.values()):
         return []
@@ -103,7 +103,7 @@ def _prove_changes(regulation: Regulation, options: argparse.Namespace, office: 
     return [evolve(one, proof=evolve(one.proof, keputusan=0, baris=0, harfiah=())) for one in proofs]
 
 
-def _load_national(regulation: Regulation, options: argparse.Namespace, office: Office) -> Regulation | None:
+def _load_national(regulation: Regulation, options: argparse.Namespace, office: OfficeParts) -> Regulation | None:
     """Return the law that the office's cases are referred to, unless the command names the rules to prove."""
     if options.rules is not None or options.regulasi is not None:
         return None

@@ -16,7 +16,7 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.properties import read_property
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs import printable
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.review.approval.cover_sheet import SHEET
 from pbj_rules.review.remarks.model import Remark, Returned
 from pbj_rules.review.remarks.reader import Versions, read_returned
@@ -25,13 +25,13 @@ from pbj_rules.runtime.resources import sort_paths
 __all__ = ["list_remarks", "read_files", "show_returned"]
 
 
-def list_remarks(names: Sequence[str], office: Office, *, as_json: bool) -> int:
+def list_remarks(names: Sequence[str], office: OfficeParts, *, as_json: bool) -> int:
     """Print the remarks of every file that can be read. Raises InputError for the others."""
     names = [name for name in names if not (Path(name).name.startswith(SHEET) and name.endswith(".json"))]
     cases = [name for name in names if kind_of(name) == "kasus"]
     if len(cases) > 1 or len(cases) == len(names):
         raise UsageError("sebutkan draf yang dikembalikan (.docx atau foldernya) dan paling banyak satu berkas kasus")
-    given = Versions([prepare_stored(office, cases[0]).reference]) if cases else None
+    given = Versions([prepare_stored(office, cases[0]).build_reference()]) if cases else None
     found, problems = read_files([name for name in names if name not in cases], office, given)
     for one in found:
         if as_json:
@@ -45,7 +45,9 @@ def list_remarks(names: Sequence[str], office: Office, *, as_json: bool) -> int:
     return 0
 
 
-def read_files(names: Sequence[str], office: Office, given: Versions | None) -> tuple[list[Returned], list[Problem]]:
+def read_files(
+    names: Sequence[str], office: OfficeParts, given: Versions | None
+) -> tuple[list[Returned], list[Problem]]:
     """Read Word files and folders of them against a case, else against the office's stored packages."""
     found: list[Returned] = []
     problems: list[Problem] = []
@@ -61,7 +63,7 @@ def read_files(names: Sequence[str], office: Office, given: Versions | None) -> 
     return found, problems
 
 
-def _load_versions(office: Office, case: str) -> Versions | None:
+def _load_versions(office: OfficeParts, case: str) -> Versions | None:
     if not office.keeps_numbers:
         return None
     from pbj_rules.app.packages.package import Package

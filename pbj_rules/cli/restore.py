@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import name_user
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.values.formatting import tanggal_panjang
 
 if TYPE_CHECKING:
@@ -28,7 +28,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--database", metavar="ALAMAT", dest="register", help="ke database ini, postgresql://…")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     if not office.keeps_numbers:
         raise UsageError("sebutkan kantornya dengan --kantor FOLDER, atau databasenya dengan --database ALAMAT")
     from pbj_rules.office.backup import restore

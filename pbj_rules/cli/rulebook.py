@@ -14,14 +14,14 @@ from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.cli.naming import add_rules_options, chosen_rules, law_over, parse_day
 from pbj_rules.cli.run import tell_kept
 from pbj_rules.cli.screen import print_json, screen
-from pbj_rules.documents import to_pdf, write_papers
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.documents.papers.pdf import count_pages
+from pbj_rules.documents.papers.pdf import count_pages, to_pdf
 from pbj_rules.engine.explanation.departures import Departures
 from pbj_rules.engine.regulation.layers import read_layers
 from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.review.filing.bundling import write_papers
 from pbj_rules.review.filing.keeping import free_name
 
 __all__ = ["arguments", "run"]
@@ -38,7 +38,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Writes every file, or none; without LibreOffice everything but the PDF."""
     directory, *over = chosen_rules(options, office)
     regulation = load_regulation(directory, *over, day=parse_day(options, office))

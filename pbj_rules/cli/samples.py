@@ -12,7 +12,7 @@ from typing import Final
 
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import cases_in, samples_directory
 
@@ -25,7 +25,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--out", metavar="FOLDER", help="salin semua kasus contoh ke folder ini")
 
 
-def run(options: argparse.Namespace, _office: Office) -> int:
+def run(options: argparse.Namespace, _office: OfficeParts) -> int:
     """List the samples, or copy them into a folder with what is expected of them. A pipe gets every path."""
     home = samples_directory()
     cases = cases_in(home)

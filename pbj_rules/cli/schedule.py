@@ -16,6 +16,7 @@ from pbj_rules.documents.schedule.calendar_file import Revision
 from pbj_rules.documents.schedule.export import export_schedule
 from pbj_rules.documents.schedule.wording import days_said, length_said, limit_said, other_end_cited, shown_stages
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -34,12 +35,12 @@ def arguments(command: Parser) -> None:
     command.add_argument("--svg", metavar="BERKAS", help="tulis juga bagannya, untuk rapat")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Plans the case, writes the files that are asked for, and tells the schedule."""
     for name in ("xlsx", "ics", "svg"):
         if getattr(options, name) == "":
             raise UsageError(f"--{name} memerlukan nama berkas, mis. jadwal.{name}")
-    schedule = office.schedule(office.engine.read(options.file))
+    schedule = Office(office).schedule(office.engine.read(options.file))
     files = list(_files(schedule, office, options))
     write_files(files)
     if options.json:
@@ -51,7 +52,7 @@ def run(options: argparse.Namespace, office: Office) -> int:
     return 0
 
 
-def _files(schedule: Schedule, office: Office, options: argparse.Namespace) -> Iterator[tuple[Path, bytes]]:
+def _files(schedule: Schedule, office: OfficeParts, options: argparse.Namespace) -> Iterator[tuple[Path, bytes]]:
     for suffix in ("xlsx", "ics", "svg"):
         if (path := getattr(options, suffix)) is not None:
             revision = Revision.from_file(schedule.kasus, options.file)

@@ -13,7 +13,7 @@ from pbj_rules.bulk.plan_rules import PlanRules
 from pbj_rules.cli.argument_parser import Parser
 from pbj_rules.inputs.declarations import Made
 from pbj_rules.inputs.shapes import Shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.schemas import schemas, write_schemas
 
 __all__ = ["arguments", "run"]
@@ -29,7 +29,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--out", metavar="FOLDER", help="tulis skema ke folder ini, bukan ke layar")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints all schemas as one JSON object by file name, or writes them into a folder."""
     engine = office.engine
     if options.out is None:

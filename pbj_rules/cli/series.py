@@ -11,7 +11,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError
 from pbj_rules.cli.naming import name_user
 from pbj_rules.cli.screen import plain_table, screen
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.series import SeriesReport, add_unit_name, continue_series, report_series, waive_originals
 from pbj_rules.store.events import Actor
 
@@ -29,7 +29,7 @@ def add_options(command: Parser) -> None:
     command.add_argument("--tanpa-asli", metavar="KASUS", help="nyatakan naskah kasus ini dari versi lama hilang")
 
 
-def apply_options(options: argparse.Namespace, office: Office) -> bool:
+def apply_options(options: argparse.Namespace, office: OfficeParts) -> bool:
     """Make the change that the options ask for; return whether there was one."""
     asked = [
         name for name in ("lanjut", "alias", "ganti_nama", "tanpa_asli", "ambil") if vars(options)[name] is not None
@@ -53,7 +53,7 @@ def apply_options(options: argparse.Namespace, office: Office) -> bool:
     return bool(asked) and options.ambil is None
 
 
-def read_report(office: Office) -> SeriesReport:
+def read_report(office: OfficeParts) -> SeriesReport:
     """Return the state of the series; a broken profile must not hide the register."""
     try:
         return report_series(office)

@@ -19,7 +19,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.workers import MAX_WORKERS, Lifetime, require_shared_store, run_server
 from pbj_rules.errors import InputError, StoreUnavailableError, explain_missing_extra, reason_of
 from pbj_rules.office.layout import HAD_PROFILE, PROFILE, is_office, require_office, require_readable
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.browser import open_browser
 from pbj_rules.runtime.single_instance import Claim, claim_folder
 
@@ -67,11 +67,11 @@ def arguments(command: Parser) -> None:
     command.add_argument("--folder-utama", action="store_true", help=text)
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     return serve_once(options, office, _tell_no_browser) if options.buka else _serve(options, office)
 
 
-def serve_once(options: argparse.Namespace, office: Office, tell_no_browser: Callable[[str], None]) -> int:
+def serve_once(options: argparse.Namespace, office: OfficeParts, tell_no_browser: Callable[[str], None]) -> int:
     """Open the browser at the office's server, and be that server if none runs. Only ``--buka`` servers count."""
     if options.layanan or options.proses > 1:
         raise UsageError("--buka tidak dapat dipakai bersama --layanan atau --proses")
@@ -99,11 +99,11 @@ def _tell_no_browser(_address: str) -> None:
     print("Catatan: peramban tidak dapat dibuka; buka sendiri alamat di atas.", file=sys.stderr)
 
 
-def _locate_folder(office: Office) -> Path:
+def _locate_folder(office: OfficeParts) -> Path:
     return (office.folder or Path.home() / _HOME).absolute()
 
 
-def _serve(options: argparse.Namespace, office: Office, follow: Callable[[str], Lifetime] | None = None) -> int:
+def _serve(options: argparse.Namespace, office: OfficeParts, follow: Callable[[str], Lifetime] | None = None) -> int:
     try:
         import uvicorn  # noqa: F401
 
@@ -173,10 +173,10 @@ def _prepare_office(folder: Path, options: argparse.Namespace) -> Iterator[str]:
 
     is_new_here = options.buka and was_served_by_another(folder)
     if is_office(folder):
-        yield from settle_restore(Office(folder, register=options.register), has_terminal=not options.buka)
+        yield from settle_restore(OfficeParts(folder, register=options.register), has_terminal=not options.buka)
     if is_office(folder):
         require_readable(folder)
-        yield from migrate_store(Office(folder, register=options.register), always_back_up=is_new_here)
+        yield from migrate_store(OfficeParts(folder, register=options.register), always_back_up=is_new_here)
     if is_new_here:
         record_version(folder)
     if options.buka and is_office(folder):
@@ -195,7 +195,7 @@ def _build_app(
     return app
 
 
-def _check_folder(office: Office, *, adopt: bool) -> None:
+def _check_folder(office: OfficeParts, *, adopt: bool) -> None:
     """After an outage, the first request checks it."""
     from pbj_rules.office.folder_guard import FolderDiffersError
 
@@ -213,7 +213,7 @@ def _count_workers(text: str) -> int:
     raise UsageError(f"--proses memerlukan bilangan dari 1 sampai {MAX_WORKERS}")
 
 
-def _adopt_store(folder: Path, office: Office) -> list[str]:
+def _adopt_store(folder: Path, office: OfficeParts) -> list[str]:
     """Create the store and have the office remember it. A database server may still be starting."""
     from pbj_rules.office.location import remember_store
 
@@ -232,7 +232,7 @@ def _port(text: str) -> int:
     raise UsageError(f"porta `{text}` tidak ada; seharusnya bilangan dari 0 sampai 65535")
 
 
-def _check_entrance(options: argparse.Namespace, office: Office) -> None:
+def _check_entrance(options: argparse.Namespace, office: OfficeParts) -> None:
     """Refuses to open to others while nobody can tell who they are."""
     if options.alamat == _HOST or options.login_proxy:
         return

@@ -15,7 +15,7 @@ from pbj_rules.engine.explanation.paragraphs import Style
 from pbj_rules.engine.explanation.rules import RuleTeller, how_known, short_title
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Row, Sop
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -29,7 +29,7 @@ def arguments(command: Parser) -> None:
     add_day_option(command)
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Lists the SOPs, or shows the one that is named."""
     engine = office.engine
     regulation = engine.on(parse_day(options, office)).under(chosen_regulation(options, office)).regulation

@@ -10,7 +10,7 @@ from pbj_rules.cli.argument_parser import Parser, UsageError, unknown
 from pbj_rules.cli.naming import name_user
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.errors import InputError, Problem
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.file_names import is_safe_name
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import BLOCKS, list_files, templates_directory
@@ -28,7 +28,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("--sebagai", metavar="ID-BARU", help="id naskah baru yang mulai dari salinan ini")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Copies it, never over a file that is there."""
     if office.folder is None:
         raise UsageError("sebutkan folder kantor: --kantor FOLDER (buat dengan `pbj init FOLDER`)")

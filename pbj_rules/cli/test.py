@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from attrs import asdict, evolve
+from attrs import asdict
 from rich.console import Console
 from rich.text import Text
 
@@ -23,6 +23,7 @@ from pbj_rules.engine.model import Engine
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import EXPECTATIONS, samples_directory
 from pbj_rules.values.numbers import format_number, write_decimal
 
@@ -40,14 +41,14 @@ def arguments(command: Parser) -> None:
     command.add_argument("--json", action="store_true", help="sebagai JSON")
 
 
-def run(options: argparse.Namespace, office: Office) -> int:
+def run(options: argparse.Namespace, office: OfficeParts) -> int:
     """Returns 1 where a case gives something else than expected, or nothing is expected of it."""
     engine = (
         office.engine if options.rules is None else office.with_papers(Engine.from_directory(rules_of(options.rules)))
     )
     if not options.folders:  # the samples' answers are for the default law
         engine = engine.under(engine.regulation.id)
-    checking = evolve(office, given_engine=engine)
+    checking = Office(office.using(engine=engine))
     tried: dict[Path, Tried] = {}
     problems: list[Problem] = []
     for folder in map(Path, options.folders or [samples_directory()]):

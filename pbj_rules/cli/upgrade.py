@@ -14,7 +14,8 @@ from pbj_rules.engine.regulation.loading import load_regulation
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.folders import Kind, find_rule_folders, upgrade_folder
 from pbj_rules.office.layout import PROFILE, RULES, STORE, is_office, require_readable
-from pbj_rules.office.model import Office
+from pbj_rules.office.model import Office, get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import FIELDS, list_files, require_folder, template_paths, templates_directory
 
 __all__ = ["arguments", "run"]
@@ -28,7 +29,7 @@ def arguments(command: Parser) -> None:
     command.add_argument("folder", metavar="FOLDER", help="folder kantor, aturan atau templat")
 
 
-def run(options: argparse.Namespace, _office: Office) -> int:
+def run(options: argparse.Namespace, _office: OfficeParts) -> int:
     kind = _detect_kind(options.folder)
     done = upgrade_folder(Path(options.folder), kind, partial(_validate, kind))
     if done.backup is None and kind == "kantor":
@@ -40,10 +41,10 @@ def run(options: argparse.Namespace, _office: Office) -> int:
         print(f"Salinan yang lama: {done.backup}")
     for note in done.notes:
         print(f"Catatan: {note}")
-    return _upgrade_store(Office.open(options.folder)) if kind == "kantor" else 0
+    return _upgrade_store(get_parts(Office.open(options.folder))) if kind == "kantor" else 0
 
 
-def _upgrade_store(office: Office) -> int:
+def _upgrade_store(office: OfficeParts) -> int:
     """Back up and migrate the store, pin its packages and print duplicates. Return the exit status."""
     from pbj_rules.cli.series import read_report
 

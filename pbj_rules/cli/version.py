@@ -15,7 +15,7 @@ from pbj_rules.version import VERSION
 if TYPE_CHECKING:
     from pbj_rules.cli.argument_parser import Parser
     from pbj_rules.engine.model import Engine
-    from pbj_rules.office.model import Office
+    from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["arguments", "run"]
 
@@ -24,7 +24,7 @@ def arguments(_command: Parser) -> None:
     """None."""
 
 
-def run(_options: argparse.Namespace, office: Office) -> int:
+def run(_options: argparse.Namespace, office: OfficeParts) -> int:
     """Prints the versions of the program, the regulation and what evaluates."""
     # What was said stays true until the rules, this Python or its evaluator change: no rules are read to say it again.
     core = find_spec("durable_rules_engine")

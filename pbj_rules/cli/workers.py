@@ -20,7 +20,7 @@ from typing import Any, Final
 from attrs import Factory, frozen
 
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["MAX_WORKERS", "Lifetime", "require_shared_store", "run_server"]
 
@@ -45,7 +45,7 @@ class Lifetime:
         self.stopped.set()
 
 
-def require_shared_store(office: Office, workers: int) -> None:
+def require_shared_store(office: OfficeParts, workers: int) -> None:
     """Raise InputError for several workers on SQLite, which has one writer however many there are."""
     if workers > 1 and office.store.is_file:
         remedy = "jalankan tanpa --proses, atau pindahkan dengan `pbj backup` lalu `pbj restore --database ALAMAT`"

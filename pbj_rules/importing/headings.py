@@ -29,7 +29,7 @@ from pbj_rules.importing.tables.shared_columns import can_share
 from pbj_rules.importing.tables.sources import Source
 from pbj_rules.importing.tables.vocabulary import ALIAS_FILE, UNUSED, load_aliases, matches, read_alias_file
 from pbj_rules.importing.targets import PACKAGES_PLACE, Target, target_named
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.arithmetic import use_own_arithmetic
 
@@ -226,7 +226,7 @@ def choose_places(tables: Sequence[Table], target: Target, places: Sequence[str]
     return [first, *others]
 
 
-def headings_of_packages(office: Office) -> dict[str, str]:
+def headings_of_packages(office: OfficeParts) -> dict[str, str]:
     """Places in a case file by normalized heading, empty for those that are not stored."""
     target = target_named(office, PACKAGES_PLACE)
     places = {one.place for one in target.columns if not one.place.startswith("_")}

@@ -29,7 +29,7 @@ from pbj_rules.importing.tables.vocabulary import matches
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, Target
 from pbj_rules.importing.ticks import MAX_ROWS, DataRow, apply_ticks, guess_rows
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.jobs import Report, ignore_progress
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.budget_years import list_budget_years
@@ -270,7 +270,11 @@ def _note_packages(records: Sequence[Record], target: Target, account: Account) 
 
 
 def validate_rows(
-    office: Office, file: Mapping[str, Any], target: Target, records: Sequence[Record], report: Report = ignore_progress
+    office: OfficeParts,
+    file: Mapping[str, Any],
+    target: Target,
+    records: Sequence[Record],
+    report: Report = ignore_progress,
 ) -> Incoming:
     """Return the valid records and the faults of the others. Each is tried alone, as the only row of a case file.
 
@@ -319,7 +323,7 @@ def _check_tender(row: reader.Record, tender: str, tenders: int) -> str:
     return f"tabel ini memuat {tenders} tender, dan kode tender paket ini belum diisi" if tenders > 1 else ""
 
 
-def _validate(office: Office, head: Mapping[str, Any], slot: str, value: Mapping[str, Any]) -> Sequence[Problem]:
+def _validate(office: OfficeParts, head: Mapping[str, Any], slot: str, value: Mapping[str, Any]) -> Sequence[Problem]:
     """Return the problems of a case that has this ``head``, and one row at the place ``slot``."""
     if slot == PACKAGES_PLACE and "nama" not in value:
         return [Problem("nama paket belum ada", kode="kunci-wajib-tidak-ada")]

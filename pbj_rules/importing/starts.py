@@ -17,7 +17,7 @@ from pbj_rules.engine.regulation.library import in_force
 from pbj_rules.errors import InputError
 from pbj_rules.importing.incoming import Record
 from pbj_rules.importing.tables.account import Account
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.values.convention import FORM, ParseError
 from pbj_rules.values.dates import parse_date
 from pbj_rules.values.formatting import angka, tanggal_panjang
@@ -41,7 +41,7 @@ class _Start(NamedTuple):
     has_import_day: bool
 
 
-def parse_start(office: Office, raw: date | str | None, today: date) -> date:
+def parse_start(office: OfficeParts, raw: date | str | None, today: date) -> date:
     """Return the start that somebody gave, else today. Raises InputError at `tanggal`."""
     day: date = parse_value("tanggal", raw, (), today, "tanggal") or today
     if day != today and not _has_law(office, day):
@@ -57,7 +57,7 @@ class Starts:
     ``is_given``: somebody gave that day, so it beats the dates that SPSE recorded.
     """
 
-    office: Office
+    office: OfficeParts
     day: date
     is_given: bool = False
 
@@ -133,7 +133,7 @@ def _cite(law: str) -> str:
     return f"{kind.capitalize()} {issuer.upper()}".strip()
 
 
-def _has_law(office: Office, day: date) -> bool:
+def _has_law(office: OfficeParts, day: date) -> bool:
     """Return whether a package can start on a day: in 2000 to 2100, and under a national law if the rules have any.
 
     Before the first national law most methods have no procedure, so the package could not be opened.

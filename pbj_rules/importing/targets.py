@@ -15,7 +15,7 @@ from pbj_rules.importing.exports import BIDDER_HELPERS, PACKAGE_HELPERS, Spellin
 from pbj_rules.importing.tables.layout import Field
 from pbj_rules.importing.tables.vocabulary import choice_spellings
 from pbj_rules.inputs.places import strip_indexes
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["BIDDERS_PLACE", "DISCOUNT", "PACKAGES_PLACE", "Target", "build_target", "target_named"]
 
@@ -50,7 +50,7 @@ class Target:
         return self.place not in (PACKAGES_PLACE, BIDDERS_PLACE)
 
 
-def target_named(office: Office, place: str) -> Target:
+def target_named(office: OfficeParts, place: str) -> Target:
     """The target at a place of a case file. Raises InputError where no table can go."""
     place = strip_indexes(place)
     fields = office.templates.fields
@@ -69,7 +69,7 @@ def target_named(office: Office, place: str) -> Target:
     return evolve(target, takes_discount=target.is_bill and entry_at(fields.entries_of(paper), DISCOUNT) is not None)
 
 
-def _add_choices(entry: Entry, office: Office) -> Entry:
+def _add_choices(entry: Entry, office: OfficeParts) -> Entry:
     """Return a package's entry as a choice, if the office's rules list its values."""
     fact = office.engine.regulation.fakta.get(f"{PACKAGES_PLACE}.{entry.name}")
     if fact and fact.nilai:

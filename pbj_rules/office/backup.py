@@ -30,7 +30,8 @@ from pbj_rules.office.layout import (
     walk_office,
 )
 from pbj_rules.office.location import locate_store, remember_store
-from pbj_rules.office.model import Office
+from pbj_rules.office.model import Office, get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.restoring import (
     describe_accounts,
     fill_store,
@@ -138,7 +139,7 @@ class Inventory:
         ]
 
 
-def take_inventory(office: Office) -> Inventory:
+def take_inventory(office: OfficeParts) -> Inventory:
     """Return what a backup would hold now."""
     files, notes = _select_files(office)
     return Inventory(office.store.name, _count(office.store), tuple(files), tuple(notes))
@@ -154,10 +155,10 @@ def back_up(
     Raises:
         InputError: The file exists or cannot be written, or the store is missing, unreachable or damaged.
     """
-    return _back_up(office, Path(file), who, {}, key)
+    return _back_up(get_parts(office), Path(file), who, {}, key)
 
 
-def back_up_rotating(office: Office, folder: Path, keep: int, *, who: str = LIBRARY) -> tuple[Path, Inventory]:
+def back_up_rotating(office: OfficeParts, folder: Path, keep: int, *, who: str = LIBRARY) -> tuple[Path, Inventory]:
     """Write a dated backup into a folder, then delete older ones of this function beyond ``keep``."""
     with suppress(OSError):  # writing reports the cause
         folder.mkdir(0o700)  # without parents, which may be a disk that is not mounted
@@ -180,7 +181,7 @@ def list_automatic_backups(store: Store) -> list[Path]:
     return sorted(locate_backups(store).glob("*.sqlite"), key=lambda file: file.stem.split("-")[-5:])
 
 
-def back_up_unmigrated(office: Office, title: str) -> Path:
+def back_up_unmigrated(office: OfficeParts, title: str) -> Path:
     """Back up an SQLite office in the format that it has, so that its own release can restore it. Return the file.
 
     Nothing is logged, and a sound backup of the same data under this title is returned instead of a new one.
@@ -204,7 +205,7 @@ def back_up_unmigrated(office: Office, title: str) -> Path:
     return file
 
 
-def _list_faults(office: Office) -> list[str]:
+def _list_faults(office: OfficeParts) -> list[str]:
     """Return a note if the office's files are not fit to be restored. Its data is worth saving all the same."""
     try:
         _ = office.profile
@@ -216,7 +217,7 @@ def _list_faults(office: Office) -> list[str]:
 
 
 def _back_up(
-    office: Office, file: Path, who: str, label: Mapping[str, str], key: Credential | None = None
+    office: OfficeParts, file: Path, who: str, label: Mapping[str, str], key: Credential | None = None
 ) -> Inventory:
     if not office.keeps_numbers:
         raise InputError.of("sebutkan folder kantor atau databasenya", kode="kantor-tidak-ditemukan")
@@ -316,7 +317,7 @@ def restore(
         return _describe_restored(backup, store, now, tuple(backup.files) if home is not None else (), notes)
 
 
-def restore_over(office: Office, file: Path, who: str, *, is_resumed: bool = False) -> Inventory:
+def restore_over(office: OfficeParts, file: Path, who: str, *, is_resumed: bool = False) -> Inventory:
     """Restore in place of an office without packages or numbers, which is backed up first unless it is blank.
 
     The store's rows are replaced and not its file, which a server may have open. ``is_resumed``: only files are left.
@@ -404,7 +405,7 @@ def _open_profile(backup: Backup) -> Iterator[Profile | None]:
         if PROFILE in backup.files:
             with suppress(InputError):
                 write_files([(Path(folder, name), content) for name, content in backup.files.items()])
-                profile = Office.open(folder).stated_profile
+                profile = get_parts(Office.open(folder)).stated_profile
         yield profile
 
 
@@ -425,7 +426,7 @@ def _read(file: Path, size: int = -1) -> bytes:
         raise InputError.of(message, str(file), remedy="periksa izinnya", kode="berkas-tidak-terbaca") from error
 
 
-def _select_files(office: Office) -> tuple[dict[str, Path], list[str]]:
+def _select_files(office: OfficeParts) -> tuple[dict[str, Path], list[str]]:
     """Return the files to back up by name, and notes on the rest. Nothing is parsed: a broken office is saved too."""
     folder = office.folder
     if folder is None:

@@ -26,27 +26,31 @@ BIDDERS: Final = "penyedia"
 
 
 @use_own_arithmetic
-def warn_decisions(view: CaseView, result: Result) -> Result:
-    """Return a checked result whose decisions have their warnings, as from `Office.decide`. Its JSON is the same."""
+def report_findings(view: CaseView, result: Result, bound: CaseView | None = None) -> Result:
+    """Return a checked result as callers get it: with one finding for each problem, and each decision's warnings.
+
+    ``bound``: the view that was checked, if issued papers make it another.
+    """
+    checked = bound or view
+    findings = result.pemeriksaan or ()
     latest = {decision.id: decision for decision in result.keputusan}
     decisions = []
     for decision in result.keputusan:
-        written = decision.peringatan or ()
-        warnings = list(written)
-        # An earlier visit's answers were replaced, and a given result may have decisions that these rules lack.
-        if decision is latest[decision.id] and decision.id in view.regulation.decision_rows:
-            warnings += _list_warnings(view, result, decision)
-        distinct = tuple(dict.fromkeys(warnings))
-        decisions.append(annotate_decision(decision, decision.naskah, distinct, in_json=len(written)))
-    return evolve(result, keputusan=tuple(decisions))
+        warnings = list(decision.peringatan or ())
+        if decision is latest[decision.id]:  # an earlier visit's answers were replaced
+            own_findings = select_findings(view, findings, decision.id, is_whole=True) if findings else ()
+            warnings += _list_warnings(view, result, decision, checked.merge_findings(own_findings))
+        decisions.append(annotate_decision(decision, decision.naskah, tuple(dict.fromkeys(warnings))))
+    return evolve(result, keputusan=tuple(decisions), pemeriksaan=checked.merge_findings(findings))
 
 
-def _list_warnings(view: CaseView, result: Result, decision: Keputusan) -> Iterator[str]:
+def _list_warnings(
+    view: CaseView, result: Result, decision: Keputusan, findings: Iterable[Pemeriksaan]
+) -> Iterator[str]:
     # The engine tells a lone decision nothing that the whole case is not told, except a firm's sanction.
     if result.peringatan or BLACKLIST in list_read_places(decision.id, view.regulation):
         yield from _ask_engine(view, decision)
-    if result.pemeriksaan:
-        yield from map(describe_finding, select_findings(view, result.pemeriksaan, decision.id, is_whole=True))
+    yield from map(describe_finding, findings)
     differences = [difference for difference in result.perbedaan or () if difference.keputusan == decision.id]
     if differences and differences[-1].nilai == decision.nilai and is_law_unchosen(view.office.engine, view.typed):
         yield from warn_reversal(view.office, view.typed, differences[-1])

@@ -30,8 +30,8 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.snapshot import SHIPPED_FOLDER, RuleSnapshot, SnapshotLibrary
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import InputError, Problem, RuleError
-from pbj_rules.office.checking.formula_checks import renew_checks
-from pbj_rules.office.model import Office
+from pbj_rules.office.formula_checks import renew_checks
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.cache import Key, get_or_build, make_key
 from pbj_rules.runtime.resources import default_profile, templates_directory
 
@@ -45,17 +45,17 @@ __all__ = ["PinnedOffice"]
 
 
 @frozen
-class PinnedOffice(Office):
+class PinnedOffice(OfficeParts):
     """The office ``home`` under the rules ``pinned``. ``problems``: set where it stands in for broken rule files."""
 
-    home: Office = field(kw_only=True, repr=False)
+    home: OfficeParts = field(kw_only=True, repr=False)
     pinned: RuleSnapshot = field(kw_only=True)
     problems: tuple[Problem, ...] = field(kw_only=True, default=())
 
     @classmethod
-    def of(cls, home: Office, snapshot: RuleSnapshot, problems: tuple[Problem, ...] = ()) -> PinnedOffice:
+    def of(cls, home: OfficeParts, snapshot: RuleSnapshot, problems: tuple[Problem, ...] = ()) -> PinnedOffice:
         """Return ``home`` under any snapshot, stored or only proposed."""
-        given = {item.alias or item.name: getattr(home, item.name) for item in attrs.fields(Office) if item.init}
+        given = {item.alias or item.name: getattr(home, item.name) for item in attrs.fields(OfficeParts) if item.init}
         return cls(**(given | {"given_engine": None}), home=home, pinned=snapshot, problems=problems)
 
     @property
@@ -212,7 +212,7 @@ def _list_names(regulation: Regulation) -> Iterator[tuple[str, str]]:
 class _PinnedChecks(Checks):
     """Nobody can edit a pinned check, so one that reads a field which templates have dropped is reported, not fatal."""
 
-    def __init__(self, regulation: Regulation, office: Office) -> None:
+    def __init__(self, regulation: Regulation, office: OfficeParts) -> None:
         super().__init__(regulation, office.templates, lambda: office.calendar, office.library)
         self._snapshot = office.snapshot
         self._unreadable: tuple[str, ...] = ()

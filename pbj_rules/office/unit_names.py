@@ -9,14 +9,14 @@ from typing import Any
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.plan import Plan
 from pbj_rules.office.layout import PROFILE
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.names import fold_name
 
 __all__ = ["write_unit_name"]
 
 
-def write_unit_name(office: Office, known: Sequence[str], name: str, *, rename: bool) -> None:
+def write_unit_name(office: OfficeParts, known: Sequence[str], name: str, *, rename: bool) -> None:
     """Edit the entry that has one of the ``known`` names. Raises InputError without a profile to edit."""
     file = Path(office.own_profile) if office.own_profile else office.folder and office.folder / PROFILE
     if file is None or file.suffix not in (".yaml", ".yml") or not file.is_file():

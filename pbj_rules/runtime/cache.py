@@ -56,12 +56,6 @@ class Key(str):
     """A digest, with the ``view`` of what was read to make it."""
 
     view: View
-    program = b""
-
-    @property
-    def is_ours(self) -> bool:
-        """False for a key that another release pickled, whose files may not suit this program."""
-        return self.program == _fingerprint_program()
 
 
 def make_key(pieces: Iterable[bytes | Path | Key]) -> Key:
@@ -81,7 +75,7 @@ def make_key(pieces: Iterable[bytes | Path | Key]) -> Key:
                 digest.update(len(part).to_bytes(8) + part)
         else:
             key = Key(digest.hexdigest())
-    key.view, key.program = view, _fingerprint_program()
+    key.view = view
     return key
 
 

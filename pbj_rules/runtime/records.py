@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import functools
 from operator import attrgetter
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING
 
 import attrs
 
@@ -36,26 +36,4 @@ else:
         return cls
 
 
-__all__ = ["accept_old_pickles", "cached_property", "frozen"]
-
-_Class = TypeVar("_Class", bound=type[Any])
-
-
-def accept_old_pickles(cls: _Class) -> _Class:
-    """Give a field its default when a pickle lacks it: a task queue may hold objects across an upgrade."""
-
-    def restore(self: object, state: dict[str, Any]) -> None:
-        for name, value in state.items():
-            object.__setattr__(self, name, value)
-        for field in attrs.fields(cls):
-            if field.name not in state and field.default is not attrs.NOTHING:
-                object.__setattr__(self, field.name, _make_default(field.default, self))
-
-    cls.__setstate__ = restore
-    return cls
-
-
-def _make_default(default: Any, record: object) -> Any:
-    if not hasattr(default, "factory"):
-        return default
-    return default.factory(record) if default.takes_self else default.factory()
+__all__ = ["cached_property", "frozen"]

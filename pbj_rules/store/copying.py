@@ -26,7 +26,6 @@ from sqlalchemy import (
 from sqlalchemy.exc import DBAPIError
 
 from pbj_rules.errors import InputError
-from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.store.faults import saying
 from pbj_rules.store.tables import LAYOUT, TABLES
 
@@ -40,7 +39,6 @@ __all__ = [
     "stream_blob",
     "sum_rows",
 ]
-__getattr__ = forward_old_names(__name__)
 
 _BATCH: Final = 100  # rows; those that hold a file go one at a time
 _PIECE: Final = 2**20  # bytes

@@ -21,7 +21,6 @@ from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.errors import InputError, explain_missing_extra
 from pbj_rules.runtime.files import HALF_WRITTEN
 from pbj_rules.runtime.open_files import IN_USE
-from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sqlite_files import build_uri, create_private, guard_file, is_on_network
 from pbj_rules.store.access import AccessRecords
 from pbj_rules.store.addresses import describe_address, parse_address
@@ -119,7 +118,6 @@ class Witness(Protocol):
         """Note that it exists, if that can be noted."""
 
 
-@accept_old_pickles
 @frozen
 class Store:
     """A store, made at its first write: a file on a disk of this machine, or a PostgreSQL database by its address.
@@ -172,11 +170,7 @@ class Store:
 
     @contextmanager
     def numbering(self, cases: Collection[str] | None = None) -> Iterator[Numbering]:
-        """Gives numbers to papers::
-
-            with store.numbering() as numbers:
-                papers = office.render(case, final=True, numbers=numbers)
-                write_papers(papers, folder, when_staged=numbers.keep)
+        """Provide the numbers of final papers, in one transaction.
 
         Left normally, the numbers are given; left with an error, or killed, none was. So they are kept after all
         that may fail and before the first paper lies in its place: a process that is killed in between finds the

@@ -12,7 +12,6 @@ from sqlalchemy import Connection, Row, Table, and_, exists, func, insert, selec
 
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.printed_values import PrintedValues
-from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.store.counting.counters import SharedCounter, read_starts
 from pbj_rules.store.positions import REPLACED, SAME_PAPER, find_corrected, find_position
 from pbj_rules.store.tables import CASES, ISSUED, ISSUED_VALUES, NUMBERS, PRINTED, STARTS
@@ -33,7 +32,6 @@ __all__ = [
 MISSING_ORIGINAL: Final = and_(NUMBERS.c.asal != "", NUMBERS.c.tanpa_asli == "", ~exists().where(SAME_PAPER))
 
 
-@accept_old_pickles
 @frozen
 class Series:
     """A series with its last and next running number. ``unit`` or ``naskah`` is None if it counts several.

@@ -42,7 +42,7 @@ class Desk:
         return Result.from_dict(self.office.engine.evaluate(self.kept_case()).to_dict())
 
     def papers(self) -> dict[str, bytes]:
-        papers: tuple[Paper, ...] = self.office.render(self.kept_case(), self.result())
+        papers: tuple[Paper, ...] = self.office.prepare(self.kept_case()).render()
         return {paper.name: paper.content for paper in papers}
 
 

@@ -14,7 +14,7 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import Node
 from pbj_rules.inputs.shapes import Text, nearest, parse_shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.differences import differing
 from pbj_rules.store import Kept, Person
 from pbj_rules.store.access import Membership, Switch
@@ -194,7 +194,7 @@ def validate_account(name: str, login: str, password: str | None, unknown_roles:
         raise InputError(problems)
 
 
-def parse_group(office: Office, name: str, also: Iterable[str] = ()) -> str:
+def parse_group(office: OfficeParts, name: str, also: Iterable[str] = ()) -> str:
     """Return a working group as the profile spells it. Raises InputError for one that is not there or in ``also``."""
     return _parse_name(name, [*office.profile.kelompok_kerja, *also], fold_name, "kelompok kerja")
 

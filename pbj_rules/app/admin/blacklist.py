@@ -22,7 +22,7 @@ from pbj_rules.errors import InputError, Problem
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.tables.sources import Source
 from pbj_rules.office.layout import BLACKLIST
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.store import Kept
 from pbj_rules.store.events import Actor
@@ -42,7 +42,7 @@ class LostSanctionsError(InputError):
 
 
 def import_blacklist(
-    office: Office,
+    office: OfficeParts,
     source: Path | Source,
     day: date | None,
     today: date,
@@ -80,7 +80,7 @@ def import_blacklist(
     return blacklist, account
 
 
-def _list_losses(office: Office, new: Blacklist, today: date) -> list[Entry]:
+def _list_losses(office: OfficeParts, new: Blacklist, today: date) -> list[Entry]:
     try:
         old = office.current_blacklist
     except InputError:  # a damaged list must be replaceable
@@ -88,7 +88,7 @@ def _list_losses(office: Office, new: Blacklist, today: date) -> list[Entry]:
     return [] if old is None else list_lost_sanctions(old, new, today)
 
 
-def _store_excerpts(office: Office, kept: Kept) -> None:
+def _store_excerpts(office: OfficeParts, kept: Kept) -> None:
     """Keeps what the outgoing list decided in packages that were waiting for it and that nobody has saved since."""
     try:
         if office.current_blacklist is None:

@@ -26,7 +26,7 @@ from pbj_rules.importing.tables.reader import ABOVE_HEADINGS
 from pbj_rules.importing.tables.rivals import Choice
 from pbj_rules.importing.targets import BIDDERS_PLACE, PACKAGES_PLACE, target_named
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.jobs import Report, ignore_progress
 from pbj_rules.values.arithmetic import use_own_arithmetic
 from pbj_rules.values.formatting import angka
@@ -49,7 +49,7 @@ class Importing:
     package: int | None = None
     start: date | None = None
 
-    def office(self) -> Office:
+    def office(self) -> OfficeParts:
         """Return the office under the rules that its rows must fit."""
         return self.session.office() if self.package is None else self.session.package(self.package).office
 

@@ -41,7 +41,7 @@ from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.migrations.plan import Plan
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, nearest
 from pbj_rules.office.layout import LOCATION, list_sources
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.file_names import is_safe_name
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import OWN_TEMPLATES
@@ -66,7 +66,7 @@ class LetterPlan:
 class Conversion:
     """A letter with a plan, in one office. Nothing here writes to the office. Every member raises InputError."""
 
-    office: Office
+    office: OfficeParts
     folder: Path
     content: bytes
     plan: LetterPlan
@@ -110,21 +110,10 @@ class Conversion:
         return {name: candidate for name, candidate in self.candidates.items() if name not in steps}
 
     @cached_property
-    def _joins_numbers(self) -> bool:
-        """False for a plan that names the pieces of ``027/[nomor]/[tahun]``, as programs of release 0.2 do."""
-        return self._knows_plan(join=True) or not self._knows_plan(join=False)
-
-    def _knows_plan(self, *, join: bool) -> bool:
-        places: list[Occurrence] = []
-        if self.plan.cocok:
-            replace_marks(self.content, places.append, join=join)
-        return {one.mark for one in places} >= self.plan.cocok.keys()
-
-    @cached_property
     def reading(self) -> tuple[tuple[Mark, ...], list[str]]:
         """The marks, and what else changes in the file."""
         places: list[Occurrence] = []
-        changes = replace_marks(self.content, places.append, join=self._joins_numbers).changes
+        changes = replace_marks(self.content, places.append).changes
         title, cautions = f"surat {self.title} {self.paper}", list_cautions(self.office.templates.fields)
         marks = suggest(places, self.offered, title, cautions, replaces=bool(self.plan.ganti))
         return marks, [*map(str, changes)]
@@ -176,7 +165,7 @@ class Conversion:
 
     @cached_property
     def template(self) -> bytes:
-        return replace_marks(self.content, self._build_text, join=self._joins_numbers).data
+        return replace_marks(self.content, self._build_text).data
 
     def plan_files(self) -> dict[Path, bytes]:
         """Return the files to write. The template is last, so that no reader meets it without its fields."""
@@ -203,7 +192,7 @@ class Conversion:
         return {**files.files, file.with_suffix(".docx"): self.template}
 
     @contextmanager
-    def stage(self) -> Iterator[Office]:
+    def stage(self) -> Iterator[OfficeParts]:
         """Yield the office with the checked template, from a temporary copy of its files."""
         office = self.office
         with TemporaryDirectory(ignore_cleanup_errors=True) as aside:
@@ -213,7 +202,7 @@ class Conversion:
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 copy.write_bytes(files[file] if file in files else read_whole(file))
             templates = evolve(office.templates, own=Path(aside))
-            load_policy(Office(Path(aside)))
+            load_policy(OfficeParts(Path(aside)))
             if problems := check_instead(self.paper, templates.files[self.paper], templates):
                 raise InputError(evolve(one, file="surat") for one in problems)
             yield office.using(profile=evolve(office.profile, templates=templates))

@@ -8,14 +8,14 @@ from datetime import date
 from typing import Final
 
 from pbj_rules.app.admin.rule_targets import Target
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["list_cautions"]
 
 _SMALL_AMOUNT: Final = re.compile(r"(?<!-)Rp[1-9][0-9]?(?:[0-9]|\.[0-9]{3})?(?!\.?[0-9])")  # below Rp100.000
 
 
-def list_cautions(office: Office, old: Target, new: Target, day: date) -> list[str]:
+def list_cautions(office: OfficeParts, old: Target, new: Target, day: date) -> list[str]:
     """Return a sentence for each."""
     cautions = [
         f"Batas {amount} sangat kecil. Bila maksudnya juta atau miliar, ubah usulan ini dan tulis satuannya."
@@ -41,7 +41,7 @@ def _find_small_amounts(target: Target) -> list[str]:
     return list(dict.fromkeys(_SMALL_AMOUNT.findall(said)))
 
 
-def _name_papers(office: Office, decision: str, names: Set[str], day: date) -> str:
+def _name_papers(office: OfficeParts, decision: str, names: Set[str], day: date) -> str:
     """Return the titles of the papers that state a decision and print any of these facts or parameters."""
     documents = office.engine.on(day).regulation.dokumen
     return "; ".join(

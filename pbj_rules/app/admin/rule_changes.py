@@ -18,7 +18,7 @@ from pbj_rules.app.workflow.impact import Impact, preview_impact
 from pbj_rules.engine.regulation.snapshot import read_rule_files
 from pbj_rules.errors import InputError, RuleError
 from pbj_rules.office.layout import RULES
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.rule_edits import DECISION, RuleChange, add_change, has_change, remove_change
 from pbj_rules.runtime.jobs import Report, ignore_progress
@@ -164,13 +164,13 @@ def _load(access: Access, number: int | str, *states: str) -> dict[str, Any]:
     return record
 
 
-def _locate(office: Office) -> Path:
+def _locate(office: OfficeParts) -> Path:
     if office.folder is None:
         raise InputError.of("kantor ini tidak mempunyai folder", remedy="buat dengan `pbj init`")
     return office.folder / RULES
 
 
-def _require_current(office: Office, digest: str | None = None) -> None:
+def _require_current(office: OfficeParts, digest: str | None = None) -> None:
     """Refuse unless the office's rules are valid, are what its files say now, and have this digest."""
     if office.rule_problems:
         raise RuleError(office.rule_problems)
@@ -187,7 +187,7 @@ def _require_proof(proof: Mapping[str, Any], remedy: str) -> None:
         raise InputError.of(f"aturannya menjadi tidak tuntas: {why}", remedy=remedy, kode="aturan-tidak-tuntas")
 
 
-def _plan_removal(office: Office, change: RuleChange) -> dict[str, bytes]:
+def _plan_removal(office: OfficeParts, change: RuleChange) -> dict[str, bytes]:
     from pbj_rules.app.admin.rule_preview import is_in_force, load_proposed, prove_change
 
     _require_current(office)

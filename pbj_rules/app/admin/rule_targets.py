@@ -21,7 +21,7 @@ from pbj_rules.engine.regulation.vocabulary import Parameter
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Anything, Choice, Day, Field, Record, Text, nearest, parse_shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.rule_edits import CHECK, DECISION, PARAMETER, RuleChange
 from pbj_rules.values.money import Money
 from pbj_rules.values.parse import parse_value
@@ -66,7 +66,7 @@ class Target:
         return values | {"bunyi": {law: [*one] for law, one in self.bunyi.items()}, "baris": [*self.baris]}
 
 
-def list_targets(office: Office, day: date) -> list[Target]:
+def list_targets(office: OfficeParts, day: date) -> list[Target]:
     """Return what the office's regulation and the national law of a day let it change."""
     found: dict[tuple[str, str], Target] = {}
     for law in _list_laws(office, day):
@@ -76,7 +76,7 @@ def list_targets(office: Office, day: date) -> list[Target]:
     return list(found.values())
 
 
-def find_target(office: Office, day: date, kind: str, name: str) -> Target:
+def find_target(office: OfficeParts, day: date, kind: str, name: str) -> Target:
     """Return one of `list_targets`. Raises InputError."""
     targets = {one.id: one for one in list_targets(office, day) if one.jenis == kind}
     if name not in targets:
@@ -86,12 +86,12 @@ def find_target(office: Office, day: date, kind: str, name: str) -> Target:
     return targets[name]
 
 
-def name_law(office: Office, law: Regulation) -> str:
+def name_law(office: OfficeParts, law: Regulation) -> str:
     """Return the short name of the law that a package follows."""
     return "hukum nasional" if law.pengecualian else office.templates.definitions.shorten_title(law)
 
 
-def parse_change(office: Office, given: Mapping[str, Any], today: date) -> RuleChange:
+def parse_change(office: OfficeParts, given: Mapping[str, Any], today: date) -> RuleChange:
     """Parse a change as people type it. Raises InputError, also if it changes nothing."""
     typed = {key: one.isoformat() if isinstance(one, date) else one for key, one in given.items()}
     read = parse_shape(CHANGE, node_from_python(typed), None)
@@ -146,12 +146,12 @@ def _parse_conditions(target: Target, raw: Any) -> dict[str, str]:
     return changed
 
 
-def _list_laws(office: Office, day: date) -> list[Regulation]:
+def _list_laws(office: OfficeParts, day: date) -> list[Regulation]:
     engine = office.engine.on(day)
     return [engine.regulation, *(engine.regulations[name] for name in office.law_over(engine.regulation, day))]
 
 
-def _describe_targets(office: Office, law: Regulation) -> Iterator[Target]:
+def _describe_targets(office: OfficeParts, law: Regulation) -> Iterator[Target]:
     names, called = ShortNames(law, office.templates.fields.words), name_law(office, law)
     for one in law.parameter.values():
         where = "; ".join(map(names.place, one.baris)) or one.menurut

@@ -18,17 +18,17 @@ from pbj_rules.documents.papers.examples import load_setup_data
 from pbj_rules.documents.papers.parties import describe_vacancy
 from pbj_rules.documents.papers.profile import RUNNING, Profile
 from pbj_rules.documents.papers.profile_guards import has_stray_brace, list_patterns, list_profile_doubts
-from pbj_rules.documents.papers.zone import ZONE, locate_printed_zone
+from pbj_rules.documents.papers.zone import ZONE
 from pbj_rules.documents.templates.look import LINE
 from pbj_rules.engine.case.terms import TEAM, Post
 from pbj_rules.engine.regulation.in_force import FOR_PROGRAMS, IN_FORCE
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.files import clean_pasted, text_in
-from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places
+from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.inputs.shapes import Choice, Field, Flag, Integer, Record, TupleOf, parse_shape
 from pbj_rules.office.layout import PROFILE
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.profile_file import apply_patch, parse_profile, rewrite_profile
 from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.office.series import YEARS, continue_series
@@ -119,9 +119,8 @@ class Settings:
 
         def apply(profile: dict[str, Any]) -> None:
             apply_patch(profile, patch)
-            printed = value_at(patch, ".".join(locate_printed_zone()))  # where earlier releases kept it
-            if ZONE in patch or printed:
-                put_zone(profile, patch.get(ZONE, printed))
+            if ZONE in patch:
+                put_zone(profile, patch[ZONE])
 
         self._write(apply, seen, logo)
 
@@ -202,14 +201,14 @@ def _describe_change(
     return {"perubahan": values, "jumlah": len(changed)} if changed else {}
 
 
-def _locate(office: Office) -> Path:
+def _locate(office: OfficeParts) -> Path:
     if office.folder is None or office.own_profile:
         message, remedy = f"kantor ini tidak memakai {PROFILE} sendiri", "buka folder kantornya"
         raise InputError.of(message, remedy=remedy, kode="kantor-tidak-ditemukan")
     return office.folder / PROFILE
 
 
-def _read(office: Office) -> bytes:
+def _read(office: OfficeParts) -> bytes:
     file = _locate(office)
     return clean_pasted(text_in(read_whole(file if file.exists() else default_profile()), file.name)).encode()
 
@@ -218,7 +217,7 @@ def _digest(content: bytes) -> str:
     return sha256(content).hexdigest()[:16]
 
 
-def _validate(office: Office, name: str, files: Mapping[str, bytes]) -> Profile:
+def _validate(office: OfficeParts, name: str, files: Mapping[str, bytes]) -> Profile:
     with TemporaryDirectory(ignore_cleanup_errors=True) as folder:
         for one, content in files.items():
             Path(folder, one).write_bytes(content)
@@ -232,7 +231,7 @@ def _validate(office: Office, name: str, files: Mapping[str, bytes]) -> Profile:
     return profile
 
 
-def _find_mistakes(office: Office, profile: Profile) -> list[Problem]:
+def _find_mistakes(office: OfficeParts, profile: Profile) -> list[Problem]:
     """Return what a profile may say, but would only show on a paper."""
     found = []
     if profile.belum_disiapkan:

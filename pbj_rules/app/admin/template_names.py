@@ -17,7 +17,10 @@ from pbj_rules.documents.fields.meanings import Items, Meaning, Value, columns_o
 from pbj_rules.documents.fields.names import GROUPS, USUAL
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.errors import InputError
+from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.hosting.contexts import build_paper_context
 from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.review.remarks.model import shorten
 from pbj_rules.runtime.resources import samples_directory, sort_paths
 from pbj_rules.values.formatting import FILTERS
@@ -44,7 +47,7 @@ class TemplateName:
     rows: str
 
 
-def list_template_names(office: Office, paper: str) -> dict[str, list[TemplateName]]:
+def list_template_names(office: OfficeParts, paper: str) -> dict[str, list[TemplateName]]:
     """Return the names by heading, first those that the template uses."""
     templates = office.templates
     used = read_template(paper, templates).used
@@ -70,18 +73,18 @@ def list_template_names(office: Office, paper: str) -> dict[str, list[TemplateNa
     return {heading: found for heading, found in listed.items() if found}
 
 
-def _find_sample(office: Office, paper: str) -> Mapping[str, Any]:
+def _find_sample(office: OfficeParts, paper: str) -> Mapping[str, Any]:
     """Return the paper's variables in a sample that fills it in; for a new paper, those of another."""
     folder = samples_directory()
     first = sort_paths(folder.glob("mulai/pemenang-*.yaml"))
     for file in (*first, *sort_paths(folder.glob("*/*.yaml"))):
         if f"\n  {paper}:" in file.read_text(encoding="utf-8"):
             with suppress(InputError):  # the office's rules may refuse a sample
-                return office.prepare(office.sample_engine.read(file), issued=()).context(paper)
+                return Office(office).prepare(office.sample_engine.read(file), issued=()).context(paper)
     with suppress(InputError):
-        prepared = office.prepare(first[0], issued=())
-        for made in prepared.productions[-1:]:
-            return prepared.context(made.id)
+        view = CaseView.of(office, office.engine.read(first[0]))
+        for made in view.productions[-1:]:
+            return build_paper_context(view, made.id)
     return {}
 
 

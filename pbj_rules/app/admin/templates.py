@@ -21,7 +21,7 @@ from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.migrations.plan import Plan, parse_yaml
 from pbj_rules.office.checking.own_templates import is_new_extra, list_unread_decisions
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.profile_file import apply_patch
 from pbj_rules.office.publishing import publish_with_commit
 from pbj_rules.runtime.resources import BLOCKS, OWN_TEMPLATES
@@ -50,7 +50,7 @@ class Template:
     file: Path
     own: Path | None
     shared: bool = False
-    office: Office = field(kw_only=True, eq=False, repr=False)
+    office: OfficeParts = field(kw_only=True, eq=False, repr=False)
 
     @property
     def is_own(self) -> bool:
@@ -81,7 +81,7 @@ class Template:
         return list_changes(self.file) if self.is_own else ()
 
 
-def templates_of(office: Office) -> dict[str, Template]:
+def templates_of(office: OfficeParts) -> dict[str, Template]:
     """Every one, by its name: papers by their titles, then blocks. A block named like a paper is `blok-NAME`."""
     folder, here = office.folder, office.templates
     titles = list_titles(office)
@@ -104,7 +104,7 @@ def templates_of(office: Office) -> dict[str, Template]:
     return {one.name: one for one in (*sorted(found, key=lambda one: one.title.lower()), *shared)}
 
 
-def take_in(office: Office, template: Template, content: bytes, by: Actor | None = None) -> None:
+def take_in(office: OfficeParts, template: Template, content: bytes, by: Actor | None = None) -> None:
     """Makes a file the office's own template. Raises InputError with all its faults; then nothing is kept."""
     assert template.own is not None
     with TemporaryDirectory(ignore_cleanup_errors=True) as aside:
@@ -137,12 +137,12 @@ def declare_use(template: Template, outcomes: Mapping[str, Sequence[str]], stage
     write_template(template.office, template.name, files, by)
 
 
-def mark_copy(office: Office, paper: str) -> dict[str, Any]:
+def mark_copy(office: OfficeParts, paper: str) -> dict[str, Any]:
     """Return what the field file of an edited copy must say, or a paper on request would count as another paper."""
     return {ON_REQUEST: True} if paper in office.templates.fields.on_request else {}
 
 
-def plan_fields(office: Office, paper: str, patch: Mapping[str, Any]) -> dict[Path, bytes]:
+def plan_fields(office: OfficeParts, paper: str, patch: Mapping[str, Any]) -> dict[Path, bytes]:
     """Return the office's field file of a paper with a change."""
     assert office.folder is not None
     plan = Plan()
@@ -150,7 +150,7 @@ def plan_fields(office: Office, paper: str, patch: Mapping[str, Any]) -> dict[Pa
     return dict(plan.files)
 
 
-def write_template(office: Office, name: str, files: Mapping[Path, bytes], by: Actor) -> None:
+def write_template(office: OfficeParts, name: str, files: Mapping[Path, bytes], by: Actor) -> None:
     """Write the files of a template, and log it. Raises InputError."""
     with office.store.writing() as kept:
         by.log(kept.connection, "templat-dipasang", describe_template(name, files.items()))

@@ -9,11 +9,11 @@ from pbj_rules.documents.papers.profile_lists import find_updates
 from pbj_rules.inputs.files import read_file
 from pbj_rules.inputs.paper_entries import list_entries
 from pbj_rules.office.layout import PROFILE
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store import Kept, StoredCase
 
 
-def list_draft_notes(office: Office) -> Iterator[str]:
+def list_draft_notes(office: OfficeParts) -> Iterator[str]:
     """Yield a sentence for each kind of change to drafts that no file of the office shows."""
     yield from _describe_followed_lists(office)
     if not office.store.exists():
@@ -29,7 +29,7 @@ def list_draft_notes(office: Office) -> Iterator[str]:
         )
 
 
-def _describe_followed_lists(office: Office) -> Iterator[str]:
+def _describe_followed_lists(office: OfficeParts) -> Iterator[str]:
     if office.folder is None or not (office.folder / PROFILE).is_file():
         return
     profile = read_file(office.folder / PROFILE)

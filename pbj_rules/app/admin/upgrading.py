@@ -10,7 +10,8 @@ from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.inputs.migrations.folders import upgrade_folder
 from pbj_rules.office.backup import back_up_unmigrated
-from pbj_rules.office.model import Office
+from pbj_rules.office.model import Office, get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.series import report_series
 from pbj_rules.office.upgrades import changed_beneath
 from pbj_rules.runtime.single_instance import open_state_file
@@ -32,7 +33,7 @@ def record_version(folder: Path) -> None:
         os.write(handle, VERSION.encode())
 
 
-def migrate_store(office: Office, *, always_back_up: bool) -> Iterator[str]:
+def migrate_store(office: OfficeParts, *, always_back_up: bool) -> Iterator[str]:
     """Back up an SQLite store of an older format, then migrate it. Yield notes. Raises InputError."""
     store = office.store
     if not (store.is_file and store.exists()):
@@ -69,7 +70,7 @@ def upgrade_files(folder: Path, database: str | None, *, is_new_here: bool) -> I
             yield f"{len(done.files)} berkas kantor dimutakhirkan. Salinan yang lama: {done.backup}."
         if is_new_here or done.backup is not None:
             yield from done.notes
-            office = Office.open(folder, register=database)
+            office = get_parts(Office.open(folder, register=database))
             office.pins.pin_release_packages()
             yield from (f"{warning}." for warning in report_series(office).list_warnings())
             yield from (f"{note}." for note in list_draft_notes(office))
@@ -86,6 +87,6 @@ def upgrade_files(folder: Path, database: str | None, *, is_new_here: bool) -> I
 
 def validate_office(folder: Path) -> None:
     """Load an office as the commands will. Raises InputError."""
-    office = Office.open(folder)
+    office = get_parts(Office.open(folder))
     _ = office.profile
     office.checks(office.engine.regulation).prepare()

@@ -10,7 +10,7 @@ from pbj_rules.documents.papers.parties import describe_vacancy
 from pbj_rules.documents.papers.profile_guards import list_profile_doubts
 from pbj_rules.engine.case.terms import TEAM, Post, has_terms
 from pbj_rules.engine.sanctions.notices import list_warnings
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.formatting import kapital_awal
 
@@ -26,7 +26,7 @@ class Upkeep(NamedTuple):
     tax_year: int | None = None
 
 
-def list_upkeep(office: Office, today: date) -> list[Upkeep]:
+def list_upkeep(office: OfficeParts, today: date) -> list[Upkeep]:
     """Return what is due."""
     soon, due = today + _NOTICE, []
     reviewed = _find_reviewed_year(office)
@@ -50,7 +50,7 @@ def list_upkeep(office: Office, today: date) -> list[Upkeep]:
     return due
 
 
-def _list_vacancies(office: Office, today: date) -> Iterator[Upkeep]:
+def _list_vacancies(office: OfficeParts, today: date) -> Iterator[Upkeep]:
     """Yield each post that has terms, and no certain holder now or soon."""
     profile = office.profile
     owners = {"": profile.pejabat}
@@ -78,7 +78,7 @@ def _find_vacant_day(post: Post, today: date) -> date | None:
     return None
 
 
-def _find_reviewed_year(office: Office) -> int:
+def _find_reviewed_year(office: OfficeParts) -> int:
     """Return the later of the office's review and that of the tax tables; 0 for papers without such tables."""
     receipt = office.templates.fields.papers.get(load_definition()["dipecah"]["naskah"])
     for formula in receipt.derived if receipt else ():

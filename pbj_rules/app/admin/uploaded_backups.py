@@ -20,7 +20,7 @@ from pbj_rules.errors import InputError, Problem, reason_of
 from pbj_rules.office.backup import Inventory, restore_over
 from pbj_rules.office.layout import PROFILE, STORE, UNFINISHED
 from pbj_rules.office.location import locate_store
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.restoring import is_untouched, require_unused
 from pbj_rules.runtime.file_names import SERVER_STATE
 from pbj_rules.runtime.files import lock
@@ -36,7 +36,7 @@ _MARKED: Final = "pemulihan-belum-selesai"
 _AGAIN: Final = "Pemulihan yang lalu terputus sebelum mengubah apa pun. Ulangi dengan “Pulihkan dari cadangan”."
 
 
-def restore_upload(office: Office, name: str, content: BinaryIO, who: str) -> Inventory:
+def restore_upload(office: OfficeParts, name: str, content: BinaryIO, who: str) -> Inventory:
     """Replace an office that has no package or number with a backup. Raises InputError."""
     folder = office.folder
     if folder is None or not office.store.is_file:
@@ -65,7 +65,7 @@ def restore_upload(office: Office, name: str, content: BinaryIO, who: str) -> In
         return evolve(inventory, notes=(*inventory.notes, *upgrade_files(folder, office.register, is_new_here=True)))
 
 
-def settle_restore(office: Office, *, has_terminal: bool) -> list[str]:
+def settle_restore(office: OfficeParts, *, has_terminal: bool) -> list[str]:
     """Finish or undo the page's interrupted restore, and return notes. Raises InputError."""
     folder, notes = office.folder, []
     if folder is None:
@@ -108,12 +108,12 @@ def _save_upload(folder: Path, name: str, content: BinaryIO) -> Path:
     return file
 
 
-def _describe_store(office: Office) -> bytes:
+def _describe_store(office: OfficeParts) -> bytes:
     with locate_store(office.folder, office.register).reading() as kept:  # a marked office refuses to name its store
         return (find_last_restore(kept.connection) or "-").encode()
 
 
-def _settle(office: Office, folder: Path, journal: int) -> Inventory | None:
+def _settle(office: OfficeParts, folder: Path, journal: int) -> Inventory | None:
     """The store is filled in one transaction, before any file changes. So either finish, or only lift the mark."""
     os.lseek(journal, 0, os.SEEK_SET)
     before, inventory = os.read(journal, 200), None

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from attrs import evolve, frozen
 
 from pbj_rules.app.case_files.orders import CaseFile, Order
-from pbj_rules.documents import Paper
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.review.filing.keeping import free_name
 from pbj_rules.runtime.file_names import make_safe_name
@@ -57,7 +57,7 @@ class Layout:
 
 def plan_layout(order: Order, cases: Sequence[CaseFile]) -> Layout:
     """Choose a folder for each case, and find old final papers. Raises InputError if two cases have one name."""
-    spelled_names = [_spell_name(case.prepared.case.kasus) for case in cases]
+    spelled_names = [_spell_name(case.registered.view.typed.kasus) for case in cases]
     names = [make_safe_name(name) for name in spelled_names]
     _require_distinct(names, cases)
     originals = _find_originals(order, [*names, *spelled_names])

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Final
 
-from pbj_rules.documents import Paper
 from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.places import find_entry
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.sources import is_calculated, is_listed
 from pbj_rules.review.filing.keeping import BESIDE
 

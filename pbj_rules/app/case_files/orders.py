@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.registers import RegisteredCase
 
 __all__ = ["CaseFile", "Order"]
 
@@ -15,7 +15,7 @@ class CaseFile(NamedTuple):
     """A case, and the ``path`` that it was read from."""
 
     path: str
-    prepared: PreparedCase
+    registered: RegisteredCase
 
 
 @frozen(kw_only=True)

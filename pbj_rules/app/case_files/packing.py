@@ -10,9 +10,12 @@ from attrs import evolve
 from pbj_rules.app.case_files.layout import Layout
 from pbj_rules.app.case_files.orders import Order
 from pbj_rules.app.case_files.rendering import CasePapers
-from pbj_rules.documents import INDEX, Paper, bundle, index_page, to_pdf
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.pdf import to_pdf
 from pbj_rules.engine.result import NaskahTambahan, Result
-from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.hosting.papers import list_skipped_papers
+from pbj_rules.office.registers import RegisteredCase
+from pbj_rules.review.filing.bundling import INDEX, bundle, index_page
 
 __all__ = ["CaseFolder", "convert_papers", "list_pdf_files", "pack_files", "place_papers", "report_result"]
 
@@ -20,7 +23,7 @@ __all__ = ["CaseFolder", "convert_papers", "list_pdf_files", "pack_files", "plac
 class CaseFolder(NamedTuple):
     """A case, and its ``papers`` under the names that they get in its ``folder``."""
 
-    source: CaseView
+    source: RegisteredCase
     folder: str
     papers: tuple[Paper, ...]
 
@@ -51,9 +54,10 @@ def list_pdf_files(papers: Sequence[Paper], pdfs: Mapping[bytes, bytes]) -> list
 
 def report_result(case: CaseFolder, order: Order) -> Result:
     """Return a case's result with the names of its files. A whole final set also warns of papers left unfilled."""
-    result = _name_files(case.source.result, case.papers)
+    result = _name_files(case.source.build_result(), case.papers)
     if order.is_final and order.only is None:
-        return evolve(result, peringatan=result.peringatan + case.source.unfilled_warnings)
+        skipped = [warning.pesan for warning in list_skipped_papers(case.source)]
+        return evolve(result, peringatan=(*result.peringatan, *skipped))
     return result
 
 
@@ -96,7 +100,7 @@ def pack_files(
 
 def _make_index(case: CaseFolder, result: Result, files: Sequence[Paper]) -> Paper:
     """Return the index page of a case, over the files in its folder."""
-    source = case.source
+    source = case.source.view
     own_files = _select_files(files, case.folder)
     content = index_page(source.case, result, own_files, source.regulation, source.office.templates)
     return Paper(None, "indeks", case.folder + INDEX, content, ())

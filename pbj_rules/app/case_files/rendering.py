@@ -10,10 +10,11 @@ from attrs import evolve
 
 from pbj_rules.app.case_files.layout import Layout
 from pbj_rules.app.case_files.orders import CaseFile
-from pbj_rules.documents import Paper
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.errors import InputError, Problem, reraise_outage
-from pbj_rules.office.case_view import CaseView
-from pbj_rules.office.model import Office
+from pbj_rules.office.hosting.papers import render_drafts
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.office.registers import RegisteredCase
 
 if TYPE_CHECKING:
     from pbj_rules.office.issuing.gate import Request
@@ -25,22 +26,28 @@ __all__ = ["CasePapers", "make_papers"]
 class CasePapers(NamedTuple):
     """The ``papers`` of a case. ``source``: the case as they show it, which is its stored package if it has one."""
 
-    source: CaseView
+    source: RegisteredCase
     papers: tuple[Paper, ...]
 
 
 def make_papers(
-    office: Office, cases: Sequence[CaseFile], layout: Layout, numbers: Numbering | None
+    office: OfficeParts, cases: Sequence[CaseFile], layout: Layout, numbers: Numbering | None
 ) -> list[CasePapers]:
     """Render the ordered papers of each case. With ``numbers``, issue them."""
     if numbers is None:
-        return [CasePapers(case.prepared, case.prepared.render(layout.order.only)) for case in cases]
+        return [_draft_case(case.registered, layout.order.only) for case in cases]
     numbers = evolve(numbers, who=layout.order.who)
     request = _build_request(office, layout)
     return [_issue_case(office, case, request, numbers) for case in cases]
 
 
-def _build_request(office: Office, layout: Layout) -> Request:
+def _draft_case(case: RegisteredCase, only: Sequence[str] | None) -> CasePapers:
+    """Return a case's drafts without the warnings that take the checks: its result has the findings."""
+    drafts = render_drafts(case, only)
+    return CasePapers(case, tuple(evolve(draft, late=None) for draft in drafts))
+
+
+def _build_request(office: OfficeParts, layout: Layout) -> Request:
     """Return what the gate is asked for: the ordered papers, today, on a program's behalf."""
     from pbj_rules.office.issuing.consent import Caller, Consent
     from pbj_rules.office.issuing.gate import Request
@@ -49,7 +56,7 @@ def _build_request(office: Office, layout: Layout) -> Request:
     return Request(layout.order.only, consent, office.now().date(), originals=layout.originals)
 
 
-def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbering) -> CasePapers:
+def _issue_case(office: OfficeParts, case: CaseFile, request: Request, numbers: Numbering) -> CasePapers:
     """Issue a case's papers, and return them with the case whose result is reported. Raises InputError.
 
     If a package of its name is stored, that is the reported case, and its duties decide who may issue.
@@ -58,17 +65,17 @@ def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbe
     from pbj_rules.store import Kept
 
     kept = Kept(numbers.connection)
-    stored = kept.cases.find(case.prepared.typed.kasus)
+    stored = kept.cases.find(case.registered.view.typed.kasus)
     try:
         if stored is None:
-            reported_case = _read_before_issue(case)
+            reported_case = _read_before_issue(case.registered)
         else:
             from pbj_rules.app.issuing.service import open_for_command
 
             package, authorize = open_for_command(office, kept, stored, numbers.who, request.consent.reason)
-            reported_case = package.bound
+            reported_case = RegisteredCase(package.bound, None)
             request = evolve(request, authorize=authorize)
-        papers = issue(case.prepared, numbers, request)
+        papers = issue(case.registered.view, numbers, request)
     except InputError as error:
         reraise_outage(error)
         file = case.path if stored else None
@@ -76,15 +83,15 @@ def _issue_case(office: Office, case: CaseFile, request: Request, numbers: Numbe
     return CasePapers(reported_case, tuple(papers.values()))
 
 
-def _read_before_issue(case: CaseFile) -> CaseView:
-    """Return the view from which the result of a case without a stored package is reported after issuing.
+def _read_before_issue(case: RegisteredCase) -> RegisteredCase:
+    """Return what the result of a case without a stored package is reported from, after issuing.
 
-    With nothing issued yet, it is the case as typed. Otherwise it is the prepared case itself, whose result reads
-    the register when asked, and so includes the corrections that this run issues.
+    With nothing issued yet, it is the case as typed. Otherwise its result reads the register when asked, and so
+    includes the corrections that this run issues.
     """
-    if case.prepared.read_issued().binding is None:
-        return case.prepared.refresh()
-    return case.prepared
+    if case.read_issued().binding is None:
+        return RegisteredCase(case.view, None)
+    return case
 
 
 def _word_for_command(problem: Problem, file: str | None) -> Problem:

@@ -20,9 +20,11 @@ from pbj_rules.app.case_files.packing import (
     report_result,
 )
 from pbj_rules.app.case_files.rendering import CasePapers, make_papers
-from pbj_rules.documents import Paper, find_soffice, write_papers
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.pdf import find_soffice
 from pbj_rules.engine.result import Result
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
+from pbj_rules.review.filing.bundling import write_papers
 from pbj_rules.review.filing.leftovers import find_leftovers
 
 if TYPE_CHECKING:
@@ -44,7 +46,7 @@ class _RollbackError(Exception):
     """Leaves a numbering without keeping it."""
 
 
-def write_cases(office: Office, cases: Sequence[CaseFile], order: Order, tell: Tell) -> Written:
+def write_cases(office: OfficeParts, cases: Sequence[CaseFile], order: Order, tell: Tell) -> Written:
     """Write the papers of the cases. All are rendered before the first is written, so one fault stops them all.
 
     ``tell`` takes the lines that must be read before the files are there. Raises InputError.
@@ -66,10 +68,10 @@ def write_cases(office: Office, cases: Sequence[CaseFile], order: Order, tell: T
 
 
 def _open_numbering(
-    office: Office, cases: Sequence[CaseFile], order: Order
+    office: OfficeParts, cases: Sequence[CaseFile], order: Order
 ) -> AbstractContextManager[Numbering | None]:
     """Provide the numbers of final papers; None for drafts."""
-    names = [case.prepared.typed.kasus for case in cases]
+    names = [case.registered.view.typed.kasus for case in cases]
     return office.numbering(final=order.is_final, cases=names)
 
 
@@ -77,7 +79,7 @@ def _list_papers(cases: Iterable[CasePapers | CaseFolder]) -> list[Paper]:
     return [paper for case in cases for paper in case.papers]
 
 
-def _convert_trial(office: Office, cases: Sequence[CaseFile], layout: Layout) -> dict[bytes, bytes]:
+def _convert_trial(office: OfficeParts, cases: Sequence[CaseFile], layout: Layout) -> dict[bytes, bytes]:
     """Issue the papers on trial, roll that back, and return their PDFs by the content of their Word files.
 
     The real issue reuses them, so LibreOffice runs under no lock and its failure costs no number.
@@ -113,7 +115,7 @@ def _count_replaced(files: Iterable[Paper], layout: Layout) -> int:
 
 
 def _list_notes(
-    office: Office, papers: Sequence[Paper], files: Sequence[Paper], replaced: int, layout: Layout
+    office: OfficeParts, papers: Sequence[Paper], files: Sequence[Paper], replaced: int, layout: Layout
 ) -> Iterator[str]:
     """Yield what is said after the ``files`` were written. ``papers``: the Word files among or within them."""
     yield from notes.describe_replaced(replaced, layout.order.out)
@@ -130,4 +132,4 @@ def _name_leftovers(cases: Sequence[CaseFolder], order: Order) -> Iterator[str]:
     for case in cases:
         folder = Path(order.out, "" if order.as_zip else case.folder)
         written = [PurePosixPath(paper.name).name for paper in case.papers]
-        yield from notes.describe_leftovers(find_leftovers(folder, case.source, written))
+        yield from notes.describe_leftovers(find_leftovers(folder, case.source.view, written))

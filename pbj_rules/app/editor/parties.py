@@ -21,7 +21,7 @@ from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.places import strip_indexes, value_at, values_at_places, with_values
 from pbj_rules.inputs.shapes import Text, parse_shape
 from pbj_rules.office.issuing.winner_details import list_details, locate_ranked_winner
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store.package_list.parties import PartyIndex, pick_identity
 from pbj_rules.store.package_list.search import fold_words
 from pbj_rules.values.dates import find_date
@@ -145,7 +145,7 @@ def _merge(found: Iterable[tuple[str, Mapping[str, Any]]], place: str, redaction
     return record
 
 
-def _add_known(office: Office, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
+def _add_known(office: OfficeParts, redaction: Redaction, file: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a case file whose winner's record has what the papers say about that supplier."""
     # Ranking the bids anew could name another winner than the issued papers did.
     winner = locate_ranked_winner(office, file.get("penyedia") or ())

@@ -16,14 +16,6 @@
 #     kasus, isi        kasus lain yang memuat isian naskah itu, dan nilai yang hanya diperlukan hasil ini
 #     judul             tautan dari daftar kartu ke `kasus` itu, yang harus ada dalam samples/mulai/
 #   nasional   kata sehari-hari untuk nilai yang hanya dikenal hukum nasional
-#
-# Untuk program lama, `POST /contoh/ID` tanpa nilai kartunya membuka paket yang dimulai hari ini dan berhenti pada `tanya`.
-#   kasus      isi paket itu, tanpa tanggal, dilengkapi `paket` di bawah ini (bawaan: dari `contoh`)
-#   jawaban    yang dapat dipilih menurut urutannya (bawaan: semua pilihannya). {hari: N} berarti N hari lagi
-paket:
-  perangkat_daerah: Dinas Kesehatan
-  sumber_dana: APBD
-  lokasi: Puskesmas Contoh, Paringin
 
 # Yang dituntut hukum yang lebih baru, bila sebuah contoh digeser ke `sejak` atau sesudahnya.
 digeser:
@@ -46,8 +38,6 @@ kelompok:
     kuorum:
       judul: Kuorum tiga penawaran
       uraian: SOP Tender/Seleksi. Batas pemasukan penawaran tender sudah lewat. Cukupkah penawarannya?
-      tanya: jumlah_penawaran
-      jawaban: [3, 2]
       contoh: kuorum-terpenuhi
       keputusan: [kuorum-penawaran, kuorum-penawaran-perpanjangan]
       masukan:
@@ -65,8 +55,6 @@ kelompok:
     penetapan:
       judul: Pemenang ditetapkan Pokja atau PA/KPA
       uraian: SOP Tender/Seleksi. Evaluasi sudah selesai. Jenis dan pagu paket menentukan siapa yang menetapkan pemenang.
-      tanya: paket.pagu
-      jawaban: [100000000000, 120000000000]
       contoh: pemenang-oleh-pokja
       keputusan: [penetap-pemenang]
       masukan: &jenis_dan_pagu
@@ -89,8 +77,6 @@ kelompok:
     penetapan-konsultansi:
       judul: Pemenang jasa konsultansi
       uraian: SOP Tender/Seleksi. Untuk jasa konsultansi, batas kewenangan Pokja lebih rendah.
-      tanya: paket.pagu
-      jawaban: [10000000000, 12000000000]
       contoh: pemenang-oleh-pokja
       awal: {paket.jenis: konsultansi, paket.pagu: Rp10.000.000.000}
       keputusan: [penetap-pemenang]
@@ -100,7 +86,6 @@ kelompok:
     daftar-hitam:
       judul: Pemeriksaan daftar hitam
       uraian: SOP Registrasi penyedia. Sebuah CV mendaftar di LPSE. Verifikator memeriksa daftar hitam.
-      tanya: masuk_daftar_hitam
       contoh: daftar-hitam-ditolak
       keputusan: [daftar-hitam]
       masukan:
@@ -117,8 +102,6 @@ kelompok:
     masa-audit:
       judul: Masa audit
       uraian: SOP Registrasi auditor. Auditor meminta akun. Surat tugasnya mungkin tidak menyebut kapan audit berakhir.
-      tanya: masa_audit_selesai
-      jawaban: [null, {hari: 14}]
       contoh: audit-30-hari
       keputusan: [masa-audit]
       masukan:
@@ -284,11 +267,6 @@ kelompok:
           artinya: Wajib dibeli melalui katalog elektronik
           naskah: catatan-metode
           isi: {isian.catatan-metode.tanggal: 2026-10-05}
-      tanya: katalog_elektronik
-      kasus:
-        sop: proses-utama
-        regulasi: berlaku
-        paket: {nama: Pengadaan Kursi Tunggu, jenis: barang, metode: pengadaan-langsung, pagu: 22000000, hps: 21000000}
     pengadaan-langsung:
       judul: Pengadaan langsung dengan SPK
       uraian: Satu calon penyedia sudah diundang untuk menawar. Bagaimana hasilnya?
@@ -306,12 +284,6 @@ kelompok:
       hasil:
         - {nilai: disepakati, naskah: [ba-hasil-langsung, spk], artinya: "Harga disepakati: SPK dibuat"}
         - {nilai: tidak-sepakat, naskah: ba-hasil-langsung, artinya: "Harga tidak disepakati: pelaku usaha lain diundang"}
-      tanya: hasil_penawaran
-      kasus:
-        sop: proses-utama
-        regulasi: berlaku
-        paket: {nama: Perbaikan Atap Puskesmas, jenis: konstruksi, metode: pengadaan-langsung, pagu: 190000000, hps: 185000000}
-        fakta: {katalog_elektronik: tidak-tersedia, dokumen_lengkap: ya, informasi_harga_tersedia: ya}
     e-purchasing:
       judul: E-purchasing
       uraian: Laptop sudah dipilih di katalog elektronik dan harganya disepakati. Pesanan menunggu anggarannya.
@@ -324,12 +296,6 @@ kelompok:
           artinya: "Anggaran tidak tersedia: pembelian dibatalkan"
           naskah: ba-pembatalan
           isi: {isian.ba-pembatalan.tanggal: 2026-10-12}
-      tanya: anggaran_tersedia
-      kasus:
-        sop: proses-utama
-        regulasi: berlaku
-        paket: {nama: Pengadaan Laptop Sekretariat, jenis: barang, metode: e-purchasing, pagu: 35000000}
-        fakta: {katalog_elektronik: tersedia, katalog_disepakati: ya}
     penunjukan-langsung:
       judul: Penunjukan langsung
       uraian: Modul laboratorium hanya dibuat pemegang paten, yang sudah menyampaikan penawarannya.
@@ -342,12 +308,6 @@ kelompok:
           artinya: "Harga tidak disepakati: penunjukan gagal"
           naskah: ba-hasil-langsung
           isi: {fakta.ada_calon_lain: tidak}
-      tanya: hasil_penawaran
-      kasus:
-        sop: proses-utama
-        regulasi: berlaku
-        paket: {nama: Pengadaan Modul Alat Laboratorium, jenis: barang, metode: penunjukan-langsung, pagu: 890000000, hps: 888000000}
-        fakta: {katalog_elektronik: tidak-tersedia, kriteria_penunjukan: hak-paten, dokumen_lengkap: ya}
     tender-cepat:
       judul: Tender cepat
       uraian: Spesifikasi genset sudah rinci, dan peserta hanya menawar harga.
@@ -372,13 +332,6 @@ kelompok:
               tanggal: 2026-10-28
               tempat: Ruang Pokja Pemilihan
               tindak_lanjut: [{uraian: melaporkan kegagalan tender cepat kepada Pejabat Pembuat Komitmen}]
-      tanya: jumlah_penawaran
-      jawaban: [3, 0]
-      kasus:
-        sop: proses-utama
-        regulasi: berlaku
-        paket: {nama: Pengadaan Genset Puskesmas, jenis: barang, metode: tender-cepat, pagu: 600000000, hps: 555000000}
-        fakta: {katalog_elektronik: tidak-tersedia, pelaku_usaha_terkualifikasi: ya, spesifikasi_rinci: ya, spek_rab_disetujui: ya, perlu_pendampingan: tidak}
     tender:
       judul: Tender
       uraian: SOP Tender/Seleksi. Pemenang tender konstruksi sudah diumumkan, dan masa sanggah berakhir.
@@ -394,11 +347,6 @@ kelompok:
           isi:
             isian.jawaban-sanggah: null
             isian.laporan-hasil-pemilihan: {tanggal: 2020-09-04}
-      tanya: ada_sanggah
-      kasus:
-        sop: proses-utama
-        paket: {nama: Peningkatan Jalan Masuk Puskesmas, jenis: konstruksi, metode: tender, pagu: 3500000000, hps: 3400000000}
-        fakta: {perlu_asistensi: tidak, spek_rab_disetujui: ya, perlu_pendampingan: tidak, dokumen_lengkap: ya, metode_kualifikasi: pascakualifikasi, perubahan_dokumen: [], jumlah_penawaran: 4}
     seleksi:
       judul: Seleksi
       uraian: SOP Tender/Seleksi. Konsultan dipilih melalui prakualifikasi. Perubahan KAK sesudahnya memerlukan persetujuan PPK.
@@ -408,12 +356,6 @@ kelompok:
       hasil:
         - {nilai: disetujui, naskah: [adendum, usulan-perubahan], artinya: "PPK setuju: Pokja menerbitkan adendum"}
         - {nilai: ditolak, naskah: usulan-perubahan, artinya: "PPK menolak usulan: seleksi berlanjut tanpa adendum", isi: {isian.adendum: null}}
-      tanya: jumlah_peserta
-      jawaban: [3, 2]
-      kasus:
-        sop: proses-utama
-        paket: {nama: Pengawasan Pembangunan Puskesmas, jenis: konsultansi, metode: seleksi, pagu: 450000000, hps: 440000000}
-        fakta: {perlu_asistensi: tidak, spek_rab_disetujui: ya, perlu_pendampingan: tidak, dokumen_lengkap: ya, metode_kualifikasi: prakualifikasi}
     swakelola:
       judul: Swakelola
       uraian: Sebuah kegiatan tidak diserahkan kepada penyedia. Siapa yang melaksanakannya?
@@ -429,8 +371,3 @@ kelompok:
       hasil:
         - {nilai: i, naskah: [sk-tim-swakelola, kak-swakelola], artinya: "Dikerjakan sendiri, tanpa kontrak"}
         - {nilai: ii, naskah: [sk-tim-swakelola, kontrak-swakelola], artinya: "Dikerjakan instansi lain, dengan kontrak swakelola"}
-      tanya: tipe_swakelola
-      kasus:
-        sop: proses-utama
-        regulasi: berlaku
-        paket: {nama: Pelatihan Kader Posyandu, jenis: jasa-lainnya, metode: swakelola, pagu: 150000000}

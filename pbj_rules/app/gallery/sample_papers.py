@@ -8,13 +8,14 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents import Paper
 from pbj_rules.documents.finals.batch import issue_papers
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.papers.letters import Letter
+from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.engine.result import Pemeriksaan
+from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.model import Office
-from pbj_rules.office.prepared import PreparedCase
+from pbj_rules.office.parts import OfficeParts
 
 _MARK: Final = (
     b'<w:body><w:p><w:pPr><w:jc w:val="center"/></w:pPr><w:r><w:rPr><w:b/><w:color w:val="B00020"/></w:rPr>'
@@ -39,7 +40,7 @@ class _SampleNumbers:
         return None
 
 
-def staff_with_examples(office: Office) -> Office:
+def staff_with_examples(office: OfficeParts) -> OfficeParts:
     """Return the office with the example's officials and units, whom the samples expect."""
     own, example = office.profile, Office.open().profile
     units = {}
@@ -60,7 +61,7 @@ def staff_with_examples(office: Office) -> Office:
     return office.using(profile=profile)
 
 
-def make_paper(prepared: PreparedCase, name: str, findings: Sequence[Pemeriksaan]) -> Paper:
+def make_paper(prepared: CaseView, name: str, findings: Sequence[Pemeriksaan]) -> Paper:
     """Return a paper as it would be issued; a draft if the sample lacks an office's own values. Raises InputError."""
     is_demo = prepared.profile.examples.is_demo
     (made,) = prepared.papers.draft([name])

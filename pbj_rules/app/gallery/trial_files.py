@@ -17,12 +17,13 @@ from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.inputs.paper_entries import list_copies
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.model import Office
+from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["begin_practice", "drop_unused", "write_case_file"]
 
 
-def drop_unused(office: Office, case: Case, typed: Collection[str]) -> Case:
+def drop_unused(office: OfficeParts, case: Case, typed: Collection[str]) -> Case:
     """Return a sample without the answers and papers that only its other outcomes use. ``typed`` places stay."""
     result = office.engine.evaluate(case)
     if not result.menunggu:
@@ -49,9 +50,9 @@ def drop_unused(office: Office, case: Case, typed: Collection[str]) -> Case:
     return case
 
 
-def _list_unwanted(office: Office, case: Case) -> set[str]:
+def _list_unwanted(office: OfficeParts, case: Case) -> set[str]:
     """Return the entries that no paper prints, and those that ask for a paper which the decisions rule out."""
-    prepared = office.prepare(case, issued=())
+    prepared = CaseView.of(office, case)
     places = set(prepared.list_unused_places())
     for finding in prepared.findings:
         paper = find_paper(finding.tempat[0]) if finding.id == FALSE_PREMISE else None
@@ -60,7 +61,7 @@ def _list_unwanted(office: Office, case: Case) -> set[str]:
     return places
 
 
-def write_case_file(office: Office, scenario: Scenario, case: Case) -> tuple[str, bytes]:
+def write_case_file(office: OfficeParts, scenario: Scenario, case: Case) -> tuple[str, bytes]:
     """Return the name and the content of a YAML file that `pbj run` reads as this case."""
     file = case.to_dict()
     for place, entry in scenario.masukan.items():
@@ -85,7 +86,7 @@ def begin_practice(session: Session, who: str, case: Case) -> Package:
     office = session.office()
     require_demo(office)
     numbers: dict[str, None] = {}
-    for paper in {made.id for made in office.prepare(case, issued=()).productions}:
+    for paper in {made.id for made in CaseView.of(office, case).productions}:
         for _, place, entries in list_copies(case.isian, paper):
             if entries.get("nomor") is not None:
                 numbers[f"{place}.nomor"] = None

@@ -114,7 +114,7 @@ def spread_over_bidders(
 
 def _list_missing_proofs(package: Package) -> Iterator[str]:
     """Yield the proofs of qualification that a finding asks for. No paper has a blank for those of the reserves."""
-    for finding in package.result.pemeriksaan or ():
+    for finding in package.findings:
         for place in finding.tempat:
             if ".pembuktian." in place and value_at(package.stored.file, place) is None:
                 yield place

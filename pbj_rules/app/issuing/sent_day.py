@@ -13,7 +13,7 @@ from pbj_rules.values.parse import parse_value
 DAY: Final = "tanggal_naskah"
 SHOWN_ON: Final = "hari_dibuka"
 FORMER: Final = "hari_semula"
-_EMPTY: Final = "-"  # an empty field could not be told from one that an older page lacks
+_EMPTY: Final = "-"  # what a page remembers of an empty box
 
 
 @frozen
@@ -23,7 +23,7 @@ class SentDay:
     Attributes:
         text: What stood in it.
         shown_on: The day on which its page was shown, in ISO form.
-        former: What it said before anybody typed in it, from `mark_day`; empty if the page did not tell.
+        former: What it said before anybody typed in it, from `mark_day`; empty on a page without papers to date.
     """
 
     text: str
@@ -35,11 +35,8 @@ class SentDay:
         return today if self.is_outdated(today) else self._parse(today)
 
     def is_changed(self, today: date) -> bool:
-        """Return whether somebody typed in the box. Of an older page, any day but its own is typed."""
-        day = self._parse(today)
-        if self.former:
-            return mark_day(day) != self.former
-        return day is not None and day != today and day.isoformat() != self.shown_on
+        """Return whether somebody typed in the box."""
+        return mark_day(self._parse(today)) != (self.former or _EMPTY)
 
     def is_outdated(self, today: date) -> bool:
         """Return whether the untouched box has the day on which its page was shown, and that day is over."""

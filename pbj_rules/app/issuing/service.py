@@ -11,7 +11,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.issuing.form_day import save_day
 from pbj_rules.app.issuing.paper_day import preview_paper
-from pbj_rules.app.issuing.preview import SetPreview, join_marks, require_shown
+from pbj_rules.app.issuing.preview import SetPreview, require_shown
 from pbj_rules.app.issuing.sent_day import SentDay
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
@@ -19,7 +19,7 @@ from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
 from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.corrections import OF_ALL, plan_joining
-from pbj_rules.documents.papers.issuing import describe_missing_original
+from pbj_rules.documents.papers.issuing import describe_missing_original, is_remade
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.requests import plan_requests
 from pbj_rules.errors import InputError, Problem, Refusal
@@ -28,7 +28,7 @@ from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store import Kept, StoredCase
 
 
@@ -63,13 +63,11 @@ def issue_opened(
     viewer = access.build_viewer(package.stored)
     visible = access.view(package)
     if visible.withheld:
-        viewer = evolve(
-            viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.result.pemeriksaan or ())
-        )
+        viewer = evolve(viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.findings))
     request = Request(only, consent, now.date(), viewer, authorize=lambda name: records[PaperKey.from_name(name)])
     with ask_reasons():
         issued = issue(package.prepared, access.kept.numbers, request)
-    lost = [describe_missing_original(one.id) for one in issued.values() if one.dibuat_ulang]
+    lost = [describe_missing_original(one.id) for one in issued.values() if is_remade(one)]
     if lost:
         raise InputError(lost)
     return tuple(issued[key] for key in records)
@@ -120,37 +118,33 @@ def issue_preview(preview: SetPreview, who: str, seen: int | None, confirmed: Co
 
 
 def issue_sheet(
-    by: Filling, reasons: Mapping[str, str], shown: str | None, confirmed: Collection[str], day: SentDay | None = None
+    by: Filling, reasons: Mapping[str, str], shown: str, confirmed: Collection[str], day: SentDay | None
 ) -> None:
     """Issue a paper from its own page, with the ``reasons`` for failed checks.
 
-    ``shown``: the joined `SetPreview.marks`, if the page sent them. ``confirmed``: the keys of the ticked doubts.
-    ``day``: None from a program that knows no such field. Its paper keeps the day of the schedule.
+    ``shown``: the joined `SetPreview.marks` of its page. ``confirmed``: the keys of the ticked doubts.
+    ``day``: None from a page without a date box.
     """
     session, today = by.session, by.session.now().date()
     if reasons:
         by.explain(reasons)
     sheet = Sheet(session.package(by.package), by.paper)
-    if sheet.issued is not None or (shown is None and day is None):
+    if sheet.issued is not None:
         issue_papers(session, by.package, by.who, [by.paper], None, Consent(Caller.PERSON, confirmed))
         return
     if day is not None and day.is_changed(today):  # it stays, also if the paper must be read again or is refused
         with session.edit(by.package, by.who, sheet.package.revision) as (access, package):
             save_day(session, access, package, [PaperKey.from_name(sheet.name)], day.read(today))
         sheet = Sheet(session.package(by.package), by.paper)
-    preview = preview_paper(session, sheet, day) if day else SetPreview.of_sheet(session, sheet)
+    preview = preview_paper(session, sheet, day)
     if day is not None and day.is_outdated(today) and (preview.form_day is None or preview.form_day.day == today):
         raise InputError.of(day.describe_change(today), kode="sudah-berubah")
-    read = preview
-    if day is None and join_marks((page := preview_paper(session, sheet)).marks) == shown:
-        read = page  # its program has read the page, which shows today
-    if shown is not None:
-        require_shown(read.marks, shown)
-    issue_preview(preview, by.who, sheet.package.revision, (*confirmed, *preview.list_unseen_days(read)))
+    require_shown(preview.marks, shown)
+    issue_preview(preview, by.who, sheet.package.revision, confirmed)
 
 
 def open_for_command(
-    office: Office, kept: Kept, stored: StoredCase, who: str, reason: str
+    office: OfficeParts, kept: Kept, stored: StoredCase, who: str, reason: str
 ) -> tuple[Package, Authorize]:
     """Return a package, and the guard for issuing it, to a command that holds the write lock. Raises InputError.
 

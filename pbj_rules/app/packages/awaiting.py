@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.plans import is_moot
-from pbj_rules.app.packages.shown_findings import drop_repeats
 from pbj_rules.app.packages.winners import find_package_ending
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place, read_place
@@ -39,8 +38,8 @@ def list_void(package: Package) -> frozenset[PaperKey]:
 def list_due_findings(package: Package) -> list[Pemeriksaan]:
     """Return each finding once, without those that only say why a draft is not due, or what its form will ask."""
     due = []
-    unasked = _list_unasked(package) if package.result.pemeriksaan else set()
-    for finding in package.result.pemeriksaan or ():
+    unasked = _list_unasked(package) if package.findings else set()
+    for finding in package.findings:
         if finding.id == AWAITED_ANSWER and find_paper(finding.tempat[0]) in list_awaiting(package):
             continue
         if finding.id == FALSE_PREMISE and find_paper(finding.tempat[0]) in list_void(package):
@@ -52,7 +51,7 @@ def list_due_findings(package: Package) -> list[Pemeriksaan]:
         if is_moot(package, finding):
             continue
         due.append(finding)
-    return drop_repeats(package, due)
+    return list(package.bound.merge_findings(due))
 
 
 def _awaits_blanks(package: Package, finding: Pemeriksaan) -> bool:

@@ -14,7 +14,7 @@ from pbj_rules.app.packages.endings import load_endings
 from pbj_rules.app.packages.summaries import CORRECTING, UNREADABLE, list_outdated, refresh_summaries
 from pbj_rules.engine.regulation.decisions import STATUSES
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store.package_list.filters import ARCHIVED, NEWEST, ORDERS
 from pbj_rules.store.package_list.listing import Entry, Filter, Listing
 from pbj_rules.store.package_list.summaries import KINDS, Summary, format_method
@@ -68,7 +68,7 @@ class PackageList:
 
 
 def build_filter(
-    office: Office,
+    office: OfficeParts,
     text: str = "",
     *,
     perihal: str = "",
@@ -107,7 +107,7 @@ def build_filter(
     return wanted
 
 
-def iterate_packages(office: Office, wanted: Filter) -> Iterator[Summary]:
+def iterate_packages(office: OfficeParts, wanted: Filter) -> Iterator[Summary]:
     """Yield every matching package, with one page in memory and no transaction left open."""
     after: str | None = ""
     while after is not None:
@@ -117,7 +117,7 @@ def iterate_packages(office: Office, wanted: Filter) -> Iterator[Summary]:
 
 
 def list_packages(
-    office: Office,
+    office: OfficeParts,
     wanted: Filter,
     limit: int = PAGE_SIZE,
     after: str | None = None,
@@ -164,14 +164,14 @@ def select_tasks(summary: Summary, wanted: Filter) -> tuple[Task, ...]:
     return tasks
 
 
-def list_unit_names(office: Office, units: Collection[str]) -> list[str]:
+def list_unit_names(office: OfficeParts, units: Collection[str]) -> list[str]:
     """Return these units with all their names in the profile. Rows keep the name as typed, so none goes stale."""
     keys = set(map(office.defaults.unit_key, units))
     known = (name for key, unit in office.profile.perangkat_daerah.items() for name in (key, *unit.alias))
     return [*units, *(name for name in known if office.defaults.unit_key(name) in keys)]
 
 
-def _list_synonyms(office: Office) -> list[tuple[str, ...]]:
+def _list_synonyms(office: OfficeParts) -> list[tuple[str, ...]]:
     """Return the names of each unit that has an alias."""
     return [(unit.nama, *unit.alias) for unit in office.profile.perangkat_daerah.values() if unit.alias]
 

@@ -14,7 +14,7 @@ from pbj_rules.inputs import Node, merge_nodes, node_from_python, read_file
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.places import value_at
 from pbj_rules.inputs.shapes import Choice, MapOf, Text, TupleOf, parse_shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.open_files import read_whole
 from pbj_rules.runtime.resources import rules_directory
 
@@ -67,7 +67,7 @@ class Policy:
     rahasia: Mapping[str, Secret] = key(MapOf(Made(Secret)))
 
 
-def load_policy(office: Office) -> Policy:
+def load_policy(office: OfficeParts) -> Policy:
     """Return the policy as its files are now. Raises InputError for an invalid one."""
     own = office.folder / _FILE if office.folder is not None else None
     return _parse_policy(own, read_whole(own)) if own is not None and own.is_file() else _parse_policy(None, b"")

@@ -20,7 +20,7 @@ from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.repair import describe_fault
 from pbj_rules.app.packages.work import CORRECTING, find_work
 from pbj_rules.errors import InputError, PbjError, Problem, StoreUnavailableError, reraise_outage
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store import Kept
 
 __all__ = ["CORRECTING", "UNREADABLE", "evaluate_in_background", "list_outdated", "refresh_summaries", "save_summary"]
@@ -47,7 +47,9 @@ def save_summary(kept: Kept, package: Package) -> Package:
     return package
 
 
-def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[int] = (), today: str = "") -> None:
+def refresh_summaries(
+    office: OfficeParts, cases: Iterable[int], counted: Collection[int] = (), today: str = ""
+) -> None:
     """Evaluate cases outside any transaction and save their rows; those in ``counted`` get paper counts too."""
     rows = []
     for case in cases:
@@ -67,7 +69,7 @@ def refresh_summaries(office: Office, cases: Iterable[int], counted: Collection[
                 kept.listing.save(*row)
 
 
-def list_outdated(office: Office, kept: Kept, limit: int) -> list[int]:
+def list_outdated(office: OfficeParts, kept: Kept, limit: int) -> list[int]:
     """Return cases whose work was counted with other holidays or issuers than the office has now."""
     try:
         digest = _digest_settings(office)
@@ -76,7 +78,7 @@ def list_outdated(office: Office, kept: Kept, limit: int) -> list[int]:
     return kept.listing.list_outdated(digest, limit)
 
 
-def _digest_settings(office: Office) -> str:
+def _digest_settings(office: OfficeParts) -> str:
     calendar, policy = office.calendar, load_policy(office)
     issuers = (dict(policy.naskah), dict(policy.naskah_menurut_keputusan), policy.naskah_menurut_hasil, policy.lainnya)
     parts = (*sorted(calendar.days_off), "|", *calendar.own.masuk, *issuers, dict(policy.tempat))
@@ -84,7 +86,7 @@ def _digest_settings(office: Office) -> str:
 
 
 @contextmanager
-def evaluate_in_background(get_office: Callable[[], Office]) -> Iterator[None]:
+def evaluate_in_background(get_office: Callable[[], OfficeParts]) -> Iterator[None]:
     """Evaluate the packages whose rows are stale or outdated in a thread while the block runs."""
     stop = Event()
 
@@ -103,7 +105,7 @@ def evaluate_in_background(get_office: Callable[[], Office]) -> Iterator[None]:
         thread.join(_IDLE)
 
 
-def _evaluate_batch(get_office: Callable[[], Office]) -> bool:
+def _evaluate_batch(get_office: Callable[[], OfficeParts]) -> bool:
     try:
         office = get_office()
         with office.store.claim("daftar") as is_ours:

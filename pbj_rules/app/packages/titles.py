@@ -5,12 +5,12 @@ from __future__ import annotations
 from contextlib import suppress
 
 from pbj_rules.errors import RuleError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["list_titles"]
 
 
-def list_titles(office: Office) -> dict[str, tuple[str, str]]:
+def list_titles(office: OfficeParts) -> dict[str, tuple[str, str]]:
     """Return the short name and the full title of every paper, by id."""
     engine, papers = office.engine, office.templates.fields.papers
     found = {name: (one.extra.title, one.extra.title) for name, one in papers.items() if one.extra}

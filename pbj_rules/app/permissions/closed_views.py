@@ -39,7 +39,7 @@ def _dump_findings(package: Package, views: Mapping[frozenset[str], Package], la
         key.name: {one.id: list(one.kurang) for one in found} for key, found in package.find_skipped().items() if found
     }
     found = [
-        {"tanpa": sorted(hidden), "temuan": [] if view.faults else view.result.to_dict()["pemeriksaan"]}
+        {"tanpa": sorted(hidden), "temuan": [] if view.faults else [finding.to_dict() for finding in view.findings]}
         for hidden, view in views.items()
     ]
     return {"pembaca": found, "tak_terperiksa": skipped, "dihitung": late and late.isoformat()}

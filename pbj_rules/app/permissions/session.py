@@ -19,7 +19,7 @@ from pbj_rules.app.permissions.loading import load_visible, parse_id, read_histo
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.issuing.stored import require_open
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.publishing import finish_publishing
 from pbj_rules.store import Change, Kept
 from pbj_rules.store.callers import Credential
@@ -34,16 +34,16 @@ __all__ = ["Session", "store_recovered"]
 class _OfficeSource:
     """Gives the office after pinning the packages that a release left in its store."""
 
-    get: Callable[[], Office]
+    get: Callable[[], OfficeParts]
 
-    def __call__(self) -> Office:
+    def __call__(self) -> OfficeParts:
         office = self.get()
         with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
             office.pins.pin_release_packages()
         return office
 
 
-def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
+def _wrap_source(get: Callable[[], OfficeParts]) -> Callable[[], OfficeParts]:
     return get if isinstance(get, _OfficeSource) else _OfficeSource(get)
 
 
@@ -51,7 +51,7 @@ def _wrap_source(get: Callable[[], Office]) -> Callable[[], Office]:
 class Session:
     """An office, a clock and a caller. Services know only this; `Desk` adds the public operations."""
 
-    office: Callable[[], Office] = field(converter=_wrap_source)
+    office: Callable[[], OfficeParts] = field(converter=_wrap_source)
     now: Callable[[], datetime]
     login: str | None = field(default=None, kw_only=True)  # empty for the holder of the server's own key
     reasons: Reasons = field(factory=Reasons, kw_only=True)
@@ -159,7 +159,7 @@ class Session:
 
 
 @contextmanager
-def _begin(office: Office, begin: Callable[[], AbstractContextManager[Kept]]) -> Iterator[Kept]:
+def _begin(office: OfficeParts, begin: Callable[[], AbstractContextManager[Kept]]) -> Iterator[Kept]:
     """Begin a transaction. Raises StoreUnavailableError if the folder differs from another that uses the store."""
     if (guard := office.folder_guard) and not find_held(office.store.address):  # else the outer one has checked
         with begin() as kept:

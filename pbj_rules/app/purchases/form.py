@@ -18,7 +18,7 @@ from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.targets import build_target
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.parse import format_value, parse_value
 
@@ -85,7 +85,7 @@ class Items:
         return len(self.pasted) + self.used.index(number) + 1 if number in self.used else 0
 
 
-def read_items(form: Form, office: Office) -> Items:
+def read_items(form: Form, office: OfficeParts) -> Items:
     """Read the pasted table and the typed rows."""
     about, fields = load_definition()["butir"], office.templates.fields
     place = f"isian.{about['naskah']}.{about['tabel']}"

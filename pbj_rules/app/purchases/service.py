@@ -103,10 +103,6 @@ class Purchases:
             raise InputError.of("jumlahnya belum ditulis", path=place, kode="kunci-wajib-tidak-ada")
         return fill_package(self.session, number, who, lambda _: {place: written_value(amount)})
 
-    def set_budget(self, number: int, who: str, text: str) -> Package:
-        """Change a package's pagu to a typed amount. Raises InputError."""
-        return self.set_amount(number, who, text, "paket.pagu")
-
     def find_line(self, number: int | str) -> PlanLine | None:
         """Return the plan line that a package is, or draws on."""
         with self.session.open_access() as access:

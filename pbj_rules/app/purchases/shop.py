@@ -17,7 +17,7 @@ from pbj_rules.inputs.places import value_at, values_at_places
 from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.renamed_suppliers import OF_THE_FIRM, is_same_name, parse_npwp
 from pbj_rules.office.issuing.winner_details import list_sources
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.values.names import fold_name
 from pbj_rules.values.parse import format_value
@@ -37,7 +37,7 @@ class Shop:
         last_answers: To the rules' questions at the last purchase there, as in `Form.known`.
     """
 
-    office: Office
+    office: OfficeParts
     parties: Parties
     form: Form
     items: Items

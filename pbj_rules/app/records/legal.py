@@ -29,7 +29,6 @@ from pbj_rules.app.records.edit_previews import EditPreview, preview_edits
 from pbj_rules.app.records.points import Point, read_points
 from pbj_rules.app.records.wording_changes import check_arrivals, describe_unapplied, list_superseded
 from pbj_rules.app.workflow.decided import Decided, decisions
-from pbj_rules.documents import ReviewSheet
 from pbj_rules.documents.papers.production import chosen
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.national import by_visit
@@ -41,6 +40,7 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.signed_package import SignedPackage, list_entered, list_form_days
 from pbj_rules.review.approval.basis import Basis, Change, digest_of_data
+from pbj_rules.review.approval.cover_sheet import ReviewSheet
 from pbj_rules.review.approval.current_text import CurrentText
 from pbj_rules.review.approval.lapses import Comparison, key_papers, quote_change
 from pbj_rules.store import Change as Revision

@@ -12,7 +12,7 @@ from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.series import SeriesReport
 from pbj_rules.store.numbers import HIDDEN_CASE
 from pbj_rules.store.register_search import RegisterEntry, RegisterQuery, search_register
@@ -95,6 +95,6 @@ def redact_series(access: Access, report: SeriesReport) -> SeriesReport:
     return evolve(report, ganda=duplicates, tanpa_naskah=missing)
 
 
-def name_papers(office: Office) -> dict[str, str]:
+def name_papers(office: OfficeParts) -> dict[str, str]:
     """Return the short name of every paper, by id."""
     return {paper: short for paper, (short, _) in list_titles(office).items()}

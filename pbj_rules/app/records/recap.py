@@ -21,7 +21,7 @@ from pbj_rules.documents.fields.payments import Payments
 from pbj_rules.documents.finals.printed_amounts import read_payment
 from pbj_rules.inputs import UNPRINTABLE, node_from_python
 from pbj_rules.inputs.shapes import Integer, Text, parse_shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store.package_list.filters import CANCELLED
 from pbj_rules.store.package_list.search import fold_words, join_words
 from pbj_rules.store.package_list.summaries import from_sen
@@ -122,7 +122,7 @@ def _list_entries(session: Session, select: Callable[[PaymentQueries, Payments],
 
 
 def filter_recap(
-    office: Office,
+    office: OfficeParts,
     recap: Recap,
     *,
     perangkat_daerah: str = "",
@@ -162,7 +162,7 @@ def _digest(terms: Payments) -> str:
     return sha256(repr(terms.labels).encode()).hexdigest()[:16]
 
 
-def _read_files(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> None:
+def _read_files(office: OfficeParts, terms: Payments, rows: Sequence[PaymentRow]) -> None:
     """Store the payments of papers that were issued without one, as earlier releases did."""
     for start in range(0, len(rows), _BATCH):
         found = {}
@@ -182,7 +182,7 @@ def _read_files(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> 
                     save_payment(kept.connection, row.id, payment, _digest(terms))
 
 
-def _read_details(office: Office, terms: Payments, rows: Sequence[PaymentRow]) -> None:
+def _read_details(office: OfficeParts, terms: Payments, rows: Sequence[PaymentRow]) -> None:
     """Store the tax details of payments that were issued without them."""
     for start in range(0, len(rows), _BATCH):
         with office.store.writing() as kept:
@@ -215,7 +215,7 @@ def _find_repeats(rows: Sequence[PaymentRow], repeats: Mapping[str, Sequence[str
 
 
 def _build_entries(
-    office: Office,
+    office: OfficeParts,
     terms: Payments,
     rows: Sequence[PaymentRow],
     repeated: set[int],

@@ -49,4 +49,5 @@ def _list_earlier(package: Package, history: Sequence[Change], numbers: dict[str
             with suppress(InputError):  # the package was broken then
                 stored = build_earlier(before)
                 then = Package(evolve(stored, file=with_values(stored.file, cited)), package.home, view=("earlier",))
-                yield CaseReference(then.case, then.result, then.prepared.profile, then.regulation)
+                result = evolve(then.result, pemeriksaan=then.findings)  # a review names every finding
+                yield CaseReference(then.case, result, then.prepared.profile, then.regulation)

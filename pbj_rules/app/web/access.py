@@ -22,7 +22,7 @@ from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import read_reasons
 from pbj_rules.errors import InputError
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store import Store
 from pbj_rules.store.callers import Credential
 from pbj_rules.store.events import Actor
@@ -145,7 +145,7 @@ def desk_of(request: Request) -> Desk:
     return desk
 
 
-def get_office(request: Request) -> Office:
+def get_office(request: Request) -> OfficeParts:
     """Return the office for the health check, which has no caller and reads no package."""
     desk: Desk = request.app.state.desk
     return desk.office()

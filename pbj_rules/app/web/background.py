@@ -11,7 +11,7 @@ from attrs import define, field
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from pbj_rules.app.packages.summaries import evaluate_in_background
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["BackgroundWork"]
 
@@ -21,7 +21,7 @@ class BackgroundWork:
     """Runs from the first event until the server's event loop ends, because a mounted application gets no lifespan."""
 
     app: ASGIApp
-    get_office: Callable[[], Office]
+    get_office: Callable[[], OfficeParts]
     _task: asyncio.Task[None] | None = field(default=None, init=False)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:

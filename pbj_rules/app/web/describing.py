@@ -12,7 +12,7 @@ from pbj_rules.app.web.components import list_components
 from pbj_rules.app.web.prefix import PREFIX
 from pbj_rules.app.web.reasons import PARAMETERS
 from pbj_rules.app.web.schema_parts import TEXT, Schema, refer_to
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = [
     "BINARY",
@@ -32,9 +32,9 @@ WORD: Final = "application/vnd.openxmlformats-officedocument.wordprocessingml.do
 BINARY: Final = {"schema": {"type": "string", "format": "binary"}}
 _JSON: Final = "application/json"
 _REVISION: Final = {"ETag": {"description": "revisinya, untuk If-Match", "required": True, "schema": TEXT}}
-# Answers give these ids as text, and released clients send numbers.
+# Answers give these ids as text, so paths take them as text.
 _TEXT_IDS: Final = ("kasus", "usulan")
-_ID: Final = {"type": ["string", "integer"], "pattern": "^[0-9]+$"}
+_ID: Final = {"type": "string", "pattern": "^[0-9]+$"}
 _Responses = dict[int | str, dict[str, Any]]
 
 
@@ -73,7 +73,7 @@ def name_operation(route: APIRoute) -> str:
     return first + "".join(map(str.capitalize, others))
 
 
-def description(app: FastAPI, office: Office) -> dict[str, Any]:
+def description(app: FastAPI, office: OfficeParts) -> dict[str, Any]:
     """The calls of the application, for the cases of an office."""
     described = app.openapi()
     components = {**described["components"], "schemas": list_components(office.engine.schema())}

@@ -8,7 +8,8 @@ from typing import Any
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.errors import explain_missing_extra
-from pbj_rules.office.model import Office
+from pbj_rules.office.model import Office, get_parts
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["create_app"]
 
@@ -54,6 +55,7 @@ def _open_desk(office: str | PathLike[str] | Office | Desk) -> Desk:
         return office
     if not isinstance(office, Office):
         return Desk.open(office)
-    if office.folder is not None and office == Office(office.folder, register=office.register):
-        return Desk.open(office.folder, database=office.register)  # so that the page's own edits take effect
-    return Desk(lambda: office, office.now)
+    parts = get_parts(office)
+    if parts.folder is not None and parts == OfficeParts(parts.folder, register=parts.register):
+        return Desk.open(parts.folder, database=parts.register)  # so that the page's own edits take effect
+    return Desk(lambda: parts, parts.now)

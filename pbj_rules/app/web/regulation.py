@@ -16,7 +16,7 @@ from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.tables import Sop
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = ["ROUTES"]
@@ -27,7 +27,7 @@ _WIDTH: Final = 304.0  # millimetres of a chart: the Lampiran's own
 
 def _read(request: Request, _: Asking, hukum: str = "") -> dict[str, Any]:
     """The regulation that is read, with what national law of today says otherwise or, under it, has said."""
-    office: Office = desk_of(request).office()
+    office: OfficeParts = desk_of(request).office()
     engine = office.engine.on(desk_of(request).now().date())
     own = engine.regulation
     laws = office.law_over(own, desk_of(request).now().date())

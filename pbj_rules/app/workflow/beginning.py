@@ -25,6 +25,7 @@ from pbj_rules.engine.regulation.snapshot import RuleSnapshot
 from pbj_rules.errors import DuplicatePackageError, InputError, Problem, collect_problems
 from pbj_rules.importing.starts import parse_start
 from pbj_rules.inputs.places import with_values
+from pbj_rules.office.registers import read_case
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store.package_list.summaries import get_kind
 from pbj_rules.values.parse import parse_value
@@ -41,7 +42,7 @@ def begin_package(session: Session, file: Case | Mapping[str, Any] | str | PathL
     office.profile.require_set_up()
     rules = office.pins.validate_current()
     # A file or a `Case` is read as a program reads it.
-    case = office.engine.read_package(file) if isinstance(file, Mapping) else office.read(file).as_typed()
+    case = office.engine.read_package(file) if isinstance(file, Mapping) else read_case(office, file).as_typed()
     if office.engine.applies_office_law and case.regulasi == office.engine.office_law:
         case = evolve(case, regulasi_bawaan=False)
     with session.open_access(who, "mengisi", write=True, packages=()) as access:

@@ -15,6 +15,7 @@ from pbj_rules.documents.schedule.stages import Tahap
 from pbj_rules.engine.case.model import PlannedDay
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import values_at_places
+from pbj_rules.office.model import Office
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["MOVED_DATES", "list_date_warnings"]
@@ -56,7 +57,7 @@ def _changes_time(old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
 
 
 def _starts_in(package: Package, year: int) -> bool:
-    return package.office.schedule(package.bound.typed).mulai.year == year
+    return Office(package.office).schedule(package.bound.typed).mulai.year == year
 
 
 def _list_days(package: Package) -> _Days:
@@ -88,7 +89,7 @@ def _list_moved_earlier(before: Package, after: Package, old: _Days, new: _Days)
 def _find_first_change(before: Package, after: Package) -> tuple[set[tuple[str, int]], Tahap | None]:
     """Return the visits that precede the first stage whose stated dates differ, and that stage as it was."""
     rows: set[tuple[str, int]] = set()
-    for old, new in zip(*(one.office.schedule(one.bound.typed).tahap for one in (before, after)), strict=False):
+    for old, new in zip(*(Office(one.office).schedule(one.bound.typed).tahap for one in (before, after)), strict=False):
         if (old.baris, old.kunjungan) != (new.baris, new.kunjungan):
             return rows, old
         # A contract that only slides along with the rows before it is not the cause.

@@ -18,7 +18,7 @@ from pbj_rules.engine.analysis.comparing import Comparison, compared, subtract_f
 from pbj_rules.engine.result import Pemeriksaan, Result
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.places import value_at, with_values
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["Impact", "preview_impact", "summarize_outcome"]
 
@@ -151,7 +151,7 @@ class Impact:
         }
 
 
-def preview_impact(package: Package, office: Office, values: Mapping[str, Any] | None = None) -> Impact:
+def preview_impact(package: Package, office: OfficeParts, values: Mapping[str, Any] | None = None) -> Impact:
     """Compare a package with itself under the rules of ``office``, after setting ``values`` such as ``regulasi``.
 
     Pass ``package.office`` to keep its rules, or a `PinnedOffice` to try rules that are not yet written.

@@ -12,7 +12,7 @@ from pbj_rules.engine.regulation.in_force import IN_FORCE
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, parse_shape
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["Laws", "name_law"]
 
@@ -54,7 +54,7 @@ class Laws:
             )
 
 
-def name_law(office: Office, law: str) -> str:
+def name_law(office: OfficeParts, law: str) -> str:
     """Return what staff call a value of ``regulasi``."""
     if law == IN_FORCE:
         return "Hukum yang berlaku pada tanggal paket"

@@ -13,7 +13,7 @@ from attrs import asdict, evolve, field, frozen
 from pbj_rules.app.packages.listing import build_filter, iterate_packages, select_tasks
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.engine.case.model import written_value
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store.package_list.filters import CANCELLED, Filter
 from pbj_rules.store.package_list.tasks import pick_next
 from pbj_rules.store.package_list.totals import Total
@@ -80,7 +80,7 @@ class Overview:
         return export_list(access.office, wanted, today)
 
 
-def export_list(office: Office, wanted: Filter, today: date | None = None) -> bytes:
+def export_list(office: OfficeParts, wanted: Filter, today: date | None = None) -> bytes:
     """Return the matching rows as an Excel file, each with its next task on ``today``."""
     from openpyxl import Workbook
 
@@ -94,7 +94,7 @@ def export_list(office: Office, wanted: Filter, today: date | None = None) -> by
     return buffer.getvalue()
 
 
-def _merge_units(office: Office, totals: Mapping[str, Total]) -> dict[str, Total]:
+def _merge_units(office: OfficeParts, totals: Mapping[str, Total]) -> dict[str, Total]:
     """Add up the spellings of each unit under its name in the profile."""
     merged: dict[str, Total] = {}
     for typed, total in totals.items():
@@ -113,7 +113,7 @@ def name_method(method: str | None) -> str:
     return (method[:2] + method[2:].replace("-", " ")).capitalize() if method else "Belum dipilih"
 
 
-def _list_cells(office: Office, wanted: Filter, today: date) -> Iterator[tuple[Any, ...]]:
+def _list_cells(office: OfficeParts, wanted: Filter, today: date) -> Iterator[tuple[Any, ...]]:
     for one in iterate_packages(office, wanted):
         about = (one.id, one.kode, one.nama, one.tahun, one.perangkat_daerah, one.metode and name_method(one.metode))
         task = pick_next(select_tasks(one, wanted), today)

@@ -17,6 +17,7 @@ from pbj_rules.documents.timeline.statements import EDGES, EDITS, Origin, Statem
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.inputs.shapes import nearest
+from pbj_rules.office.model import Office
 from pbj_rules.values.formatting import tanggal_panjang
 
 __all__ = ["Stages", "list_editable"]
@@ -64,7 +65,7 @@ def list_editable(package: Package, schedule: Schedule) -> dict[tuple[str, int],
 
 def _plan_move(package: Package, name: str, visit: int, days: dict[str, date]) -> dict[str, Any]:
     office = package.office
-    stages = list_editable(package, office.schedule(package.typed))
+    stages = list_editable(package, Office(office).schedule(package.typed))
     if (name, visit) not in stages:
         message = f"tahap `{name}` (kunjungan {visit}) tidak ada dalam jadwal ini"
         remedy = nearest(name, [one for one, _ in stages])
@@ -82,7 +83,7 @@ def _plan_move(package: Package, name: str, visit: int, days: dict[str, date]) -
     values: dict[str, Any] = {place: None for place in typed if not place.startswith(issued)}
     values[EDITS] = list(edits.values()) or None
     if days:
-        moved = office.schedule(with_values(package.file, values))
+        moved = Office(office).schedule(with_values(package.file, values))
         _validate_move(list_editable(package, moved), (name, visit), days)
     return values
 

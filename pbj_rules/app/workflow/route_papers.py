@@ -5,19 +5,19 @@ from __future__ import annotations
 from pbj_rules.app.packages.evaluating import evaluate_case
 from pbj_rules.engine.case.model import Case
 from pbj_rules.inputs.places import with_values
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["add_route_papers", "list_route_papers"]
 
 
-def add_route_papers(office: Office, case: Case) -> Case:
+def add_route_papers(office: OfficeParts, case: Case) -> Case:
     """Return a new case with the drafts of the steps that it has reached, unless it brings its own papers."""
     if case.isian or not (papers := list_route_papers(office, case)):
         return case
     return office.engine.read(with_values(case.to_dict(), {f"isian.{paper}": {} for paper in papers}))
 
 
-def list_route_papers(office: Office, case: Case) -> dict[str, str]:
+def list_route_papers(office: OfficeParts, case: Case) -> dict[str, str]:
     """Return the papers of ``naskah.dalam_alur`` in definisi.yaml that a case has reached, each with its row."""
     templates = office.templates
     if case.paket.get("metode") in templates.fields.methods:  # a national procedure lists them in its own rows

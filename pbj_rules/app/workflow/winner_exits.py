@@ -12,6 +12,7 @@ from pbj_rules.engine.case.exits import get_exit_day, has_exits
 from pbj_rules.engine.case.model import Case
 from pbj_rules.inputs.places import value_at, with_values
 from pbj_rules.office.binding.verdicts import collect_screened
+from pbj_rules.office.case_view import CaseView
 
 
 def update_appointments(before: Package, case: Case) -> Case:
@@ -24,7 +25,7 @@ def update_appointments(before: Package, case: Case) -> Case:
         return case
     last = max(reversed(issued), key=lambda paper: paper.letter.production)
     verdicts = last.values.verdicts if last.values else ()
-    after = before.office.prepare(case, issued=())
+    after = CaseView.of(before.office, case)
     bidders = evolve(after, typed=evolve(case, screened=collect_screened(before.left))).verdicts
     has_left = False
     for verdict, bidder in zip(bidders, case.penyedia, strict=False):

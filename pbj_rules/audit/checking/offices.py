@@ -29,7 +29,7 @@ from pbj_rules.office.checking.own_calculations import (
     list_weekday_formulas,
 )
 from pbj_rules.office.checking.own_templates import list_template_warnings
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import BLOCKS, rules_directory, templates_directory
 
 __all__ = ["check_office", "check_rule_folder"]
@@ -42,7 +42,7 @@ _MISSAVED: Final = re.compile(r"\.ya?ml\.(txt|rtf|docx?|odt)$", re.IGNORECASE)
 _LAW: Final = re.compile(r"^menurut `[^`]+`, ")
 
 
-def check_office(office: Office, laws: Container[str] | None = None) -> Report:
+def check_office(office: OfficeParts, laws: Container[str] | None = None) -> Report:
     """Check an office's rules, templates and profile, with the shipped ones beneath.
 
     With ``laws``, only under those, and only the templates that the office's files touch.
@@ -67,7 +67,7 @@ def check_office(office: Office, laws: Container[str] | None = None) -> Report:
     return report
 
 
-def check_rule_folder(folder: Path, office: Office) -> Report:
+def check_rule_folder(folder: Path, office: OfficeParts) -> Report:
     """Check a regulation or a layer by itself, against the office's papers. Raises RuleError if it cannot be loaded."""
     regulation = load_regulation(folder)
     report = Report()
@@ -84,7 +84,7 @@ def check_rule_folder(folder: Path, office: Office) -> Report:
     return report
 
 
-def _list_rule_folders(office: Office, report: Report) -> rules.Folders:
+def _list_rule_folders(office: OfficeParts, report: Report) -> rules.Folders:
     """Return the folders of each regulation; none, with the problem reported, if not even their ids can be read."""
     try:
         return dict(zip(office.library, office.regulations, strict=True))
@@ -93,7 +93,7 @@ def _list_rule_folders(office: Office, report: Report) -> rules.Folders:
         return {}
 
 
-def _check_rules(office: Office, folders: rules.Folders, report: Report) -> None:
+def _check_rules(office: OfficeParts, folders: rules.Folders, report: Report) -> None:
     """Check the rules under each law, and add what is found to the report.
 
     Dated versions, conflicts with national law and doubts are checked only if no problem was found before them.
@@ -112,7 +112,7 @@ def _check_rules(office: Office, folders: rules.Folders, report: Report) -> None
         report.warnings += rules.list_namesakes(report.regulations)
 
 
-def _check_law(office: Office, name: str, folders: tuple[Path, ...], report: Report) -> None:
+def _check_law(office: OfficeParts, name: str, folders: tuple[Path, ...], report: Report) -> None:
     """Check one regulation, and add it to the report if it can be loaded and run."""
     try:
         regulation = office.library[name]
@@ -123,7 +123,7 @@ def _check_law(office: Office, name: str, folders: tuple[Path, ...], report: Rep
         report.regulations.append(regulation)
 
 
-def _check_unread_files(office: Office, report: Report) -> None:
+def _check_unread_files(office: OfficeParts, report: Report) -> None:
     """Report the files among the office's rules that are not read. One that was meant to apply is a problem."""
     for unread in office.unread_rules:
         if _MISSAVED.search(unread.file or ""):
@@ -132,7 +132,7 @@ def _check_unread_files(office: Office, report: Report) -> None:
             report.warnings.append(str(unread))
 
 
-def _check_papers(office: Office, papers: Collection[str], report: Report, *, has_all_laws: bool) -> None:
+def _check_papers(office: OfficeParts, papers: Collection[str], report: Report, *, has_all_laws: bool) -> None:
     """Check templates and profile, then both against the newest rules, which replace `report.regulations`.
 
     ``papers``: those whose templates are read.
@@ -162,7 +162,7 @@ def _check_papers(office: Office, papers: Collection[str], report: Report, *, ha
         _check_outcomes(office, papers, report)
 
 
-def _check_bare_fields(office: Office) -> list[Problem]:
+def _check_bare_fields(office: OfficeParts) -> list[Problem]:
     """Return the faults of the field files but for their formulas, which may read names that only the rules know."""
     problems: list[Problem] = []
     with collect_problems(problems):
@@ -170,7 +170,7 @@ def _check_bare_fields(office: Office) -> list[Problem]:
     return [problem for problem in problems if not problem.path.startswith("turunan.")]
 
 
-def _check_calculations(office: Office, report: Report) -> None:
+def _check_calculations(office: OfficeParts, report: Report) -> None:
     """Report sources that nobody can type, and formulas that ignore holidays."""
     templates = office.templates
     report.warnings += list_weekday_formulas(templates)
@@ -178,7 +178,7 @@ def _check_calculations(office: Office, report: Report) -> None:
         report.problems += find_unknown_sources(regulation, templates.fields)
 
 
-def _check_chosen_law(office: Office) -> list[str]:
+def _check_chosen_law(office: OfficeParts) -> list[str]:
     """Return a warning if the profile chooses a law that ignores the office's own whole regulation."""
     profile = office.profile
     if office.stands_alone and profile.regulasi == IN_FORCE:
@@ -186,7 +186,7 @@ def _check_chosen_law(office: Office) -> list[str]:
     return []
 
 
-def _check_effects(office: Office, report: Report) -> None:
+def _check_effects(office: OfficeParts, report: Report) -> None:
     """Report what the office's rules change, and warn of unused fields, idle settings and doubtful own templates."""
     laws = [regulation.id for regulation in report.regulations]
     effects = find_rule_effects(office.library, office.profile, laws)
@@ -200,7 +200,7 @@ def _check_effects(office: Office, report: Report) -> None:
         report.warnings += list_template_warnings(office.profile)
 
 
-def _check_outcomes(office: Office, papers: Collection[str], report: Report) -> None:
+def _check_outcomes(office: OfficeParts, papers: Collection[str], report: Report) -> None:
     """Report decision outcomes that no paper records, and outcomes that papers declare but laws or templates lack.
 
     Without an office folder these are problems. For an office they are warnings, and its own decisions need no paper.
@@ -216,7 +216,7 @@ def _check_outcomes(office: Office, papers: Collection[str], report: Report) -> 
         report.warnings += map(str, [*added, *check_premises(regulations, office.templates, papers)])
 
 
-def _excuse_replaced_papers(office: Office, report: Report) -> None:
+def _excuse_replaced_papers(office: OfficeParts, report: Report) -> None:
     """If an office's own paper takes a shipped paper's name, add a warning and drop all problems in shipped files.
 
     Shipped files that read the replaced paper would seem broken. Names of papers made only on request do not count.

@@ -6,21 +6,20 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from pbj_rules.audit.checking.reports import Adjustment
-from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import name_of
-from pbj_rules.documents.lint.linting import check_instead
+from pbj_rules.documents.lint.linting import check_instead, check_templates
 from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.errors import Problem
 from pbj_rules.inputs.shapes import nearest
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.resources import BLOCKS, list_files
 
 __all__ = ["check_word_files", "find_unused_templates", "list_adjustments"]
 
 
-def check_word_files(path: Path, office: Office) -> list[Problem]:
+def check_word_files(path: Path, office: OfficeParts) -> list[Problem]:
     """Check a template, block or folder with the fields and blocks of the office that it belongs to."""
     if office.folder is None or not path.exists():
         return check_templates(path)
@@ -30,7 +29,7 @@ def check_word_files(path: Path, office: Office) -> list[Problem]:
     return check_templates(office.templates if is_in_office else path)
 
 
-def _check_file(path: Path, office: Office) -> list[Problem]:
+def _check_file(path: Path, office: OfficeParts) -> list[Problem]:
     """Check a Word file in place of the office's template or block of that name, or by itself if there is none."""
     templates = office.templates
     name = name_of(path)[0]
@@ -53,7 +52,7 @@ def list_adjustments(places: Iterable[Path]) -> Iterator[Adjustment]:
                 yield Adjustment(file, tuple(map(str, changes)))
 
 
-def find_unused_templates(office: Office, regulations: Sequence[Regulation]) -> Iterator[Problem]:
+def find_unused_templates(office: OfficeParts, regulations: Sequence[Regulation]) -> Iterator[Problem]:
     """Yield a problem for each of the office's templates that no case would ever make a paper of."""
     made = {name for name, paper in office.templates.fields.papers.items() if paper.extra is not None}
     for regulation in (*regulations, *shipped_regulations().values()):  # also those that the check left out

@@ -10,13 +10,13 @@ from typing import Any
 from pbj_rules.engine.regulation.library import Library, in_force
 from pbj_rules.errors import PbjError
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import has_store
 
 __all__ = ["find_used_laws"]
 
 
-def find_used_laws(office: Office, case_files: Iterable[str] = ()) -> set[str] | None:
+def find_used_laws(office: OfficeParts, case_files: Iterable[str] = ()) -> set[str] | None:
     """Return the ids of the laws that an office, its stored packages and these cases are under.
 
     None means all: there is no office, or a package or case could not be read, and so any law may matter.
@@ -37,7 +37,7 @@ def find_used_laws(office: Office, case_files: Iterable[str] = ()) -> set[str] |
     return laws
 
 
-def _list_standing_laws(office: Office) -> set[str]:
+def _list_standing_laws(office: OfficeParts) -> set[str]:
     """Return the laws that a new package may come under."""
     library = office.library
     laws = {next(iter(library))}
@@ -49,7 +49,7 @@ def _list_standing_laws(office: Office) -> set[str]:
     return laws
 
 
-def _pick_stored_packages(office: Office) -> list[Mapping[str, Any]] | None:
+def _pick_stored_packages(office: OfficeParts) -> list[Mapping[str, Any]] | None:
     """Return one package of each kind that the choice of law tells apart; None if the store awaits its migration."""
     if not has_store(office) or not office.store.exists():
         return []

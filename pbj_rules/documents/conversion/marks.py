@@ -82,7 +82,7 @@ class Replacement(str):
         return made
 
 
-def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None], *, join: bool = True) -> Normalised:
+def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None]) -> Normalised:
     """Return the letter as a template. ``replace`` gives each mark's new text, or None. Raises InputError.
 
     ``join``: the pieces of a paper's number make one mark.
@@ -97,7 +97,7 @@ def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None], *
         notes = [part for kind, part in package.related(BODY).values() if kind in ("footnotes", "endnotes")]
         for part in filter(package.parts.__contains__, (*package.pages(), *notes)):
             root = parse(package.parts[part])
-            changes += _replace_in_part(root, words.get(part, ""), labels, replace, join=join)
+            changes += _replace_in_part(root, words.get(part, ""), labels, replace)
             package.parts[part] = write(root)
         changes += _report_graphics(package)
         normalised = normalise_template(pack(package.parts))
@@ -109,7 +109,7 @@ def replace_marks(content: bytes, replace: Callable[[Occurrence], str | None], *
 
 
 def _replace_in_part(
-    root: Element, part: str, labels: _Labels, replace: Callable[[Occurrence], str | None], *, join: bool
+    root: Element, part: str, labels: _Labels, replace: Callable[[Occurrence], str | None]
 ) -> Iterator[Change]:
     fields = dict(_collapse_fields(root))
     if any(one.record for one in fields.values()):
@@ -125,7 +125,7 @@ def _replace_in_part(
             yield Change(
                 place, f"“{foreign}” tampak seperti tanda, tetapi tercetak apa adanya; tulis sebagai [{foreign[1:-1]}]"
             )
-        for start, end, found in _find_marks(nodes, fields, join=join):
+        for start, end, found in _find_marks(nodes, fields):
             lead = (lead + text[done:start])[-_LEAD:]
             labelled = labels.assign(evolve(found, place=place, lead=lead, previous=previous), paragraph)
             edits.append((start, end, replace(labelled)))
@@ -251,7 +251,7 @@ def _read_text(node: Element) -> str:
     return node.text or "" if node.tag == w("t") else "\n" if node.tag == w("br") else " "
 
 
-def _find_marks(nodes: list[Element], fields: dict[Element, Occurrence], *, join: bool) -> Iterator[_Span]:
+def _find_marks(nodes: list[Element], fields: dict[Element, Occurrence]) -> Iterator[_Span]:
     text, masked, spans = "".join(map(_read_text, nodes)), "", []
     for node in nodes:
         piece = _read_text(node)
@@ -259,7 +259,7 @@ def _find_marks(nodes: list[Element], fields: dict[Element, Occurrence], *, join
             spans.append((len(masked), len(masked) + len(piece), fields[node]))
         masked += "\0" * len(piece) if node in fields else piece
     spans = sorted([*spans, *_match_marks(masked)], key=lambda span: span[0])[: _MAX_OCCURRENCES + 1]
-    spans = _join_numbers(text, spans) if join else spans
+    spans = _join_numbers(text, spans)
     # A merge field is shown by its name, not by the old value that Word stored.
     pieces = [
         text[done:start]

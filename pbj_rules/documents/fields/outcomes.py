@@ -8,12 +8,11 @@ from typing import Any, Final, TypeAlias
 from pbj_rules.inputs import Node, shapes
 from pbj_rules.inputs.declarations import Made, key
 from pbj_rules.inputs.shapes import Flag, MapOf, Text, TupleOf
-from pbj_rules.runtime.records import accept_old_pickles, frozen
+from pbj_rules.runtime.records import frozen
 
 __all__ = ["OUTCOMES", "PREMISES", "Outcomes", "Premise", "Premises", "has_outcome"]
 
 
-@accept_old_pickles
 @frozen(kw_only=True)
 class Premise:
     """A value of a decision under which a paper is true.

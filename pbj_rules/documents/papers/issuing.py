@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 from attrs import evolve, frozen
 
@@ -23,12 +23,14 @@ from pbj_rules.errors import InputError, Problem
 
 if TYPE_CHECKING:
     from pbj_rules.documents.fields.payments import Payment
+    from pbj_rules.documents.papers.rendering import Rendered
 
-__all__ = ["Issuing", "Original", "describe_missing_original", "hand_back"]
+__all__ = ["Issuing", "Original", "describe_missing_original", "hand_back", "is_remade"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
 REVERSED: Final = "keputusan-berbalik"
+REMADE: Final = "dibuat-ulang"
 
 
 @frozen
@@ -71,40 +73,33 @@ class Issuing:
         return True
 
     def issued(
-        self,
-        paper: Paper,
-        letter: Letter,
-        number: Any,
-        reasons: Mapping[str, str],
-        values: PrintedValues,
-        payment: Payment | None = None,
-        decisions: Mapping[str, str] | None = None,
-    ) -> Paper:
-        """The paper as it leaves: as it left before, or as it was made now, which is then kept.
-
-        ``number``: a string if the case states it, else the filled pattern. ``decisions``: as for `hand_back`.
-        """
+        self, made: Rendered, letter: Letter, reasons: Mapping[str, str], values: PrintedValues, payment: Payment | None
+    ) -> Rendered:
+        """The paper as it leaves: as it left before, or as it was made now, which is then kept."""
         assert self.source is not None  # else nothing leaves
+        paper, number = made.paper, made.context["nomor"]
+        is_typed = isinstance(number, str)  # else it is the filled pattern
         if (standing := self.before.get(letter.place)) is None:
             printed = "" if OPEN in str(number) else str(number)  # some papers print none
             issued = IssuedPaper(letter, printed, paper.kode, reasons, values=values, payment=payment)
             if self.store is not None:
-                return self._store_new(self.store, paper, issued, typed=isinstance(number, str))
-            if not isinstance(number, str):
+                return self._store_new(self.store, made, issued, typed=is_typed)
+            if not is_typed:
                 paper = _warn_of_repeat(paper, issued, self.source.issued_of(letter.case, letter.package))
             self.source.keep_paper(issued, paper.content)
-            return paper
-        return hand_back(standing, self.source.content_of(standing), paper, decisions)
+            return made.with_paper(paper)
+        decisions = made.production.conclusions.decisions
+        return made.with_paper(hand_back(standing, self.source.content_of(standing), paper, decisions))
 
-    def _store_new(self, store: SeriesSource, paper: Paper, issued: IssuedPaper, *, typed: bool) -> Paper:
+    def _store_new(self, store: SeriesSource, made: Rendered, issued: IssuedPaper, *, typed: bool) -> Rendered:
         """Refuse a number that its series has printed, and question one that another series has."""
-        letter = issued.letter
+        paper, letter = made.paper, issued.letter
         if store.lacks_original(letter, typed=typed):
             # Not stored, so that the original can still be adopted.
             problem = describe_missing_original(letter.paper)
             note = f"Berkas ini ({issued.number}) dibuat ulang dan tidak disimpan sebagai naskah terbit"
-            warning = Peringatan("dibuat-ulang", f"{problem.message}. {note}; {problem.remedy}")
-            return evolve(paper, dibuat_ulang=True).add_warnings(warning)
+            warning = Peringatan(REMADE, f"{problem.message}. {note}; {problem.remedy}")
+            return made.with_paper(paper.add_warnings(warning))
         other, same_series = store.find_repeat(letter, issued.number, typed=typed) or (None, False)
         if other is not None:
             message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
@@ -121,9 +116,14 @@ class Issuing:
                 else f"Itu wajar bila {letter.office} unit lain; bila sama, catat aliasnya dan koreksi naskah ini"
             )
             paper = paper.add_warnings(Peringatan("nomor-ganda", f"{message}. {advice}"))
-        paper = evolve(paper, nomor_diragukan=store.question_number(letter, self.profile, typed=typed))
+        doubt = store.question_number(letter, self.profile, typed=typed)
         store.keep_paper(issued, paper.content, may_repeat=same_series)
-        return paper
+        return evolve(made, number_doubt=doubt).with_paper(paper)
+
+
+def is_remade(paper: Paper) -> bool:
+    """Return whether a paper bears an old register's number, but is not the original and was not stored."""
+    return any(warning.kode == REMADE for warning in paper.peringatan)
 
 
 def _warn_of_repeat(paper: Paper, issued: IssuedPaper, earlier: Iterable[IssuedPaper]) -> Paper:

@@ -33,7 +33,6 @@ from pbj_rules.engine.regulation.known import END
 from pbj_rules.engine.regulation.tables import Row
 from pbj_rules.engine.result import Keputusan, Result
 from pbj_rules.errors import EvaluationError, PbjError
-from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.values.money import Money
 
 __all__ = ["Way", "WhyNot", "why_not"]
@@ -54,7 +53,6 @@ class Way:
     keputusan: Keputusan
 
 
-@accept_old_pickles
 @frozen(repr=False)
 class WhyNot:
     """What a decision is now (None: not made), and the smallest changes that make it what was wanted, nearest first.

@@ -27,7 +27,6 @@ from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.engine.result import Result
 from pbj_rules.errors import PbjError
-from pbj_rules.runtime.records import accept_old_pickles
 
 __all__ = ["Missing", "Needed", "missing"]
 
@@ -36,7 +35,6 @@ _END: Final = "akhir"
 _Place: TypeAlias = Hashable
 
 
-@accept_old_pickles
 @frozen
 class Needed:
     """A fact that is asked for: at which rows (those that read it again included), and from which visit on.

@@ -16,8 +16,6 @@ from pbj_rules.engine.case.timeline import Timeline
 from pbj_rules.engine.language.tree import Source, Symbol
 from pbj_rules.inputs.declarations import key
 from pbj_rules.inputs.shapes import Anything, Day, Flag, Text, TupleOf
-from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
-from pbj_rules.runtime.records import accept_old_pickles
 from pbj_rules.runtime.sharing import copy_nested
 from pbj_rules.values.money import Money
 from pbj_rules.values.numbers import write_decimal
@@ -45,8 +43,6 @@ class PlannedHour(str, PlannedValue):
     __slots__ = ()
 
 
-@accept_old_pickles
-@accept_old_calls("model.init_case")
 @frozen(kw_only=True, slots=False)
 class Case:
     """A validated case file; see `Engine.read`. Amounts are ``int`` or, with sen, ``Decimal``; dates are ``date``.
@@ -85,9 +81,6 @@ class Case:
     screened: tuple[ScreenedBidder, ...] = ()
     turns: tuple[tuple[tuple[str, int], int], ...] = ()
     limits: tuple[tuple[str, Money, str], ...] = field(default=(), eq=False)
-
-    from_file = OldMember("model.from_file")
-    from_mapping = OldMember("model.from_mapping")
 
     def __hash__(self) -> int:
         return hash((self.kasus, self.sop, self.tanggal))  # the parts are no keys; equal cases have these in common

@@ -50,7 +50,6 @@ from pbj_rules.engine.language.tree import (
     Type,
 )
 from pbj_rules.inputs.shapes import LAST_DAY
-from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.runtime.records import frozen
 from pbj_rules.values.numbers import MAX_PLACES, round_decimal
 
@@ -418,7 +417,3 @@ class _RuleParser(Parser[Condition]):
             message = f"`{symbol.name}` berjenis `{symbol.type.kind.value}`"
             raise self.error(message, token, expected=f"jenis `{kind.value}`")
         return symbol
-
-
-if not TYPE_CHECKING:  # type checkers would accept any name
-    __getattr__ = forward_old_names(__name__)

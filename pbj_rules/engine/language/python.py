@@ -11,7 +11,7 @@ import ast
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from pbj_rules.engine.language.tree import (
     And,
@@ -31,7 +31,6 @@ from pbj_rules.engine.language.tree import (
     Symbol,
     Term,
 )
-from pbj_rules.runtime.deprecation import forward_old_names
 from pbj_rules.runtime.rule_caches import cache_with_rules
 
 __all__ = [
@@ -146,7 +145,3 @@ def item_of(of: ast.expr, key: str) -> ast.expr:
 
 
 _WRITER: Final = Writer()
-
-
-if not TYPE_CHECKING:  # type checkers would accept any name
-    __getattr__ = forward_old_names(__name__)

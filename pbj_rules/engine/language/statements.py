@@ -29,7 +29,7 @@ from pbj_rules.engine.language.tree import (
     list_nodes,
     symbols_of,
 )
-from pbj_rules.runtime.records import accept_old_pickles, cached_property, frozen
+from pbj_rules.runtime.records import cached_property, frozen
 
 __all__ = [
     "AddMonths",
@@ -123,7 +123,6 @@ class Extreme:
     type: Type
 
 
-@accept_old_pickles
 @frozen
 class Difference:
     """By how much two numbers differ, whichever is larger.
@@ -163,7 +162,6 @@ class AddMonths:
         return Type(Kind.DAY)
 
 
-@accept_old_pickles
 @frozen
 class Total:
     """The sum of a term over the elements that make a condition true; by ``word``, its least or greatest value.
@@ -179,7 +177,6 @@ class Total:
     readings: tuple[str, ...] = ()
 
 
-@accept_old_pickles
 @frozen
 class Count:
     """How many elements there are, or make a condition true. ``readings``: as for `Difference`."""
@@ -198,7 +195,6 @@ class Some:
     condition: Statement | None
 
 
-@accept_old_pickles
 @frozen
 class HasWords:
     """A text has at least one of these words, or a list of choices one of these choices.

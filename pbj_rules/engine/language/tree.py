@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Final, Generic, TypeAlias
 
 import attrs
 
-from pbj_rules.runtime.records import accept_old_pickles, frozen
+from pbj_rules.runtime.records import frozen
 
 __all__ = [
     "BARE",
@@ -103,9 +103,6 @@ class Type:
     unit: str = attrs.field(default="", eq=False)
 
 
-type.__setattr__(Type, "unit", "")  # for old pickles; `accept_old_pickles` would slow every start
-
-
 def declare_type(kind: Kind, values: tuple[str, ...] = (), unit: str = "") -> Type:
     """Return the type of a name from its `tipe`, `nilai` and `satuan`."""
     if kind not in (Kind.COUNT, Kind.DAYS, Kind.NUMBER):
@@ -147,7 +144,6 @@ class Literal:
     type: Type
 
 
-@accept_old_pickles
 @frozen
 class AddDays:
     """A day plus a number of days, which may be negative; with ``working``, of those on which offices work."""

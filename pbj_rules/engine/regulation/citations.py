@@ -11,7 +11,7 @@ from attrs import evolve, field
 from pbj_rules.engine.regulation.known import ID, NAME, Named
 from pbj_rules.inputs.declarations import Made, Position, beside, key, locate
 from pbj_rules.inputs.shapes import Choice, Day, Place, Text, TupleOf
-from pbj_rules.runtime.records import accept_old_pickles, frozen
+from pbj_rules.runtime.records import frozen
 from pbj_rules.values.formatting import tanggal_panjang
 from pbj_rules.values.number_words import find_numbers
 
@@ -120,7 +120,6 @@ class Ended:
     isi: str = key(WORDS, "mengapa pokok itu berakhir, dengan kata-kata sendiri")
 
 
-@accept_old_pickles
 @frozen(kw_only=True)
 class AmendingAct:
     """The heading of an amendment's file.
@@ -143,7 +142,6 @@ class AmendingAct:
         return self.sejak <= day <= (self.sampai or date.max)
 
 
-@accept_old_pickles
 @frozen
 class Setting:
     """A change to a ``parameter``, a ``tenggat``, a ``pemeriksaan`` or a branch (``aturan``).

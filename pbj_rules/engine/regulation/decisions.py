@@ -29,7 +29,7 @@ from pbj_rules.engine.regulation.ordering import exclude_conditions
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.inputs.declarations import Made, Position, beside, inline, key, locate
 from pbj_rules.inputs.shapes import Choice, Flag, MapOf, Place, TupleOf, nearest
-from pbj_rules.runtime.records import accept_old_pickles, frozen
+from pbj_rules.runtime.records import frozen
 
 if TYPE_CHECKING:
     from pbj_rules.engine.language.statements import Calculation, Expression, Statement
@@ -39,7 +39,6 @@ FIRST: Final = "pertama"
 CASE_FACTS: Final = (Source.ANSWER, Source.PACKAGE, Source.APPLICANT)
 
 
-@accept_old_pickles
 @frozen(eq=False, kw_only=True)
 class Branch:
     """One outcome of a decision: if ``jika`` holds, the decision is ``nilai`` and ``lanjut`` follows.
@@ -166,7 +165,6 @@ class DecisionDay:
     sebelum_diulang: tuple[str, ...] = key(TupleOf(ID), "naskah di antara satu kunjungan dan berikutnya", ())
 
 
-@accept_old_pickles
 @frozen(eq=False, kw_only=True)
 class Decision:
     """A decision of a row; exactly one of its branches holds once its facts are known.

@@ -16,12 +16,10 @@ from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.database_rows import read_rows
 from pbj_rules.inputs.nodes import MAX_PROBLEMS
 from pbj_rules.inputs.shapes import Host, parse_shape
-from pbj_rules.runtime.records import accept_old_pickles
 
 __all__ = ["Blacklist", "read_blacklist"]
 
 
-@accept_old_pickles
 @frozen
 class Blacklist:
     """The entries of a list.

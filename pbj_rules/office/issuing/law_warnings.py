@@ -28,7 +28,7 @@ def warn_unchosen_law(view: CaseView, paper: Production) -> Iterator[Peringatan]
 
 def list_differing(view: CaseView, paper: Production) -> list[Perbedaan]:
     """Return where national law takes a paper's own decisions otherwise, or asks more for them."""
-    differences = {(other.keputusan, other.kunjungan): other for other in view.compared.perbedaan or ()}
+    differences = {(other.keputusan, other.kunjungan): other for other in view.evaluated.perbedaan or ()}
     visits: Counter[str] = Counter()
     found = []
     for decision in view.linked.keputusan if differences else ():

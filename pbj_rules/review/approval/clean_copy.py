@@ -28,7 +28,7 @@ _OWN_LINE: Final = f"{w('pPr')}/{w('spacing')}[@{w('line')}='20']"
 
 
 def clean_copy(draft: bytes) -> bytes:
-    """Return the Word file of a review draft without watermark and comments, as `Office.render` makes it.
+    """Return the Word file of a review draft without watermark and comments, as `PreparedCase.render` makes it.
 
     Raises ValueError for a file that is no review draft, or that a word processor has saved since.
     """

@@ -36,7 +36,6 @@ from pbj_rules.review.approval.parts import commented, first_number
 from pbj_rules.review.approval.placing import TITLE, Anchor, placed
 from pbj_rules.review.approval.provisional_days import describe_provisional
 from pbj_rules.review.approval.statements import Statement, statements_of
-from pbj_rules.runtime.deprecation import OldMember, accept_old_calls
 
 __all__ = [
     "Review",
@@ -47,7 +46,6 @@ __all__ = [
     "list_review_notes",
     "reseal_parts",
     "review_drafts",
-    "review_papers",
     "write_comments",
 ]
 
@@ -56,7 +54,6 @@ _NOTES: Final = "catatan_tinjauan"
 _SUFFIX: Final = "-draf.docx"
 
 
-@accept_old_calls("documents.init_review")
 @frozen(slots=False)
 class Review:
     """A paper under review: the commented ``draft``, its ``statements``, and the ``anchors`` of the comments."""
@@ -66,8 +63,6 @@ class Review:
     statements: tuple[Statement, ...]
     anchors: tuple[Anchor, ...]
 
-    traced = OldMember("documents.review_traced")
-
     def __repr__(self) -> str:
         return f"Review({self.draft.name!r}, {len(self.anchors)} comments)"
 
@@ -75,11 +70,6 @@ class Review:
     def paper(self) -> Paper:
         """The ordinary draft."""
         return self.rendered.paper
-
-
-def review_papers(case: Case, result: Result, profile: Profile, regulation: Regulation) -> tuple[Review, ...]:
-    """The review draft of every paper of a result, in their order. Raises InputError."""
-    return review_drafts(CasePapers.of(case, result, profile), regulation)
 
 
 def review_drafts(papers: CasePapers, regulation: Regulation, only: Sequence[str] | None = None) -> tuple[Review, ...]:

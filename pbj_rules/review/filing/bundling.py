@@ -22,7 +22,6 @@ from pbj_rules.engine.language.tree import Kind
 from pbj_rules.engine.regulation.model import Regulation
 from pbj_rules.engine.result import Result
 from pbj_rules.review.filing.keeping import avoid_original, sealed_page
-from pbj_rules.runtime.deprecation import accept_old_calls
 from pbj_rules.runtime.files import write_files
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -48,7 +47,6 @@ class _Sheet:
     kode: str
 
 
-@accept_old_calls("documents.index_page")
 def index_page(
     case: Case, result: Result, papers: Sequence[Paper], regulation: Regulation, templates: TemplateFolder
 ) -> bytes:

@@ -9,9 +9,9 @@ from typing import Any, Final, Protocol
 
 from attrs import evolve, frozen
 
-from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.engine.analysis.comparing import Comparison, compared
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.explanation.cases import CaseTeller
@@ -33,7 +33,7 @@ class CaseWithPapers(Protocol):
     @property
     def productions(self) -> Sequence[Production]: ...
 
-    def render(self, only: Collection[str], /) -> tuple[Paper, ...]: ...
+    def render_drafts(self, only: Collection[str], /) -> tuple[Rendered, ...]: ...
 
 
 Prepare = Callable[[Engine, Case], CaseWithPapers]
@@ -199,8 +199,8 @@ def _list_reworded(
     if not suspects:
         return ()
     only = {key.id for key in suspects}
-    old_drafts = old_case.render(only)
-    new_drafts = new_case.render(only)
+    old_drafts = [draft.paper for draft in old_case.render_drafts(only)]
+    new_drafts = [draft.paper for draft in new_case.render_drafts(only)]
     pairs = (pair for pair in pair_papers(old_drafts, new_drafts) if (pair.id, pair.number) in suspects)
     return tuple(pair.title for pair in pairs if pair.a and pair.b and pair.a.kode != pair.b.kode)
 

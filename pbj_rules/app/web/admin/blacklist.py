@@ -38,15 +38,12 @@ def show_list(request: Request, _: Asking) -> Response:
 def upload_list(
     request: Request, _: Managing, berkas: UploadFile, tanggal: Text = "", kolom: Text = "", hilang: Text = ""
 ) -> Response:
-    """Import a list and show the account. ``hilang``: how many running sanctions the old list may lose.
-
-    The page always sends it. A program that does not is only warned, in the account.
-    """
+    """Import a list and show the account. ``hilang``: how many running sanctions the old list may lose."""
     desk = desk_of(request)
     office, today = desk.office(), desk.now().date()
     lost = 0
     with Refusal() as refusal:
-        accepted = parse_value("jumlah", hilang)
+        accepted = parse_value("jumlah", hilang) or 0
         day = parse_value("tanggal", tanggal, today=today)
         source = open_source(berkas.file.read(), name=berkas.filename or "", limits=_LIMITS)
         columns = tuple(filter(None, map(str.strip, kolom.split(","))))

@@ -27,8 +27,9 @@ from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.rendering import describe_problem, page, rendered
 from pbj_rules.app.workflow.drafts import explain_kept, find_addable, find_name
 from pbj_rules.app.workflow.progress import papers_by_sop
-from pbj_rules.documents import Paper, to_pdf
 from pbj_rules.documents.forms.form import FormValue
+from pbj_rules.documents.papers.paper import Paper
+from pbj_rules.documents.papers.pdf import to_pdf
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Refusal, reraise_outage
 from pbj_rules.inputs.paper_keys import PaperKey
@@ -91,19 +92,19 @@ def proposed(request: Request, sheet: Shown) -> dict[str, tuple[str, ...]]:
 
 
 @ROUTES.get("/konsep.docx")
-def word(request: Request, sheet: Shown, hari: str = "", bertanggal: str = "", tinjau: str = "") -> Response:
-    """The Word file: the draft, or what left. ``bertanggal``: with its page's day, which 0.9.0 sent as ``hari``.
+def word(request: Request, sheet: Shown, bertanggal: str = "", tinjau: str = "") -> Response:
+    """The Word file: the draft, or what left. ``bertanggal``: with its page's day.
 
     ``tinjau``: a draft comes with comments on why it exists, and on the words that rules decided.
     """
-    paper = _explain_paper(sheet) if tinjau else _date_paper(request, sheet, hari, bertanggal)
+    paper = _explain_paper(sheet) if tinjau else _date_paper(request, sheet, bertanggal)
     return _file(paper.content, paper.name, WORD)
 
 
 @ROUTES.get("/cetakan.pdf")
-def print_view(request: Request, sheet: Shown, hari: str = "", bertanggal: str = "") -> Response:
+def print_view(request: Request, sheet: Shown, bertanggal: str = "") -> Response:
     """The same as it will be printed."""
-    paper = _date_paper(request, sheet, hari, bertanggal)
+    paper = _date_paper(request, sheet, bertanggal)
     try:
         (printed,) = to_pdf([paper], limit=_PATIENCE)
     except InputError as error:  # what helps whoever runs the program does not help whoever looks at a page
@@ -163,7 +164,7 @@ def issue(
     by: By,
     pemeriksaan: SomeTexts = (),
     alasan: SomeTexts = (),
-    usulan: Annotated[str | None, Form()] = None,
+    usulan: Text = "",
     tanggal: SomeTexts = (),
     pasti: SomeTexts = (),
     tanggal_naskah: Text = "",
@@ -183,10 +184,10 @@ def issue(
     return _page(request, Sheet(by.session.package(by.package), by.paper), 422, InputError(refusal.problems), day)
 
 
-def _date_paper(request: Request, sheet: Sheet, day: str, is_dated: str) -> Paper:
-    if not (day or is_dated) or sheet.issued is not None:
+def _date_paper(request: Request, sheet: Sheet, is_dated: str) -> Paper:
+    if not is_dated or sheet.issued is not None:
         return sheet.paper
-    return preview_paper(desk_of(request), sheet, SentDay(day) if day else None).sheets[0].paper
+    return preview_paper(desk_of(request), sheet).sheets[0].paper
 
 
 def _explain_paper(sheet: Sheet) -> Paper:

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Annotated, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from fastapi import APIRouter, Form, HTTPException, Request, Response
+from fastapi import APIRouter, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.editor.inputs import Input, name_choices
 from pbj_rules.app.gallery.scenarios import (
     Scenario,
-    begin_scenario,
     list_playable,
     list_scenarios,
     require_demo,
@@ -29,7 +28,7 @@ from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.engine.regulation.vocabulary import Fact
 from pbj_rules.errors import Refusal
-from pbj_rules.office.model import Office
+from pbj_rules.office.parts import OfficeParts
 
 __all__ = ["ROUTES"]
 
@@ -101,7 +100,7 @@ def _answer(request: Request, scenario: Scenario, sample: str, download: str) ->
     return _show_trial(request, scenario, attempt)
 
 
-def _list_facts(office: Office) -> dict[str, Fact]:
+def _list_facts(office: OfficeParts) -> dict[str, Fact]:
     return {f"fakta.{name}": fact for law in office.templates.regulations for name, fact in law.fakta.items()}
 
 
@@ -169,14 +168,9 @@ def _build_input(scenario: Scenario, place: str, text: str, fact: Fact | None, n
 
 
 @ROUTES.post("/contoh/{skenario}")
-def open_scenario(
-    request: Request, who: Asking, sent: SentForm, skenario: str, jawaban: Annotated[int | None, Form()] = None
-) -> Response:
-    """Store the case of a sample page as a package, and go on there. Without its values, start at its question."""
+def open_scenario(request: Request, who: Asking, sent: SentForm, skenario: str) -> Response:
+    """Store the case of a sample page as a package, and go on there."""
     desk, scenario, fields = desk_of(request), _find(skenario), select_texts(sent)
-    if jawaban is not None or fields.keys().isdisjoint(("contoh", "tanggal", *scenario.masukan)):
-        package = begin_scenario(desk, who.name, scenario, jawaban)
-        return RedirectResponse(f"/paket/{package.id}", 303)
     sample = fields["contoh"] if _has_sample(scenario, fields.get("contoh", "")) else scenario.contoh
     attempt = _try(request, scenario, sample, fields)
     if attempt.trial.case is None:

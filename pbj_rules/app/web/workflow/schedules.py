@@ -15,6 +15,7 @@ from pbj_rules.app.web.rendering import describe_problem, page
 from pbj_rules.app.workflow.rescheduling import list_editable
 from pbj_rules.documents.schedule.wording import days_said, limit_said, other_end_said, shown_stages
 from pbj_rules.errors import InputError, Refusal
+from pbj_rules.office.model import Office
 from pbj_rules.values.parse import parse_value
 
 __all__ = ["MEDIA_TYPES", "ROUTES"]
@@ -92,7 +93,7 @@ def _render(
     refused: dict[tuple[str, int], dict[str, str]] | None = None,
     warnings: tuple[str, ...] = (),
 ) -> Response:
-    planned = package.office.schedule(package.bound.typed)
+    planned = Office(package.office).schedule(package.bound.typed)
     return page(
         request,
         "jadwal.html",

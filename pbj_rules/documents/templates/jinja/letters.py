@@ -37,7 +37,7 @@ from pbj_rules.documents.templates.jinja.operations import (
     read_captured,
 )
 from pbj_rules.documents.templates.jinja.printing import printable
-from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING, template_filters
+from pbj_rules.documents.templates.jinja.sandbox import IS_BLANK, RESPELLING
 from pbj_rules.documents.templates.jinja.sentences import SENTENCE_FILTERS, SentenceWriter
 from pbj_rules.engine.case.parts import MAX_AMOUNT, NIP, NPWP
 from pbj_rules.errors import InputError
@@ -49,7 +49,7 @@ from pbj_rules.values.formatting import angka
 from pbj_rules.values.numbers import parse_number
 from pbj_rules.values.zones import ZONES
 
-__all__ = ["build_letter_environment", "move_to_zone", "template_environment"]
+__all__ = ["build_letter_environment", "move_to_zone"]
 
 _DECIMAL: Final = "_desimal"
 _READ: Final = "_baca"
@@ -76,24 +76,6 @@ _AGGREGATES: Final = ("max", "min", "sum")
 _SELECTING: Final = ("select", "reject", "selectattr", "rejectattr")
 _READING_MEMBERS: Final = (*_AGGREGATES, "join", "sort", "rangkai")
 _Filter = Callable[..., Any]
-
-
-def template_environment(*, sandboxed: bool = False) -> Environment:
-    """Return a Jinja environment for a `DocxTemplate` that you made yourself. `PreparedCase.template` needs none.
-
-    It has the papers' filters, and prints a missing value as a blank. An unknown name raises `jinja2.UndefinedError`.
-    So does a condition on a decision or fact that the case has not come to.
-
-    Args:
-        sandboxed: Run the template in Jinja's sandbox, and treat arithmetic, decimals and blanks as papers do.
-    """
-    if sandboxed:
-        return build_letter_environment(None)
-    jinja = _HostEnvironment(autoescape=True, undefined=StrictUndefined, finalize=_print_for_host)
-    jinja.tests[IS_BLANK] = _is_missing
-    jinja.filters |= template_filters() | {"d": _default_of_known, "default": _default_of_known}
-    jinja.filters |= SENTENCE_FILTERS
-    return jinja
 
 
 def build_letter_environment(zone: str | None, names: Collection[str] = ()) -> Environment:
@@ -153,12 +135,22 @@ class _LetterTemplate(Template):
             return super().render(*arguments, **values)
 
 
-class _HostEnvironment(Environment):
+class _LetterSandbox(SandboxedEnvironment):
+    """A template reaches no private attribute in it, and computes with decimals.
+
+    Every value enters through `_adapt` or `read_value`: as a name, a part of another, or the result of a call.
+    """
+
+    template_class = _LetterTemplate
+    intercepted_binops = frozenset(OPERATORS)
+    own_filters: Mapping[str, _Filter] = {}
     zone: str | None = None
 
     def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
         tree = super()._parse(source, name, filename)
         SentenceWriter().visit(tree)
+        added = {name for name, function in self.filters.items() if function is not self.own_filters.get(name)}
+        _DecimalWriter(added).visit(tree)
         return tree.set_environment(self)  # type: ignore[return-value]
 
     def getattr(self, obj: Any, attribute: str) -> Any:
@@ -168,27 +160,9 @@ class _HostEnvironment(Environment):
         return self._adapt(super().getitem(obj, argument))
 
     def _adapt(self, value: Any) -> Any:
-        return _Untestable(value) if isinstance(value, NotReached) else move_to_zone(value, self.zone)
-
-
-class _LetterSandbox(_HostEnvironment, SandboxedEnvironment):
-    """A template reaches no private attribute in it, and computes with decimals.
-
-    Every value enters through `_adapt` or `read_value`: as a name, a part of another, or the result of a call.
-    """
-
-    template_class = _LetterTemplate
-    intercepted_binops = frozenset(OPERATORS)
-    own_filters: Mapping[str, _Filter] = {}
-
-    def _parse(self, source: str, name: str | None, filename: str | None) -> nodes.Template:
-        tree = super()._parse(source, name, filename)
-        added = {name for name, function in self.filters.items() if function is not self.own_filters.get(name)}
-        _DecimalWriter(added).visit(tree)
-        return tree.set_environment(self)  # type: ignore[return-value]
-
-    def _adapt(self, value: Any) -> Any:
-        return read_value(super()._adapt(value))
+        if isinstance(value, NotReached):
+            return read_value(_Untestable(value))
+        return read_value(move_to_zone(value, self.zone))
 
     def call(self, context: Context, function: Any, /, *arguments: Any, **named: Any) -> Any:
         if not isinstance(function, BuiltinFunctionType):
@@ -358,13 +332,6 @@ def _escape(value: Any) -> Markup:
 
 
 @pass_context
-def _print_for_host(context: Context, value: Any) -> Any:
-    if value is None:
-        value = ABSENT
-    return _escape(value) if context.eval_ctx.autoescape else value
-
-
-@pass_context
 def _print_as_papers_do(context: Context, value: Any) -> Any:
     """Print a decimal with a comma, and refuse a whole record: ``{{p kop }}`` would else vanish without a word."""
     if isinstance(value, Mapping):
@@ -373,7 +340,9 @@ def _print_as_papers_do(context: Context, value: Any) -> Any:
     note_printed(value)
     if isinstance(value, Decimal):
         value = angka(value)
-    return _print_for_host(context, value)
+    if value is None:
+        value = ABSENT
+    return _escape(value) if context.eval_ctx.autoescape else value
 
 
 def _default_of_known(value: Any, *arguments: Any, **named: Any) -> Any:

@@ -1,9 +1,9 @@
 """Lists the doubts about some papers. A finder in `FINDERS` reaches every page, the API, the command and the library.
 
 To add one, write a finder that only reads its `Subject`, and list it in `FINDERS`. Name the papers that the doubt
-concerns: only those get the warning. Choose CONFIRM or EXPLAIN unless the error is certain, as JUSTIFY stops programs
-that passed before. For the trials to test it on every route, add it to ``KINDS`` in tests/app/issuing/test_gate.py, and
-make the cases raise it: in ``changes`` or ``raise_everywhere``, and in the purchase test's ``typed``.
+concerns: only those get the warning. For the trials to test it on every route, add it to ``KINDS`` in
+tests/app/issuing/test_gate.py, and make the cases raise it: in ``changes`` or ``raise_everywhere``, and in the purchase
+test's ``typed``.
 """
 
 from __future__ import annotations

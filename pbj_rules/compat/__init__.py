@@ -1,1 +1,0 @@
-"""Adapters for programs written against earlier releases; each loads on first use."""
