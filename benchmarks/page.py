@@ -19,7 +19,7 @@ import time
 from collections.abc import Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from html import unescape
 from http.client import HTTPConnection
@@ -134,7 +134,7 @@ def _serve_spells(home: Path) -> None:
 def begun(folder: Path) -> Iterator[tuple[str, str]]:
     """Gives everybody a package and an account: the address of their paper, and their key."""
     office = Office.open(folder)
-    desk = Desk.open(folder)
+    desk = Desk(lambda: office, lambda: datetime.now().astimezone())
     for number, (sample, paper) in enumerate(islice(cycle(PAPERS), PEOPLE), 1):
         case = office.engine.read(samples_directory() / "proses-utama" / f"{sample}.yaml")
         package = desk.begin(case.to_dict() | {"kasus": f"{sample} {number}"}, "Staf Contoh")

@@ -6,6 +6,7 @@ from functools import cache
 from pbj_rules import InputError, Office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 from tests.support.perbup_samples import APPROVED_REPORT, read_answers
 
 WHO = "Staf"
@@ -22,7 +23,7 @@ def load_unnumbered(sample):
 def _remove_numbers(sample):
     office = Office.open()
     prepared = office.prepare(samples_directory() / f"{sample}.yaml")
-    file, made = prepared.typed.to_dict(), {one.id for one in prepared.productions}
+    file, made = prepared.typed.to_dict(), {one.id for one in get_view(prepared).productions}
     for paper in made & file["isian"].keys():
         for entries in file["isian"][paper] if isinstance(file["isian"][paper], list) else [file["isian"][paper]]:
             entries.pop("nomor", None)

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.documents import find_soffice
+from pbj_rules.documents.papers.pdf import find_soffice
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.libreoffice import convert

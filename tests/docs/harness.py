@@ -20,6 +20,7 @@ from pbj_rules.cli.commands import parse
 from pbj_rules.cli.main import main
 from pbj_rules.importing.tables.vocabulary import read_alias_file
 from pbj_rules.version import VERSION
+from tests.support.internals import get_view
 
 ROOT = Path(__file__).parents[2]
 PAGES = {
@@ -181,7 +182,7 @@ class PageRunner:
         office.checks(office.engine.regulation).prepare()
         read_alias_file(Path("kantor/impor.yaml"))
         if not office.stands_alone:
-            office.prepare("kasus.yaml").validate()
+            get_view(office.prepare("kasus.yaml")).validate()
 
     @cached_property
     def client(self):

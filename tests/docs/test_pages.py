@@ -23,7 +23,7 @@ from docs.references import (
 )
 from pbj_rules import Engine, Office
 from pbj_rules.cli.commands import _COMMANDS
-from pbj_rules.documents import Profile
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.inputs.declarations import Made
 from tests.docs.harness import PAGES, ROOT, find_blocks
 from tests.support.totals import update_totals

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 from attrs import evolve
 
-from pbj_rules import Office
-from pbj_rules.documents import Paper, Profile
-from pbj_rules.documents.papers.profile import Verification
+from pbj_rules import Office, Paper
+from pbj_rules.documents.papers.profile import Profile, Verification
 from tests.documents.cases import name_papers
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 from tests.support.office_fixtures import profile_as_office  # noqa: F401
 
 Render = Callable[..., tuple[Paper, ...]]
@@ -45,7 +45,7 @@ def render(office: Profile) -> Render:
         if is_cached and key in cached:
             return cached[key]
         prepared = (shipped if by is office else shipped.using(profile=by)).prepare(case)
-        only = name_papers(prepared.productions)
+        only = name_papers(get_view(prepared).productions)
         papers = prepared.issue(only, None) if final else prepared.render(only)
         if is_cached:
             cached[key] = papers

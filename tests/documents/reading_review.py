@@ -13,12 +13,14 @@ from attrs import frozen
 from lxml import etree
 
 from pbj_rules import Case, Engine, Result
-from pbj_rules.documents import Profile, Review, review_papers
+from pbj_rules.documents import review_papers
 from pbj_rules.documents.ooxml.markup import R
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.package import Package
 from pbj_rules.documents.ooxml.packing import BODY
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.clean_copy import paper_under_review
+from pbj_rules.review.approval.reviewing import Review
 from tests.documents.reading_word import W, body_of, parts_of, text_of
 
 _PRINTED = [f"{W}{name}" for name in ("t", "br", "tab", "drawing", "fldChar", "instrText")]

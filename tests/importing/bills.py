@@ -11,7 +11,7 @@ from pbj_rules.importing.targets import target_named
 from pbj_rules.values.quantities import quantity_amount
 
 INPUTS = Path(__file__).parents[1] / "support/imported_tables"
-OFFICE = Office()
+OFFICE = Office.open()
 HPS = "isian.hps.rincian"
 SECTION = "bagian"  # test_sections.py holds it
 HEAD = "No|Uraian|Volume|Satuan|Harga Satuan|Jumlah\n"

@@ -26,7 +26,9 @@ store = Store(address)
 RENDER = """
 import resource
 from pbj_rules import Office
-from pbj_rules.documents import Paper, render_papers, write_papers
+from pbj_rules import Paper
+from pbj_rules.documents import render_papers
+from pbj_rules.documents import write_papers
 from tests.store.letters import unnumbered
 
 engine, office = Office.open().engine, Office.open().profile

@@ -6,11 +6,11 @@ from datetime import date
 import pytest
 
 from pbj_rules import Office
-from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields import loading
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.finals import preflight
 from pbj_rules.documents.lint import block_reading
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.templates import compiled, composing
 from pbj_rules.engine.regulation import layers
 from pbj_rules.runtime import cache

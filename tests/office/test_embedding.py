@@ -131,8 +131,8 @@ def test_a_correction_in_the_file_of_a_stored_package_is_saved_and_issued(desk):
     assert any(one.kode for one in desk.attachments.list_slots(1))
     correction = {"isian.hps.koreksi": {"nomor": number, "sebab": "Salah tulis"}, "isian.hps.tanggal": "2020-07-08"}
     with pytest.raises(InputError, match="berbeda"):
-        desk.office().render(with_values(case, correction | {"paket.lokasi": "Juai"}), only=["hps"], final=True)
-    (paper,) = desk.office().render(with_values(case, correction), only=["hps"], final=True)
+        Office(desk.office()).render(with_values(case, correction | {"paket.lokasi": "Juai"}), only=["hps"], final=True)
+    (paper,) = Office(desk.office()).render(with_values(case, correction), only=["hps"], final=True)
     assert paper.nomor != number
     assert desk.download(1, "hps") == paper.content
     assert desk.package(1).pending == ()

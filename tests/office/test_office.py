@@ -14,9 +14,9 @@ from typing import Any
 
 import pytest
 
-from pbj_rules import InputError, Office
+from pbj_rules import InputError, Office, Paper
 from pbj_rules.cli.main import main
-from pbj_rules.documents import Letter, Paper
+from pbj_rules.documents import Letter
 from pbj_rules.documents.lint import linting
 from pbj_rules.documents.lint.template_reading import ReadTemplate
 from pbj_rules.runtime.resources import samples_directory, templates_directory

@@ -44,7 +44,7 @@ def says(office: Office) -> tuple[str, str]:
 
 def test_files_are_opened_again_only_when_one_differs(offices: Offices, tmp_path: Path, monkeypatch: Any) -> None:
     checks: list[str] = []
-    monkeypatch.setattr(Offices, "_load", lambda self, name: self._opened.setdefault(name, (None, Office()))[1])
+    monkeypatch.setattr(Offices, "_load", lambda self, name: self._opened.setdefault(name, (None, Office.open()))[1])
     monkeypatch.setattr("pbj_rules.office.offices.require_readable", checks.append)
     home = tmp_path / "andai"
     offices["andai"]

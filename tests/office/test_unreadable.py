@@ -12,7 +12,7 @@ from pbj_rules import Desk, Engine, InputError, Office, OfficeError, Offices, Ru
 from pbj_rules.bulk import evaluate_batches
 from pbj_rules.bulk.task import Task, lines, take
 from pbj_rules.cli.main import main
-from pbj_rules.documents import TemplateFolder
+from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.runtime.resources import default_profile
 from tests.support.users import ordinary_user, public_folder
 

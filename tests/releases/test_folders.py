@@ -12,7 +12,7 @@ from docx import Document
 
 from pbj_rules import Engine, InputError, Office
 from pbj_rules.cli.main import main
-from pbj_rules.documents import TemplateFolder
+from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, PERBUP, load_results, unpack

@@ -6,10 +6,13 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Office, RuleError
-from pbj_rules.documents import TemplateFolder, check_templates
+from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.lint.linting import check_templates
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import HERE, unpack
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 
@@ -61,13 +64,17 @@ def test_old_folder_keeps_its_checks(old, law):
 def test_old_folder_names_the_checks_that_it_cannot_serve(old):
     case, office = load_road(), use_templates(Office.open(), old)
     prepared = office.prepare(case)
-    dropped = office.checks(prepared.regulation).dropped
+    dropped = office.checks(get_view(prepared).regulation).dropped
     for result in (prepared.result, office.evaluate(case)):
         (warning,) = (one for one in result.peringatan if "pbj upgrade" in one)
         assert all(name in warning for name in dropped)
-    skipped = {one.id for paper in prepared.productions for one in prepared.find_skipped(f"{paper.id}.{paper.number}")}
+    skipped = {
+        one.id
+        for paper in get_view(prepared).productions
+        for one in prepared.find_skipped(f"{paper.id}.{paper.number}")
+    }
     assert skipped & dropped.keys()
-    assert not Office.open().checks(prepared.regulation).dropped
+    assert not get_parts(Office.open()).checks(get_view(prepared).regulation).dropped
 
 
 def test_old_folder_does_not_hide_a_misspelt_check(old, home):

@@ -89,7 +89,7 @@ class HeldFileTests:
 
     def test_numbers_kept_before_a_file_was_opened_are_said_to_stay(self, hold, tmp_path):
         (file,) = make_files(tmp_path, "a.docx")
-        store = Office(register="nomor.sqlite").store
+        store = Office.open(register="nomor.sqlite").store
         with pytest.raises(InputError, match=r"di Word.*dengan nomor yang sama"), store.numbering() as numbers:
             write_files([(file, b"baru")], when_staged=lambda: (numbers.keep(), hold(file)))
 
@@ -109,7 +109,7 @@ class HeldFileTests:
         assert all(
             f"{paper}: berkas sedang dibuka di program lain. Tutup berkas ini di Word" in said for paper in papers
         )
-        store = Office(register="nomor.sqlite").store
+        store = Office.open(register="nomor.sqlite").store
         assert (store.numbers(), store.issued()) == ((), ())
         for close in closers:
             close()

@@ -64,7 +64,7 @@ def test_a_network_path_is_no_host_in_a_uri(monkeypatch):
 
 def test_a_store_may_have_the_signs_of_a_uri_in_its_name():
     name = "a?mode=ro #%41é.sqlite"
-    Office(register=name).store.create()
+    Office.open(register=name).store.create()
     with closing(sqlite3.connect(sqlite_files.build_uri(name, immutable=True), uri=True)) as database:
         assert database.execute("SELECT count(*) FROM sqlite_master").fetchone()[0]
     assert os.listdir() == [name]

@@ -9,13 +9,15 @@ import pytest
 from syrupy.assertion import SnapshotAssertion
 
 from pbj_rules import Engine, Office
-from pbj_rules.documents import Profile, render_papers
+from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.analysis.expectations import Tried, described, try_cases
 from pbj_rules.engine.result import Result
 from pbj_rules.inputs import read_file
 from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, default_profile, samples_directory
 from tests.documents.cases import SAMPLE_CASES, full_case, name_papers
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 SAMPLES = samples_directory()
@@ -113,7 +115,7 @@ def test_the_complete_samples_fill_every_template_without_a_blank(engine: Engine
     rendered = set()
     for source in (*(SAMPLES / f"{name}.yaml" for name in COMPLETE), *map(full_case, SAMPLE_CASES)):
         case = engine.read(source)
-        only = name_papers(Office.open().prepare(case).productions)
+        only = name_papers(get_view(Office.open().prepare(case)).productions)
         profile = Profile.from_file(default_profile(), SHIPPED)
         papers = render_papers(case, engine.evaluate(case), profile, only=only, final=True)
         assert not [paper.name for paper in papers if paper.kosong]

@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
+from tests.support.internals import get_view
 
 PERBUP = "perbup-balangan-21-2020"
 # A day on which each law was in force, and what it calls the budget holder who names a winner.
@@ -21,7 +22,7 @@ def prepare_sample(name):
 
 
 def list_papers(prepared):
-    return [production.id for production in prepared.productions]
+    return [production.id for production in get_view(prepared).productions]
 
 
 @pytest.mark.parametrize(("kind", "threshold"), [("barang", 10**11), ("konsultansi", 10**10)])

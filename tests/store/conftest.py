@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 from sqlalchemy import LargeBinary, NullPool, create_engine, insert
 
-from pbj_rules import Desk, Engine, Office
-from pbj_rules.documents import NumberSource, Paper, Profile, render_papers
+from pbj_rules import Desk, Engine, Office, Paper
+from pbj_rules.documents import NumberSource, render_papers
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.store import Store
 from tests.office.stores import NOW, SPLIT, read_tables
 from tests.releases.fixtures import unpack

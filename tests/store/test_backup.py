@@ -16,6 +16,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.location import remember_store
+from pbj_rules.office.model import get_parts
 from pbj_rules.store import Store, copying
 from pbj_rules.store.tables import TABLES
 from tests.store.letters import letter, numbers_in, take, unnumbered
@@ -235,11 +236,11 @@ def pin_rules(name):
 
 def test_stray_files_are_harmless():
     write("k/aturan/parameter.yaml", b"parameter: [{id: kuorum_penawaran, nilai: 2}]")
-    version, rules = Office.open("k").version, pin_rules("sebelum")
+    version, rules = get_parts(Office.open("k")).version, pin_rules("sebelum")
     hidden = ("aturan/._parameter.yaml", "isian/._bapp.yaml", "blok/~$kop.docx", "naskah/.sampah/bapp.docx")
     for name in ("surat.docx", "kasus.yaml", "lama.docx/a", "aturan/Thumbs.db", "aturan/parameter.yaml.bak", *hidden):
         write(f"k/{name}", b"\0\xff")
-    assert (Office.open("k").version, pin_rules("sesudah")) == (version, rules)
+    assert (get_parts(Office.open("k")).version, pin_rules("sesudah")) == (version, rules)
     for name in ("naskah/Surat Bupati (1).docx", "blok/kop - Copy.docx"):
         write(f"k/{name}", b"\0\xff")
     assert Office.open("k").render(unnumbered("tender", "paket-1"), only=["bapp"])

@@ -6,8 +6,7 @@ from typing import Any
 
 import pytest
 
-from pbj_rules import Office
-from pbj_rules.documents import Paper
+from pbj_rules import Office, Paper
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.errors import InputError

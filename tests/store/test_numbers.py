@@ -11,8 +11,9 @@ from typing import Any
 import pytest
 from attrs import define, evolve, field
 
-from pbj_rules.documents import Profile, write_papers
+from pbj_rules.documents import write_papers
 from pbj_rules.documents.papers.letters import Letter, Package
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import Store

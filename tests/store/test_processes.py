@@ -10,7 +10,8 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, render_papers, write_papers
+from pbj_rules.documents import render_papers, write_papers
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from pbj_rules.store import Store
 from tests.documents.cases import MADE

@@ -11,6 +11,7 @@ from pbj_rules import Desk, Office, back_up, create_app
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.errors import StoreUnavailableError
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.jobs import MAX_RUNNING
 from pbj_rules.store.copying import count_rows
 from pbj_rules.store.shared.jobs import JobBoard
@@ -77,7 +78,7 @@ def test_commands_refuse_a_copy_that_differs_from_the_start(name, first, folder,
     assert main(["serve", "--kantor", str(other), "--database", address, "--port", "0"]) == 2
     assert "--folder-utama" in capsys.readouterr().err
     first.package(1)
-    Office.open(other, register=address).folder_guard.verify(adopt=True)
+    get_parts(Office.open(other, register=address)).folder_guard.verify(adopt=True)
     with pytest.raises(StoreUnavailableError, match=name):
         first.package(1)
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import cases_in, samples_directory
+from tests.support.internals import get_view
 
 CHOSEN = Path(__file__).with_suffix(".txt")
 SAMPLES = {file.stem: file for file in cases_in(samples_directory())}
@@ -16,7 +17,7 @@ COVERING = sorted(SAMPLES.keys() & {*FILLED, *CHOSEN.read_text(encoding="utf-8")
 
 def list_paper_traits(prepared):
     """Yield each paper, whether it is a repeat, and each outcome that it records."""
-    for paper in prepared.productions:
+    for paper in get_view(prepared).productions:
         declared = prepared.office.templates.fields.papers[paper.id]
         yield "paper", paper.id, paper.number > 1
         for decision in (*declared.decisions, *declared.possible):
@@ -41,7 +42,7 @@ def collect_traits():
     traits = {}
     for name in sorted(SAMPLES.keys() - set(FILLED)):
         prepared = office.prepare(SAMPLES[name])
-        traits[name] = {*list_paper_traits(prepared), *list_result_traits(prepared.evaluated)}
+        traits[name] = {*list_paper_traits(prepared), *list_result_traits(get_view(prepared).evaluated)}
     return traits
 
 

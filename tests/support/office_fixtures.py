@@ -5,8 +5,8 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
-from pbj_rules.documents import Profile
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.runtime.resources import default_profile
 
 

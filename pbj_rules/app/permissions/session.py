@@ -19,6 +19,7 @@ from pbj_rules.app.permissions.loading import load_visible, parse_id, read_histo
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError
 from pbj_rules.office.issuing.stored import require_open
+from pbj_rules.office.model import Office, get_parts
 from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.publishing import finish_publishing
 from pbj_rules.store import Change, Kept
@@ -32,18 +33,18 @@ __all__ = ["Session", "store_recovered"]
 
 @frozen
 class _OfficeSource:
-    """Gives the office after pinning the packages that a release left in its store."""
+    """Gives an office's parts after pinning the packages that a release left in its store."""
 
-    get: Callable[[], OfficeParts]
+    get: Callable[[], Office]
 
     def __call__(self) -> OfficeParts:
-        office = self.get()
+        office = get_parts(self.get())
         with suppress(InputError):  # tried again next time; whatever needs the store or the rules reports it
             office.pins.pin_release_packages()
         return office
 
 
-def _wrap_source(get: Callable[[], OfficeParts]) -> Callable[[], OfficeParts]:
+def _wrap_source(get: Callable[[], Office] | _OfficeSource) -> Callable[[], OfficeParts]:
     return get if isinstance(get, _OfficeSource) else _OfficeSource(get)
 
 

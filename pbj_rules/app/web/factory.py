@@ -58,4 +58,4 @@ def _open_desk(office: str | PathLike[str] | Office | Desk) -> Desk:
     parts = get_parts(office)
     if parts.folder is not None and parts == OfficeParts(parts.folder, register=parts.register):
         return Desk.open(parts.folder, database=parts.register)  # so that the page's own edits take effect
-    return Desk(lambda: parts, parts.now)
+    return Desk(lambda: office, parts.now)

@@ -17,7 +17,7 @@ def test_a_pokjas_award_offers_no_field_of_the_pa(desk, program):
     page = program.get(f"/paket/1/naskah/{AWARD}").raise_for_status().text
     # The list of other fields holds whatever the paper declares, so that any template can be filled in.
     stage = open_form(program, AWARD).page.xpath("//main//*[not(ancestor::*[@id='isian-lain'])]/@name")
-    form = desk.office().prepare(desk.package(1).stored.file).form(AWARD)
+    form = Office(desk.office()).prepare(desk.package(1).stored.file).form(AWARD)
     for name in OF_THE_PA:
         place = f"isian.{AWARD}.{name}"
         assert place not in page

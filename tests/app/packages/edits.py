@@ -3,10 +3,13 @@
 from datetime import date, timedelta
 
 from pbj_rules.inputs.places import value_at, values_at_places
+from tests.support.internals import get_view
 
 
 def list_printed(office, file):
-    proposed = {place: value for draft in office.prepare(file).drafts for place, value in draft.usulan.items()}
+    proposed = {
+        place: value for draft in get_view(office.prepare(file)).drafts for place, value in draft.usulan.items()
+    }
     places = [*values_at_places({**file, "isian": office.engine.read(file).isian})]
     places += (cell for place, value in proposed.items() for cell in values_at_places(value, place))
     return [(place, value) for place, value in places if value not in (None, [], {}, ())]

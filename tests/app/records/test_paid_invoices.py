@@ -247,14 +247,14 @@ def test_a_mistyped_year_does_not_hide_an_invoice_whose_number_has_the_right_one
 )
 def test_a_wrong_year_is_doubted_in_the_text_as_in_the_dates_own_field(desk, paper, entry, sample):
     case, place = load_unnumbered(sample), f"isian.{paper}.{entry}"
-    paid = desk.office().prepare(case).context(paper)["tanggal"]
+    paid = Office(desk.office()).prepare(case).context(paper)["tanggal"]
     wrong = paid.replace(year=paid.year - 1)
     spellings = {
         place: {place: f"F-19 tanggal {wrong:%d/%m/%Y}"},
         f"{place}_tanggal": {place: "F-19", f"{place}_tanggal": wrong},
     }
     for doubted, values in spellings.items():
-        findings = desk.office().check(with_values(case, values))
+        findings = Office(desk.office()).check(with_values(case, values))
         (doubt,) = [finding for finding in findings if doubted in finding.tempat]
         assert (doubt.tingkat, doubt.tempat[0]) == ("periksa", doubted)
         assert str(wrong.year) in doubt.pesan
@@ -372,7 +372,7 @@ def test_funds_for_swakelola_are_compared_by_day_and_amount(desk):
     case = load_unnumbered("swakelola/swakelola-tipe-iii-lengkap")
     receipts = []
     for name, code in (("satu", "71000001"), ("dua", "71000002")):
-        papers = desk.office().render(with_values(case, {"kasus": name, "paket.kode_rup": code}), final=True)
+        papers = Office(desk.office()).render(with_values(case, {"kasus": name, "paket.kode_rup": code}), final=True)
         receipts.append(next(paper for paper in papers if paper.id == "pembayaran-swakelola"))
 
     first, second = receipts

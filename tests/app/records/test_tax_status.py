@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from pbj_rules import Office
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import WHO
@@ -21,7 +22,7 @@ def list_checks(paper):
 @pytest.mark.parametrize(("status", "is_warned"), [("tanpa NPWP", True), ("tarif umum", False)])
 def test_the_library_warns_of_a_contradiction(desk, status, is_warned):
     case = with_values(load_yaml(CONTRADICTING.read_bytes()), {"penyedia[1].status_pph": status})
-    (paper,) = [paper for paper in desk.office().render(case, final=True) if paper.id == "ba-pembayaran"]
+    (paper,) = [paper for paper in Office(desk.office()).render(case, final=True) if paper.id == "ba-pembayaran"]
     assert ("status-pph-bertentangan" in list_checks(paper)) == is_warned
 
 

@@ -263,7 +263,7 @@ def test_failing_migrations_keep_one_backup_of_the_same_data(tmp_path, monkeypat
 
     def start():
         with pytest.raises(InputError):
-            list(migrate_store(Office(office), always_back_up=False))
+            list(migrate_store(Office.open(office), always_back_up=False))
         return {file: file.read_bytes() for file in list_backups(office)}
 
     first = start()

@@ -83,7 +83,7 @@ def test_a_taken_number_names_no_package_that_has_left_the_unit(staffed):
 
 
 def test_a_taken_name_gives_away_no_package(staffed):
-    staffed.office().render(load_purchase(SECRET, "444", UNIT) | {"kasus": "lepas"}, only=["hps"], final=True)
+    Office(staffed.office()).render(load_purchase(SECRET, "444", UNIT) | {"kasus": "lepas"}, only=["hps"], final=True)
     client = connect(staffed, "ppk-lain")
     for name in (SECRET, "lepas"):
         created = client.post("/api/kasus", json=load_purchase("Baru", "555", OTHER_UNIT) | {"kasus": name})

@@ -13,6 +13,7 @@ import pytest
 from attrs import evolve
 from starlette.testclient import TestClient
 
+from pbj_rules import Office
 from pbj_rules.app.workflow.unstored import MAX_ITEMS, MAX_PAPERS, STATE_KEYS
 from pbj_rules.documents.ooxml.seal import qr_picture
 from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
@@ -114,7 +115,7 @@ def test_one_decision_is_that_of_the_library_and_leaves_no_trace(program, desk):
     for whole, values, _ in islice(list_decisions(None), 0, None, 9):
         sent = json.loads(json.dumps(values, default=str))
         answer = program.post(f"/api/evaluasi/keputusan/{whole.id}", json=sent).json()
-        assert answer == desk.office().decide(whole.id, values).to_dict()
+        assert answer == Office(desk.office()).decide(whole.id, values).to_dict()
         assert (answer["nilai"], answer["aturan"], answer["kutipan"]) == (whole.nilai, whole.aturan, whole.kutipan)
     refusal = program.post("/api/evaluasi/keputusan/kuorum-peserta", json={"tanggal": "2027-03-01"})
     assert (refusal.status_code, refusal.json()["kesalahan"][0]["tempat"]) == (422, "fakta.jumlah_peserta")

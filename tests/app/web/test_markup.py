@@ -11,10 +11,10 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.records.legal import review_of, sign
-from pbj_rules.documents import index_page
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places, with_values
+from pbj_rules.review.filing.bundling import index_page
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.support.trials import subset

@@ -2,6 +2,7 @@
 
 import pytest
 
+from pbj_rules import Office
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered
 
 
@@ -13,5 +14,5 @@ def test_a_ready_paper_has_the_warnings_of_its_draft(desk, program, sample):
 
     assert any(ready.values())
     for name, told in ready.items():
-        (draft,) = desk.office().render(stored.file, only=[name])
+        (draft,) = Office(desk.office()).render(stored.file, only=[name])
         assert told == [warning.to_dict() for warning in draft.peringatan if warning.kode != "kosong"], name

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from pbj_rules import InputError
+from pbj_rules import InputError, Office
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.places import value_at, with_values
@@ -41,7 +41,7 @@ def test_a_closed_package_issues_nothing(desk, file, run, tmp_path):
     code, said = run(with_values(file, {PRICE: 520_000_000, "paket.hps": 2_378_400_000}), "hps")
     assert (code != 0, "sudah dibatalkan" in said, (tmp_path / "out").exists()) == (True, True, False)
     with pytest.raises(InputError, match="sudah dibatalkan"):
-        desk.office().render(file, only=["hps"], final=True)
+        Office(desk.office()).render(file, only=["hps"], final=True)
     assert not desk.package(1).left
 
 
@@ -58,7 +58,7 @@ def test_a_file_that_differs_is_refused(desk, file, run, values, place):
     code, said = run(with_values(file, values), "hps")
     assert (code != 0, place in said, "unduh berkasnya lagi" in said) == (True, True, True)
     with pytest.raises(InputError, match="berbeda"):
-        desk.office().render(with_values(file, values), only=["hps"], final=True)
+        Office(desk.office()).render(with_values(file, values), only=["hps"], final=True)
     assert not desk.package(1).left
 
 
@@ -67,7 +67,7 @@ def test_the_command_records_each_issue_and_fixes_its_dates(desk, file, run):
     assert (code, value_at(desk.package(1).stored.file, "isian.hps.tanggal")) == (0, "2020-07-10")
     assert "hps.docx: " in said.partition("nilai usulan")[2]
     assert run(file, f"hps,{NEXT}", "--oleh", "Budi", "--zip")[0] == 0  # the file lacks the fixed date
-    desk.office().render(
+    Office(desk.office()).render(
         desk.package(1).stored.file, only=["dok-persiapan-pengadaan.2", "laporan-reviu-spek-rab"], final=True
     )
     assert list(dict.fromkeys(who for _, who in list_issues(desk))) == ["Sari", "Budi", "program (pustaka Python)"]

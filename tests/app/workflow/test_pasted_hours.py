@@ -12,7 +12,7 @@ from tests.app.packages_in_work import TENDER, WHO
 from tests.app.workflow.cases import STAGES, begin
 from tests.documents.reading_word import whole_text
 
-OFFICE = Office()
+OFFICE = Office.open()
 
 
 def paste(heading, cell, zone="WITA", place=STAGES):

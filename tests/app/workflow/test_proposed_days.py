@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
+from pbj_rules import Office
 from pbj_rules.app.packages.endings import ROUND, load_endings
 from pbj_rules.app.packages.windows import find_package_windows
 from pbj_rules.app.workflow.restart import plan_restart
@@ -106,7 +107,7 @@ def test_a_repeated_evaluation_is_not_overdue_when_it_begins(desk):
 
 def test_no_handover_is_proposed_after_the_typed_last_payment(desk):
     file = json.loads(PAID_EARLY.read_text("utf-8"))
-    prepared = desk.office().prepare(file, issued=())
+    prepared = Office(desk.office()).prepare(file, issued=())
     papers = prepared.case.isian
     payment = date.fromisoformat(file["isian"]["ba-pembayaran"][1]["tanggal"])
 

@@ -14,9 +14,10 @@ from lxml import etree
 from ooxml_integrity import check
 from openxml_audit import OpenXmlValidator  # type: ignore[import-untyped]  # it ships no types
 
+from pbj_rules import Paper
 from pbj_rules.audit.rulebook import RuleBook, rule_book
 from pbj_rules.audit.rulebook.lampiran import Lampiran
-from pbj_rules.documents import Paper, to_pdf
+from pbj_rules.documents import to_pdf
 from pbj_rules.documents.charts.sop_flow import Sign
 from pbj_rules.engine.explanation.departures import Departures
 from pbj_rules.engine.regulation.citations import Basis

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from attrs import evolve
 
-from pbj_rules.documents import Profile
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import Render, paper, text_of_paper

@@ -14,6 +14,7 @@ from pbj_rules import InputError
 from tests.documents.fields.bond_histories import draw_history
 from tests.documents.fields.payments import PAYMENTS, list_findings, prepare, read
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 from tests.support.trials import draw, sizes
 
 FIRST, SECOND, ONLY = "isian.ba-pembayaran[1].", "isian.ba-pembayaran[2].", "isian.ba-pembayaran."
@@ -358,7 +359,7 @@ def draw_contract(rng):
 def read_rows(prepared):
     """Return the amounts of each payment by the labels of their rows, from the Word files."""
     papers = {}
-    for paper in prepared.render(only=sorted({one.id for one in prepared.productions} & {*PAYMENTS})):
+    for paper in prepared.render(only=sorted({one.id for one in get_view(prepared).productions} & {*PAYMENTS})):
         assert not re.search(r"-Rp|Rp-|minus", whole_text(paper.content))
         rows = [
             [cell.text for cell in row.cells]

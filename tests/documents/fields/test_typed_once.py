@@ -9,8 +9,7 @@ from typing import Any, Final
 
 import pytest
 
-from pbj_rules import Case, Office, Result
-from pbj_rules.documents import Paper
+from pbj_rules import Case, Office, Paper, Result
 from pbj_rules.documents.fields.declared import BIDDERS, Entry
 from pbj_rules.inputs import read_file
 from pbj_rules.inputs.places import values_at_places, with_values

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules.documents import Paper, verify_paper
+from pbj_rules import Paper
+from pbj_rules.documents import verify_paper
 from pbj_rules.errors import InputError
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render

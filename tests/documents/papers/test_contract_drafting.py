@@ -12,6 +12,7 @@ from pbj_rules.documents import to_pdf
 from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
 from tests.support.covering_samples import FILLED, SAMPLES
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 AGREEMENTS = {"kontrak", "spk", "surat-pesanan", "kontrak-swakelola", "adendum-kontrak"}
@@ -70,7 +71,7 @@ def texts():
             continue
         case["paket"]["kegiatan"] = ACTIVITY
         prepared = open_office().prepare(case)
-        kinds = {production.id for production in prepared.productions} & {"bast", *AGREEMENTS, *WITH_ACTIVITY}
+        kinds = {production.id for production in get_view(prepared).productions} & {"bast", *AGREEMENTS, *WITH_ACTIVITY}
         if kinds:
             found += [(paper.id, whole_text(paper.content)) for paper in prepared.render(only=sorted(kinds))]
     assert {kind for kind, _ in found} == {"bast", *AGREEMENTS, *WITH_ACTIVITY}

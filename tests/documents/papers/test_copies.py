@@ -13,6 +13,7 @@ from tests.documents.conftest import paper
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.releases.fixtures import unpack
 from tests.support.covering_samples import COVERING, SAMPLES
+from tests.support.internals import get_view
 
 RECIPIENT = "Inspektur Andai"
 
@@ -39,7 +40,7 @@ def test_every_paper_prints_its_recipients_once():
     counts = defaultdict(set)
     for case in cases:
         prepared = office.prepare(case)
-        for made in prepared.render(name_papers(prepared.productions)):
+        for made in prepared.render(name_papers(get_view(prepared).productions)):
             text = whole_text(made.content)
             counts[made.id] |= {text.count(RECIPIENT), text.count("Tembusan:")}
     assert counts.keys() == SHIPPED.files.keys()

@@ -3,6 +3,7 @@
 import pytest
 
 from pbj_rules import Office
+from tests.support.internals import get_view
 
 OFFICE = Office.open()
 
@@ -18,7 +19,7 @@ def prepare(bought, **package):
 
 
 def read_vat(prepared):
-    return prepared.render_drafts(["hps"])[0].context["ppn"]
+    return get_view(prepared).render_drafts(["hps"])[0].context["ppn"]
 
 
 def list_findings(prepared):

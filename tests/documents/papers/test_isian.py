@@ -8,13 +8,14 @@ from typing import Any
 import pytest
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, render_papers
+from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.embedding import name_variables
 from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import productions
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from pbj_rules.inputs import node_from_python, read_text
 from pbj_rules.inputs.shapes import read_shape

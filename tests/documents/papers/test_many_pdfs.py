@@ -5,7 +5,7 @@ from io import BytesIO
 import pytest
 from pypdf import PdfReader
 
-from pbj_rules.documents import Paper
+from pbj_rules import Paper
 from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.documents.papers.pdf import to_pdf
 from tests.documents.writing_word import line, word_parts

@@ -6,6 +6,7 @@ import pytest
 
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import every_text
+from tests.support.internals import get_view
 from tests.support.office_fixtures import example_as_office  # noqa: F401
 from tests.support.yaml_files import load_yaml
 
@@ -39,7 +40,7 @@ def read_paper(office, case, paper):
 )
 def test_contract_and_payment_are_made_without_being_typed(office, kind, day, limit):
     for price, form in ((limit, "spk"), (limit + 1, "kontrak")):
-        papers = [one.id for one in office.prepare(make_case(price, day, jenis=kind)).productions]
+        papers = [one.id for one in get_view(office.prepare(make_case(price, day, jenis=kind))).productions]
         assert CONTRACTS.intersection(papers) == {form}
         assert papers[-3:] == ["bast-pertama" if kind == "konstruksi" else "bast", "penyerahan-ke-pa", "ba-pembayaran"]
 

@@ -13,6 +13,7 @@ from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.sources import Assumption, load_assumptions
 from pbj_rules.inputs.places import strip_indexes, values_at_places
 from tests.support.covering_samples import COVERING, SAMPLES
+from tests.support.internals import get_view
 from tests.support.office_fixtures import example_as_office  # noqa: F401
 from tests.support.trials import subset
 
@@ -52,7 +53,7 @@ MENTIONED_IF_KNOWN = {
 
 
 def render(office, file):
-    return {(one.production.id, one.production.number): one for one in office.prepare(file).drafts}
+    return {(one.production.id, one.production.number): one for one in get_view(office.prepare(file)).drafts}
 
 
 def count_words(draft):
@@ -157,15 +158,15 @@ def test_no_value_of_a_long_package_is_silently_replaced(office, sample):
 )
 def test_a_fallback_is_a_proposal(office, sample, place, paper, words):
     file = office.engine.read(SAMPLES[sample]).to_dict()
-    assert place not in office.prepare(file).render_drafts([paper])[0].usulan
-    assert office.prepare(with_values(file, {place: None})).render_drafts([paper])[0].usulan[place] == words
+    assert place not in get_view(office.prepare(file)).render_drafts([paper])[0].usulan
+    assert get_view(office.prepare(with_values(file, {place: None}))).render_drafts([paper])[0].usulan[place] == words
 
 
 def test_the_standard_special_terms_are_proposals_until_they_are_typed(office):
     file = office.engine.read(SAMPLES["tender-yang-diketik"]).to_dict()
     place = "isian.kontrak.sskk.fasilitas"
-    (standard,) = office.prepare(file).render_drafts(["kontrak"])
-    (typed,) = office.prepare(with_values(file, {place: "Gudang"})).render_drafts(["kontrak"])
+    (standard,) = get_view(office.prepare(file)).render_drafts(["kontrak"])
+    (typed,) = get_view(office.prepare(with_values(file, {place: "Gudang"}))).render_drafts(["kontrak"])
     assert standard.usulan[place] == "tidak ada"
     assert standard.usulan.keys() - typed.usulan.keys() == {place}
 
@@ -179,7 +180,7 @@ def test_an_account_of_which_only_the_holder_is_typed_is_asked_for(office):
 
 
 def test_only_the_prices_that_rank_or_are_printed_are_assumed(office):
-    (letter,) = office.prepare(SAMPLES["tender-yang-diketik"]).render_drafts(["sppbj"])
+    (letter,) = get_view(office.prepare(SAMPLES["tender-yang-diketik"])).render_drafts(["sppbj"])
     assert [one for one in letter.usulan if ".penawaran.harga" in one] == [
         "penyedia[3].penawaran.harga_terkoreksi",
         "penyedia[2].penawaran.harga_negosiasi",
@@ -187,7 +188,7 @@ def test_only_the_prices_that_rank_or_are_printed_are_assumed(office):
 
 
 def test_an_unknown_contract_form_is_a_proposal(office):
-    (letter,) = office.prepare(SAMPLES["tender-yang-diketik"]).render_drafts(["sppbj"])
+    (letter,) = get_view(office.prepare(SAMPLES["tender-yang-diketik"])).render_drafts(["sppbj"])
     assert "“Kontrak”" in letter.usulan["isian.kontrak.bentuk"]
 
 
@@ -222,21 +223,21 @@ def test_the_property_notices_a_lost_sentence(office, monkeypatch):
 def test_a_blank_is_not_also_a_guess(office):
     file = office.engine.read(SAMPLES["kontrak-diputus"]).to_dict()
     place = "isian.kontrak.jaminan[1].jenis"
-    (contract,) = office.prepare(with_values(file, {place: None})).render_drafts(["kontrak"])
+    (contract,) = get_view(office.prepare(with_values(file, {place: None}))).render_drafts(["kontrak"])
     assert place in contract.kosong
     assert place not in contract.usulan
 
 
 def test_a_bid_that_passed_is_not_asked_where_it_failed(office):
     prepared = office.prepare(SAMPLES["pengadaan-lengkap-konsultansi"])
-    (announcement,) = prepared.render_drafts(["pengumuman-hasil-teknis"])
+    (announcement,) = get_view(prepared).render_drafts(["pengumuman-hasil-teknis"])
     assert not [place for place in announcement.usulan if place.endswith(".tahap_gugur")]
 
 
 def test_a_reason_that_only_restates_the_stage_is_a_proposal(office):
     file, place = office.engine.read(SAMPLES["tender-yang-diketik"]).to_dict(), "penyedia[1].penawaran.gugur"
     for reason, is_proposed in (("Tidak lulus evaluasi teknis", True), ("Sasis tidak sesuai", False)):
-        (minutes,) = office.prepare(with_values(file, {place: reason})).render_drafts(["ba-evaluasi"])
+        (minutes,) = get_view(office.prepare(with_values(file, {place: reason}))).render_drafts(["ba-evaluasi"])
         assert (place in minutes.usulan) == is_proposed
 
 
@@ -261,4 +262,4 @@ def test_a_bid_that_failed_at_an_unknown_stage_is_not_announced_as_passed(office
     file = office.engine.read(SAMPLES["pengadaan-lengkap-konsultansi"]).to_dict()
     bid = "penyedia[2].penawaran"
     failed = with_values(file, {f"{bid}.gugur": "Tidak sah", f"{bid}.peringkat": None})
-    assert f"{bid}.tahap_gugur" in office.prepare(failed).render_drafts(["pengumuman-hasil-teknis"])[0].kosong
+    assert f"{bid}.tahap_gugur" in get_view(office.prepare(failed)).render_drafts(["pengumuman-hasil-teknis"])[0].kosong

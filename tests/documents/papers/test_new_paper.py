@@ -8,8 +8,10 @@ from pathlib import Path
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, check_templates, render_papers
+from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.lint.linting import check_templates
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import every_text
 from tests.support.trials import sizes

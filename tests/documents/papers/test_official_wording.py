@@ -16,6 +16,7 @@ from tests.documents.cases import full_case
 from tests.documents.papers.samples import load_input, load_sample, open_office
 from tests.documents.reading_word import whole_text
 from tests.journeys.customised_office.office import read_profile, write_profile
+from tests.support.internals import get_view
 from tests.support.reviewer import Draft
 
 REGENT = {"nama": "Nama Bupati", "nip": "-", "jabatan": "Bupati Balangan"}
@@ -161,7 +162,7 @@ def test_what_the_earlier_warning_lacks_is_no_blank_in_the_next(missing):
 
 def test_a_warning_cites_the_number_that_its_predecessor_gets_in_the_same_batch():
     case, numbers = load_input("gedung-putus"), count(1)
-    names = [paper.key.name for paper in open_office().prepare(case).productions]
+    names = [paper.key.name for paper in get_view(open_office().prepare(case)).productions]
     only = names[: names.index("surat-peringatan.2") + 1]
     papers = open_office().render(case, only=only, final=True, numbers=lambda *_: str(next(numbers)))
     first, second = (paper for paper in papers if paper.id == "surat-peringatan")

@@ -10,7 +10,8 @@ import pytest
 from docx import Document
 from docx.shared import Pt
 
-from pbj_rules.documents import Paper, to_pdf
+from pbj_rules import Paper
+from pbj_rules.documents import to_pdf
 from tests.documents.conftest import Render
 from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text

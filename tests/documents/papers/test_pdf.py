@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules.documents import Paper
+from pbj_rules import Paper
 from pbj_rules.documents.papers.pdf import find_soffice, to_pdf
 from pbj_rules.errors import InputError
 from tests.documents.cases import full_case

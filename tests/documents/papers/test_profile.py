@@ -11,8 +11,8 @@ import pytest
 import yaml
 from attrs import evolve
 
-from pbj_rules.documents import Profile
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import full_case

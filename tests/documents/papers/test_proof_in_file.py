@@ -5,6 +5,7 @@ import pytest
 from pbj_rules import Office, with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import every_text
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -27,7 +28,7 @@ def make_register():
 
 
 def list_names(case):
-    return [production.key.name for production in OFFICE.prepare(case).productions]
+    return [production.key.name for production in get_view(OFFICE.prepare(case)).productions]
 
 
 @pytest.mark.parametrize("report", REPORTS)

@@ -11,6 +11,7 @@ from tests.documents.papers.samples import open_office
 from tests.documents.reading_word import W, body_of, text_of
 from tests.documents.writing_word import line, row, run, table, word_file
 from tests.support.covering_samples import SAMPLES
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 CLOCK = r"(?<![\d.,/])(?:[01]\d|2[0-4])[.:][0-5]\d(?![\d/]|[.,]\d)"
@@ -38,7 +39,7 @@ def test_no_paper_of_any_sample_has_a_slip():
     assert office.profile.zona_waktu == "WITA"
     for name, file in SAMPLES.items():
         prepared = office.prepare(file)
-        for paper in prepared.render(name_papers(prepared.productions)):
+        for paper in prepared.render(name_papers(get_view(prepared).productions)):
             for slip in find_slips(paper.content):
                 slips.setdefault((paper.id, slip), name)
     assert slips == {}

@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.documents.cases import COVERING, full_case
 from tests.documents.reading_word import W, parts_of, whole_text
 from tests.support.covering_samples import SAMPLES
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 POST = "Kepala Bidang Sarana"
@@ -85,7 +86,7 @@ def test_every_template_prints_its_signers_capacities_once():
         for role, post in POSTS.items():
             appoint(case, role, post)
         prepared = office.prepare(case)
-        kinds = {production.id for production in prepared.productions} - walked
+        kinds = {production.id for production in get_view(prepared).productions} - walked
         for paper in prepared.render(sorted(kinds)) if kinds else ():
             text = whole_text(paper.content)
             for role, post in POSTS.items():

@@ -6,8 +6,9 @@ from typing import Any
 
 import pytest
 
-from pbj_rules import Engine
-from pbj_rules.documents import Paper, Profile, render_papers
+from pbj_rules import Engine, Paper
+from pbj_rules.documents import render_papers
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import Store

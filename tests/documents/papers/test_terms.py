@@ -9,6 +9,7 @@ from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.papers.officials import DETAILS, NEW, SAMPLE
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -54,7 +55,7 @@ def test_a_gap_or_overlap_is_a_blank_that_stops_the_final_paper(holders, said):
 def test_every_paper_renders_with_every_post_vacant():
     gone = [{"nama": "Ani Lama", "selesai": "2019-12-31"}]
     prepared = prepare({f"pejabat.{role}": gone for role in ("ppk", "pokja", "pa", "kepala_ukpbj", "pjphp_pphp")})
-    assert not any("Ani Lama" in prepared.form(one.id).html for one in prepared.productions)
+    assert not any("Ani Lama" in prepared.form(one.id).html for one in get_view(prepared).productions)
 
 
 def test_an_undated_paper_waits_for_its_date_only_if_the_holder_changes():

@@ -19,6 +19,7 @@ from tests.documents.papers.tenders import (
     make_tender,
 )
 from tests.documents.reading_word import every_text
+from tests.support.internals import get_view
 
 PROVEN = "telah melaksanakan pembuktian"
 TOO_DEAR = {"harga": 590_000_000, "gugur": "harga di atas HPS", "tahap_gugur": "harga"}
@@ -33,7 +34,7 @@ def make_prequalification(law, firms, **answers):
 
 
 def list_papers(case):
-    return [production.id for production in OFFICE.prepare(case).productions]
+    return [production.id for production in get_view(OFFICE.prepare(case)).productions]
 
 
 def draft(case, paper):

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from pbj_rules.documents import Paper, write_papers
+from pbj_rules import Paper
+from pbj_rules.documents import write_papers
 from pbj_rules.errors import InputError
 
 PAPERS = (

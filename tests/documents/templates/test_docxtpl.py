@@ -14,12 +14,13 @@ from hypothesis import strategies as st
 from lxml import etree
 
 from pbj_rules import Engine, Office
-from pbj_rules.documents import Profile, template_environment
+from pbj_rules.documents import template_environment
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.pictures import with_emblem
 from pbj_rules.documents.papers.graph import ValueGraph
 from pbj_rules.documents.papers.production import productions
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, compile_template
 from pbj_rules.documents.templates.composing import dressed_template
 from pbj_rules.documents.templates.look import Look

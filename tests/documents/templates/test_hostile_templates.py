@@ -16,8 +16,9 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.cli.main import main
-from pbj_rules.documents import Profile, check_templates
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.ooxml.packing import Record, deflated, joined, pack
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.runtime.resources import BLOCKS
@@ -362,7 +363,7 @@ import json, resource, sys
 from datetime import date
 from pathlib import Path
 resource.setrlimit(resource.RLIMIT_AS, (1 << 30, 1 << 30))
-from pbj_rules.documents import check_templates
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 path, fault = Path(sys.argv[1]), ""

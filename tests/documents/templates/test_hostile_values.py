@@ -13,7 +13,8 @@ from hypothesis import strategies as st
 from lxml import etree
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, render_papers
+from pbj_rules.documents import render_papers
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.errors import InputError

@@ -21,6 +21,7 @@ from pbj_rules.runtime.resources import samples_directory, templates_directory
 from pbj_rules.store.events import Actor
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 from tests.support.trials import subset
 from tests.support.yaml_files import load_yaml
 
@@ -168,7 +169,7 @@ def test_an_own_field_hides_the_package(folder):
 
 def test_comments_follow_a_derived_value_to_its_decision(folder):
     prepared = prepare_memo(folder, MEMO, "Oleh {{ sebutan }}{% if oleh_pokja %} sendiri{% endif %}.")
-    (review,) = review_drafts(prepared.papers, prepared.regulation, ["memo"])
+    (review,) = review_drafts(get_view(prepared).papers, get_view(prepared).regulation, ["memo"])
     assert [anchor.words for anchor in review.anchors] == ["Memo", "Pokja", "sendiri"]
     cited = [statement.isi for statement in review.statements if "penetap-pemenang = pokja" in statement.sumber]
     assert sorted(cited) == ["Pokja", "sendiri"]

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from lxml import etree
 
-from pbj_rules.documents import check_templates
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
 from pbj_rules.errors import Problem

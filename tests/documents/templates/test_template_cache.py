@@ -1,6 +1,6 @@
 """Cached template checks give what a fresh check gives."""
 
-from pbj_rules.documents import check_templates
+from pbj_rules.documents.lint.linting import check_templates
 from tests.documents.writing_word import line, word_file
 
 

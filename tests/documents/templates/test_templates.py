@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError

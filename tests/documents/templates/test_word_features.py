@@ -8,7 +8,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.app.admin.templates import put_back, take_in, templates_of
-from pbj_rules.documents import check_templates
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.ooxml.markup import parse, w
 from pbj_rules.documents.ooxml.package import TYPES
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack

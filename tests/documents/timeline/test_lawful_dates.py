@@ -10,6 +10,7 @@ import pytest
 from pbj_rules import with_values
 from pbj_rules.inputs.places import value_at
 from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, load
+from tests.support.internals import get_view
 
 CASES = [SPSE_TENDER, "spse-selection", "early-delivery"]
 SEEDS = range(1, 13)
@@ -85,9 +86,9 @@ def test_the_schedule_agrees_with_the_papers(name, seed):
     case = keep_some_dates(name, Random(f"{name}/{seed}"))
     prepared, schedule = OFFICE.prepare(case), OFFICE.schedule(case)
     outside, compared = [], 0
-    for paper in prepared.evaluated.dokumen:
-        moment = prepared.regulation.hari_naskah.get(f"{paper.id}.tanggal")  # some are dated by a later row
-        rows = [name for name in moment.names if name in prepared.evaluated.jalur] if moment else []
+    for paper in get_view(prepared).evaluated.dokumen:
+        moment = get_view(prepared).regulation.hari_naskah.get(f"{paper.id}.tanggal")  # some are dated by a later row
+        rows = [name for name in moment.names if name in get_view(prepared).evaluated.jalur] if moment else []
         entries, row = prepared.case.isian.get(paper.id), schedule[rows[0] if rows else paper.baris]
         if paper.templat and not paper.salinan_dari and isinstance(entries, dict) and entries.get("tanggal"):
             compared += 1

@@ -11,8 +11,9 @@ import pytest
 
 from pbj_rules import Engine
 from pbj_rules.cli.main import main
-from pbj_rules.documents import Profile, render_papers
+from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.analysis.comparing import compare
 from pbj_rules.engine.analysis.conflicts import conflicts
 from pbj_rules.engine.regulation.quotes import normal_text

@@ -17,6 +17,7 @@ from pbj_rules.engine.explanation.dated_amendments import list_amendments
 from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_directory
 from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 LAWS = [DEFAULT_REGULATION, "berlaku"]
@@ -73,7 +74,7 @@ def test_a_setting_cites_its_own_basis(dated, law):
     decided = [one for one in prepared.result.keputusan if one.parameter]
     assert [one.sumber.pasal for one in decided] == [BASIS, BASIS]
     for decision in decided:
-        told = str(CaseTeller(prepared.regulation).decision(decision))
+        told = str(CaseTeller(get_view(prepared).regulation).decision(decision))
         assert BASIS in told
         assert "Pasal 51" not in told
         assert "tidak ada peserta" not in told

@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from pbj_rules import InputError, Office
 from pbj_rules.engine.regulation.calendar import national_calendar
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import default_profile
 
 CALENDAR = national_calendar()
@@ -59,11 +60,11 @@ def test_an_office_adds_its_own_days_off_and_works_when_a_leave_is_revoked(tmp_p
     own = "kalender: {libur: {2026-04-15: Hari Jadi Kabupaten}, masuk: [2026-12-24, 2026-04-18]}\n"
     profile = tmp_path / "profil.yaml"
     profile.write_text(default_profile().read_text(encoding="utf-8").replace("logo:", "# logo:") + own, "utf-8")
-    calendar = Office.open(tmp_path).calendar
+    calendar = get_parts(Office.open(tmp_path)).calendar
     assert calendar.closed(date(2026, 4, 15)) == "Hari Jadi Kabupaten"
     assert not calendar.closed(date(2026, 12, 24))
     assert not calendar.closed(date(2026, 4, 18)), "a Saturday on which it works"
     assert calendar.closed(date(2026, 12, 25)) == "Hari Raya Natal"
     profile.write_text(profile.read_text(encoding="utf-8").replace("2026-04-15:", "2026-04-31:"), "utf-8")
     with pytest.raises(InputError, match="2026-04-31"):
-        _ = Office.open(tmp_path).calendar
+        _ = get_parts(Office.open(tmp_path)).calendar

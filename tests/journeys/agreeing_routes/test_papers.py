@@ -35,6 +35,7 @@ from tests.office.hosting.cases import (
     list_codes,
     prepare_hosted,
 )
+from tests.support.internals import get_view
 from tests.support.trials import sizes
 
 TYPED = samples_directory() / "proses-utama/tender-yang-diketik.yaml"
@@ -85,13 +86,13 @@ def test_the_called_papers_are_those_that_finished_samples_link(step):
     wrong, seen = [], set()
     for file in files[::step]:
         prepared = EXAMPLE.prepare(file)
-        result = prepared.link_papers(prepared.evaluated)
+        result = get_view(prepared).link_papers(get_view(prepared).evaluated)
         for name in () if result.menunggu else DECISIONS & {decision.id for decision in result.keputusan}:
             decision = result.get_decision(name)
             fields, templates = EXAMPLE.templates.fields, EXAMPLE.engine.templates
-            called = set(list_called_papers(decision, prepared.regulation, fields, templates))
+            called = set(list_called_papers(decision, get_view(prepared).regulation, fields, templates))
             linked = {paper.partition(".")[0] for paper in decision.naskah}
-            triggered = {paper.id for paper in prepared.productions if name in paper.causes} & linked
+            triggered = {paper.id for paper in get_view(prepared).productions if name in paper.causes} & linked
             later = {taken.id: taken.nilai for taken in result.keputusan if taken.id != name}
             skipped = {paper for paper in called if has_outcome(later, fields.papers[paper].skipped_after)}
             if not triggered <= called <= linked | skipped:

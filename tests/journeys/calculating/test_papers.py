@@ -3,7 +3,7 @@
 import pytest
 
 from pbj_rules import Desk, InputError, Office
-from pbj_rules.documents import check_templates
+from pbj_rules.documents.lint.linting import check_templates
 from tests.documents.reading_word import whole_text
 from tests.journeys.calculating.offices import (
     BILL,

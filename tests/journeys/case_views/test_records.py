@@ -7,7 +7,7 @@ from itertools import count
 import pytest
 
 from pbj_rules import with_values
-from pbj_rules.documents import IssuedPaper
+from pbj_rules.documents.papers.letters import IssuedPaper
 from tests.journeys.case_views.hosts import (
     AWARD,
     CHEAPER,

@@ -49,7 +49,7 @@ def test_a_number_outside_the_pattern_is_refused_in_its_book_too(folder):
 
 def test_the_page_tells_of_the_repeat_before_it_refuses(folder):
     desk = open_desk(folder, "2026-12-02")
-    desk.office().render(load_case("first"), final=True)
+    Office(desk.office()).render(load_case("first"), final=True)
     package = desk.begin(load_case("typed-number"), WHO)
     assert "dalam deret yang sama" in open_client(desk).get(f"/paket/{package.id}/naskah/nota-pesanan").text
     with pytest.raises(InputError, match="sudah diberikan kepada naskah lain"):
@@ -86,7 +86,7 @@ def test_the_page_has_one_true_line_for_each_book(folder, capsys):
     client = open_client(desk)
     desk.continue_series(148, WHO)
     assert list_books(client) == ["Deret yang belum dipakai, 2026: mulai dari 148"]
-    desk.office().render(load_case("first"), final=True)
+    Office(desk.office()).render(load_case("first"), final=True)
     book = "Naskah bernomor 000.3/…/DISDIK/2026, 2026: berikutnya 151 (terakhir 150)"
     assert list_books(client) == ["Deret yang belum dipakai, 2026: mulai dari 148", book]
     assert main(["register", "--kantor", str(folder), "--deret"]) == 0
@@ -102,7 +102,7 @@ def test_a_start_that_the_only_book_has_passed_is_not_listed(folder):
     desk = open_desk(folder, "2026-12-02")
     desk.continue_series(148, WHO)
     assert list_books(open_client(desk)) == ["Naskah bernomor …/PBJ, semua tahun: berikutnya 148"]
-    desk.office().render(load_case("first"), final=True)
+    Office(desk.office()).render(load_case("first"), final=True)
     assert list_books(open_client(desk)) == ["Naskah bernomor …/PBJ, semua tahun: berikutnya 151 (terakhir 150)"]
 
 
@@ -120,7 +120,7 @@ def test_the_next_number_passes_over_one_that_is_printed(folder):
 @pytest.mark.parametrize("paper", ["hps", None])
 def test_a_book_that_is_named_cannot_be_turned_back(folder, paper):
     desk = open_desk(folder, "2026-12-02")
-    desk.office().render(load_case("first"), final=True)
+    Office(desk.office()).render(load_case("first"), final=True)
     with pytest.raises(InputError, match="sudah sampai nomor 3"):
         desk.continue_series(2, WHO, unit=UNIT, paper=paper)
 

@@ -7,8 +7,8 @@ import pytest
 
 from pbj_rules import Office, RuleError, with_values
 from pbj_rules.cli.main import main
-from pbj_rules.documents import check_templates
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.office.checking.idle_settings import list_uncounted_patterns
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.forms import load_sample

@@ -11,6 +11,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.values.formatting import rupiah
 from tests.app.web.forms import load_sample
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 SPK, TENDER = "pengadaan-langsung/spk-lengkap-barang", "proses-utama/tender-yang-diketik"
@@ -55,7 +56,7 @@ def return_estimate(name):
 
 
 def read_totals(prepared):
-    return [rupiah(draft.context["jumlah_seluruhnya"]) for draft in prepared.render_drafts(["hps"])]
+    return [rupiah(draft.context["jumlah_seluruhnya"]) for draft in get_view(prepared).render_drafts(["hps"])]
 
 
 @pytest.mark.parametrize("name", subset([TENDER, SPK], slice(1)))

@@ -86,7 +86,7 @@ def test_a_result_prints_in_a_few_lines():
 def test_an_office_is_also_made_by_its_class(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     write_office(tmp_path / "kantor")
-    assert Office("kantor") == Office.open("kantor")
-    assert Office("kantor").prepare(TENDER).result.keputusan
+    assert Office.open("kantor") == Office.open("kantor")
+    assert Office.open("kantor").prepare(TENDER).result.keputusan
     with pytest.raises(OfficeError):
         Office("tidak-ada").prepare(TENDER)

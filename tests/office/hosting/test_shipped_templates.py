@@ -22,6 +22,7 @@ from tests.office.hosting.cases import (
     save,
 )
 from tests.support.covering_samples import COVERING, FILLED, SAMPLES
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 # Unicode's noncharacters, our own instructions and ids, and Jinja's tags.
@@ -66,7 +67,7 @@ def choose_samples():
     """Return a sample for each template, a filled one where there is one."""
     chosen = {}
     for sample in dict.fromkeys([*FILLED, *COVERING]):
-        for paper in EXAMPLE.prepare(SAMPLES[sample]).productions:
+        for paper in get_view(EXAMPLE.prepare(SAMPLES[sample])).productions:
             chosen.setdefault(paper.id, sample)
     return chosen
 
@@ -85,7 +86,7 @@ def test_every_template_gives_the_text_of_its_draft(paper, tmp_path):
 @pytest.mark.parametrize("sample", subset(COVERING, ["spk-konstruksi-2022"]))
 def test_every_paper_of_a_sample_gives_the_text_of_its_draft(sample):
     prepared = EXAMPLE.prepare(SAMPLES[sample])
-    for paper in prepared.productions:
+    for paper in get_view(prepared).productions:
         compare_with_draft(prepared, f"{paper.id}.{paper.number}")
 
 

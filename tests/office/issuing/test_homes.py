@@ -18,6 +18,7 @@ from tests.docs.harness import ROOT
 from tests.documents.reading_word import parts_of, whole_text
 from tests.office.issuing.cases import find_doubts
 from tests.support.covering_samples import FILLED, SAMPLES
+from tests.support.internals import get_view
 from tests.support.trials import subset
 from tests.support.yaml_files import load_yaml
 
@@ -129,10 +130,12 @@ def test_a_finding_is_at_home_on_drafts_forms_and_review_drafts(check):
     assert told <= carriers
     assert not spared & carriers
 
-    made = {paper.id for paper in prepared.productions}
+    made = {paper.id for paper in get_view(prepared).productions}
     for paper in (min(told), min(spared & made)):
         assert any(finding.id == check for finding in prepared.form(paper).findings) == (paper in told)
-        (review, *_) = review_drafts(evolve(prepared.papers, result=prepared.result), prepared.regulation, [paper])
+        (review, *_) = review_drafts(
+            evolve(get_view(prepared).papers, result=prepared.result), get_view(prepared).regulation, [paper]
+        )
         assert any(message in read_comments(review) for message in messages) == (paper in told)
 
 

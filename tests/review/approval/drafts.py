@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, ReviewSheet, review_sheet
+from pbj_rules.documents import review_sheet
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.review.approval.cover_sheet import ReviewSheet
 from tests.documents.cases import COVERING, every_case
 from tests.documents.reading_review import reviewed
 

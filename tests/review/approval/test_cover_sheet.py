@@ -16,11 +16,12 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile, read_sheet
+from pbj_rules.documents import read_sheet
 from pbj_rules.documents.fields.names import PROGRAM
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.seal import short_code
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.review.approval import cover_sheet
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
@@ -226,7 +227,8 @@ SEALED = """
 import sys
 from pathlib import Path
 from pbj_rules import Office
-from pbj_rules.documents import review_papers, review_sheet
+from pbj_rules.documents import review_papers
+from pbj_rules.documents import review_sheet
 from tests.documents.cases import full_case
 engine, office = Office.open().engine, Office.open().profile
 case = engine.read(full_case("tender"))

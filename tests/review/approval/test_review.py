@@ -12,12 +12,14 @@ import pytest
 from lxml import etree
 
 from pbj_rules import Engine, Result
-from pbj_rules.documents import Profile, Review, review_papers
+from pbj_rules.documents import review_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.engine.evaluation.decision_days import collect_dated_decisions
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.review.approval.explaining import Explainer
+from pbj_rules.review.approval.reviewing import Review
 from tests.documents.cases import TYPICAL, every_case, full_case
 from tests.documents.checks.law_cases import load_case
 from tests.documents.conftest import Render, bearing_qr

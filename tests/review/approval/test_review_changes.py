@@ -11,10 +11,13 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import CaseReference, Profile, ReviewSheet, review_sheet
+from pbj_rules.documents import review_sheet
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.basis import Change
+from pbj_rules.review.approval.cover_sheet import ReviewSheet
+from pbj_rules.review.verification.by_case import CaseReference
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
 from tests.documents.reading_review import reviewed

@@ -11,9 +11,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from pbj_rules import Engine
-from pbj_rules.documents import Profile
 from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.documents.papers.profile import Profile
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.reading_review import comments_of, printed, review_of, reviewed
 from tests.documents.reading_word import highlighted, whole_text

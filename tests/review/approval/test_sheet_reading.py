@@ -15,11 +15,14 @@ import docx
 import pytest
 
 from pbj_rules import Engine
-from pbj_rules.documents import CaseReference, Profile, ReviewSheet, read_sheet, verify_paper
+from pbj_rules.documents import read_sheet, verify_paper
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.documents.ooxml.seal import short_code
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
+from pbj_rules.review.approval.cover_sheet import ReviewSheet
+from pbj_rules.review.verification.by_case import CaseReference
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import parts_of

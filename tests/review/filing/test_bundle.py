@@ -13,9 +13,10 @@ from urllib.parse import unquote
 import pytest
 from attrs import evolve
 
-from pbj_rules import Engine
-from pbj_rules.documents import Paper, Profile, render_papers
+from pbj_rules import Engine, Paper
+from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.result import Result
 from pbj_rules.review.filing.bundling import bundle, index_page

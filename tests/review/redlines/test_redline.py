@@ -16,10 +16,11 @@ from attrs import evolve
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from pbj_rules import Engine
-from pbj_rules.documents import Paper, Profile, redline, render_papers
+from pbj_rules import Engine, Paper
+from pbj_rules.documents import redline, render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack
+from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError, PbjError
 from pbj_rules.review.redlines.pairing import pair_papers
 from pbj_rules.review.redlines.redlining import blank, same_pages

@@ -9,7 +9,8 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
-from pbj_rules.documents import Paper, differences, pair_papers, to_pdf
+from pbj_rules import Paper
+from pbj_rules.documents import differences, pair_papers, to_pdf
 from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.errors import InputError, PbjError
 from tests.documents.cases import full_case

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from attrs import evolve
 
-from pbj_rules import Engine
-from pbj_rules.documents import CaseReference, Paper, Profile, render_papers, verify_paper
+from pbj_rules import Engine, Paper
+from pbj_rules.documents import render_papers, verify_paper
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.seal import (  # fmt: skip
@@ -25,6 +25,8 @@ from pbj_rules.documents.ooxml.seal import (  # fmt: skip
     short_code,
 )
 from pbj_rules.documents.ooxml.shown_words import words_of
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.review.verification.by_case import CaseReference
 from pbj_rules.runtime.resources import templates_directory
 from pbj_rules.store import Store
 from tests.documents.cases import full_case, minimal_case

@@ -10,9 +10,11 @@ from collections.abc import Callable
 import docx
 import pytest
 
-from pbj_rules import Engine
-from pbj_rules.documents import CaseReference, Paper, Profile, verify_paper
+from pbj_rules import Engine, Paper
+from pbj_rules.documents import verify_paper
 from pbj_rules.documents.ooxml.seal import CODE_MARK, QR_PICTURE, SEAL_PART, qr_picture, swapped
+from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.review.verification.by_case import CaseReference
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of

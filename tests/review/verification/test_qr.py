@@ -9,9 +9,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from pbj_rules.documents import Paper, Profile
+from pbj_rules import Paper
 from pbj_rules.documents.ooxml.pictures import same_picture
 from pbj_rules.documents.ooxml.seal import QR_PICTURE, SEAL_PART, qr_picture, read_seal
+from pbj_rules.documents.papers.profile import Profile
 from tests.documents.cases import full_case
 from tests.documents.conftest import Render, bearing_qr
 from tests.documents.reading_word import parts_of

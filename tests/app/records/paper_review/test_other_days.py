@@ -162,7 +162,7 @@ def test_a_sheet_holds_beside_the_saved_data_of_a_package_that_a_program_issued(
     data.write_text(dump_yaml(approved.desk.package(1).stored.file), encoding="utf-8")
     for sheet in (same_path / f"{paper}.docx", same_path / "paket.docx"):
         assert main(["review", str(data), "--verify", str(sheet), "--kantor", str(same_path / "kantor")]) == 0
-        assert approved.desk.office().prepare(data).verify(sheet).putusan in ("asli", "tulisan-sama")
+        assert Office(approved.desk.office()).prepare(data).verify(sheet).putusan in ("asli", "tulisan-sama")
     assert approved.ask_everywhere(paper) == set()
 
 
@@ -176,7 +176,7 @@ def test_a_template_that_is_edited_after_issue_voids_nothing_of_that_paper(same_
 
 def test_the_reviewer_is_told_which_days_are_provisional(desk, client):
     desk.begin(GENSET, "Staf")
-    context = desk.office().prepare(GENSET).context("kontrak")
+    context = Office(desk.office()).prepare(GENSET).context("kontrak")
     signing, end = map(tanggal_panjang, (context["tanggal"], context["kontrak"]["selesai"]))
     (review,) = desk.package(1).reference.select(["kontrak"]).reviews
     places = (

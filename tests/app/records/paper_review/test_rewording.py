@@ -3,7 +3,7 @@
 import pytest
 from lxml import html
 
-from pbj_rules import Desk
+from pbj_rules import Desk, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import clean_copy
@@ -59,7 +59,7 @@ def test_every_route_prints_it_and_the_notes_list_it(desk, client, tmp_path):
     assert main(["review", str(file), "--only", "hps", "--out", str(tmp_path / "tinjauan")]) == 0
     written = next(tmp_path.glob("*.docx")).read_bytes()
     assert clean_copy(next(tmp_path.glob("tinjauan/*hps*.docx"))) == written
-    (draft,) = desk.office().render(file, only=["hps"])
+    (draft,) = Office(desk.office()).render(file, only=["hps"])
     sheets = [desk.review(1, only).sheet().content for only in (None, ["hps"])]
     downloaded = client.get("/api/kasus/1/naskah/hps.docx").content
     issued = desk.issue(1, "Staf", "hps")

@@ -46,12 +46,12 @@ def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path,
     desk.begin(CASES[contract](), "Staf")
     desk.issue(1, "Staf", DRAFT)
     edit_template(tmp_path, DRAFT, "RANCANGAN", "KONSEP")  # its cover is no term
-    assert list_departures(desk.office().prepare(desk.package(1).stored.file).render([contract])) == []
+    assert list_departures(Office(desk.office()).prepare(desk.package(1).stored.file).render([contract])) == []
     edit_template(tmp_path, "syarat_umum", *IDLE)
     (doubt,) = (doubt for doubt in SetPreview(desk, desk.package(1), (contract,)).doubts if "Kata-kata" in doubt.text)
     assert doubt.field == "pasti.syarat-kontrak"
     assert re.search(r"“[^”]*28 \(dua puluh delapan\) hari[^”]*” menjadi “[^”]*7 \(tujuh\) hari", doubt.text)
-    drafted = desk.office().prepare(desk.package(1).stored.file).render([contract])
+    drafted = Office(desk.office()).prepare(desk.package(1).stored.file).render([contract])
     names = [name for name in desk.package(1).produced if name != DRAFT]
     issued = desk.paper_sets.issue(1, "Staf", names[: names.index(contract) + 1])
     for (warning,) in (list_departures(drafted), list_departures(issued)):

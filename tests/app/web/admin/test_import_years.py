@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 from attrs import evolve
 
+from pbj_rules import Office
 from tests.app.web.admin.imports import run_import
 from tests.app.web.admin.previews import TABLES, Preview, list_packages
 from tests.app.web.workflow.purchases import FIRST, Screen, row
@@ -162,7 +163,7 @@ def test_works_of_349_million_are_judged_by_the_law_of_their_start(desk, program
     preview = Preview(program, SPSE)
     assert "2 September 2025, menurut tanggalnya di SPSE" in preview.text
     (preview.send(tanggal=typed) if typed else preview).take()
-    result = desk.office().evaluate(desk.package(1).case.to_dict() | {"sop": "penentuan-metode"})
+    result = Office(desk.office()).evaluate(desk.package(1).case.to_dict() | {"sop": "penentuan-metode"})
     assert (result.keputusan[0].id, result.keputusan[0].nilai) == ("kesesuaian-metode", verdict)
 
 

@@ -76,7 +76,7 @@ def test_a_unit_numbers_by_its_own_pattern_and_keeps_it_when_renamed(real):
     submit(client, f"/kantor/unit?unit={unit}", {"nama": "Dinas Baru"})
     submit(client, "/kantor/kop", {"kop.induk": "PEMERINTAH KABUPATEN JATI\r\nSEKRETARIAT DAERAH"})
     case["isian"]["hps"].pop("nomor", None)
-    (paper,) = real.office().render(case, only=["hps"], final=True)
+    (paper,) = Office(real.office()).render(case, only=["hps"], final=True)
     assert paper.nomor == "3/147/DK/2020"
     assert "PEMERINTAH KABUPATEN JATIDINAS BARU" in read_text(paper.content)
     assert real.office().profile.tembusan["surat-edaran-kinerja"] == ("Bupati Jati", "Sekretaris Daerah Kabupaten Jati")
@@ -128,7 +128,7 @@ def test_a_refused_change_writes_nothing(real, tmp_path):
 @pytest.mark.usefixtures("own_folder")
 def test_every_route_names_example_values_before_a_final_paper(desk, program, tmp_path, capsys, caplog):
     case, paper = full_case("auditor"), "surat-info-akun"
-    assert {STREET, "lambang contoh"} <= set(desk.office().prepare(case).find_examples(paper))
+    assert {STREET, "lambang contoh"} <= set(Office(desk.office()).prepare(case).find_examples(paper))
     desk.begin(case, "Staf")
     assert STREET in program.get("/api/kasus/1").json()["naskah"][-1]["nilai_contoh"]
     shown = program.get(f"/paket/1/naskah/{paper}").text

@@ -17,6 +17,7 @@ from pbj_rules.inputs.places import strip_indexes, values_at_places
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.editor.forms import parse, submit
 from tests.app.web.workflow.drafts import TYPED, WHO, begin
+from tests.support.internals import get_view
 from tests.support.trials import draw, scale, sizes
 
 CONTRACT = "/paket/1/tahap?hanya=kontrak"
@@ -86,8 +87,8 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
         prepared = office.prepare(case)
         decided = {one.id: one.nilai for one in office.engine.evaluate(case).keputusan}
         extras = {name for name in papers if fields.papers[name].extra and fields.papers[name].is_decided(decided)}
-        made = {one.id for one in prepared.productions} & papers
-        made |= {document.id for document in prepared.evaluated.dokumen} & fields.on_request & papers
+        made = {one.id for one in get_view(prepared).productions} & papers
+        made |= {document.id for document in get_view(prepared).evaluated.dokumen} & fields.on_request & papers
         for paper in sorted(made | (extras if case["sop"] == "proses-utama" else set())):
             package = desk.begin(case | {"kasus": paper}, WHO)
             home = f"/paket/{package.id}"

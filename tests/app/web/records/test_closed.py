@@ -7,7 +7,7 @@ from zipfile import ZipFile
 import pytest
 from openpyxl import load_workbook
 
-from pbj_rules import InputError
+from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
 from tests.app.web.records.cases import CASE
 
@@ -38,7 +38,7 @@ def test_papers_are_marked_while_their_package_is_cancelled(desk, program, tmp_p
             run("register")[1].count("paket dibatalkan") == 1,
             program.post("/api/verifikasi", content=paper.content).json()["catatan_kantor"] == "dibatalkan",
             "paketnya dibatalkan" in program.get(f"/verifikasi?kode={paper.kode}").text,
-            not desk.office().verify(file).is_valid,
+            not Office(desk.office()).verify(file).is_valid,
             *("PAKETNYA DIBATALKAN" in run("verify", one)[1] for one in (str(file), paper.kode)),
             run("verify", str(file))[0] == 1,
         ]

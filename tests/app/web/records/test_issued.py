@@ -94,7 +94,7 @@ def test_the_store_gives_the_verdict(desk, program, issued):
         (forge(renamed | {"kasus": "lain"}), "berubah", "diubah"),
         (forge(renamed | {"isian.hps.nomor": "9/X"}), "berubah", "diubah"),
         (forge({"kasus": "lain", "isian.hps.nomor": "9/X"}), "bukan-naskah", "tidak-pernah-terbit"),
-        (desk.office().prepare(CASE, issued=()).render(["hps"])[0].content, "konsep", "tidak-pernah-terbit"),
+        (Office(desk.office()).prepare(CASE, issued=()).render(["hps"])[0].content, "konsep", "tidak-pernah-terbit"),
     ):
         found = program.post("/api/verifikasi", content=content).json()
         assert (found["putusan"], found["catatan_kantor"]) == (verdict, status)

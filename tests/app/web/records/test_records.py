@@ -8,6 +8,7 @@ from lxml.html import fromstring
 
 from pbj_rules import Desk, Office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import Store
 from pbj_rules.store.faults import busy
@@ -62,7 +63,7 @@ def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(des
     if not guessed:
         assert Desk.open(folder).issue(1, "Ani", "hps").nomor == "027/1/HPS/2020"
         assert Office.open(folder).prepare(case).drafts[0].context["ppk"]["nama"] == before["ppk"]["nama"]
-        assert Office.open(folder).former_names == {"dinaskesehatan": "Dinas Baru"}
+        assert get_parts(Office.open(folder)).former_names == {"dinaskesehatan": "Dinas Baru"}
 
 
 def test_failed_write_is_503_on_forms(program, desk, monkeypatch):

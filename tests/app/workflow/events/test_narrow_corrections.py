@@ -5,6 +5,7 @@ from functools import partial
 import pytest
 from starlette.testclient import TestClient
 
+from pbj_rules import Office
 from pbj_rules.app.workflow.corrections import OF_ALL
 from tests.app.issuing.stages import Screen
 from tests.app.journeys import shared_journey
@@ -24,6 +25,7 @@ from tests.app.workflow.events.cases import (
 )
 from tests.app.workflow.events.routes import REASON, StoredPackage, begin_issued, plain_in_trials
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 PAYMENTS = ["ba-pembayaran", "ba-pembayaran.2", "ba-pembayaran.3"]
@@ -127,7 +129,9 @@ def test_a_corrected_receipt_leaves_the_last_and_names_the_difference(begin):
 def test_a_corrected_swakelola_instalment_leaves_the_final_account(begin, desk):
     case = load_sample("swakelola/swakelola-tipe-iv-lengkap")
     package = begin(case)
-    package.issue(*(f"{paper.id}.{paper.number}" for paper in desk.office().prepare(case).productions))
+    package.issue(
+        *(f"{paper.id}.{paper.number}" for paper in get_view(Office(desk.office()).prepare(case)).productions)
+    )
     paid = case["isian"]["pembayaran-swakelola"][0]["jumlah"]
     package.fill({"isian.pembayaran-swakelola[1].jumlah": paid - 500_000})
     assert [name for name in package.pending if name.startswith("pembayaran")] == ["pembayaran-swakelola"]

@@ -23,7 +23,7 @@ def test_a_walk_ends_with_papers_that_agree(desk, seed):
     copies = desk.list_issued(walk.package.id)
     assert {copy.paper.kode: copy.paper.content for copy in copies} == walk.issued
     in_force = [copy for copy in copies if not copy.superseded_by]
-    from_file = desk.office().render(walk.package.file, final=True, only=[copy.name for copy in in_force])
+    from_file = Office(desk.office()).render(walk.package.file, final=True, only=[copy.name for copy in in_force])
     assert {paper.content for paper in from_file} == {copy.paper.content for copy in in_force}
     check_against_fresh_papers(walk, in_force)
     check_ledger(walk, in_force)

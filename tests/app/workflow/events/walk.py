@@ -5,12 +5,13 @@ import re
 from collections import Counter
 from datetime import date, timedelta
 
-from pbj_rules import InputError, ReasonRequiredError, with_values
+from pbj_rules import InputError, Office, ReasonRequiredError, with_values
 from pbj_rules.app.packages.winners import may_replace_winner
 from tests.app.workflow.events.cases import PRICE, amend, leave, load_sample, monthly, tender, two_deliveries
 from tests.app.workflow.events.routes import REASON, StoredPackage, name_paper, split_name, with_position
 from tests.app.workflow.money import WHO
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 
 REFUSED = (InputError, ReasonRequiredError)
 BID = "penyedia[1].penawaran"
@@ -64,14 +65,14 @@ class Walk:
     def __init__(self, desk, seed, case, prices=()):
         self.desk, self.random, self.prices = desk, random.Random(seed), prices
         self.issued, self.replaced, self.undo = {}, [], []
-        made = {paper.id for paper in desk.office().prepare(case).productions} | {"kontrak"}
+        made = {paper.id for paper in get_view(Office(desk.office()).prepare(case)).productions} | {"kontrak"}
         for place in flatten(case):
             number = re.fullmatch(r"isian\.([\w-]+)(\[\d\])?\.nomor", place)
             if number and number[1] in made:
                 case = with_values(case, {place: None})
         self.package = StoredPackage.begin(desk, case)
         first = with_position(self.random.choice(self.list_drafts()))
-        assert whole_text(desk.office().render(case, only=[first])[0].content) == self.package.read(first)
+        assert whole_text(Office(desk.office()).render(case, only=[first])[0].content) == self.package.read(first)
 
     def run(self):
         choices = [self.issue_next, self.edit_text, self.correct] * 3 + [self.edit_price, self.edit_date] * 2

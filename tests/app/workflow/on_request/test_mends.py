@@ -5,7 +5,7 @@ from copy import deepcopy
 import pytest
 from docx.oxml import OxmlElement
 
-from pbj_rules import with_values
+from pbj_rules import Office, with_values
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.ooxml.markup import w
 from tests.app.web.forms import load_sample
@@ -18,7 +18,7 @@ BASIS = "Peraturan Pemerintah Nomor 12 Tahun 2019 tentang Pengelolaan Keuangan D
 
 
 def render(desk, case, paper, values=None):
-    return read(desk.office().prepare(with_values(case, values or {})).render([paper])[-1].content)
+    return read(Office(desk.office()).prepare(with_values(case, values or {})).render([paper])[-1].content)
 
 
 def accept(desk, draft):
@@ -58,14 +58,14 @@ def test_naming_another_signer_later_leaves_the_issued_decree_true(desk):
 def test_a_ppk_without_that_power_is_asked_before_signing(desk):
     case = load_sample("proses-utama/tender-yang-diketik")
     values = {"isian.sk-ppk": {"diminta": True, "pelimpahan": "tidak dilimpahkan"}}
-    findings = desk.office().prepare(with_values(case, values)).result.pemeriksaan
+    findings = Office(desk.office()).prepare(with_values(case, values)).result.pemeriksaan
     assert any("tidak melimpahkan" in finding.pesan for finding in findings)
 
 
 def test_every_role_but_the_listed_ones_signs_in_its_capacity(desk):
     roles = SHIPPED.fields.roles.keys() - {"pokja"}
     values = {f"pejabat.{role}": CLERK for role in roles}
-    context = desk.office().prepare(with_values(load_planning(), values)).context(DECREE)
+    context = Office(desk.office()).prepare(with_values(load_planning(), values)).context(DECREE)
     without = {role for role in roles if not context[role].get("selaku")}
     assert without == {"kepala_bagian_pbj", "auditor", "pimpinan_instansi_auditor"}
 

@@ -104,11 +104,11 @@ def test_no_term_changed_after_the_draft_reaches_the_contract_in_silence(desk, p
     desk.begin(case, WHO)
     desk.issue(1, WHO, DRAFT)
     tendered = list_lines(desk.download(1, paper))
-    (plain,) = desk.office().prepare(case).render([paper])
+    (plain,) = Office(desk.office()).prepare(case).render([paper])
     for place, value in list_terms(paper).items():
         before = desk.package(1)
         package = desk.fill(1, WHO, {place: value})
-        (unbound,) = desk.office().prepare(with_values(case, {place: value, "kasus": "lain"})).render([paper])
+        (unbound,) = Office(desk.office()).prepare(with_values(case, {place: value, "kasus": "lain"})).render([paper])
         is_printed = list_lines(unbound.content) != list_lines(plain.content)
         assert list_lines(desk.download(1, paper)) == tendered, place
         assert [correction.naskah for correction in package.pending] == [DRAFT] * is_printed, place
@@ -199,7 +199,7 @@ def test_correcting_terms_that_later_papers_followed_warns(desk):
 
 def test_a_warning_about_a_term_is_on_the_draft_also_when_the_contract_is_in_the_case(desk):
     case = load_contract(values={"isian.kontrak.pemeliharaan_hari": 30})
-    (draft,) = desk.office().prepare(case).render([DRAFT])
+    (draft,) = Office(desk.office()).prepare(case).render([DRAFT])
     assert "Masa pemeliharaan 30 hari" in find_warnings(draft)
 
 
@@ -259,8 +259,8 @@ def test_a_refused_addendum_releases_nothing(desk):
 )
 def test_the_draft_gets_the_checks_of_the_contract(desk, values, check):
     case = with_values(load_preparation(), {f"isian.{DRAFT}.diminta": True})
-    assert check not in [finding.id for finding in desk.office().prepare(case).result.pemeriksaan]
-    prepared = desk.office().prepare(with_values(case, values))
+    assert check not in [finding.id for finding in Office(desk.office()).prepare(case).result.pemeriksaan]
+    prepared = Office(desk.office()).prepare(with_values(case, values))
     (finding,) = [finding for finding in prepared.result.pemeriksaan if finding.id == check]
     assert finding.pesan.removesuffix(".") in find_warnings(prepared.render([DRAFT])[0])
 

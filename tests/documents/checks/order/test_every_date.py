@@ -27,6 +27,7 @@ from tests.documents.papers.outcomes.choosing import FIELDS, list_papers
 from tests.documents.papers.outcomes.composing import compose_case
 from tests.documents.papers.outcomes.stories import STORIES
 from tests.documents.papers.outcomes.walks import OFFICE, search_walks
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 # By reason: patterns of "kind paper < act".
@@ -135,7 +136,7 @@ class FrozenCase:
 
     def _freeze(self):
         prepared = OFFICE.prepare(self.case)
-        counts = Counter(paper.id for paper in prepared.productions)
+        counts = Counter(paper.id for paper in get_view(prepared).productions)
         isian = self.case["isian"]
         for paper, count in counts.items():
             if paper not in FIELDS.shared and count > 1 and not isinstance(isian.get(paper), list):
@@ -145,7 +146,7 @@ class FrozenCase:
             if isinstance(value, date) and place.count(".") == 2:
                 values[normalize(place)] = date.fromordinal(value.toordinal())
         day = prepared.case.tanggal
-        for draft in prepared.drafts:
+        for draft in get_view(prepared).drafts:
             day = draft.day or day
             values[locate(draft.production)] = day
             if not self.get(locate(draft.production, "nomor")):
@@ -256,7 +257,9 @@ class FrozenCase:
 
     def _still_cites(self, trial):
         moved = with_values(self.case, {trial.paper: self.get_day(trial.act) - DAY})
-        (draft,) = (draft for draft in OFFICE.prepare(moved).drafts if locate(draft.production) == trial.paper)
+        (draft,) = (
+            draft for draft in get_view(OFFICE.prepare(moved)).drafts if locate(draft.production) == trial.paper
+        )
         return trial.act in self._list_cited(draft, read_text(draft))
 
     def _collect_named(self, place, day):

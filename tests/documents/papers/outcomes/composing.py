@@ -12,6 +12,7 @@ from tests.documents.papers.outcomes.bidders import find_price, list_firms
 from tests.documents.papers.outcomes.choosing import FIELDS, list_papers
 from tests.documents.papers.outcomes.entries import ENTRIES, invent_value, substitute, type_paper
 from tests.documents.papers.outcomes.walks import OFFICE, Walk
+from tests.support.internals import get_view
 
 _MOST_ROUNDS = 5  # filling one blank can show another
 _UNITS = 4  # of the one item that every package buys
@@ -22,7 +23,7 @@ def compose_case(walk: Walk) -> tuple[dict[str, Any], PreparedCase]:
     case = _type_case(walk)
     prepared = OFFICE.prepare(case)
     for _ in range(_MOST_ROUNDS):
-        values = _fill_blanks(prepared.drafts, walk)
+        values = _fill_blanks(get_view(prepared).drafts, walk)
         if not values:
             break
         case = with_values(case, values)

@@ -17,6 +17,7 @@ from tests.documents.papers.outcomes.composing import compose_case
 from tests.documents.papers.outcomes.reading import Reading, read_draft
 from tests.documents.papers.outcomes.stories import LAWS, RULED_OUT
 from tests.documents.papers.outcomes.walks import Walk
+from tests.support.internals import get_view
 
 
 @frozen
@@ -82,15 +83,15 @@ def render_case(case: dict[str, Any], prepared: PreparedCase) -> RenderedCase:
         is_expected = finding.id == FALSE_PREMISE and find_paper(finding.tempat[0])[0] in ruled_out
         if finding.tingkat == "salah" and finding.alasan is None and not is_expected:
             errors.append(finding)
-    for draft in prepared.drafts:
+    for draft in get_view(prepared).drafts:
         if draft.production.id in ruled_out:
             continue
         blanks += draft.kosong
         papers.append((draft.production, read_draft(draft)))
     return RenderedCase(
         case=case,
-        status=prepared.evaluated.status,
-        decided=frozenset((one.id, one.nilai) for one in prepared.evaluated.keputusan),
+        status=get_view(prepared).evaluated.status,
+        decided=frozenset((one.id, one.nilai) for one in get_view(prepared).evaluated.keputusan),
         blanks=tuple(blanks),
         errors=tuple(errors),
         papers=tuple(papers),

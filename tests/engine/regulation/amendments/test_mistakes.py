@@ -8,6 +8,7 @@ import pytest
 from pbj_rules import Engine, EvaluationError, Office, RuleError
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.quotes import quote_problems
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import rules_directory
 from tests.engine.regulation.amendments.authoring import (
     BY_HAND,
@@ -123,7 +124,7 @@ def test_an_amount_may_be_abbreviated(tmp_path):
 def test_a_misspelt_check_is_refused(tmp_path, condition, word):
     check = f"pemeriksaan: [{{id: baru, tingkat: salah, dasar: [naskah], bila: {condition}, pesan: Salah.}}]"
     with pytest.raises(RuleError, match=word) as refusal:
-        Office.open().checks(load_rules(tmp_path, pemeriksaan=check)).prepare()
+        get_parts(Office.open()).checks(load_rules(tmp_path, pemeriksaan=check)).prepare()
     assert refusal.value.problems[0].file == str(tmp_path / "pemeriksaan.yaml")
 
 

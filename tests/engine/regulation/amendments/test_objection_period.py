@@ -6,6 +6,7 @@ import pytest
 
 from pbj_rules import with_values
 from tests.engine.regulation.amendments.authoring import HEADING, create_office, load_sample
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 PAPER = "pengumuman-pemenang"
@@ -36,7 +37,7 @@ def list_findings(office, case):
 def test_proposal_and_check_follow(tmp_path, way):
     files, days, levels = WAYS[way]
     office, case = create_office(tmp_path / "kantor", **files), load_sample("proses-utama/tender-yang-diketik")
-    values = office.prepare(case).render_drafts([PAPER])[0].context
+    values = get_view(office.prepare(case)).render_drafts([PAPER])[0].context
     start = values["tanggal"]
     assert days <= (values["sanggah_akhir"] - start).days <= days + 3  # it ends on a working day
     assert list_findings(office, case) == []
