@@ -6,6 +6,7 @@ from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.edit_cache import EDIT_CACHES
 from pbj_rules.office.layout import STORE
+from pbj_rules.office.model import get_parts
 
 _IDLE = []
 
@@ -14,10 +15,12 @@ _IDLE = []
 def borrow_office(tmp_path_factory):
     """Yield an office as `pbj init` makes it, with an empty store. Only the store may be changed."""
     office, empty, files = entry = _IDLE.pop() if _IDLE else _create_office(tmp_path_factory.mktemp("bersama"))
-    restore_store(office.folder, empty)
+    restore_store(get_parts(office).folder, empty)
     EDIT_CACHES.clear()
     yield office
-    assert _read_files(office.folder) == files, "a test that changes the office's files needs the fixture `own_folder`"
+    assert _read_files(get_parts(office).folder) == files, (
+        "a test that changes the office's files needs the fixture `own_folder`"
+    )
     _IDLE.append(entry)
 
 
@@ -32,8 +35,8 @@ def _create_office(home):
     write_office(home / "kantor")
     office = Office.open(home / "kantor")
     office.store.create()
-    assert office.former_names == {}  # read from the store once, so not from some test's
-    return office, (office.folder / STORE).read_bytes(), _read_files(office.folder)
+    assert get_parts(office).former_names == {}  # read from the store once, so not from some test's
+    return office, (get_parts(office).folder / STORE).read_bytes(), _read_files(get_parts(office).folder)
 
 
 def _read_files(folder):

@@ -11,6 +11,7 @@ from pbj_rules import Office
 from pbj_rules.bulk.case_table import CaseTable
 from pbj_rules.bulk.unfinished import Unfinished
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.support.office_fixtures import example_as_shipped  # noqa: F401
 
 OPTIONS = ("--sop", "prakualifikasi", "--tanggal", "3 Februari 2026")
@@ -49,7 +50,7 @@ def write(tmp_path):
 @pytest.fixture
 def read(write, shipped):
     def read(content):
-        table = CaseTable.open(write(content), shipped, ("sop", "tanggal"))
+        table = CaseTable.open(write(content), get_parts(shipped), ("sop", "tanggal"))
         return [table.file(row) for _, row in table.pieces()]
 
     return read
@@ -141,7 +142,7 @@ def test_headings_and_cell_types_decide_the_values(read, table, package):
 def test_an_office_adds_its_own_headings(write, tmp_path):
     (tmp_path / "aturan").mkdir()
     write('paket: {Anggaran Kami: pagu, Tanggal: "-"}', "impor.yaml")
-    table = CaseTable.open(write(f"{HEAD},Anggaran Kami\njalan,{ROW},5"), Office.open(tmp_path))
+    table = CaseTable.open(write(f"{HEAD},Anggaran Kami\njalan,{ROW},5"), get_parts(Office.open(tmp_path)))
     (case,) = (table.file(row) for _, row in table.pieces())
     assert (case["tanggal"], case["paket"]) == (date(2026, 2, 3), {"pagu": 5})
 

@@ -14,6 +14,7 @@ from pbj_rules.bulk import evaluate_batches, read_cases
 from pbj_rules.bulk.mapping_checks import list_mapping_problems
 from pbj_rules.bulk.unfinished import Unfinished
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.bulk.layouts import (
     LAYOUTS,
     WITA,
@@ -189,7 +190,9 @@ def test_an_office_maps_its_headings_to_any_place(run):
 )
 def test_a_mapping_that_nothing_applies_is_refused(mapping, said):
     write_office("impor.yaml", mapping)
-    assert [said in str(problem).lower() for problem in list_mapping_problems(Office.open("kantor"))] == [True]
+    assert [said in str(problem).lower() for problem in list_mapping_problems(get_parts(Office.open("kantor")))] == [
+        True
+    ]
 
 
 @pytest.mark.lama

@@ -6,6 +6,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 
 DAY = "tanggal=2027-03-01"
@@ -60,7 +61,7 @@ def test_a_value_replaces_that_of_the_file(decide, words, outcome):
 def test_without_a_day_it_takes_today_and_says_so(decide):
     _, printed, told = decide("masa-audit", "--json")
     office = Office.open()
-    assert json.loads(printed) == office.decide("masa-audit", {"tanggal": office.now().date()}).to_dict()
+    assert json.loads(printed) == office.decide("masa-audit", {"tanggal": get_parts(office).now().date()}).to_dict()
     assert "dipakai hari ini" in told
 
 

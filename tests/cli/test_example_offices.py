@@ -90,7 +90,7 @@ def test_it_copies_nothing_of_the_shipped_files() -> None:
 def test_its_paper_says_what_its_own_rules_profile_and_case_hold(folder: Path, words: list[str]) -> None:
     office = Office.open(folder)
     case = office.engine.read(folder / "kasus" / f"{SHOWN[folder][0]}.yaml")
-    paper = office.render(case, office.engine.evaluate(case))[-1]
+    paper = office.render(case)[-1]
     assert [word for word in words if word not in every_text(paper.content)] == []
     assert [missing for missing in paper.kosong if not missing.endswith(".nomor")] == []
 

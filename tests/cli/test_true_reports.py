@@ -10,6 +10,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.audit.proofs.rule_effects import find_rule_effects
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from tests.engine.regulation.amendments.authoring import HEADING, PERBUP, write_rules, write_template
 from tests.journeys.customised_office.office import read_profile, write_profile
@@ -98,7 +99,7 @@ sop:
 """
     write_rules(folder / "aturan", ubah=HEADING + tables)
     office = Office.open(folder)
-    changes = "\n".join(find_rule_effects(office.library, office.profile).changes)
+    changes = "\n".join(find_rule_effects(get_parts(office).library, office.profile).changes)
     assert "pelaksanaan-kontrak tidak dilalui" in changes
     assert not re.search("ubah juga .*kontrak-nasional", changes)
 

@@ -19,6 +19,7 @@ from pbj_rules import Office
 from pbj_rules.cli.commands import parse
 from pbj_rules.cli.main import main
 from pbj_rules.importing.tables.vocabulary import read_alias_file
+from pbj_rules.office.model import get_parts
 from pbj_rules.version import VERSION
 from tests.support.internals import get_view
 
@@ -179,9 +180,9 @@ class PageRunner:
     def load_written(self):
         """Load at the end of the page, because its files may refer to each other."""
         office = Office.open("kantor")
-        office.checks(office.engine.regulation).prepare()
+        get_parts(office).checks(office.engine.regulation).prepare()
         read_alias_file(Path("kantor/impor.yaml"))
-        if not office.stands_alone:
+        if not get_parts(office).stands_alone:
             get_view(office.prepare("kasus.yaml")).validate()
 
     @cached_property

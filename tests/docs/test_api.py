@@ -83,7 +83,7 @@ def test_the_log_tells_what_was_opened_read_and_made_and_nothing_of_the_case(
         office = Office.open(tmp_path)
         read = office.engine.read({**case, "fakta": {"jumlah_peserta": 5, "jumlah_lulus": 2}})
         result = office.engine.evaluate(read)
-        office.render(read, result)
+        office.render(read)
     opened, rules, *_, made = [record.getMessage() for record in caplog.records]
     assert opened == f"office opened: {tmp_path.name}"
     assert rules == f"rules read: perbup-balangan-21-2020, {result.versi.aturan}"

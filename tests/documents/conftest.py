@@ -10,9 +10,10 @@ from attrs import evolve
 
 from pbj_rules import Office, Paper
 from pbj_rules.documents.papers.profile import Profile, Verification
+from pbj_rules.office.model import get_parts
 from tests.documents.cases import name_papers
 from tests.documents.reading_word import whole_text
-from tests.support.internals import get_view
+from tests.support.internals import get_view, give_no_number
 from tests.support.office_fixtures import profile_as_office  # noqa: F401
 
 Render = Callable[..., tuple[Paper, ...]]
@@ -44,9 +45,10 @@ def render(office: Profile) -> Render:
         key, is_cached = repr((case, final)), by is office and not afresh
         if is_cached and key in cached:
             return cached[key]
-        prepared = (shipped if by is office else shipped.using(profile=by)).prepare(case)
+        chosen = shipped if by is office else Office(get_parts(shipped).using(profile=by))
+        prepared = chosen.prepare(case, numbers=give_no_number)
         only = name_papers(get_view(prepared).productions)
-        papers = prepared.issue(only, None) if final else prepared.render(only)
+        papers = prepared.render(only, final)
         if is_cached:
             cached[key] = papers
         return papers

@@ -13,7 +13,6 @@ from attrs import frozen
 from lxml import etree
 
 from pbj_rules import Case, Engine, Result
-from pbj_rules.documents import review_papers
 from pbj_rules.documents.ooxml.markup import R
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.package import Package
@@ -22,6 +21,7 @@ from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.clean_copy import paper_under_review
 from pbj_rules.review.approval.reviewing import Review
 from tests.documents.reading_word import W, body_of, parts_of, text_of
+from tests.support.internals import open_with_profile
 
 _PRINTED = [f"{W}{name}" for name in ("t", "br", "tab", "drawing", "fldChar", "instrText")]
 
@@ -130,8 +130,8 @@ def reviewed(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> Rev
     if known:
         return known[2]
     case = engine.read(mapping)
-    result = engine.evaluate(case)
-    made = case, result, review_papers(case, result, office, engine.regulation)
+    prepared = open_with_profile(office, engine).prepare(case)
+    made = case, prepared.result, prepared.review()
     _REVIEWED[key] = engine, office, made
     return made
 

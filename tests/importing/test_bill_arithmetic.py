@@ -11,6 +11,7 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
+from pbj_rules.office.model import get_parts
 from pbj_rules.values.formatting import angka, rupiah
 from tests.importing.bills import HEAD, HPS, INPUTS, OFFICE, ORDER, ROW, add_up, paste, propose
 from tests.support.trials import draw
@@ -104,7 +105,7 @@ def test_a_lump_sum_is_one_unit_at_its_price(cells):
 
 @pytest.mark.parametrize(("amount", "twice"), [("1.000.000", True), ("700.000", False)])
 def test_a_recap_beside_its_detail_is_reported(amount, twice):
-    target, account = target_named(OFFICE, HPS), Account()
+    target, account = target_named(get_parts(OFFICE), HPS), Account()
     source = load_source(book(Rekap=f"Uraian|Jumlah\nTanah|{amount}\nSMKK|50.000", RAB=SUMMED))
     read_rows(target, Headings(None, target).find_tables(source, account), account)
     assert any("terhitung dua kali; periksa" in note for note in account.notes) == twice

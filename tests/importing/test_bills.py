@@ -9,6 +9,7 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
+from pbj_rules.office.model import get_parts
 from pbj_rules.values.formatting import angka
 from tests.app.web.admin.imports import workbook
 from tests.importing.bills import HEAD, HPS, INPUTS, OFFICE, ROW, SECTION, paste
@@ -17,7 +18,7 @@ DIG = ("Galian", "10 m3", 100_000, 1_000_000)
 
 
 def upload(content):
-    target, account = target_named(OFFICE, HPS), Account()
+    target, account = target_named(get_parts(OFFICE), HPS), Account()
     records = read_rows(target, Headings(None, target).find_tables(load_source(content), account), account)
     assert [fault for record in records for fault in record.faults] == []
     places = [column.place for column in target.columns if column.place != SECTION]

@@ -9,6 +9,7 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import Answers, load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
+from pbj_rules.office.model import get_parts
 from pbj_rules.values.formatting import rupiah
 from tests.importing.bills import HPS, OFFICE, add_up
 from tests.importing.workbooks import (
@@ -36,7 +37,7 @@ from tests.importing.workbooks import (
 )
 from tests.support.trials import subset
 
-TARGET = target_named(OFFICE, HPS)
+TARGET = target_named(get_parts(OFFICE), HPS)
 
 
 def propose(sheets, chosen=(), ticks=None):

@@ -14,6 +14,7 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
+from pbj_rules.office.model import get_parts
 from tests.support.office_fixtures import example_as_shipped  # noqa: F401
 
 INPUTS = Path(__file__).parents[1] / "support/imported_tables"
@@ -25,11 +26,11 @@ ASKED = "ditanyakan"
 def read(shipped, tmp_path):
     def read(text, *places):
         content = (INPUTS / text).read_bytes() if "\n" not in str(text) else text.encode()
-        headings, account = Headings(None, target_named(shipped, "paket")), Account()
+        headings, account = Headings(None, target_named(get_parts(shipped), "paket")), Account()
         records = read_rows(headings.target, headings.find_tables(load_source(content), account), account)
         uploaded = [ASKED if one.faults else tuple(map(one.value.get, places)) for one in records]
         (path := tmp_path / "unduhan").write_bytes(content)
-        table, batched = CaseTable.open(path, shipped, ("sop", "tanggal")), []
+        table, batched = CaseTable.open(path, get_parts(shipped), ("sop", "tanggal")), []
         for _, row in table.pieces():
             try:
                 batched.append(tuple(map(table.file(row)["paket"].get, places)))

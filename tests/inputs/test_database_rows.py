@@ -77,7 +77,9 @@ def sanctions(request, database):
 
 
 def test_a_case_takes_them(sanctions):
-    assert OFFICE.read(CASE | {"daftar_hitam": sanctions}) == OFFICE.read(CASE | {"daftar_hitam": [SANCTION]})
+    assert OFFICE.engine.read(CASE | {"daftar_hitam": sanctions}) == OFFICE.engine.read(
+        CASE | {"daftar_hitam": [SANCTION]}
+    )
 
 
 def test_a_lone_decision_takes_them(sanctions):
@@ -121,7 +123,7 @@ def test_a_query_of_django_is_a_list():
 
 def find_problem(sanctions):
     with pytest.raises(InputError) as refusal:
-        OFFICE.read(CASE | {"daftar_hitam": sanctions})
+        OFFICE.engine.read(CASE | {"daftar_hitam": sanctions})
     (problem,) = refusal.value.problems
     return problem.kode, problem.path
 
@@ -136,14 +138,14 @@ def test_an_endless_generator_is_refused():
 
 def test_a_generator_that_was_used_up_clears_nobody():
     sanctions = (entry for entry in [SANCTION])
-    OFFICE.read(CASE | {"daftar_hitam": sanctions})
+    OFFICE.engine.read(CASE | {"daftar_hitam": sanctions})
     assert find_problem(sanctions) == ("jenis-tidak-dipakai", "daftar_hitam")
 
 
 def test_a_cursor_that_a_refused_call_used_up_clears_nobody(database):
     cursor = database.execute(QUERY)
     with pytest.raises(InputError, match="tanggal"):
-        OFFICE.read(CASE | {"tanggal": "31 Februari 2027", "daftar_hitam": cursor})
+        OFFICE.engine.read(CASE | {"tanggal": "31 Februari 2027", "daftar_hitam": cursor})
     assert find_problem(cursor) == ("jenis-tidak-dipakai", "daftar_hitam")
 
 
@@ -167,8 +169,8 @@ def used_up(request, database):
 
 
 ROUTES = {
-    "bidders": lambda rows: OFFICE.read(CASE | {"penyedia": rows}),
-    "a paper's table": lambda rows: OFFICE.read(CASE | {"isian": {"hps": {"rincian": rows}}}),
+    "bidders": lambda rows: OFFICE.engine.read(CASE | {"penyedia": rows}),
+    "a paper's table": lambda rows: OFFICE.engine.read(CASE | {"isian": {"hps": {"rincian": rows}}}),
     "a lone decision": lambda rows: OFFICE.decide("daftar-hitam", CASE | {"daftar_hitam": rows}),
     "a value that is set": lambda rows: with_values(CASE, {"penyedia": rows}),
     "an office's blacklist": lambda rows: Office.open(blacklist=rows),
@@ -197,15 +199,15 @@ def test_a_stored_package_warns_of_rows_that_may_have_been_read(tmp_path):
 def test_rows_that_are_certainly_none_do_not_warn():
     unread = (firm for firm in [])
     for rows in ([], (), {}.values(), unread):
-        assert OFFICE.read(CASE | {"penyedia": rows}).penyedia == ()
+        assert OFFICE.engine.read(CASE | {"penyedia": rows}).penyedia == ()
 
 
 def test_a_cursor_is_read_again_after_another_query(database):
     cursor = database.cursor()
-    assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
+    assert len(OFFICE.engine.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
     with pytest.warns(UserWarning, match=MAY_BE_USED_UP):
-        assert OFFICE.read(CASE | {"daftar_hitam": cursor.execute(f"{QUERY} WHERE 0")}).daftar_hitam == ()
-    assert len(OFFICE.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
+        assert OFFICE.engine.read(CASE | {"daftar_hitam": cursor.execute(f"{QUERY} WHERE 0")}).daftar_hitam == ()
+    assert len(OFFICE.engine.read(CASE | {"daftar_hitam": cursor.execute(QUERY)}).daftar_hitam) == 1
 
 
 @pytest.mark.parametrize(
@@ -218,7 +220,7 @@ def test_a_cursor_is_read_again_after_another_query(database):
 )
 def test_a_flat_column_is_told_where_it_belongs(values, remedy):
     with pytest.raises(InputError) as refusal:
-        OFFICE.read(CASE | values)
+        OFFICE.engine.read(CASE | values)
     assert [problem.remedy for problem in refusal.value.problems] == [remedy]
 
 

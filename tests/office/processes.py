@@ -27,14 +27,13 @@ RENDER = """
 import resource
 from pbj_rules import Office
 from pbj_rules import Paper
-from pbj_rules.documents import render_papers
 from pbj_rules.documents import write_papers
 from tests.store.letters import unnumbered
+from tests.support.internals import issue_in_transaction
 
-engine, office = Office.open().engine, Office.open().profile
-case = engine.read(unnumbered("tender", job))
+prepared = Office.open().prepare(unnumbered("tender", job))
 with store.numbering() as numbers:
-    papers = render_papers(case, engine.evaluate(case), office, final=True, numbers=numbers)
+    papers = issue_in_transaction(prepared, numbers)
     if rest[1:]:
         papers += (Paper(9, "lampiran", "lampiran.docx", bytes(50_000), ()),)
         resource.setrlimit(resource.RLIMIT_FSIZE, (int(rest[1]), resource.RLIM_INFINITY))

@@ -13,6 +13,7 @@ from pbj_rules.documents.lint import block_reading
 from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.documents.templates import compiled, composing
 from pbj_rules.engine.regulation import layers
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime import cache
 from pbj_rules.runtime.resources import default_profile, samples_directory
 from tests.documents.writing_word import line, word_file
@@ -53,7 +54,7 @@ def test_added_holiday_reaches_later_readers(home):
     assert office.profile
     with (home / "profil.yaml").open("a") as file:
         file.write("\nkalender:\n  libur:\n    2026-04-20: Hari Jadi Kabupaten\n")
-    assert office.calendar.closed(day) == ""
+    assert get_parts(office).calendar.closed(day) == ""
     assert reopen(home).calendar.closed(day) == "Hari Jadi Kabupaten"
 
 
@@ -85,7 +86,7 @@ def run_preflight(office):
 
 
 def lint_own(office):
-    return [one.message for one in check_templates(TemplateFolder(office.folder / "naskah" / "bapp.docx"))]
+    return [one.message for one in check_templates(TemplateFolder(get_parts(office).folder / "naskah" / "bapp.docx"))]
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ import attrs
 import pytest
 
 from pbj_rules import Desk, InputError, Office, missing, why_not, with_values
+from pbj_rules.office.model import get_parts
 from tests.app.offices import borrow_office
 from tests.support.reviewer import load_short_case
 
@@ -30,7 +31,7 @@ AUDITOR = {
 @pytest.fixture
 def desk(tmp_path_factory):
     with borrow_office(tmp_path_factory) as office:
-        yield Desk(lambda: office, office.now)
+        yield Desk(lambda: office, get_parts(office).now)
 
 
 def spoil(value):

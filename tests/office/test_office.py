@@ -59,7 +59,7 @@ def write(file: Path, text: str) -> None:
 
 def papers_of(office: Office, case: Any, **how: Any) -> tuple[Paper, ...]:
     checked = office.engine.read(case)
-    return office.render(checked, office.engine.evaluate(checked), **how)
+    return office.render(checked, **how)
 
 
 def asking_for(paper: str, **entries: Any) -> dict[str, Any]:

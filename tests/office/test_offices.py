@@ -103,7 +103,7 @@ def test_a_broken_edit_is_refused_by_its_place_until_it_is_mended(offices: Offic
 def test_numbers_that_are_given_do_not_make_an_office_another(offices: Offices) -> None:
     office = offices["misal"]
     case = office.engine.read(EXAMPLES / "kecamatan-misal" / "kasus" / "diizinkan.yaml")
-    office.render(case, office.engine.evaluate(case), final=True)
+    office.render(case, final=True)
     assert len(office.numbers()) == 1
     assert offices["misal"] is office
 

@@ -13,6 +13,7 @@ from pbj_rules.bulk import evaluate_batches
 from pbj_rules.bulk.task import Task, lines, take
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import default_profile
 from tests.support.users import ordinary_user, public_folder
 
@@ -35,8 +36,8 @@ ROUTES = {
     "engine": lambda office: office.engine,
     "profile": lambda office: office.profile,
     "templates": lambda office: office.templates,
-    "server": lambda office: Offices(office.folder.parent, recover=True)[office.folder.name],
-    "desk": lambda office: Desk.open(office.folder).begin(CASE, "x"),
+    "server": lambda office: Offices(get_parts(office).folder.parent, recover=True)[get_parts(office).folder.name],
+    "desk": lambda office: Desk.open(get_parts(office).folder).begin(CASE, "x"),
     "arrow": lambda office: list(evaluate_batches([BATCH], office)),
 }
 
@@ -109,7 +110,7 @@ def test_worker_elsewhere_gets_the_same_office(folder, monkeypatch):
     monkeypatch.chdir("/")
     office, engine = pickle.loads(sent)
     assert (office.evaluate(CASE).status, office.profile.kantor.tempat) == ("selesai", "Kota Contoh")
-    assert office.register == str(folder.parent / "nomor.sqlite")
+    assert get_parts(office).register == str(folder.parent / "nomor.sqlite")
     assert engine.evaluate(CASE | {"regulasi": "perpres-16-2018"}).keputusan[-1].parameter == {"kuorum_lulus": 2}
 
 
@@ -165,7 +166,7 @@ def test_commands(folder, command, capsys):
 
 def test_batch_worker_stops_instead_of_refusing_each_case(folder, monkeypatch):
     monkeypatch.setattr("pbj_rules.bulk.task.gc", type("gc", (), {"freeze": int, "set_threshold": int}))
-    task = Task(Office.open(folder), None, False, False, {})
+    task = Task(get_parts(Office.open(folder)), None, False, False, {})
     shutil.rmtree(folder)
     take(task)
     with pytest.raises(OfficeError):

@@ -13,6 +13,7 @@ from docx import Document
 from pbj_rules import Engine, InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.template_folder import TemplateFolder
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, PERBUP, load_results, unpack
@@ -156,7 +157,7 @@ def test_templates_keep_edits_and_get_the_rest(release, request):
     differing = {name for name in shipped if now[name] != shipped[name]} - {Path("profil/contoh.yaml")}
     assert differing == {Path("isian.yaml"), Path("isian/sk-pokja.yaml"), Path("sk-pokja.docx")}
     office = Office.open()
-    office = office.using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
+    office = get_parts(office).using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
     assert "isian.sk-pokja.ruang" in office.render(CASE, only=["sk-pokja"])[0].kosong
 
 

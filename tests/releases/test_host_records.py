@@ -33,5 +33,5 @@ def test_a_releases_pickles_work(release):
     case, result, paper = pickle.loads(lzma.decompress((FOLDER / f"{release}.pickle.xz").read_bytes()))
     assert (result.peserta, paper.peringatan, paper.record) == ((), (), "")
     assert json.loads(result.to_json())["status"] == "selesai"
-    assert EXAMPLE.prepare(case, result).result.pemenang.nama == FIRST
+    assert EXAMPLE.prepare(case).result.pemenang.nama == FIRST
     assert EXAMPLE.render(case) == EXAMPLE.render(TENDER)

@@ -27,7 +27,7 @@ def home(tmp_path):
 
 
 def use_templates(office, folder):
-    return office.using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
+    return get_parts(office).using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
 
 
 def copy_into(home, old, patterns):
@@ -64,7 +64,7 @@ def test_old_folder_keeps_its_checks(old, law):
 def test_old_folder_names_the_checks_that_it_cannot_serve(old):
     case, office = load_road(), use_templates(Office.open(), old)
     prepared = office.prepare(case)
-    dropped = office.checks(get_view(prepared).regulation).dropped
+    dropped = get_parts(office).checks(get_view(prepared).regulation).dropped
     for result in (prepared.result, office.evaluate(case)):
         (warning,) = (one for one in result.peringatan if "pbj upgrade" in one)
         assert all(name in warning for name in dropped)

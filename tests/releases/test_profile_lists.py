@@ -8,6 +8,7 @@ from pbj_rules import Desk, Office
 from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.setup import create_blank_office
 from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.releases.fixtures import RELEASES, unpack
@@ -68,12 +69,12 @@ def test_set_up_copies_no_list(tmp_path):
 def test_an_unchanged_copy_is_the_default_and_the_upgrade_says_so(tmp_path):
     folder = tmp_path / "kantor"
     new = describe_new_papers(init_office(folder).profile)
-    assert list(list_draft_notes(Office.open(folder))) == []
+    assert list(list_draft_notes(get_parts(Office.open(folder)))) == []
     profile = copy_lists_of_070(folder)
     profile["dasar_hukum"].insert(3, {"teks": "Peraturan Rekaan", "berlaku_sejak": "2020-01-01", "naskah": ["hps"]})
     write_profile(folder, profile)
     assert describe_new_papers(Office.open(folder).profile) == new
-    codes, laws = list_draft_notes(Office.open(folder))
+    codes, laws = list_draft_notes(get_parts(Office.open(folder)))
     assert "cek-anggaran" in codes
     assert "sk-ppk" in laws
 

@@ -11,6 +11,7 @@ import pytest
 
 from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime import open_files
 from pbj_rules.runtime.files import write_files
 from pbj_rules.runtime.resources import samples_directory
@@ -146,7 +147,7 @@ class HeldFileTests:
         content = own.read_bytes()
         hold(own)
         with pytest.raises(InputError, match=r"bapp\.docx: berkas sedang dibuka.*di Word"):
-            take_in(office, templates_of(office)["bapp"], content)
+            take_in(get_parts(office), templates_of(get_parts(office))["bapp"], content)
         assert sorted(os.listdir(own.parent)) == ["BACA-SAYA.txt", "bapp.docx"]
 
     def test_backups_rotate_past_an_open_one_and_restore(self, hold, capsys):

@@ -8,13 +8,14 @@ from typing import Any
 import pytest
 from sqlalchemy import LargeBinary, NullPool, create_engine, insert
 
-from pbj_rules import Desk, Engine, Office, Paper
-from pbj_rules.documents import NumberSource, render_papers
+from pbj_rules import Desk, Office, Paper
+from pbj_rules.documents import NumberSource
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.store import Store
 from tests.office.stores import NOW, SPLIT, read_tables
 from tests.releases.fixtures import unpack
 from tests.support.databases import STORE_KINDS
+from tests.support.internals import give_no_number, issue_in_transaction, open_with_profile
 from tests.support.office_fixtures import profile_as_office  # noqa: F401
 from tests.support.trials import subset
 
@@ -32,14 +33,16 @@ def store(address: str) -> Store:
 
 
 @pytest.fixture
-def finally_rendered(engine: Engine, office: Profile) -> Render:
+def finally_rendered(office: Profile) -> Render:
     """Renders the final papers of a mapping with the numbers of a source."""
 
     def rendered(
         case: dict[str, Any], numbers: NumberSource | None, *, by: Profile = office, final: bool = True
     ) -> tuple[Paper, ...]:
-        checked = engine.read(case)
-        return render_papers(checked, engine.evaluate(checked), by, final=final, numbers=numbers)
+        prepared = open_with_profile(by).prepare(case, numbers=give_no_number)
+        if final and numbers is not None:
+            return issue_in_transaction(prepared, numbers)
+        return prepared.render(final=final)
 
     return rendered
 

@@ -13,13 +13,13 @@ def test_a_used_up_cursor_is_refused_and_an_empty_one_is_not(postgresql):
     office = Office.open()
     with psycopg.connect(postgresql.format("postgres")) as connection:
         cursor = connection.execute(QUERY)
-        assert len(office.read(CASE | {"daftar_hitam": cursor}).daftar_hitam) == 1
+        assert len(office.engine.read(CASE | {"daftar_hitam": cursor}).daftar_hitam) == 1
         with pytest.raises(InputError, match="sudah habis dibaca"):
-            office.read(CASE | {"daftar_hitam": cursor})
+            office.engine.read(CASE | {"daftar_hitam": cursor})
 
         cursor.execute(QUERY).fetchall()
         with pytest.raises(InputError, match="sudah habis dibaca"):
-            office.read(CASE | {"daftar_hitam": cursor})
+            office.engine.read(CASE | {"daftar_hitam": cursor})
 
         cursor.execute(f"{QUERY} WHERE false")
-        assert office.read(CASE | {"daftar_hitam": cursor}).daftar_hitam == ()
+        assert office.engine.read(CASE | {"daftar_hitam": cursor}).daftar_hitam == ()

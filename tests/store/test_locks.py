@@ -11,6 +11,7 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.errors import DuplicatePackageError, InputError
+from pbj_rules.office.model import get_parts
 from pbj_rules.store.locks import run_issue
 from pbj_rules.store.package_list.listing import Filter
 from pbj_rules.store.package_list.totals import Total
@@ -107,7 +108,7 @@ def test_a_name_goes_to_one_package(desk, pool):
 def test_first_packages_store_their_rules_once(address, pool):
     office = Office.open(register=address)
     desk = Desk(lambda: office, lambda: NOW)
-    office.pins.validate_current()
+    get_parts(office).pins.validate_current()
     assert len({one.stored.rules for one in pool.map(lambda name: desk.begin(case(name), "A"), "abcd")}) == 1
 
 

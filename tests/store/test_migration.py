@@ -9,6 +9,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.series import report_series
 from tests.office.series import HEALTH, NAME, REQUEST, edit_profile, make_case, take_next
 from tests.office.stores import SPLIT, read_tables
@@ -51,7 +52,7 @@ def test_killed_migration_loses_nothing_and_the_next_merges(step, old_store, add
     assert read_tables(old_store.address)[1] == before
 
     office = Office.open(register=address)
-    report = report_series(office)
+    report = report_series(get_parts(office))
     repeated = [("sk-pokja", ("a", "b")), (REQUEST, ("a", "b", "c"))]  # the pattern did not name the agency of `c`
     assert [(one.naskah, one.kasus) for one in report.ganda] == repeated
     assert report.tanpa_naskah == {}
@@ -73,7 +74,7 @@ def test_commands_report_duplicates_and_give_both_papers(tmp_path, capsys):
     case["isian"]["sk-pokja"]["koreksi"] = {"nomor": "1 Tahun 2020", "sebab": "nomor ganda"}
     office.render(case, only=["sk-pokja"], final=True)
     assert office.store.issued()[-1].number == "3 Tahun 2020"
-    assert [one.dikoreksi for one in report_series(office).ganda] == [True, False]
+    assert [one.dikoreksi for one in report_series(get_parts(office)).ganda] == [True, False]
 
 
 def test_unit_renamed_before_the_upgrade_continues(tmp_path):

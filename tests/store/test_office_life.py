@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from pbj_rules import InputError
+from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.backup import back_up, restore
 from tests.app.rule_edits import BROKEN, WHO, extend_template, open_desk, set_rules
@@ -134,7 +134,7 @@ class OfficeLife:
     def restore(self):
         """Go on in a new folder and store, as on a new machine."""
         self.folder = self.home / f"kantor-{next(self.serial)}"
-        back_up(self.desk.office(), self.folder.with_suffix(".cadangan"))
+        back_up(Office(self.desk.office()), self.folder.with_suffix(".cadangan"))
         restore(self.folder.with_suffix(".cadangan"), self.folder, next(self.databases))
         self.desk = open_desk(self.folder)
         return True

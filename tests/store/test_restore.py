@@ -17,6 +17,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office import backup
 from pbj_rules.office.layout import UNFINISHED
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.series import continue_series
 from pbj_rules.office.verification import Verifier
 from pbj_rules.runtime.files import open_scratch
@@ -127,7 +128,7 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     with office.store.writing() as kept:
         sari = kept.people.add("sari", "Sari", "sandi", frozenset({"ppk"}))
         kept.people.give_key(sari, datetime.now(UTC), timedelta(days=1))
-    made = back_up(office, "b", who="Ani").made.astimezone(office.now().tzinfo)
+    made = back_up(office, "b", who="Ani").made.astimezone(get_parts(office).now().tzinfo)
     os.utime("b", (0, 0))
     assert main(["restore", "b", "--kantor", "baru"]) == 0
     printed = capsys.readouterr().out
@@ -151,7 +152,7 @@ def test_each_series_warns_once_unless_it_was_continued(address):
     back_up(office, "b")
     restore("b", "baru", address)
     restored = Office.open("baru")
-    continue_series(restored, 5, "Ani", datetime.now(UTC), 2020, "Dinas Pendidikan", None)
+    continue_series(get_parts(restored), 5, "Ani", datetime.now(UTC), 2020, "Dinas Pendidikan", None)
     units = (HEALTH, HEALTH, "Dinas Sosial", "Dinas Pendidikan")
     warned = [DOUBT in issue(restored, f"k{at}", unit).catatan for at, unit in enumerate(units)]
     assert warned == [True, False, True, False]
@@ -211,7 +212,7 @@ def test_health_of_a_read_only_or_full_database(address):
 
 
 def rotate(office, keep=2):
-    return backup.back_up_rotating(office, Path("harian"), keep)[0]
+    return backup.back_up_rotating(get_parts(office), Path("harian"), keep)[0]
 
 
 @pytest.mark.posix
@@ -248,11 +249,11 @@ def test_next_backup_removes_what_a_killed_one_left_but_not_a_running_one(office
 
 def test_a_broken_profile_fails_the_health_check_and_displaces_no_backup(office):
     client = TestClient(create_app(Desk.open("k")), ADDRESS)
-    good, _ = backup.back_up_rotating(office, Path("harian"), 1)
+    good, _ = backup.back_up_rotating(get_parts(office), Path("harian"), 1)
     with Path("k/profil.yaml").open("a") as profile:
         profile.write("kop: [rusak")
     assert client.get("/api/sehat").status_code == 503
-    _, inventory = backup.back_up_rotating(Office.open("k"), Path("harian"), 1)
+    _, inventory = backup.back_up_rotating(get_parts(Office.open("k")), Path("harian"), 1)
     assert (good.exists(), "bermasalah" in inventory.notes[-2]) == (True, True)
 
 

@@ -11,6 +11,7 @@ from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.series import add_unit_name, continue_series, report_series
 from pbj_rules.store.tables import NUMBERS
 from pbj_rules.values.names import fold_name, fold_number
@@ -41,7 +42,7 @@ def test_spellings_share_a_series_and_so_do_units_that_print_alike(folder, addre
     papers = [issue(office, *case) for case in (("a", HEALTH), ("b", "DINAS  KESEHATAN."), ("c", "Dinas Sosial"))]
     assert [paper.number.split("/")[1] for paper in office.store.issued()] == ["1", "2", third]
     assert [paper.catatan for paper in papers] == ["", "", ""]
-    assert report_series(office).ganda == ()
+    assert report_series(get_parts(office)).ganda == ()
 
 
 def test_typed_number_outside_the_pattern_cannot_repeat(address):
@@ -77,7 +78,10 @@ def test_series_follow_names_edited_in_the_profile(edits, folder):
     assert take_next(office, HEALTH, office.profile.kantor.nama) == [1, 1]
     edit_profile(folder, *edits, (office.profile.kantor.nama, "UKPBJ"))
     assert take_next(Office.open(folder), "Dinas Baru", HEALTH, "UKPBJ", "Dinas Lain") == [2, 3, 2, 1]
-    assert "“Dinas Kesehatan” dianggap nama lama Dinas Baru" in report_series(Office.open(folder)).list_warnings()[0]
+    assert (
+        "“Dinas Kesehatan” dianggap nama lama Dinas Baru"
+        in report_series(get_parts(Office.open(folder))).list_warnings()[0]
+    )
 
 
 def test_profile_separates_what_was_taken_for_a_rename(folder):
@@ -92,12 +96,14 @@ def test_profile_separates_what_was_taken_for_a_rename(folder):
 def test_alias_merges_series_and_rename_keeps_them(folder, address):
     office = Office.open(folder, register=address)
     take_next(office, HEALTH, "Dinkes", "Dinkes")
-    add_unit_name(office, HEALTH, "Dinkes", rename=False)
-    add_unit_name(office, "DINKES", "Dinas Sehat: #1", rename=True)
+    add_unit_name(get_parts(office), HEALTH, "Dinkes", rename=False)
+    add_unit_name(get_parts(office), "DINKES", "Dinas Sehat: #1", rename=True)
     with pytest.raises(InputError, match="sudah menjadi nama Dinas Pendidikan"):
-        add_unit_name(office, HEALTH, "dinas pendidikan", rename=True)
+        add_unit_name(get_parts(office), HEALTH, "dinas pendidikan", rename=True)
     office = Office.open(folder, register=address)
-    assert [(one.unit, one.kasus) for one in report_series(office).ganda] == [("Dinas Sehat: #1", ("k0", "k1"))]
+    assert [(one.unit, one.kasus) for one in report_series(get_parts(office)).ganda] == [
+        ("Dinas Sehat: #1", ("k0", "k1"))
+    ]
     assert take_next(office, "Dinas Sehat: #1", HEALTH, "dinkes") == [3, 4, 5]
     assert office.profile.official("ppk", {"perangkat_daerah": HEALTH})[1]["nama"] == "Nama PPK Contoh"
     assert office.profile.perangkat_daerah["Dinas Sehat: #1"].kop.nama == "DINAS SEHAT: #1"
@@ -113,9 +119,9 @@ def test_alias_of_two_units_is_refused(folder):
 def test_series_continue_where_they_are_told(folder, address):
     office = Office.open(folder, register=address)
     take_next(office, HEALTH)
-    continue_series(office, 20, "Ani", NOW, None, "dinas kesehatan", "hps")
+    continue_series(get_parts(office), 20, "Ani", NOW, None, "dinas kesehatan", "hps")
     for number in (1470, 147):  # a typing error can be corrected
-        continue_series(office, number, "Ani", NOW, None, None, None)
+        continue_series(get_parts(office), number, "Ani", NOW, None, None, None)
     assert take_next(office, HEALTH, HEALTH, "Dinas Baru") == [147, 148, 147]
     assert take_next(office, HEALTH, paper="hps") == [20]
     assert take(office.store, letter(year=2021)) == ["1"]
@@ -126,7 +132,7 @@ def test_series_continue_where_they_are_told(folder, address):
         (5, None, "hsp", "tidak dikenal"),
     ):
         with pytest.raises(InputError, match=told):
-            continue_series(office, number, "Ani", NOW, None, unit, paper)
+            continue_series(get_parts(office), number, "Ani", NOW, None, unit, paper)
 
 
 def test_series_returns_from_a_corrected_number_and_later_skips_it(store):

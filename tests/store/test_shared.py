@@ -74,7 +74,7 @@ def test_commands_refuse_a_copy_that_differs_from_the_start(name, first, folder,
     rule = b"parameter: [{id: kuorum_penawaran, nilai: 2}]"
     (other / name).write_bytes(Office.open().templates.files["hps"].read_bytes() if "hps" in name else rule)
     with pytest.raises(StoreUnavailableError, match=name):
-        Office.open(other, register=address).numbering(final=True)
+        get_parts(Office.open(other, register=address)).numbering(final=True)
     assert main(["serve", "--kantor", str(other), "--database", address, "--port", "0"]) == 2
     assert "--folder-utama" in capsys.readouterr().err
     first.package(1)
@@ -159,7 +159,7 @@ def test_a_takeover_is_logged_fails_the_health_check_and_ends_with_its_folder(fi
     edit(folder.with_name("b"))
     second.package(1)
     assert server.get("/api/sehat").status_code == 503
-    assert "berbeda dari" in back_up(first.office(), tmp_path / "cadangan").notes[-1]
+    assert "berbeda dari" in back_up(Office(first.office()), tmp_path / "cadangan").notes[-1]
     shutil.rmtree(folder.with_name("b"))
     assert server.get("/api/sehat").status_code == 200
     taken = [one.rincian["folder"][-2:] for one in first.events().peristiwa if one.jenis == "folder-berlaku"]

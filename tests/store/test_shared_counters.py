@@ -13,6 +13,7 @@ import pytest
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.series import continue_series, report_series
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store.counting.case_numbers import CaseNumbers
@@ -70,7 +71,7 @@ def test_one_book_counts_a_whole_tender_through(folder):
     office = open_with(folder, ONE_BOOK)
     papers = [paper for paper in office.prepare(TENDER).render(final=True) if paper.nomor]
     assert sorted(list_running(papers)) == list(range(1, len(papers) + 1))
-    assert {(series.terakhir, series.berikut) for series in report_series(office).deret} == {
+    assert {(series.terakhir, series.berikut) for series in report_series(get_parts(office)).deret} == {
         (len(papers), len(papers) + 1)
     }
 
@@ -107,7 +108,7 @@ def test_merged_series_continue_above_the_highest_and_split_ones_above_their_own
 
 def test_a_starting_point_of_one_kind_moves_the_whole_book(folder):
     office = open_with(folder, ONE_BOOK)
-    continue_series(office, 147, "Admin", NOW, 2020, None, "hps")
+    continue_series(get_parts(office), 147, "Admin", NOW, 2020, None, "hps")
     assert take_next(office, HEALTH, EDUCATION) == [147, 148]
 
 
@@ -132,11 +133,11 @@ def test_a_typed_number_is_not_handed_out_and_an_annex_may_repeat_one(folder):
     (annex,) = issue_notes(office, "c", ["memo-dinas"], day, typed={"memo-dinas": main_paper.nomor}, reasons=ANNEX)
     assert annex.nomor == main_paper.nomor == "000.3/7/2026"
     assert "nomor-ganda" not in [warning.kode for warning in annex.peringatan]
-    assert report_series(office).ganda == ()
+    assert report_series(get_parts(office)).ganda == ()
 
 
 def report_next(office):
-    return max((series.berikut for series in report_series(office).deret), default=1)
+    return max((series.berikut for series in report_series(get_parts(office)).deret), default=1)
 
 
 def test_a_host_that_counts_each_kind_apart_is_warned(folder):
@@ -238,7 +239,7 @@ def test_sets_with_typed_numbers_rise_with_their_dates(folder, address, seed):
             assert list_running([paper]) == [due[series[paper.id]]], (pattern, name, paper.id)
             due[series[paper.id]] += 1
             printed.setdefault(series[paper.id], []).append(paper.nomor)
-    assert report_series(office).ganda == ()
+    assert report_series(get_parts(office)).ganda == ()
 
 
 def issue_dated(office, name, days, unit, typed):

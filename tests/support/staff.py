@@ -10,6 +10,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.layout import STORE
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import people
 from tests.app.offices import restore_store
@@ -34,7 +35,7 @@ def create_staffed_desk(folder, monkeypatch):
 def staff_office(office, monkeypatch):
     """Each account is named after its role and belongs to UNIT and GROUP, except those ending in `-lain`."""
     monkeypatch.setattr(people, "_COST", (16, 8, 1))
-    restore_store(office.folder, _build_store())
+    restore_store(get_parts(office).folder, _build_store())
     return Desk(lambda: office, lambda: _NOW)
 
 
@@ -44,7 +45,7 @@ def _build_store():
         write_office(folder := Path(home, "kantor"))
         office = Office.open(folder)
         accounts = Desk(lambda: office, lambda: _NOW).accounts
-        for role in load_policy(office).peran:
+        for role in load_policy(get_parts(office)).peran:
             accounts.add(role, role, PASSWORD, [role], [UNIT], [GROUP])
         other_unit = next(name for name in office.profile.perangkat_daerah if name != UNIT)
         accounts.add("ppk-lain", "ppk-lain", PASSWORD, ["ppk"], [other_unit], [GROUP])

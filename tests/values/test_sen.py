@@ -66,7 +66,7 @@ def test_the_hps_prints_lines_tax_and_words_with_sen():
             "isian": {"hps": {"rincian": lines}},
         }
     )
-    (paper,) = office.render(case, office.engine.evaluate(case), only=["hps"])
+    (paper,) = office.render(case, only=["hps"])
     text = "".join(docx.Document(io.BytesIO(paper.content)).element.xpath("//w:t/text()"))
     for expected in ("Rp195.001,50", "Rp2.502,50", "Rp21.725,44", "Rp219.229,44", "rupiah empat puluh empat sen"):
         assert expected in text

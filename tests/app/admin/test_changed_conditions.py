@@ -10,6 +10,7 @@ from pbj_rules.app.admin.rule_preview import load_proposed
 from pbj_rules.app.admin.rule_targets import find_target, parse_change
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.rule_edits import add_change
 from tests.support.staff import load_tender
 
@@ -20,10 +21,10 @@ CITED = "Perbup 9/2020"
 def propose(decision, first, condition, second):
     office, texts = Office.open(), {f"{decision}-{first}": condition, f"{decision}-{second}": "selain itu"}
     typed = {"jenis": "keputusan", "id": decision, "nilai": texts, "sejak": DAY, "dasar_hukum": "Perbup 9/2020"}
-    change = parse_change(office, typed, DAY)
-    proposed = load_proposed(office, add_change({}, change), change)
-    old, new = (find_target(one, DAY, "keputusan", decision) for one in (office, proposed))
-    return proposed, list_cautions(office, old, new, DAY)
+    change = parse_change(get_parts(office), typed, DAY)
+    proposed = load_proposed(get_parts(office), add_change({}, change), change)
+    old, new = (find_target(get_parts(one), DAY, "keputusan", decision) for one in (office, proposed))
+    return proposed, list_cautions(get_parts(office), old, new, DAY)
 
 
 def read_papers(office, *papers):

@@ -12,6 +12,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.errors import PbjError
+from pbj_rules.office.model import get_parts
 from pbj_rules.store.tables import FILES
 from tests.app.admin.proposals import QUORUM, TERMS, approve, build_tender, change_signs
 from tests.app.offices import borrow_office
@@ -148,7 +149,7 @@ def test_a_condition_is_not_withdrawn_from_under_a_later_one(desk):
 
 @pytest.mark.parametrize("typed", ["Rp5.000.000.000,00", "5 miliar", "Rp. 5.000.000.000,-", 5_000_000_000])
 def test_amounts_are_read_as_typed(typed):
-    change = parse_change(Office.open(), QUORUM | {"id": "ambang_pa_konsultansi", "nilai": typed}, date.min)
+    change = parse_change(get_parts(Office.open()), QUORUM | {"id": "ambang_pa_konsultansi", "nilai": typed}, date.min)
     assert (change.nilai, change.sejak) == (5_000_000_000, date(2027, 1, 1))
 
 

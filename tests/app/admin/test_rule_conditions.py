@@ -15,6 +15,7 @@ from pbj_rules.app.web.app import application
 from pbj_rules.cli.init import write_office
 from pbj_rules.engine.language.normal import alternatives
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.rule_edits import add_change
 from tests.app.admin.proposals import TERMS, approve, build_tender
 from tests.app.rule_edits import open_desk
@@ -26,11 +27,11 @@ CHANGE = {"jenis": "keputusan", "id": "penetap-pemenang", **TERMS}
 
 @pytest.fixture(scope="module")
 def decisions():
-    return {one.id: one for one in list_targets(Office.open(), TODAY) if one.jenis == "keputusan"}
+    return {one.id: one for one in list_targets(get_parts(Office.open()), TODAY) if one.jenis == "keputusan"}
 
 
 def parse_text(text):
-    return parse_change(Office.open(), CHANGE | {"nilai": {PA: text, POKJA: "Selain itu"}}, TODAY).nilai
+    return parse_change(get_parts(Office.open()), CHANGE | {"nilai": {PA: text, POKJA: "Selain itu"}}, TODAY).nilai
 
 
 def choose(target, **changes):
@@ -88,9 +89,9 @@ def test_last_of_many_branches_takes_what_is_left(decisions):
     first, *_, last = target.nilai
     typed = {first: "keputusan_pa = tender-ulang", last: "Selain itu"}
     office = Office.open()
-    change = parse_change(office, CHANGE | {"id": target.id, "nilai": typed}, TODAY)
+    change = parse_change(get_parts(office), CHANGE | {"id": target.id, "nilai": typed}, TODAY)
     assert change.nilai == typed | {last: "selain itu"}
-    engine = load_proposed(office, add_change({}, change), change).engine
+    engine = load_proposed(get_parts(office), add_change({}, change), change).engine
     for choice, branch in (("tender-ulang", first), ("menerima", last)):
         assert engine.decide(target.id, {"tanggal": "2027-01-04", "fakta": {"keputusan_pa": choice}}).aturan == branch
 

@@ -4,6 +4,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Office
+from pbj_rules.office.model import get_parts
 from tests.app.packages_in_work import WHO
 from tests.app.web.forms import load_sample, open_form
 from tests.documents.reading_word import whole_text
@@ -33,7 +34,7 @@ def test_the_pas_award_still_offers_the_reason_for_refusing():
 @pytest.mark.parametrize(("signer", "place"), [("pa", "Kantor Dinas Kesehatan"), ("pokja", "Ruang Reviu Contoh")])
 def test_without_a_usual_place_the_award_still_has_one(signer, place):
     office = Office.open()
-    office = office.using(profile=evolve(office.profile, lazim={}))
+    office = get_parts(office).using(profile=evolve(office.profile, lazim={}))
     case = load_sample("proses-utama/tender-yang-diketik")
     case["isian"]["ba-reviu-dpp"]["tempat"] = "Ruang Reviu Contoh"
     if signer == "pa":

@@ -18,6 +18,7 @@ from pbj_rules.office.issuing import doubts, plan_lines
 from pbj_rules.office.issuing.consent import DEMANDS, Caller
 from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.finders import listing
+from pbj_rules.office.model import get_parts
 from pbj_rules.store.number_doubts import record_restore
 from tests.app.issuing.stages import Screen as Stage
 from tests.app.journeys import shared_journey
@@ -63,7 +64,7 @@ class Work:
     paper = PAPERS[0]
 
     def __init__(self, office):
-        self.folder, self.office = office.folder, office
+        self.folder, self.office = get_parts(office).folder, office
         now = datetime(TODAY.year, TODAY.month, TODAY.day, 9, tzinfo=UTC)
         self.desk = Desk(lambda: self.office, lambda: now)
         self.client = TestClient(create_app(self.desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})

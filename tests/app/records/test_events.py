@@ -60,8 +60,8 @@ def test_each_issue_is_logged_once_on_every_route(desk):
     desk.begin(case, WHO)
     for _ in range(2):
         hps = desk.issue(1, "Sari", "hps")
-        (order,) = office.render(case, only=["nota-pesanan"], final=True)
-        (loose,) = office.render(case | {"kasus": "lepas"}, only=["hps"], final=True)
+        (order,) = Office(office).render(case, only=["nota-pesanan"], final=True)
+        (loose,) = Office(office).render(case | {"kasus": "lepas"}, only=["hps"], final=True)
     stop()
     assert tuple(heard) == desk.events().peristiwa
     assert [(one.jenis, one.kasus, one.oleh, *one.rincian.values()) for one in heard[1:]] == [

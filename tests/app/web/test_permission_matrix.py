@@ -10,14 +10,14 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.web import app
-from pbj_rules.office.model import Office
+from pbj_rules.office.model import Office, get_parts
 from tests.app.admin.proposals import QUORUM
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.support.staff import GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 from tests.support.trials import sizes
 
 # Who is let through once duties are separated. `pemilik` has the server's own key, `tamu` none.
-ROLES = set(load_policy(Office.open()).peran)
+ROLES = set(load_policy(get_parts(Office.open())).peran)
 ACCOUNTS = ROLES | {"ppk-lain", "pokja-lain", "tanpa-peran"}
 KNOWN = ACCOUNTS | {"pemilik"}
 PUBLIC = KNOWN | {"tamu"}

@@ -8,6 +8,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.pasting import parse_clipboard
 from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.targets import target_named
+from pbj_rules.office.model import get_parts
 from tests.app.packages_in_work import TENDER, WHO
 from tests.app.workflow.cases import STAGES, begin
 from tests.documents.reading_word import whole_text
@@ -16,7 +17,7 @@ OFFICE = Office.open()
 
 
 def paste(heading, cell, zone="WITA", place=STAGES):
-    target = evolve(target_named(OFFICE, place), zone=zone)
+    target = evolve(target_named(get_parts(OFFICE), place), zone=zone)
     text = f"Tahap\tMulai\t{heading}\nPemasukan\t14 Juli 2020\t{cell}"
     pasted = parse_clipboard(text, Headings(None, target), target.columns[0].place)
     return pasted.rows[0], pasted.message

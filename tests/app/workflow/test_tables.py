@@ -11,6 +11,7 @@ from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.workflow.copying import like_earlier
 from pbj_rules.app.workflow.tables import list_rows
 from pbj_rules.inputs.places import value_at, with_values
+from pbj_rules.office.model import get_parts
 from pbj_rules.store import StoredCase
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered, read_words
 from tests.app.workflow.cases import ORDER, STAGES, begin
@@ -139,7 +140,7 @@ def test_one_member_of_the_profiles_team_changes_alone(desk):
 )
 def test_links_print_what_the_proposed_tables_printed(sample):
     office, file = Office.open(), load_unnumbered(sample)
-    package = Package(StoredCase(0, file, 1, office.snapshot.digest), office, left=())
+    package = Package(StoredCase(0, file, 1, get_parts(office).snapshot.digest), get_parts(office), left=())
     tables = {
         source.place: rows
         for draft in package.drafts.values()

@@ -9,6 +9,7 @@ from pbj_rules import Office
 from pbj_rules.audit.checking.used_laws import find_used_laws
 from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.touched import list_touched_papers
+from pbj_rules.office.model import get_parts
 from tests.journeys.calculating.offices import (
     BILL,
     INPUTS,
@@ -61,7 +62,7 @@ def test_an_own_regulation_is_checked_under_no_procurement_law(tmp_path, capsys)
 
 
 def test_without_an_office_no_law_is_left_out():
-    assert find_used_laws(Office.open()) is None
+    assert find_used_laws(get_parts(Office.open())) is None
 
 
 def test_a_given_case_adds_its_law(folder, capsys):
@@ -105,21 +106,21 @@ def test_a_stored_package_adds_its_law(folder, values, added):
 def test_the_law_of_the_profile_is_added(folder):
     with (folder / "profil.yaml").open("a", encoding="utf-8") as profile:
         profile.write(f"\nregulasi: {OF_2025}\n")
-    assert find_used_laws(Office.open(folder)) == {PERBUP, NEWEST, OF_2025}
+    assert find_used_laws(get_parts(Office.open(folder))) == {PERBUP, NEWEST, OF_2025}
 
 
 def test_no_law_is_left_out_while_the_store_cannot_be_read(folder):
     (folder / "berkas.sqlite").write_bytes(b"bukan basis data" * 100)
-    assert find_used_laws(Office.open(folder)) is None
+    assert find_used_laws(get_parts(Office.open(folder))) is None
 
 
 def test_broken_rules_are_checked_under_no_more_laws(folder):
     write_files(folder, {LOW_BID_RULES: "fakta: ["})
-    assert find_used_laws(Office.open(folder)) == {PERBUP, NEWEST}
+    assert find_used_laws(get_parts(Office.open(folder))) == {PERBUP, NEWEST}
 
 
 def test_checking_makes_no_store(folder):
-    find_used_laws(Office.open(folder))
+    find_used_laws(get_parts(Office.open(folder)))
     assert not (folder / "berkas.sqlite").exists()
 
 

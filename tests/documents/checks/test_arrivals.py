@@ -40,7 +40,7 @@ def test_words_before_the_number_may_turn_its_meaning(volume, is_asked):
 
 @pytest.mark.parametrize(("volume", "unit"), [("7", "unit"), ("2,5", "unit"), ("7 unit", None), ("2 dus x 3", None)])
 def test_only_a_bare_number_gets_the_unit_of_the_order(volume, unit):
-    (item,) = Office.open().context(deliver(volume), "bast-pembelian")["rincian"]
+    (item,) = Office.open().prepare(deliver(volume)).context("bast-pembelian")["rincian"]
     assert item["satuan_tersirat"] == unit
 
 

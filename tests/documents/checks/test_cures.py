@@ -12,6 +12,7 @@ from pbj_rules import Case, InputError, with_values
 from pbj_rules.documents.checks.checking import _Finder
 from pbj_rules.engine.regulation.checks import Source
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.model import get_parts
 from tests.documents.checks.examples import EXAMPLES, case_of
 from tests.documents.checks.law_cases import FOLDER, load_case
 from tests.documents.checks.packages import OFFICE
@@ -19,7 +20,7 @@ from tests.office.hosting.cases import AWARD, BIDS, SANCTION, TENDER, prepare_ho
 from tests.support.yaml_files import load_yaml
 
 REVIEWED = load_yaml(Path(__file__).with_name("cures.yaml").read_text(encoding="utf-8"))
-LAWS = OFFICE.library.on(date.max).values()
+LAWS = get_parts(OFFICE).library.on(date.max).values()
 BLOCKING = {check.id for law in LAWS for check in law.pemeriksaan.values() if check.tingkat == "salah"}
 
 

@@ -41,7 +41,7 @@ def test_finding(mode, number, check, level, words):
 def test_a_bond_is_proposed_and_found_missing_only_where_it_is_waived(mode):
     check = "jaminan-pelaksanaan-tidak-diminta"
     case = load_case(31, mode)
-    assert OFFICE.context(case, "sppbj")["jaminan_nilai"] == 45_000_000
+    assert OFFICE.prepare(case).context("sppbj")["jaminan_nilai"] == 45_000_000
     assert not [one for one in OFFICE.check(case) if one.tingkat == "salah"]
     case["alasan"] = {check: "Aset penyedia sudah dikuasai pengguna"}
     (found,) = (one for one in OFFICE.check(case) if one.tingkat == "salah")

@@ -64,7 +64,7 @@ def test_caps_for_every_size(day, cap, changes):
 def test_performance_guarantee(day, method, exempt, value):
     case = load_case(31, {"tanggal": day, "paket.metode_pemilihan": method}, value=value)
     is_required = value > 200_000_000 and not exempt
-    assert bool(OFFICE.context(case, "sppbj")["jaminan_nilai"]) is is_required
+    assert bool(OFFICE.prepare(case).context("sppbj")["jaminan_nilai"]) is is_required
     assert not list_findings(case, "jaminan-pelaksanaan")
     case["alasan"] = {"jaminan-pelaksanaan-tidak-diminta": "Aset penyedia sudah dikuasai pengguna"}
     assert bool(list_findings(case, "jaminan-pelaksanaan")) is is_required

@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import Office, RuleError
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.documents.checks.law_cases import list_findings, load_case, open_form
 from tests.documents.checks.packages import changed
 from tests.documents.reading_word import whole_text
@@ -51,7 +52,7 @@ def test_table_with_other_conditions_is_refused(tmp_path):
     rows = "{bila: {jenis_paket: barang}, maka: {persen: 5, ambang: 80}}"
     office = open_office(tmp_path / "kantor", "jaminan", "aturan_jaminan", rows)
     with pytest.raises(RuleError, match="syaratnya hanya `sejak`"):
-        office.checks(office.engine.regulation).prepare()
+        get_parts(office).checks(office.engine.regulation).prepare()
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,7 @@ from pbj_rules.engine.language.lexer import ConditionError
 from pbj_rules.engine.language.parser import Vocabulary, parse_condition
 from pbj_rules.engine.language.statements import Subject
 from pbj_rules.engine.language.tree import Kind, Type
+from pbj_rules.office.model import get_parts
 from pbj_rules.review.approval.cover_sheet import review_sheet
 from tests.documents.checks.packages import OFFICE, changed, package
 from tests.support.trials import subset
@@ -131,7 +132,7 @@ def test_an_office_is_told_where_its_check_names_nothing(tmp_path: Path) -> None
     )
     office = Office.open(tmp_path)
     with pytest.raises(RuleError, match=r"aturan/pemeriksaan\.yaml:2: .* Mungkin maksudnya `hps\.tanggal`"):
-        office.checks(office.engine.regulation).prepare()
+        get_parts(office).checks(office.engine.regulation).prepare()
 
 
 NAMES = {

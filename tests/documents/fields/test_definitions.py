@@ -13,6 +13,7 @@ from pbj_rules.documents.fields.filling import Filler
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.papers.parties import bidders, holder_of
 from pbj_rules.engine.result import SLIPS
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.checks.deadlines import EARLY, build_case, find_ids
 from tests.documents.checks.packages import OFFICE
@@ -99,7 +100,7 @@ def test_a_wrong_definition_is_refused_with_file_and_line(tmp_path, text, messag
 def test_a_template_folder_without_definitions_uses_the_shipped_ones(tmp_path):
     skipped = shutil.ignore_patterns("definisi.yaml", "*.docx")
     folder = TemplateFolder(shutil.copytree(templates_directory(), tmp_path / "lama", ignore=skipped))
-    checks = Checks(OFFICE.engine.regulation, folder, lambda: OFFICE.calendar)
+    checks = Checks(OFFICE.engine.regulation, folder, lambda: get_parts(OFFICE).calendar)
     assert [one.id for one in checks.failed(OFFICE.engine.read(build_case()))] == [EARLY]
 
 
@@ -112,4 +113,6 @@ def test_the_schedule_dates_a_stage_by_its_spse_name():
 
 
 def test_a_national_layer_keeps_the_short_title_of_its_base():
-    assert {OFFICE.templates.definitions.shorten_title(one) for one in OFFICE.library.values()} == {"Perbup 21/2020"}
+    assert {OFFICE.templates.definitions.shorten_title(one) for one in get_parts(OFFICE).library.values()} == {
+        "Perbup 21/2020"
+    }

@@ -77,7 +77,7 @@ def test_an_undated_addendum_leaves_blank_what_it_would_change(road, addenda):
         assert "sampai dengan [menunggu tanggal adendum]" in text
     assert OFFICE.render(road, only=["bast-pertama"])[0].kosong == ("isian.adendum-kontrak[2].tanggal",)
     assert SIGNED in read_paper(road, "ba-persiapan-pelaksanaan", final=True)
-    assert OFFICE.form(road, None, "bast-pertama").values["isian.adendum-kontrak[2].tanggal"].kind == "tanggal"
+    assert OFFICE.prepare(road).form("bast-pertama").values["isian.adendum-kontrak[2].tanggal"].kind == "tanggal"
 
 
 @pytest.mark.parametrize("kind", ["penyerahan-ke-pa", "ba-pemeriksaan-bersama", "ba-keadaan-kahar"])
@@ -151,14 +151,14 @@ def test_goods_consultancy_and_spk_are_amended_too(sample, contract):
 def test_the_form_binds_an_amended_value_to_the_addendum_that_set_it(road, addenda):
     addenda.append(make_addendum(volume=[DITCH | {"menjadi": 1400}]))
     road["isian"]["ba-pemeriksaan-hasil"]["hasil_periksa"][1]["volume_diterima"] = "1.400 m³"
-    values = OFFICE.form(road, None, "penyerahan-ke-pa").values
+    values = OFFICE.prepare(road).form("penyerahan-ke-pa").values
     assert values["isian.adendum-kontrak[3].nilai_baru"].value == 2_798_400_000
     assert values["isian.adendum-kontrak[3].volume[1].menjadi"].source == "ketik"
     assert values["isian.adendum-kontrak[2].selesai_baru"].source == "turunan"
     assert "isian.kontrak.barang[1].kuantitas" in values
     replaced = ("nilai", "selesai", "masa_hari", "perubahan", "barang[2].kuantitas", "barang[5].kuantitas")
     assert [name for name in replaced if f"isian.kontrak.{name}" in values] == []
-    assert "isian.kontrak.nilai" in OFFICE.form(road, None, "spmk").values
+    assert "isian.kontrak.nilai" in OFFICE.prepare(road).form("spmk").values
 
 
 def test_a_second_inspection_takes_the_volume_amended_since_the_first(road, addenda):

@@ -24,7 +24,7 @@ CASE = {
 
 def form_of(office: Office, case: dict[str, Any], paper: str) -> Form:
     read = office.engine.read(case)
-    return office.form(read, office.engine.evaluate(read), paper)
+    return office.prepare(read).form(paper)
 
 
 @pytest.mark.parametrize("sample", subset(COVERING, COVERING[3::10]))

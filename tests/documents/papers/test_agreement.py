@@ -62,7 +62,7 @@ def find_volumes(headings, blocks):
 def collect_statements(office, file):
     """Return the papers that state each value of each fact. A fact of the contract holds until the next addendum."""
     case = office.engine.read(file)
-    papers, dates = office.render(case, office.engine.evaluate(case)), {}
+    papers, dates = office.render(case), {}
     for kind, typed in case.isian.items():
         for paper, entries in zip(
             [one for one in papers if one.id == kind],

@@ -9,6 +9,7 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents import to_pdf
+from pbj_rules.office.model import get_parts
 from tests.documents.papers.page_ends import ends
 from tests.documents.reading_word import whole_text
 from tests.support.covering_samples import FILLED, SAMPLES
@@ -98,7 +99,7 @@ def test_a_letterhead_without_a_government_leaves_the_district_unnamed():
     units = dict(office.profile.perangkat_daerah)
     unit = units["Dinas Kesehatan"]
     units["Dinas Kesehatan"] = evolve(unit, kop=evolve(unit.kop, induk=()))
-    office = office.using(profile=evolve(office.profile, perangkat_daerah=units))
+    office = get_parts(office).using(profile=evolve(office.profile, perangkat_daerah=units))
     (paper,) = office.prepare(load_sample(SPK)).render(only=["spk"])
     assert "untuk dan atas nama Pemerintah Daerah c.q. Dinas Kesehatan, memerintahkan" in whole_text(paper.content)
 

@@ -8,6 +8,7 @@ from attrs import evolve
 
 from pbj_rules import Office
 from pbj_rules.documents.fields.template_folder import SHIPPED
+from pbj_rules.office.model import get_parts
 from tests.documents.cases import CASES, full_case, name_papers
 from tests.documents.conftest import paper
 from tests.documents.reading_word import W, body_of, text_of, whole_text
@@ -20,7 +21,7 @@ RECIPIENT = "Inspektur Andai"
 
 def copy_all_to(office, *recipients):
     copies = dict.fromkeys(SHIPPED.files, recipients)
-    return office.using(profile=evolve(office.profile, tembusan=copies))
+    return get_parts(office).using(profile=evolve(office.profile, tembusan=copies))
 
 
 def list_copy_lines(made):

@@ -5,6 +5,7 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.engine.result import AWAITED_ANSWER
 from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.model import get_parts
 from tests.documents.papers.tenders import (
     FAILED,
     NATIONAL,
@@ -169,7 +170,7 @@ def test_issuing_everything_skips_the_untouched_minutes_without_a_candidate(firm
 
 
 def test_the_clarification_of_a_single_bid_waits_for_the_rule_on_its_price():
-    view = CaseView.of(OFFICE, make_tender(NATIONAL, make_bidders(PASSED), sebab_gagal="tidak-ada"))
+    view = CaseView.of(get_parts(OFFICE), make_tender(NATIONAL, make_bidders(PASSED), sebab_gagal="tidak-ada"))
     assert NEGOTIATION in {paper.id for paper in view.productions if view.waits_for_answer(paper)}
 
 

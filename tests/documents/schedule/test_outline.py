@@ -5,6 +5,7 @@ import pytest
 from benchmarks.packages import make_tender
 from pbj_rules import Desk, Office
 from pbj_rules.documents.schedule import scheduling
+from pbj_rules.office.model import get_parts
 from tests.app.offices import borrow_office
 from tests.support.covering_samples import FILLED, SAMPLES
 from tests.support.trials import subset
@@ -28,7 +29,7 @@ def test_every_filled_sample_gets_the_same_dates_from_its_outline(monkeypatch, i
 def test_only_a_save_that_the_schedule_reads_fits_it_again(tmp_path_factory, monkeypatch):
     fits, fit = [], scheduling.Proposals
     with borrow_office(tmp_path_factory) as office:
-        desk = Desk(lambda: office, office.now)
+        desk = Desk(lambda: office, get_parts(office).now)
         desk.begin(make_tender(0), "Staf")
         desk.fill(1, "Staf", {"isian.bapp.tempat": "Aula"})
         monkeypatch.setattr(scheduling, "Proposals", lambda *given: fits.append(1) or fit(*given))

@@ -16,6 +16,7 @@ from openpyxl import load_workbook
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import rules_directory, samples_directory
 from tests.support.office_fixtures import example_as_office  # noqa: F401
 
@@ -79,7 +80,7 @@ def test_silence_that_has_a_legal_effect_is_told_with_its_day(office: Office) ->
     schedule = office.schedule(tender("2026-12-02", regulasi="berlaku", paket=package, fakta=facts))
     proposed, answer = schedule["tender-seleksi/11"].selesai, schedule.limit("penetapan-pa")
     assert proposed is not None
-    assert answer.selesai == office.calendar.open_from(proposed + timedelta(days=14))
+    assert answer.selesai == get_parts(office).calendar.open_from(proposed + timedelta(days=14))
     assert answer.bila_lewat == "PA dianggap menyetujui usulan Pokja Pemilihan"
 
 

@@ -8,6 +8,7 @@ from pbj_rules import Office
 from pbj_rules.audit.checking import offices
 from pbj_rules.cli.main import main
 from pbj_rules.documents.lint.outcome_checks import check_premises, find_undeclared
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import rules_directory
 
 ANCHOR = "                - id: pemilik-manfaat\n                  judul:"
@@ -33,7 +34,7 @@ def layer(tmp_path):
 
 def test_every_shipped_outcome_is_declared():
     office = Office.open()
-    laws = list(office.library.values())
+    laws = list(get_parts(office).library.values())
     assert len(laws) == 5
     assert find_undeclared(laws, office.templates.fields) == []
     assert check_premises(laws, office.templates) == []

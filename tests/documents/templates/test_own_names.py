@@ -16,6 +16,7 @@ from pbj_rules.app.admin.templates import declare_use, templates_of
 from pbj_rules.cli.main import main
 from pbj_rules.documents import template_environment
 from pbj_rules.documents.ooxml.packing import BODY, unpack
+from pbj_rules.office.model import get_parts
 from pbj_rules.review.approval.reviewing import review_drafts
 from pbj_rules.runtime.resources import samples_directory, templates_directory
 from pbj_rules.store.events import Actor
@@ -95,7 +96,7 @@ def read_lines(document):
 
 def render_as_host(*lines):
     template = DocxTemplate(write_letter(io.BytesIO(), *lines))
-    template.render(Office.open().context(load_tender(), ANNOUNCEMENT), template_environment())
+    template.render(Office.open().prepare(load_tender()).context(ANNOUNCEMENT), template_environment())
     return read_lines(template.docx)
 
 
@@ -156,9 +157,9 @@ def test_negating_an_optional_decision_that_was_not_taken_warns(folder, operator
 
 
 def test_a_hosts_letter_names_no_winner_of_a_failed_tender():
-    context = Office.open().context(load("kuorum-gagal"), "ba-tender-gagal")
+    context = Office.open().prepare(load("kuorum-gagal")).context("ba-tender-gagal")
     assert context["pemenang"]["nama"] == "[tidak ada pemenang]"
-    assert Office.open().context(load("kuorum-terpenuhi"), "ba-evaluasi")["pemenang"]["nama"]
+    assert Office.open().prepare(load("kuorum-terpenuhi")).context("ba-evaluasi")["pemenang"]["nama"]
 
 
 def test_an_own_field_hides_the_package(folder):
@@ -222,7 +223,7 @@ def test_an_own_letter_of_a_deciding_row_is_asked_when_it_is_true(folder):
     case["isian"][name] = {"tanggal": "2020-06-30"}
     office = Office.open(folder)
     assert "templat-kantor-belum-tentu-benar" in [finding.id for finding in office.prepare(case).findings]
-    declare_use(templates_of(office)[name], {name: ["setuju"]}, "", Actor(when=office.now()))
+    declare_use(templates_of(get_parts(office))[name], {name: ["setuju"]}, "", Actor(when=get_parts(office).now()))
     with pytest.raises(InputError, match="bukan untuk hasil itu"):
         Office.open(folder).render(case, only=[f"{name}.1"], final=True)
     case["fakta"]["sekda_setuju"] = [True]
@@ -230,7 +231,7 @@ def test_an_own_letter_of_a_deciding_row_is_asked_when_it_is_true(folder):
 
 
 def test_the_listed_names_print_their_samples(folder):
-    listed = list_template_names(Office.open(folder), ANNOUNCEMENT)
+    listed = list_template_names(get_parts(Office.open(folder)), ANNOUNCEMENT)
     names = [name for group in listed.values() for name in group if name.sample and "butir." not in name.tag]
     assert {"{{ paket.nama }}", "{{ keputusan.penetap_pemenang }}"} <= {name.tag for name in names}
     write_letter(folder / f"naskah/{ANNOUNCEMENT}.docx", *(name.tag for name in names))

@@ -15,6 +15,7 @@ from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.opening import list_changes
 from pbj_rules.documents.templates.signatures import lacks_company, with_company
+from pbj_rules.office.model import get_parts
 from tests.documents.templates.renderers import install, read_lines, render
 from tests.documents.writing_word import cell, document, line, row, run, table, word_file
 
@@ -75,17 +76,17 @@ def test_dotx_in_the_folder_is_issued_as_docx(folder):
     office = Office.open(folder)
     paper = render(office, final=True)
     assert (read_lines(paper), office.verify(paper.content).putusan) == (["Surat 1"], "asli")
-    assert any(".dotx" in one.message for one in templates_of(office)["uji"].list_changes())
+    assert any(".dotx" in one.message for one in templates_of(get_parts(office))["uji"].list_changes())
 
 
 def test_uploaded_dotx_is_stored_as_docx_and_reset_removes_both(folder):
     office = Office.open(folder)
-    template = templates_of(office)["bapp"]
+    template = templates_of(get_parts(office))["bapp"]
     content = read_as_dotx(template.file)
     template.own.with_suffix(".dotx").write_bytes(content)
-    take_in(office, template, content)
+    take_in(get_parts(office), template, content)
     assert docx.Document(BytesIO(template.own.read_bytes())).paragraphs
-    put_back(templates_of(Office.open(folder))["bapp"])
+    put_back(templates_of(get_parts(Office.open(folder)))["bapp"])
     assert not list(folder.glob("naskah/bapp.*"))
 
 

@@ -9,6 +9,7 @@ import pytest
 from pbj_rules.documents.checks.names import names_of
 from pbj_rules.engine.language.statements import DaysBetween
 from pbj_rules.engine.language.tree import Compare, Kind, Literal
+from pbj_rules.office.model import get_parts
 from tests.documents.timeline.cases import OFFICE
 
 SANCTION = "no date is moved to dodge a sanction"
@@ -63,8 +64,8 @@ def laws():
 def test_every_blocking_check_of_dates_has_a_spacing_or_a_reason(laws):
     dated, spaced = set(), set()
     for law in laws:
-        spaced.update(OFFICE.checks(law)._read.spacings)
-        for finding in OFFICE.checks(law)._read.findings:
+        spaced.update(get_parts(OFFICE).checks(law)._read.spacings)
+        for finding in get_parts(OFFICE).checks(law)._read.findings:
             blocks = law.pemeriksaan[finding.check].tingkat == "salah" and not finding.asks
             if blocks and compares_dates((finding.condition, finding.values)):
                 dated.add(finding.check)

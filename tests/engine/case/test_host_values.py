@@ -17,6 +17,7 @@ from django.utils.safestring import mark_safe
 from pbj_rules import Engine, InputError, Office, with_values
 from pbj_rules.bulk import evaluate_batches
 from pbj_rules.office.edit_cache import EditCache
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.support.frozen_regulation import FROZEN
@@ -200,7 +201,7 @@ def test_profile_names_the_zone(tmp_path, line, zone, day):
     office = Office.open(tmp_path)
     assert office.engine.read(HEAD | {"tanggal": MIDNIGHT}).tanggal == date(2025, 4, day)
     printed = office.profile.usual("jadwal-pemilihan", {})["zona_waktu"]
-    assert office.now().tzname() == office.profile.zona_waktu == printed == zone
+    assert get_parts(office).now().tzname() == office.profile.zona_waktu == printed == zone
 
 
 def test_without_a_zone_nothing_is_guessed(tmp_path, bare):

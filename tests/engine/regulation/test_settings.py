@@ -14,6 +14,7 @@ from pbj_rules.bulk.walk_cache import WalkCache
 from pbj_rules.engine.analysis.office_conflicts import find_office_conflicts
 from pbj_rules.engine.explanation.cases import CaseTeller
 from pbj_rules.engine.explanation.dated_amendments import list_amendments
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.pinned import PinnedOffice
 from pbj_rules.runtime.resources import DEFAULT_REGULATION, cases_in, samples_directory
 from tests.engine.regulation.dated_changes import BASIS, TERMS, branches, open_office, tender
@@ -52,7 +53,7 @@ def undated(tmp_path_factory):
 
 @pytest.mark.parametrize("law", subset(LAWS, slice(1)))
 def test_the_case_date_chooses_the_rules(dated, engine, law):
-    pinned = PinnedOffice.of(dated, dated.snapshot)
+    pinned = PinnedOffice.of(get_parts(dated), dated.snapshot)
     versions, walks = set(), WalkCache(dated.engine)
     plain = Engine.of(dated.library, "plain")
     for day, least in {"2027-01-01": 2, "2028-07-01": 5, "2028-06-30": 2}.items():
@@ -140,7 +141,7 @@ def test_a_change_applies_under_the_laws_that_have_its_branch(tmp_path, engine):
     decision = row.keputusan[0]
     entry = f"aturan: {decision.cabang[0].aturan}, status: gagal, {TERMS}"
     office = open_office(tmp_path, a=branches(entry, sop=row.sop, row=row.label, decision=decision.id))
-    library = office.library.on(date.max)
+    library = get_parts(office).library.on(date.max)
     assert library[national.id].row(row.id).keputusan[0].cabang[0].status == "gagal"
     assert library[DEFAULT_REGULATION].find_row(row.id) is None
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from pbj_rules.errors import Refusal
+from pbj_rules.office.model import get_parts
 from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, registration, tender
 
 WINNER, BIDDER = "pemenang-dalam-daftar-hitam", "peserta-dalam-daftar-hitam-tidak-gugur"
@@ -103,5 +104,7 @@ def test_applicant_is_no_winner():
     ],
 )
 def test_check_that_cannot_compare_says_what_it_lacks(firm, parts, lacking):
-    undecided = OFFICE.checks(OFFICE.engine.regulation).find_undecided(OFFICE.engine.read(tender(firm, **parts)))
+    undecided = (
+        get_parts(OFFICE).checks(OFFICE.engine.regulation).find_undecided(OFFICE.engine.read(tender(firm, **parts)))
+    )
     assert {place for one in undecided if one.check == WINNER for place in one.missing} == lacking

@@ -10,6 +10,7 @@ import pytest
 from pbj_rules import Office
 from pbj_rules.app.admin.blacklist import LostSanctionsError, import_blacklist
 from pbj_rules.importing.tables.sources import open_source
+from pbj_rules.office.model import get_parts
 from tests.engine.sanctions.firms import registration, verdict
 
 NAME = "CV Meranti Jaya Lestari"
@@ -30,7 +31,7 @@ def bring(office, content, **options):
     """Import rows or a file's bytes, and return the lines of the account."""
     if isinstance(content, list):
         content = "\n".join(";".join(row) for row in content).encode()
-    return import_blacklist(office, open_source(content, name="daftar"), TODAY, TODAY, **options)[1].lines()
+    return import_blacklist(get_parts(office), open_source(content, name="daftar"), TODAY, TODAY, **options)[1].lines()
 
 
 def screen(office, row=ROW):
@@ -132,5 +133,5 @@ def test_a_person_must_agree_to_the_loss(office):
 def test_an_open_office_uses_each_new_list(office):
     assert screen(office, OTHER) == "tanya"
     for rows, outcome in (([ROW], "tidak-masuk"), ([ROW, OTHER], "masuk")):
-        bring(Office.open(office.folder), [HEAD, *rows])
+        bring(Office.open(get_parts(office).folder), [HEAD, *rows])
         assert screen(office, OTHER) == outcome

@@ -17,6 +17,7 @@ from pbj_rules.importing.headings import Headings
 from pbj_rules.importing.incoming import load_source, read_rows
 from pbj_rules.importing.tables.account import Account
 from pbj_rules.importing.targets import target_named
+from pbj_rules.office.model import get_parts
 
 HEADINGS = {
     "kode_rup": ["kd_rup", "Kode RUP", "ID RUP"],
@@ -86,7 +87,7 @@ def comparable(packages):
 @pytest.mark.parametrize("tables", [10, pytest.param(100, marks=pytest.mark.lama)])
 def test_paste_upload_and_batch_give_the_same_rows(tmp_path, tables):
     office = Office.open()
-    headings = Headings(None, target_named(office, "paket"))
+    headings = Headings(None, target_named(get_parts(office), "paket"))
 
     def upload(content):
         found = headings.find_tables(load_source(content), Account())
@@ -94,7 +95,7 @@ def test_paste_upload_and_batch_give_the_same_rows(tmp_path, tables):
 
     def batch(content):
         (path := tmp_path / "paket").write_bytes(content)
-        table = CaseTable.open(path, office, ("sop", "tanggal"))
+        table = CaseTable.open(path, get_parts(office), ("sop", "tanggal"))
         return comparable(table.file(row)["paket"] for _, row in table.pieces())
 
     for seed in range(tables):

@@ -7,6 +7,7 @@ from itertools import count
 
 from pbj_rules import Desk, InputError
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.app.web.admin.settings_forms import connect
 from tests.journeys.agreeing_routes.cases import WHO
 
@@ -18,18 +19,18 @@ class Routes:
 
     def __init__(self, office):
         self.office = office
-        self.desk = Desk(lambda: office, office.now)
+        self.desk = Desk(lambda: office, get_parts(office).now)
         self.client = connect(self.desk)
 
     def write(self, case):
-        file = self.office.folder.with_name(f"{self.office.folder.name}.json")
+        file = get_parts(self.office).folder.with_name(f"{get_parts(self.office).folder.name}.json")
         file.write_text(json.dumps(case), "utf-8")
         return file
 
     def run(self, command, *arguments):
         """Return a command's status and what it prints."""
         with redirect_stdout(StringIO()) as printed:
-            status = main([command, *map(str, arguments), "--kantor", str(self.office.folder)])
+            status = main([command, *map(str, arguments), "--kantor", str(get_parts(self.office).folder)])
         return status, printed.getvalue()
 
     def run_json(self, case):
@@ -41,7 +42,7 @@ class Routes:
         return answer["kesalahan"][0]["kode"] if status else answer
 
     def run_batch(self, case):
-        source = self.write(case).rename(self.office.folder.with_name("kasus.jsonl"))
+        source = self.write(case).rename(get_parts(self.office).folder.with_name("kasus.jsonl"))
         target = source.with_name("hasil.jsonl")
         assert self.run("batch", source, "--out", target, "--proses", "1")[0] == 0
         return json.loads(target.read_text("utf-8"))

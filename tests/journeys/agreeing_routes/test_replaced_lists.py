@@ -23,7 +23,7 @@ OTHER = SANCTION | {"nama": "CV Lain", "npwp": "007654321735000", "nomor_sk": "8
 ENDED = SANCTION | {"mulai": "2012-01-01", "selesai": "2013-12-31", "nomor_sk": "1/SK/2012"}
 MASKED = {"npwp": "01.2**.***.*-735.000"}
 REVOKED = {"status": "dibatalkan"}
-PACKAGE = Office.open().read(samples_directory() / "proses-utama" / "pengadaan-lengkap-barang.yaml").to_dict()
+PACKAGE = Office.open().engine.read(samples_directory() / "proses-utama" / "pengadaan-lengkap-barang.yaml").to_dict()
 
 
 def import_list(folder, entry):

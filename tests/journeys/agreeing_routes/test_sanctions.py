@@ -4,6 +4,7 @@ import pickle
 from datetime import date
 
 from pbj_rules import Office
+from pbj_rules.office.model import get_parts
 from tests.journeys.agreeing_routes.cases import (
     DAY,
     FIRM,
@@ -93,7 +94,7 @@ def test_arguments_of_a_wrong_type_are_refused():
     for profile in ({"kantor": {"nama": "Uji"}}, {}, EXAMPLE.profile, 3, b"profil.yaml"):
         assert catch_problem(Office.open, profile=profile).kode == "argumen-salah"
     for profile in ({"kantor": {"nama": "Uji"}}, "profil.yaml"):
-        assert catch_problem(EXAMPLE.using, profile=profile).kode == "argumen-salah"
+        assert catch_problem(get_parts(EXAMPLE).using, profile=profile).kode == "argumen-salah"
 
 
 def test_a_doubtful_entry_is_numbered_only_in_the_list_that_the_caller_gave():

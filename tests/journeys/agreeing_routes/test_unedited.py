@@ -4,6 +4,7 @@ import docx
 import pytest
 
 from pbj_rules import Desk, Office, with_values
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import templates_directory
 from tests.documents.reading_word import whole_text
 from tests.journeys.agreeing_routes.cases import AUDITOR, LISTED_APPLICANT
@@ -153,7 +154,9 @@ def test_a_correction_takes_the_edited_end_of_a_sanction(office, issued):
 
 def test_a_newer_shared_list_is_no_edit_of_the_case(office):
     case, (entry,) = with_values(LISTED_APPLICANT, {"daftar_hitam": None}), LISTED_APPLICANT["daftar_hitam"]
-    before, after = (Office.open(office.folder, blacklist=[entry | end]) for end in ({}, {"selesai": "2027-12-31"}))
+    before, after = (
+        Office.open(get_parts(office).folder, blacklist=[entry | end]) for end in ({}, {"selesai": "2027-12-31"})
+    )
     papers = before.prepare(case, issued=(), numbers=Numbers()).render([CLEARANCE], final=True)
     assert list_changed(after, case, papers, "today") == []
 

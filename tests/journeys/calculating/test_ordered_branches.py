@@ -10,6 +10,7 @@ from lxml.html import fromstring
 
 from pbj_rules import Office
 from pbj_rules.audit.bpmn import bpmn_files
+from pbj_rules.office.model import get_parts
 from tests.app.admin.proposals import TERMS, approve
 from tests.app.web.pages import words
 from tests.audit.bpmn.spiff import Spiff
@@ -95,7 +96,7 @@ WAITING_RULES = {
 
 def explain(pbj, office, folder, **answers):
     write_files(folder, {"klaim.json": json.dumps(build_claim(**answers))})
-    return pbj("explain", folder / "klaim.json", "--kantor", office.folder).lower()
+    return pbj("explain", folder / "klaim.json", "--kantor", get_parts(office).folder).lower()
 
 
 def test_an_explanation_gives_the_written_condition(pbj, fuel, tmp_path):

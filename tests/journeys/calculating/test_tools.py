@@ -5,6 +5,7 @@ import shutil
 
 import pytest
 
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import rules_directory
 from tests.journeys.calculating.offices import (
     FEE_RULES,
@@ -67,7 +68,7 @@ def test_missing_asks_for_the_inputs_and_for_what_lies_behind_each_branch(pbj, f
         (fee, load_case("fee", {ITEMS: None, "fakta": None}), (ITEMS, "fakta.lunas"), "fakta.biaya"),
         (low_bid, load_case("low-bid", {"paket.hps": None}), ("paket.hps", "fakta.ada_sanggah"), "fakta.harga_wajar"),
     ):
-        printed = pbj("missing", write_case(tmp_path, case), "--kantor", office.folder)
+        printed = pbj("missing", write_case(tmp_path, case), "--kantor", get_parts(office).folder)
         for place in asked:
             assert f"`{place}`" in printed
         assert calculated not in printed
@@ -104,7 +105,9 @@ def test_mutate_compares_an_amendment_that_begins_after_the_samples_and_ends(pbj
 
 def test_a_process_says_which_values_it_must_be_given(pbj, fee, low_bid, tmp_path):
     for office, sop, names in ((fee, "informasi", "lembar, biaya, batas"), (low_bid, "tender-seleksi", "harga_wajar")):
-        printed = pbj("export", "--format", "bpmn", "--sop", sop, "--out", tmp_path, "--kantor", office.folder)
+        printed = pbj(
+            "export", "--format", "bpmn", "--sop", sop, "--out", tmp_path, "--kantor", get_parts(office).folder
+        )
         assert f"proses harus diberi nilainya: {names}" in printed
     assert "biaya" in (tmp_path / "informasi.bpmn").read_text("utf-8")
 
@@ -127,9 +130,17 @@ def test_the_diff_shows_a_changed_calculation_and_its_paper(pbj, fee, low_bid, t
         (low_bid, LOW_BID_RULES, "low-bid", "p.harga <", "p.harga <=", "Surat klarifikasi harga rendah"),
     ):
         case = write_case(tmp_path, load_case(name, {"isian": None}))
-        changed = shutil.copytree(office.folder, tmp_path / name)
+        changed = shutil.copytree(get_parts(office).folder, tmp_path / name)
         replace_text(changed / rules, old, new)
-        printed = pbj("diff", office.folder / "aturan", changed / "aturan", "--kasus", case, "--kantor", office.folder)
+        printed = pbj(
+            "diff",
+            get_parts(office).folder / "aturan",
+            changed / "aturan",
+            "--kasus",
+            case,
+            "--kantor",
+            get_parts(office).folder,
+        )
         assert "Hitungan dahulu Dihitung:" in printed
         assert f"{paper}: 1 kasus" in printed
 

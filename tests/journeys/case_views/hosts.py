@@ -9,6 +9,7 @@ import pytest
 
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import default_profile, samples_directory
 from tests.documents.reading_word import whole_text
 from tests.support.yaml_files import load_yaml
@@ -96,7 +97,7 @@ def run_batch(office, case, folder, *options):
     """Return the result that `pbj batch` gives for one case."""
     source, target = folder / "kasus.jsonl", folder / "hasil.jsonl"
     source.write_text(json.dumps(case), "utf-8")
-    arguments = ["--kantor", str(office.folder), "--out", str(target), "--proses", "1", *options]
+    arguments = ["--kantor", str(get_parts(office).folder), "--out", str(target), "--proses", "1", *options]
     assert main(["batch", str(source), *arguments]) == 0
     return json.loads(target.read_text("utf-8"))
 
@@ -157,11 +158,11 @@ class Host:
         return [record for (record,) in self.database.execute("SELECT record FROM records ORDER BY rowid DESC")]
 
     def prepare(self, case):
-        return self.office.prepare(case, issued=self.records)
+        return self.office.prepare(case, issued=self.records, numbers=self.number)
 
     def issue(self, case, only=None):
         with self.database:
-            papers = self.prepare(case).render(only, final=True, numbers=self.number)
+            papers = self.prepare(case).render(only, final=True)
             for paper in papers:
                 if paper.record:
                     self.database.execute("INSERT INTO records VALUES (?)", [paper.record])

@@ -8,6 +8,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Desk, with_values
+from pbj_rules.office.model import get_parts
 from tests.journeys.case_views.hosts import (
     EARLIER,
     EXAMPLE,
@@ -82,7 +83,7 @@ def test_edits_start_from_what_was_typed():
 
 def test_a_package_begun_from_a_planned_case_keeps_its_schedule(office):
     prepared = office.prepare(TENDER)
-    assert Desk.open(office.folder).begin(prepared.case, WHO).typed.isian == prepared.typed.isian
+    assert Desk.open(get_parts(office).folder).begin(prepared.case, WHO).typed.isian == prepared.typed.isian
 
 
 @pytest.fixture(scope="module")

@@ -10,6 +10,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk, Office, create_app, with_values
 from pbj_rules.office.layout import STORE
+from pbj_rules.office.model import get_parts
 from tests.journeys.case_views.hosts import (
     AWARD,
     CHEAPER,
@@ -60,7 +61,7 @@ def test_a_register_that_does_not_exist_yet_is_not_created(tmp_path):
 @pytest.mark.parametrize("damage", [lambda _: b"rusak" * 999, lambda store: store[:9000]], ids=["text", "cut"])
 def test_a_damaged_store_is_a_warning(tmp_path, office, damage):
     create_office(tmp_path)
-    (tmp_path / STORE).write_bytes(damage((office.folder / STORE).read_bytes()))
+    (tmp_path / STORE).write_bytes(damage((get_parts(office).folder / STORE).read_bytes()))
     before = read_files(tmp_path)
     prepared = Office.open(tmp_path).prepare(TENDER)
     (draft,) = prepared.render([AWARD])
@@ -73,7 +74,7 @@ def test_a_damaged_store_is_a_warning(tmp_path, office, damage):
 
 def test_a_writer_does_not_hold_up_a_draft(office):
     office.render(TENDER, only=EARLIER, final=True)
-    with closing(sqlite3.connect(office.folder / STORE)) as writer:
+    with closing(sqlite3.connect(get_parts(office).folder / STORE)) as writer:
         writer.execute("BEGIN IMMEDIATE")
         assert read_winner(office.render(CHEAPER, only=[AWARD])[0]) == FIRST
 
@@ -148,7 +149,7 @@ def test_a_copied_registration_brings_in_nothing(office, sample, change):
 
 
 def test_only_a_packages_whole_file_reads_its_papers(office):
-    desk = Desk.open(office.folder)
+    desk = Desk.open(get_parts(office).folder)
     package = desk.begin(TENDER, WHO)
     issued = desk.paper_sets.issue(package.id, WHO, EARLIER)
     file = desk.package(package.id).typed.to_dict()
@@ -164,7 +165,7 @@ def test_only_a_packages_whole_file_reads_its_papers(office):
 def test_stateless_routes_reveal_nothing_stored(office, is_package):
     key = "k" * 40
     client = TestClient(
-        create_app(office.folder, key, hosts=["testserver"]), headers={"Authorization": f"Bearer {key}"}
+        create_app(get_parts(office).folder, key, hosts=["testserver"]), headers={"Authorization": f"Bearer {key}"}
     )
 
     def ask():
@@ -176,7 +177,7 @@ def test_stateless_routes_reveal_nothing_stored(office, is_package):
 
     before = ask()
     if is_package:
-        Desk.open(office.folder).begin(TENDER, WHO)
+        Desk.open(get_parts(office).folder).begin(TENDER, WHO)
     office.render(TENDER, only=EARLIER, final=True)
     assert ask() == before
 

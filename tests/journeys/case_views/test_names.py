@@ -6,6 +6,7 @@ import sys
 import pytest
 
 from pbj_rules import Desk, InputError, Offices, missing, why_not, with_values
+from pbj_rules.office.model import get_parts
 from tests.journeys.case_views.hosts import AWARD, EXAMPLE, TENDER, WHO, create_office
 
 WRONG_CALLS = [
@@ -42,8 +43,16 @@ def test_a_wrong_argument_is_refused(call):
 def test_public_objects_have_a_readable_repr(office):
     prepared, waiting = office.prepare(TENDER), {**TENDER, "fakta": {}}
     (draft,) = prepared.render([AWARD])
-    desk = Desk.open(office.folder)
-    short = [office, office.engine, Offices(office.folder.parent), desk, desk.begin(TENDER, WHO), prepared, draft]
+    desk = Desk.open(get_parts(office).folder)
+    short = [
+        office,
+        office.engine,
+        Offices(get_parts(office).folder.parent),
+        desk,
+        desk.begin(TENDER, WHO),
+        prepared,
+        draft,
+    ]
     short += prepared.reference, prepared.reference.sheet(), prepared.review()[0], prepared.verify(draft.content)
     short += office.engine.questions(waiting)[0], missing(office, waiting), prepared.result.pemenang
     short += office.fields("bapp")[0], draft.peringatan[0]

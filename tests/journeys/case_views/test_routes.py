@@ -13,6 +13,7 @@ import pytest
 
 from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.app.offices import borrow_office
 from tests.documents.reading_word import whole_text
 from tests.journeys.case_views.hosts import (
@@ -51,7 +52,7 @@ class Walk:
     def __init__(self, case, offices, folder):
         self.case, self.folder = case, folder
         self.command, self.store, self.host = offices[0], OfficeStore(offices[1]), Host(offices[2])
-        self.desk = Desk(lambda: offices[3], offices[3].now)
+        self.desk = Desk(lambda: offices[3], get_parts(offices[3]).now)
         self.offices = offices
         self.package = self.desk.begin(case, WHO).id
         self.issued = {}
@@ -65,8 +66,11 @@ class Walk:
         table = self.folder / "hitam.csv"
         table.write_text(f"nama,npwp,mulai,selesai\n{name},{npwp},2025-04-26,2027-04-25\n", "utf-8")
         for index, office in enumerate(self.offices):
-            assert main(["blacklist", str(table), "--tanggal", "2026-04-20", "--kantor", str(office.folder)]) == 0
-            self.offices[index] = Office.open(office.folder)
+            assert (
+                main(["blacklist", str(table), "--tanggal", "2026-04-20", "--kantor", str(get_parts(office).folder)])
+                == 0
+            )
+            self.offices[index] = Office.open(get_parts(office).folder)
         self.store.office, self.host.office = self.offices[1:3]
 
     def run_command(self, name, *options):

@@ -58,8 +58,8 @@ def test_the_offices_shortcuts_read_the_store(office):
     prepared = office.prepare(UNLISTED)
     assert office.evaluate(UNLISTED) == prepared.result
     assert office.check(UNLISTED) == prepared.result.pemeriksaan
-    assert office.context(prepared.case, AWARD)["pemenang"]["nama"] == SECOND
-    assert office.form(UNLISTED, None, AWARD).html == prepared.form(AWARD).html
+    assert office.prepare(prepared.case).context(AWARD)["pemenang"]["nama"] == SECOND
+    assert office.prepare(UNLISTED).form(AWARD).html == prepared.form(AWARD).html
     assert office.evaluate(UNLISTED, issued=()).pemenang.nama == FIRST
 
 

@@ -6,6 +6,7 @@ import pickle
 import pytest
 
 from pbj_rules import Desk, with_values
+from pbj_rules.office.model import get_parts
 from tests.journeys.case_views.hosts import AWARD, EARLIER, EXAMPLE, TENDER, UNLISTED, WHO, Host
 
 GUARDS = {
@@ -60,7 +61,7 @@ FEBRUARY = {"tanggal": "2026-03-02", "tagihan": "2/TAG"}
 )
 def test_a_payment_carries_its_own_findings(office, bills):
     case = with_values(MONTHLY, {"isian.ba-pembayaran": bills})
-    desk, host = Desk.open(office.folder), Host()
+    desk, host = Desk.open(get_parts(office).folder), Host()
     number = desk.begin(case, WHO).id
     desk.paper_sets.issue(number, WHO, ["spk", "ba-pembayaran.1"])
     host.issue(case, ["spk", "ba-pembayaran.1"])

@@ -8,6 +8,7 @@ from lxml import html
 from pbj_rules import InputError, Office
 from pbj_rules.app.admin.upkeep import list_upkeep
 from pbj_rules.cli.init import write_office
+from pbj_rules.office.model import get_parts
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.web.forms import open_form
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
@@ -215,7 +216,9 @@ def test_two_holders_at_once_stop_a_purchase_but_not_its_draft(folder):
 def test_the_administrator_is_told_while_it_can_be_mended(folder, today, back, told):
     returned = [SUCCESSOR | {"mulai": back}] if back else []
     office = edit_posts(folder, bendahara=[*get_post(folder, "bendahara"), *returned])
-    texts = [due.text for due in list_upkeep(office, date.fromisoformat(today)) if due.title == "jabatan kosong"]
+    texts = [
+        due.text for due in list_upkeep(get_parts(office), date.fromisoformat(today)) if due.title == "jabatan kosong"
+    ]
     expected = [f"Tidak ada Bendahara Pengeluaran di {UNIT} yang menjabat pada {told}"] if told else []
     assert [text.partition(". ")[0] for text in texts] == expected
     page = open_client(open_desk(folder, today)).get("/kantor").text

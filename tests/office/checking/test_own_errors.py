@@ -9,6 +9,7 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.documents.guards.cases import issue_paper, list_warned
 from tests.journeys.calculating.offices import write_files
@@ -78,7 +79,7 @@ def test_a_reason_lifts_the_hold(strict_office, check):
 def test_the_command_writes_no_final_paper(strict_office, tmp_path, capsys):
     file, out = tmp_path / "kasus.json", tmp_path / "jadi"
     file.write_text(json.dumps(LOW_CONTENT, default=str), "utf-8")
-    assert main(["run", str(file), "--kantor", str(strict_office.folder), "--final", "--out", str(out)]) == 2
+    assert main(["run", str(file), "--kantor", str(get_parts(strict_office).folder), "--final", "--out", str(out)]) == 2
     assert "TKDN kurang" in capsys.readouterr().err
     assert list(out.glob("*.docx")) == []
 

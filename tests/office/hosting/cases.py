@@ -170,8 +170,8 @@ def create_office(folder, settings="", **rule_files):
     return Office.open(folder)
 
 
-def prepare_hosted(case, result=None, office=EXAMPLE, issued=()):
-    return office.prepare(case, result, issued=issued, numbers=Numbers())
+def prepare_hosted(case, office=EXAMPLE, issued=()):
+    return office.prepare(case, issued=issued, numbers=Numbers())
 
 
 def render_by_id(prepared, only=None, final=False):

@@ -75,7 +75,7 @@ def test_nor_in_the_footnote_of_a_plain_docx_template(name):
         "paket": {"nama": name},
     }
     template = DocxTemplate(BytesIO(write_two_sections()))
-    template.render(EXAMPLE.context(case, "laporan-prakualifikasi-gagal"), template_environment())
+    template.render(EXAMPLE.prepare(case).context("laporan-prakualifikasi-gagal"), template_environment())
     assert read_part(save(template), "footnotes") == name
 
 
@@ -170,7 +170,7 @@ def test_the_context_of_a_failed_tender_has_its_decision_and_no_winner():
 
 @pytest.mark.parametrize("case", [SHORT, FAILED], ids=["short", "failed"])
 def test_nor_has_the_context_of_an_earlier_paper_a_winner(case):
-    assert not EXAMPLE.context(case, "bapp")["pemenang"]["nama"]
+    assert not EXAMPLE.prepare(case).context("bapp")["pemenang"]["nama"]
 
 
 def test_the_context_of_an_evaluated_tender_has_its_winner():

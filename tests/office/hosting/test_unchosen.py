@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from pbj_rules import InputError, with_values
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from tests.office.hosting.cases import (
     ACCOUNT,
@@ -54,7 +55,7 @@ def test_a_timestamp_of_another_day_than_its_paper_is_doubted(moment, is_doubted
 
 
 def test_today_needs_no_typing():
-    today = EXAMPLE.now().date()
+    today = get_parts(EXAMPLE).now().date()
     assert "tanggal" not in list_codes(issue(APPLICANT | {"tanggal": today}, CLEARANCE))
 
 

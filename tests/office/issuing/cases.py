@@ -8,6 +8,7 @@ from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import Candidate, Subject
 from pbj_rules.office.issuing.finders.listing import list_doubts
 from pbj_rules.office.issuing.gate import Request, issue
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from tests.support.yaml_files import load_yaml
 
@@ -61,7 +62,7 @@ def save(kept, case):
     typed = OFFICE.engine.read(case)
     stored = kept.cases.find(typed.kasus)
     if stored is None:
-        return kept.cases.begin(typed, WHO, NOW, kept.snapshots.save(OFFICE.snapshot))
+        return kept.cases.begin(typed, WHO, NOW, kept.snapshots.save(get_parts(OFFICE).snapshot))
     return kept.cases.change(stored, typed, WHO, NOW)
 
 

@@ -14,6 +14,7 @@ from pbj_rules.office.issuing.doubts import (
     Level,
     Viewer,
 )
+from pbj_rules.office.model import get_parts
 from tests.office.issuing.cases import (
     CATALOGUE,
     OFFICE,
@@ -150,7 +151,7 @@ def test_ordering_from_a_listed_firm_needs_the_decree_that_lifted_the_sanction(l
 
 def test_older_rules_doubt_a_check_that_is_dated_within_a_sanction():
     """They decide on the day of the case, before the sanction began."""
-    older = OFFICE.pins.resolve("")  # the rules of the release that stored no pins
+    older = get_parts(OFFICE).pins.resolve("")  # the rules of the release that stored no pins
     entry = {
         "nama": "CV Contoh Sembilan",
         "npwp": "00.999.111.2-735.000",

@@ -4,6 +4,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules.office.layout import STORE
+from pbj_rules.office.model import get_parts
 from tests.app.offices import borrow_office, restore_store
 from tests.app.records.paper_review.steps import issue_until
 from tests.support.desk_fixtures import key_as_client  # noqa: F401
@@ -31,7 +32,7 @@ def appointed_store(tmp_path_factory):
         del case["fakta"]["administrasi_sesuai"]
         desk.begin(case, "Staf")
         issue_until(desk, "sppbj")
-        return (office.folder / STORE).read_bytes()
+        return (get_parts(office).folder / STORE).read_bytes()
 
 
 @pytest.fixture

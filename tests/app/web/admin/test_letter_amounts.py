@@ -14,6 +14,7 @@ from pbj_rules import Desk, InputError, Office
 from pbj_rules.app.admin.letter_files import Conversion, LetterPlan
 from pbj_rules.inputs.places import value_at
 from pbj_rules.office.checking.own_templates import list_template_warnings
+from pbj_rules.office.model import get_parts
 from pbj_rules.values.formatting import angka
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.forms import load_sample
@@ -81,7 +82,7 @@ def test_the_usual_marks_print_the_shipped_figure_or_ask(folder):
                 continue
             tried.add(paper.id)
             values = prepared.context(f"{paper.id}.1")
-            marks = Conversion(office, folder, letter, LetterPlan(ganti=paper.id)).reading[0]
+            marks = Conversion(get_parts(office), folder, letter, LetterPlan(ganti=paper.id)).reading[0]
             for mark, usual in zip(marks, USUAL_MARKS.values(), strict=True):
                 if mark.ragu:
                     continue

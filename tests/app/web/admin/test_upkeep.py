@@ -8,6 +8,7 @@ from lxml import html
 
 from pbj_rules import Desk, Office
 from pbj_rules.app.admin.upkeep import list_upkeep
+from pbj_rules.office.model import get_parts
 from tests.app.web import accounts
 from tests.app.web.admin.settings_forms import connect
 from tests.app.web.pages import words_of
@@ -27,7 +28,7 @@ def own_desk(own_folder):
 
 
 def list_due(office, day):
-    return {one.title: one.tax_year for one in list_upkeep(office, date.fromisoformat(day))}
+    return {one.title: one.tax_year for one in list_upkeep(get_parts(office), date.fromisoformat(day))}
 
 
 @pytest.mark.parametrize(

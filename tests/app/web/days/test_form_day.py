@@ -12,6 +12,7 @@ from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.model import get_parts
 from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
 from tests.app.packages_in_work import load_unnumbered
@@ -173,7 +174,7 @@ def test_a_papers_own_date_stays_although_the_box_once_had_the_same_day(tab, des
 def example_desk(tmp_path_factory):
     """The desk of the example office, which reads the office's clock."""
     with borrow_office(tmp_path_factory) as office:
-        yield Desk(lambda: office, lambda: office.now())  # a test may stop that clock later
+        yield Desk(lambda: office, lambda: get_parts(office).now())  # a test may stop that clock later
 
 
 @shared_journey

@@ -6,6 +6,7 @@ from urllib.parse import unquote
 import lxml.html
 import pytest
 
+from pbj_rules import Office
 from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
@@ -84,7 +85,7 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
     for name in ["kontrak"] if only else fields.shared:
         wanted.update(list_leaves(f"isian.{name}", fields.shared[name].entries))
     for case in list_empty_cases(office):
-        prepared = office.prepare(case)
+        prepared = Office(office).prepare(case)
         decided = {one.id: one.nilai for one in office.engine.evaluate(case).keputusan}
         extras = {name for name in papers if fields.papers[name].extra and fields.papers[name].is_decided(decided)}
         made = {one.id for one in get_view(prepared).productions} & papers

@@ -12,6 +12,7 @@ from pbj_rules.app.gallery.trials import list_texts, try_sample
 from pbj_rules.documents.papers.production import list_names
 from pbj_rules.engine.explanation.short_names import ShortNames
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import templates_directory
 from tests.app.web.admin.settings_forms import connect
 from tests.app.web.workflow.cards import list_edits, open_real_office
@@ -98,7 +99,13 @@ def test_one_input_reaches_every_outcome_with_filled_papers(real, name, is_real,
     assert len(unreached) > 1
     place, texts = list_edits(office, card)
     for text in texts:
-        trial = try_sample(office, card, card.contoh, list_texts(office, card, card.contoh, day) | {place: text}, TODAY)
+        trial = try_sample(
+            get_parts(office),
+            card,
+            card.contoh,
+            list_texts(get_parts(office), card, card.contoh, day) | {place: text},
+            TODAY,
+        )
         assert not trial.problems
         assert trial.decisions[-1].kutipan
         decision = trial.decisions[-1]

@@ -7,6 +7,7 @@ import pytest
 
 from pbj_rules.app.gallery.scenarios import list_scenarios
 from pbj_rules.app.gallery.trials import list_texts, try_sample
+from pbj_rules.office.model import get_parts
 from pbj_rules.values.formatting import MONTHS, bulan_romawi
 from tests.app.web.workflow.cards import list_edits
 from tests.documents.reading_word import whole_text
@@ -21,7 +22,9 @@ CITATION = re.compile(rf"/([IVX]+)/(\d{{4}}) tanggal (\d+) ({'|'.join(MONTHS)}) 
 
 
 def move(office, card, day, edits):
-    trial = try_sample(office, card, card.contoh, list_texts(office, card, card.contoh, day) | edits, TODAY)
+    trial = try_sample(
+        get_parts(office), card, card.contoh, list_texts(get_parts(office), card, card.contoh, day) | edits, TODAY
+    )
     assert not trial.problems
     return trial
 
@@ -53,4 +56,4 @@ def test_a_cited_number_has_the_month_and_year_of_its_working_day(office, day):
     for roman_month, number_year, day_of_month, month, year in citations:
         cited = date(int(year), MONTHS.index(month) + 1, int(day_of_month))
         assert (roman_month, number_year) == (bulan_romawi(cited), year)
-        assert not office.calendar.closed(cited)
+        assert not get_parts(office).calendar.closed(cited)

@@ -84,10 +84,10 @@ def find_warnings(paper):
 def test_every_term_stated_before_the_draft_prints_alike_in_both(desk, paper):
     office = desk.office()
     long_term = {"isian.kontrak.masa_hari": 400}
-    (plain,) = office.prepare(load_contract(paper, long_term)).render([paper])
+    (plain,) = Office(office).prepare(load_contract(paper, long_term)).render([paper])
     printed = set()
     for place, value in list_terms(paper).items():
-        prepared = office.prepare(load_contract(paper, long_term | {place: value}))
+        prepared = Office(office).prepare(load_contract(paper, long_term | {place: value}))
         drafted = list_lines(prepared.render([DRAFT])[0].content)
         changed = set(list_lines(prepared.render([paper])[0].content)) - set(list_lines(plain.content))
         sentences = [line for line in changed if not line.startswith("Rp") and not UNSETTLED.search(line)]

@@ -53,7 +53,7 @@ def find_levels(case):
 
 
 def find_day(case, paper, entry="tanggal"):
-    return str(OFFICE.context(case, paper)[entry])
+    return str(OFFICE.prepare(case).context(paper)[entry])
 
 
 def read_word(content):

@@ -220,7 +220,7 @@ def _is_purchase(sample):
 
 
 def _cites(sample, paper):
-    load = make_loader(sample.prepared.profile)
+    load = make_loader(get_view(sample.prepared).profile)
     return any(key_of(paper) in load(made).variables for made in sample.prepared.productions)
 
 

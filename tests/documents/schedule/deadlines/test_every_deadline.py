@@ -6,6 +6,7 @@ from random import Random
 import pytest
 
 from pbj_rules import Office
+from pbj_rules.office.model import get_parts
 from tests.documents.schedule.deadlines.scenes import (
     EXAMPLE,
     LAWS,
@@ -59,7 +60,7 @@ def test_every_deadline_of_a_law_has_a_scene(law):
 @sizes("starts", 1, 8)
 @pytest.mark.parametrize("law", LAWS)
 def test_a_laws_deadline_stays_put_and_is_found_missed_just_when_it_is(law, starts):
-    regulation, calendar = get_regulation(law), EXAMPLE.calendar
+    regulation, calendar = get_regulation(law), get_parts(EXAMPLE).calendar
     for name, scene in SCENES.items():
         deadline_id = name.partition(",")[0]
         if deadline_id not in list_deadlines(law):
@@ -126,7 +127,7 @@ def own_office(tmp_path_factory):
 def test_an_own_deadline_stays_put_and_is_found_missed_just_when_it_is(
     own_office, sop, name, typed_start, is_scheduled, starts
 ):
-    random, calendar = Random(name), own_office.calendar
+    random, calendar = Random(name), get_parts(own_office).calendar
     for _ in range(starts):
         first_day = calendar.open_from(date(2026, 12, 10) + timedelta(random.randint(0, 20)))
         start = calendar.after(first_day, random.randint(0, 9), working=True) if typed_start else first_day

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from pbj_rules import Desk, Office, with_values
+from pbj_rules.office.model import get_parts
 from tests.documents.reading_word import whole_text
 from tests.documents.schedule.deadlines.scenes import EXAMPLE, MISSED, PERBUP, REQUEST, date_case, write_own_office
 from tests.office.hosting.cases import TENDER, create_office
@@ -77,8 +78,10 @@ def test_a_proposed_announcement_moves_with_its_whole_period(answered):
     prepared = EXAMPLE.prepare(date_case(OBJECTED | {"isian": {}}, days, is_scheduled=False), issued=())
     printed = prepared.context(ANNOUNCEMENT)
     announced = printed["tanggal"]
-    assert printed["sanggah_mulai"] == EXAMPLE.calendar.after(announced, 1)
-    assert printed["sanggah_akhir"] == EXAMPLE.calendar.open_from(EXAMPLE.calendar.after(announced, 5))
+    assert printed["sanggah_mulai"] == get_parts(EXAMPLE).calendar.after(announced, 1)
+    assert printed["sanggah_akhir"] == get_parts(EXAMPLE).calendar.open_from(
+        get_parts(EXAMPLE).calendar.after(announced, 5)
+    )
     assert prepared.findings == ()
 
 

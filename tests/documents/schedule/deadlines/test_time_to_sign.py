@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from pbj_rules import Desk, PlannedDay, with_values
+from pbj_rules.office.model import get_parts
 from tests.documents.schedule.deadlines.scenes import EXAMPLE, PERBUP, SCENES, Scene, date_case
 from tests.office.hosting.cases import create_office
 
@@ -47,7 +48,7 @@ def test_the_offices_days_off_and_older_rules_leave_the_time_whole(tmp_path):
 
 def test_a_program_reads_that_day_from_the_scheduled_case_on_every_route(tmp_path):
     office, case = create_office(tmp_path), date_case(TENDER, {"sppbj.tanggal": "2026-11-18"})
-    package = Desk.open(office.folder).begin(case, "Sari")
+    package = Desk.open(get_parts(office).folder).begin(case, "Sari")
     for planned in (office.prepare(case).case, office.planned(office.engine.read(case)), package.case):
         deadline = planned.isian["sppbj"]["batas_tanda_tangan"]
         assert (deadline, isinstance(deadline, PlannedDay)) == (date(2026, 12, 8), True)

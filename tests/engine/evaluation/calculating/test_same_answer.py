@@ -9,6 +9,7 @@ import pytest
 
 from pbj_rules import Engine, Result
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.engine.evaluation.calculating.procedures import (
     build_case,
     build_sop,
@@ -40,7 +41,9 @@ def office(tmp_path_factory):
 
 def run_batch(source, office):
     out = source.with_suffix(".hasil.jsonl")
-    assert main(["batch", str(source), "--out", str(out), "--proses", "1", "--kantor", str(office.folder)]) == 0
+    assert (
+        main(["batch", str(source), "--out", str(out), "--proses", "1", "--kantor", str(get_parts(office).folder)]) == 0
+    )
     lines = out.read_text(encoding="utf-8").splitlines()
     return [Result.from_dict(json.loads(line)) for line in lines]
 

@@ -5,6 +5,7 @@ from datetime import date, timedelta
 from attrs import field, frozen
 
 from pbj_rules import with_values
+from pbj_rules.office.model import get_parts
 from tests.documents.checks.packages import OFFICE, package
 
 LAW = "peraturan-lkpp-3-2026"
@@ -30,7 +31,7 @@ class Period:
     def build(self, days):
         end = self.start + timedelta(days + self.extra)
         if self.working:
-            end = OFFICE.calendar.after(self.start, days, working=True)
+            end = get_parts(OFFICE).calendar.after(self.start, days, working=True)
         dates = {f"isian.{self.earlier}": str(self.start), f"isian.{self.later}": str(end)}
         return with_values(with_values(package(self.sample), self.values), dates)
 

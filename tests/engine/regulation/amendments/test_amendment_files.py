@@ -8,6 +8,7 @@ import pytest
 from pbj_rules import Desk, Engine, Office
 from pbj_rules.audit.rulebook import rule_book
 from pbj_rules.engine.explanation.departures import Departures
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import rules_directory
 from tests.engine.regulation.amendments.authoring import (
     AMENDMENT,
@@ -142,7 +143,7 @@ sop: [{sop: tender-seleksi, baris: [{label: 12z, kegiatan: Melapor, dokumen: [{i
 
 
 def test_its_paper_is_issued_from_a_stored_package(office):
-    desk, case = Desk.open(office.folder), load_sample("mulai/pemenang-oleh-pa")
+    desk, case = Desk.open(get_parts(office).folder), load_sample("mulai/pemenang-oleh-pa")
     package = desk.begin(case, "Staf")
     desk.answer(package.id, "Staf", "sekda_setuju", True)
     paper = desk.issue(package.id, "Staf", "persetujuan-sekda")

@@ -12,6 +12,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.engine.regulation.library import shipped_regulations
 from pbj_rules.engine.regulation.loading import load_regulation
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import holds_whole_regulation, rules_directory, samples_directory
 from tests.support.yaml_files import load_yaml
 
@@ -64,8 +65,8 @@ def test_the_advised_lines_end_the_warnings(tmp_path):
     later = [{"sop": "persiapan-pemilihan", "baris": [{"label": "3", "tambah_output": [ITEM | {"dokumen": "nota"}]}]}]
     (folder / "aturan/lagi.yaml").write_text(yaml.safe_dump(HEAD | {"sejak": "2020-02-01", "sop": later}), "utf-8")
     office = Office.open(folder)
-    assert find_rule_effects(office.library, office.profile).doubts == []
-    row = office.engine.on(office.library.periods[-1]).regulation.row("persiapan-pemilihan/3")
+    assert find_rule_effects(get_parts(office).library, office.profile).doubts == []
+    row = office.engine.on(get_parts(office).library.periods[-1]).regulation.row("persiapan-pemilihan/3")
     assert [paper.id for paper in row.dokumen] == ["sk-pokja", "pernyataan", "nota"]
 
 
@@ -126,7 +127,7 @@ def test_a_paper_can_be_added_to_every_row(tmp_path, sops):
         tables.setdefault(row.sop, []).append({"label": row.label, "tambah_output": [ITEM]})
     office = Office.open(amend(tmp_path, tables, dokumen=[PAPER]))
     for name in (PERBUP, LATEST):
-        changed = office.library.on(office.library.periods[-1])[name]
+        changed = get_parts(office).library.on(get_parts(office).library.periods[-1])[name]
         for row in (row for row in shipped_regulations()[name].rows() if row.sop in tables):
             assert [paper.id for paper in changed.row(row.id).dokumen] == [
                 *(paper.id for paper in row.dokumen),
@@ -147,7 +148,10 @@ def test_a_step_after_any_row_follows_it_or_is_warned_about(tmp_path, sops):
             steps[row.id] = f"{row.id}y"
     tables = {sop: rows for sop, rows in tables.items() if sop in laws[0].sop}
     office = Office.open(amend(tmp_path, tables))
-    warned = {doubt.path.removeprefix("baris ") for doubt in find_rule_effects(office.library, office.profile).doubts}
+    warned = {
+        doubt.path.removeprefix("baris ")
+        for doubt in find_rule_effects(get_parts(office).library, office.profile).doubts
+    }
     followed, missed = set(), set()
     for path in list_paths(office):
         for row in {row for row in path if row in steps and row.partition("/")[0] in tables}:

@@ -8,6 +8,7 @@ import pytest
 
 from pbj_rules import Office, with_values
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from pbj_rules.values.formatting import angka
 from tests.documents.checks.packages import OFFICE, package
@@ -17,7 +18,7 @@ from tests.engine.regulation.amendments.limit_probes import APPEAL, LAW, LEAST, 
 from tests.support.trials import subset
 from tests.support.yaml_files import dump_yaml
 
-RULES = OFFICE.library[LAW]
+RULES = get_parts(OFFICE).library[LAW]
 PARAMETERS = RULES.parameter
 DECIDING = [parameter.id for parameter in RULES.list_deciding_parameters()]
 DEADLINES = {name: deadline for name, deadline in RULES.tenggat.items() if deadline.lama}
@@ -227,7 +228,7 @@ def test_laxer_deadlines_weaken_no_check(tmp_path):
 
 
 def list_findings():
-    for law in OFFICE.library.values():
+    for law in get_parts(OFFICE).library.values():
         for check in law.pemeriksaan.values():
             for finding in check.temuan:
                 yield check.id, finding
@@ -252,6 +253,6 @@ def test_no_check_or_spacing_counts_days_against_a_literal():
         spans = [name for name, term in finding.nilai.items() if term.startswith("hari ")]
         days = "|".join([r"sampai \S+", r"\S*hari\w*", *spans])
         assert not re.search(rf"(?:{days})(?: \+ \d+)?\s+[<>!=]+ (?![01]\b)\d", finding.bila), check
-    for check, spacings in OFFICE.checks(RULES)._read.spacings.items():
+    for check, spacings in get_parts(OFFICE).checks(RULES)._read.spacings.items():
         for spacing in spacings:
             assert {spacing.least, spacing.most} <= {None, 0, 1, *PARAMETERS}, check

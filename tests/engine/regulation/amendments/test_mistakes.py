@@ -179,7 +179,7 @@ def test_the_tutorials_parameter_is_quoted_rightly(tmp_path):
 @pytest.mark.lama
 def test_check_warns_of_what_loads_and_still_succeeds(tmp_path, capsys):
     office = create_office(tmp_path / "kantor", a=OVERLAP, b=GAP, perubahan=HEADING + FACT + STEP + BY_HAND)
-    status = main(["check", "--kantor", str(office.folder)])
+    status = main(["check", "--kantor", str(get_parts(office).folder)])
     printed = " ".join("".join(capsys.readouterr()).split())
     assert status == 0, printed
     for words in ("celah", "tumpang tindih", "hukum nasional melompati", "perubahan aturan melompati", "Contoh kasus"):
@@ -196,8 +196,8 @@ def test_check_names_only_the_broken_templates_beside_a_misquotation(tmp_path, c
     }
     office = create_office(tmp_path / "kantor", a=BRANCH % "kutipan: bila ditolak dikembalikan")
     for paper, tag in tags.items():
-        write_template(office.folder / f"naskah/{paper}.docx", tag)
+        write_template(get_parts(office).folder / f"naskah/{paper}.docx", tag)
     capsys.readouterr()
-    assert main(["check", "--kantor", str(office.folder)]) != 0
+    assert main(["check", "--kantor", str(get_parts(office).folder)]) != 0
     printed = "".join(capsys.readouterr())
     assert set(re.findall(r"([\w-]+)\.(?:docx|yaml)", printed)) - {"profil"} == {"a", *tags}, printed

@@ -6,6 +6,7 @@ import pytest
 from fastapi.testclient import TestClient
 
 from pbj_rules import Desk, Office
+from pbj_rules.office.model import get_parts
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.engine.regulation.amendments.authoring import INPUTS, list_warnings, read_text, write_template
 
@@ -37,7 +38,7 @@ def test_usual_durations_count_without_a_file_of_units(office):
 
 
 def test_the_pages_say_nothing_of_procurement(office):
-    desk = Desk.open(office.folder)
+    desk = Desk.open(get_parts(office).folder)
     client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     assert 'name="pagu"' not in client.get("/baru").raise_for_status().text
     created = client.post("/baru", data={"nama": "CV Lain", "sop": "ubah-npwp", "tanggal": "2026-06-02"})
