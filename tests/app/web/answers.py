@@ -9,7 +9,6 @@ from jsonschema_rs import Draft202012Validator
 from starlette.datastructures import Headers
 
 from pbj_rules.app.web.describing import description
-from pbj_rules.office.model import get_parts
 
 JSON = "application/json"
 _DESCRIBED = {}
@@ -44,7 +43,7 @@ def validate_answer(app, method, path, status, headers, body):
     if not _DESCRIBED:
         # Case files differ by office, and a stored one may follow older rules: test_description.py validates them.
         office = SimpleNamespace(engine=SimpleNamespace(schema=lambda: {"type": "object"}))
-        _DESCRIBED.update(_close(json.loads(json.dumps(description(app, get_parts(office))))))
+        _DESCRIBED.update(_close(json.loads(json.dumps(description(app, office)))))
     told, operation = f"{method} {path} answered {status}", _find_operation(method.lower(), path)
     if 300 <= status < 400 or (operation is None and status < 400):
         return None

@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.declared import BIDDERS, key_of
 from pbj_rules.documents.papers.rendering import make_loader
 from pbj_rules.errors import InputError
 from tests.documents.fields.typed.samples import Sample, get_value, set_value
+from tests.support.internals import get_view
 
 REACHED, PASSED, UNREAD = "reached", "passed", "unread"
 MARKED = 5  # samples in which all texts of a group are typed at once
