@@ -15,12 +15,11 @@ _IDLE = []
 def borrow_office(tmp_path_factory):
     """Yield an office as `pbj init` makes it, with an empty store. Only the store may be changed."""
     office, empty, files = entry = _IDLE.pop() if _IDLE else _create_office(tmp_path_factory.mktemp("bersama"))
-    restore_store(get_parts(office).folder, empty)
+    folder = get_parts(office).folder
+    restore_store(folder, empty)
     EDIT_CACHES.clear()
     yield office
-    assert _read_files(get_parts(office).folder) == files, (
-        "a test that changes the office's files needs the fixture `own_folder`"
-    )
+    assert _read_files(folder) == files, "a test that changes the office's files needs the fixture `own_folder`"
     _IDLE.append(entry)
 
 
@@ -32,11 +31,12 @@ def restore_store(folder, content):
 
 
 def _create_office(home):
-    write_office(home / "kantor")
-    office = Office.open(home / "kantor")
+    folder = home / "kantor"
+    write_office(folder)
+    office = Office.open(folder)
     office.store.create()
     assert get_parts(office).former_names == {}  # read from the store once, so not from some test's
-    return office, (get_parts(office).folder / STORE).read_bytes(), _read_files(get_parts(office).folder)
+    return office, (folder / STORE).read_bytes(), _read_files(folder)
 
 
 def _read_files(folder):

@@ -19,12 +19,13 @@ CITED = "Perbup 9/2020"
 
 
 def propose(decision, first, condition, second):
-    office, texts = Office.open(), {f"{decision}-{first}": condition, f"{decision}-{second}": "selain itu"}
+    office = get_parts(Office.open())
+    texts = {f"{decision}-{first}": condition, f"{decision}-{second}": "selain itu"}
     typed = {"jenis": "keputusan", "id": decision, "nilai": texts, "sejak": DAY, "dasar_hukum": "Perbup 9/2020"}
-    change = parse_change(get_parts(office), typed, DAY)
-    proposed = load_proposed(get_parts(office), add_change({}, change), change)
-    old, new = (find_target(get_parts(one), DAY, "keputusan", decision) for one in (office, proposed))
-    return proposed, list_cautions(get_parts(office), old, new, DAY)
+    change = parse_change(office, typed, DAY)
+    proposed = load_proposed(office, add_change({}, change), change)
+    old, new = (find_target(one, DAY, "keputusan", decision) for one in (office, proposed))
+    return Office(proposed), list_cautions(office, old, new, DAY)
 
 
 def read_papers(office, *papers):

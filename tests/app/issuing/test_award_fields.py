@@ -4,10 +4,10 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Office
-from pbj_rules.office.model import get_parts
 from tests.app.packages_in_work import WHO
 from tests.app.web.forms import load_sample, open_form
 from tests.documents.reading_word import whole_text
+from tests.support.internals import open_with_profile
 
 AWARD = "ba-penetapan-pemenang"
 OF_THE_PA = ("alasan_penolakan", "batas_jawaban_pa")
@@ -33,8 +33,7 @@ def test_the_pas_award_still_offers_the_reason_for_refusing():
 
 @pytest.mark.parametrize(("signer", "place"), [("pa", "Kantor Dinas Kesehatan"), ("pokja", "Ruang Reviu Contoh")])
 def test_without_a_usual_place_the_award_still_has_one(signer, place):
-    office = Office.open()
-    office = get_parts(office).using(profile=evolve(office.profile, lazim={}))
+    office = open_with_profile(evolve(Office.open().profile, lazim={}))
     case = load_sample("proses-utama/tender-yang-diketik")
     case["isian"]["ba-reviu-dpp"]["tempat"] = "Ruang Reviu Contoh"
     if signer == "pa":

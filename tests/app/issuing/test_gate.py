@@ -142,7 +142,7 @@ def work(tmp_path_factory):
 @shared_journey
 def draft_order(desk, *, has_bought):
     """Draft an order on a line of Rp5 million, and return its number. ``has_bought``: after one from the same shop."""
-    work = Work(desk.office())
+    work = Work(Office(desk.office()))
     line = work.plan(5_000_000)
     if has_bought:
         work.fill(line, "1 juta").issue()
@@ -152,7 +152,7 @@ def draft_order(desk, *, has_bought):
 @shared_journey
 def draft_second_receipt(desk):
     """Pay an invoice, then issue all but the receipt of a purchase that cites it again. Return that one's number."""
-    work = Work(desk.office())
+    work = Work(Office(desk.office()))
     line = work.plan(5_000_000)
     work.fill(line, "1 juta", **INVOICE).issue()
     number = int(work.fill(line, "3 juta", diterima="ya").send("konsep").answer.url.path.split("/")[2])
@@ -332,9 +332,10 @@ def test_confirmed_dates_ask_a_program_about_dates_but_not_about_numbers(work, m
     with pytest.raises(InputError, match="sesudah hari ini"):
         work.desk.paper_sets.issue(number, WHO, PAPERS[:1], confirmed_dates=[])
     shown = work.desk.paper_sets.preview(number, PAPERS[:1])
-    days = [one.item.day for one in shown.date_warnings]
+    days = [doubt.day for doubt in shown.doubts if doubt.kind == doubts.DATE]
+    number_warnings = [doubt.text for doubt in shown.doubts if doubt.kind == doubts.NUMBER]
     (paper,) = work.desk.paper_sets.issue(number, WHO, PAPERS[:1], confirmed_dates=days)
-    assert shown.number_warnings[0].item in paper.catatan
+    assert number_warnings[0] in paper.catatan
 
 
 def test_the_command_does_not_overdraw_a_line_by_a_correction(work, capsys):

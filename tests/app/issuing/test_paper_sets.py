@@ -8,6 +8,7 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError
 from pbj_rules.documents.papers import pdf
+from pbj_rules.office.issuing.doubts import DATE
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
 from tests.documents.reading_word import whole_text
 
@@ -66,7 +67,8 @@ def test_the_preview_has_each_item_once(desk, names):
     (blank,) = desk.paper_sets.preview(1, names).blanks
     assert (blank.item, blank.papers) == ("penyedia[1].nama", tuple(names[2:]))
     desk.undo(1, WHO)
-    issued = desk.paper_sets.issue(1, WHO, names, confirmed_dates=[one.item.day for one in shown.date_warnings])
+    days = [doubt.day for doubt in shown.doubts if doubt.kind == DATE]
+    issued = desk.paper_sets.issue(1, WHO, names, confirmed_dates=days)
     confirmed = {at for one in issued for at in one.usulan} - {"isian.hps.batas_akhir"}  # which only says "none"
     assert confirmed == {at for one in shown.proposals for at in one.item.places}
 

@@ -57,7 +57,8 @@ def begin(desk, values):
 
 def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):
     begin(desk, {**LATE, LETTER: "2026-12-14"})
-    screen = open_stage(program, "?hanya=ba-pembayaran&hari=")  # on its planned days, as the clock is far behind
+    screen = open_stage(program, "?hanya=ba-pembayaran")
+    screen = screen.send("simpan", {"tanggal_naskah": ""})  # on its planned days, as the clock is far behind
     assert screen.has(f"alasan:{UNFINED}")
     (paper,) = screen.page.xpath("//button[@name='tambah_naskah']/@value")
     added = screen.send("tambah_naskah", value=paper)

@@ -3,6 +3,7 @@
 import pytest
 from starlette.testclient import TestClient
 
+from pbj_rules import Office
 from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.application import ADDRESS, create_app
@@ -74,7 +75,7 @@ def test_an_earlier_supplier_is_copied_and_shown_before_the_issue(desk, program)
 
 
 def test_another_roles_paper_says_whose_it_is_and_can_be_issued_for_them(desk, monkeypatch):
-    staffed = staff_office(desk.office(), monkeypatch)
+    staffed = staff_office(Office(desk.office()), monkeypatch)
     names = [one.id for one in staffed.begin(load_unnumbered(PURCHASE), WHO).papers]
     key = staffed.accounts.create_key(next(one.id for one in staffed.accounts.all() if one.login == "ppk"))
     staffed.accounts.separate_duties("administrator")

@@ -7,9 +7,8 @@ from tests.support.internals import get_view
 
 
 def list_printed(office, file):
-    proposed = {
-        place: value for draft in get_view(office.prepare(file)).drafts for place, value in draft.usulan.items()
-    }
+    drafts = get_view(office.prepare(file)).drafts
+    proposed = {place: value for draft in drafts for place, value in draft.usulan.items()}
     places = [*values_at_places({**file, "isian": office.engine.read(file).isian})]
     places += (cell for place, value in proposed.items() for cell in values_at_places(value, place))
     return [(place, value) for place, value in places if value not in (None, [], {}, ())]

@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
-from pbj_rules import InputError, with_values
+from pbj_rules import InputError, Office, with_values
 from pbj_rules.office.edit_cache import EditCaches
 from tests.app.packages.edits import choose_edit, list_printed
 from tests.app.packages_in_work import TENDER, WHO, load_unnumbered
@@ -119,7 +119,7 @@ def test_an_edit_reaches_an_own_check_through_a_derived_fact(own_folder, request
 )
 @pytest.mark.sample(2)
 def test_random_edits_show_as_on_an_empty_desk(desk, program, name, edits):
-    random, office = Random(f"{name} {edits}"), desk.office()
+    random, office = Random(f"{name} {edits}"), Office(desk.office())
     accepted = 0
     for step in range(edits):
         if step % 40 == 0:  # before too little of the sample is left

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from attrs import evolve
 
-from pbj_rules import with_values
+from pbj_rules import Office, with_values
 from tests.app.direct_contracts import build_contract
 from tests.app.packages_in_work import WHO, load_unnumbered, read_words
 from tests.app.web.accounts import connect
@@ -18,7 +18,7 @@ OUTSIDERS = ["bendahara", "ukpbj"]
 
 @pytest.fixture
 def desk(desk, monkeypatch):
-    staffed = staff_office(desk.office(), monkeypatch)
+    staffed = staff_office(Office(desk.office()), monkeypatch)
     return evolve(staffed, now=lambda: datetime(2026, 12, 1, 3, tzinfo=UTC))
 
 

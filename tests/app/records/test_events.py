@@ -55,13 +55,13 @@ def test_the_api_pages_the_acts_of_page_and_program(program):
 
 
 def test_each_issue_is_logged_once_on_every_route(desk):
-    office, case, heard = desk.office(), load_unnumbered(PURCHASE), []
+    office, case, heard = Office(desk.office()), load_unnumbered(PURCHASE), []
     stop = desk.on_event(heard.append)
     desk.begin(case, WHO)
     for _ in range(2):
         hps = desk.issue(1, "Sari", "hps")
-        (order,) = Office(office).render(case, only=["nota-pesanan"], final=True)
-        (loose,) = Office(office).render(case | {"kasus": "lepas"}, only=["hps"], final=True)
+        (order,) = office.render(case, only=["nota-pesanan"], final=True)
+        (loose,) = office.render(case | {"kasus": "lepas"}, only=["hps"], final=True)
     stop()
     assert tuple(heard) == desk.events().peristiwa
     assert [(one.jenis, one.kasus, one.oleh, *one.rincian.values()) for one in heard[1:]] == [
@@ -116,7 +116,7 @@ def test_an_upgraded_store_starts_with_an_empty_log(tmp_path):
 
 
 def test_hidden_packages_and_secret_places_stay_hidden(desk, monkeypatch):
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     tender, start = load_tender(), desk.events().berikut
     desk.begin(tender, WHO)
     desk.fill(1, WHO, {"isian.hps.rincian[1].uraian": "Rahasia", "paket.lokasi": "Awayan"})

@@ -384,7 +384,7 @@ def test_funds_for_swakelola_are_compared_by_day_and_amount(desk):
 def test_the_library_warns_of_two_instalments_on_one_invoice(desk, has_store):
     papers = ("kontrak", "ba-uang-muka", "ba-pemeriksaan-termin[1]", "ba-pembayaran[1]", "ba-pembayaran[2]")
     numbers = {f"isian.{paper}.nomor": f"{position}/PPK/2026" for position, paper in enumerate(papers, 1)}
-    office = desk.office() if has_store else Office.open()
+    office = Office(desk.office()) if has_store else Office.open()
     case = with_values(load_yaml(TWICE.read_bytes()), numbers)
 
     first, second = office.render(case, only=["ba-pembayaran"], final=True)
@@ -402,7 +402,7 @@ def test_the_command_warns_of_them_and_issues_both(desk, tmp_path, capsys):
 
 
 def test_the_earlier_payment_is_named_only_to_those_who_see_it(desk, monkeypatch):
-    desk = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
+    desk = evolve(staff_office(Office(desk.office()), monkeypatch), now=lambda: NOW)
     first = pay(desk, "pertama", {CITED: "F-19", "paket.nama": "Paket Tertutup"})
     other_unit = list(desk.office().profile.perangkat_daerah)
     other_unit.remove("Dinas Kesehatan")

@@ -224,7 +224,7 @@ def test_filters_and_search_on_both_databases(address):
 
 
 def test_callers_see_only_their_packages_and_no_secret_bidder(desk, monkeypatch):
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     buy(desk)
     tender = load_tender()
     desk.begin(tender, WHO)

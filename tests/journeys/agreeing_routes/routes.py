@@ -19,18 +19,19 @@ class Routes:
 
     def __init__(self, office):
         self.office = office
+        self.folder = get_parts(office).folder
         self.desk = Desk(lambda: office, get_parts(office).now)
         self.client = connect(self.desk)
 
     def write(self, case):
-        file = get_parts(self.office).folder.with_name(f"{get_parts(self.office).folder.name}.json")
+        file = self.folder.with_name(f"{self.folder.name}.json")
         file.write_text(json.dumps(case), "utf-8")
         return file
 
     def run(self, command, *arguments):
         """Return a command's status and what it prints."""
         with redirect_stdout(StringIO()) as printed:
-            status = main([command, *map(str, arguments), "--kantor", str(get_parts(self.office).folder)])
+            status = main([command, *map(str, arguments), "--kantor", str(self.folder)])
         return status, printed.getvalue()
 
     def run_json(self, case):
@@ -42,7 +43,7 @@ class Routes:
         return answer["kesalahan"][0]["kode"] if status else answer
 
     def run_batch(self, case):
-        source = self.write(case).rename(get_parts(self.office).folder.with_name("kasus.jsonl"))
+        source = self.write(case).rename(self.folder.with_name("kasus.jsonl"))
         target = source.with_name("hasil.jsonl")
         assert self.run("batch", source, "--out", target, "--proses", "1")[0] == 0
         return json.loads(target.read_text("utf-8"))

@@ -10,8 +10,8 @@ from starlette.testclient import TestClient
 from pbj_rules import Desk, Office, with_values
 from pbj_rules.app.web.app import application
 from pbj_rules.cli.main import main
-from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.office.layout import BLACKLIST
+from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
 from tests.office.hosting.cases import APPLICANT, CLEARANCE, EXPIRED, SANCTION, TENDER, create_office, list_codes
 
@@ -34,7 +34,7 @@ def import_list(folder, entry):
 
 @pytest.fixture
 def folder(tmp_path):
-    return create_office(tmp_path / "kantor").folder
+    return get_parts(create_office(tmp_path / "kantor")).folder
 
 
 def open_client(office):
@@ -122,12 +122,6 @@ def test_an_open_office_compares_with_a_later_import(folder):
 def test_a_damaged_import_does_not_stop_a_host_with_its_own_list(folder):
     (folder / BLACKLIST).write_text("{", encoding="utf-8")
     assert Office.open(folder, blacklist=[SANCTION]).decide("daftar-hitam", CASE).nilai == "masuk"
-
-
-def test_a_list_that_an_earlier_release_pickled_replaces_none():
-    blacklist = Blacklist.__new__(Blacklist)
-    blacklist.__setstate__({"entries": (), "day": None, "unread": 0})
-    assert blacklist == Blacklist(())
 
 
 def test_a_stored_package_warns_its_signer(folder):

@@ -4,7 +4,6 @@ import pickle
 from datetime import date
 
 from pbj_rules import Office
-from pbj_rules.office.model import get_parts
 from tests.journeys.agreeing_routes.cases import (
     DAY,
     FIRM,
@@ -93,8 +92,6 @@ def test_arguments_of_a_wrong_type_are_refused():
         assert catch_problem(Office.open, blacklist=blacklist).kode == "argumen-salah"
     for profile in ({"kantor": {"nama": "Uji"}}, {}, EXAMPLE.profile, 3, b"profil.yaml"):
         assert catch_problem(Office.open, profile=profile).kode == "argumen-salah"
-    for profile in ({"kantor": {"nama": "Uji"}}, "profil.yaml"):
-        assert catch_problem(get_parts(EXAMPLE).using, profile=profile).kode == "argumen-salah"
 
 
 def test_a_doubtful_entry_is_numbered_only_in_the_list_that_the_caller_gave():

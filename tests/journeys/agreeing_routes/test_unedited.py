@@ -65,7 +65,7 @@ def office(tmp_path_factory):
 @pytest.fixture(scope="module")
 def reworded(tmp_path_factory):
     """The same office, after every template got another sentence."""
-    folder = create_office(tmp_path_factory.mktemp("diubah")).folder
+    folder = get_parts(create_office(tmp_path_factory.mktemp("diubah"))).folder
     (folder / "naskah").mkdir()
     for name in {name for _, names in CASES.values() for name in names}:
         template = docx.Document(templates_directory() / f"{name}.docx")
@@ -154,15 +154,14 @@ def test_a_correction_takes_the_edited_end_of_a_sanction(office, issued):
 
 def test_a_newer_shared_list_is_no_edit_of_the_case(office):
     case, (entry,) = with_values(LISTED_APPLICANT, {"daftar_hitam": None}), LISTED_APPLICANT["daftar_hitam"]
-    before, after = (
-        Office.open(get_parts(office).folder, blacklist=[entry | end]) for end in ({}, {"selesai": "2027-12-31"})
-    )
+    folder = get_parts(office).folder
+    before, after = (Office.open(folder, blacklist=[entry | end]) for end in ({}, {"selesai": "2027-12-31"}))
     papers = before.prepare(case, issued=(), numbers=Numbers()).render([CLEARANCE], final=True)
     assert list_changed(after, case, papers, "today") == []
 
 
 def test_a_warm_desk_notices_an_edited_sanction_as_an_empty_one_does(tmp_path):
-    desk = Desk.open(create_office(tmp_path).folder)
+    desk = Desk.open(get_parts(create_office(tmp_path)).folder)
     desk.begin(LISTED_APPLICANT, "Staf")
     desk.issue(1, "Staf", CLEARANCE)
     assert not desk.package(1).corrections
@@ -183,7 +182,7 @@ def test_a_warm_desk_notices_an_edited_sanction_as_an_empty_one_does(tmp_path):
     ],
 )
 def test_the_warning_quotes_the_edited_part_of_a_sanction(tmp_path, edit, words):
-    desk = Desk.open(create_office(tmp_path).folder)
+    desk = Desk.open(get_parts(create_office(tmp_path)).folder)
     desk.begin(with_values(LISTED_APPLICANT, {"daftar_hitam[1].penetap": "PA Dinas Contoh"}), "Staf")
     desk.issue(1, "Staf", CLEARANCE)
     (pending,) = desk.fill(1, "Staf", edit).pending

@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.cli.main import main
+from pbj_rules.office.model import get_parts
 from tests.journeys.calculating.offices import (
     BILL,
     FEE_RULES,
@@ -52,7 +53,7 @@ def faulty(tmp_path_factory):
 
 
 def test_the_check_names_each_fault_and_nothing_that_is_right(faulty, capsys):
-    assert main(["check", "--kantor", str(faulty.folder)]) != 0
+    assert main(["check", "--kantor", str(get_parts(faulty).folder)]) != 0
     printed = " ".join("".join(capsys.readouterr()).split())
     for words in (
         "`isian.tagihan.ongkso` di bawah `dari` bukan isian naskah itu",

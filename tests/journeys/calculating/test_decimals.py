@@ -9,6 +9,7 @@ import pytest
 from lxml.html import fromstring
 
 from pbj_rules import InputError, Office, Result
+from pbj_rules.office.model import get_parts
 from pbj_rules.office.schemas import schemas
 from tests.app.admin.proposals import TERMS, approve
 from tests.app.web.pages import words
@@ -60,7 +61,7 @@ def test_a_table_takes_it(pbj, fuel, tmp_path):
             lines.append(separator.join(["klaim", "bbm", "2026-12-18", f'"{typed}"']))
         write_files(tmp_path, {"klaim.csv": "\n".join(lines) + "\n"})
         out = tmp_path / f"hasil-{ord(separator)}.jsonl"
-        pbj("batch", tmp_path / "klaim.csv", "--out", out, "--proses", 1, "--kantor", fuel.folder)
+        pbj("batch", tmp_path / "klaim.csv", "--out", out, "--proses", 1, "--kantor", get_parts(fuel).folder)
         results = [Result.from_dict(json.loads(line)) for line in out.read_text("utf-8").splitlines()]
         assert [get_approved(result) for result in results] == list(NUMBERS.values())
 
@@ -126,7 +127,7 @@ def test_a_case_can_expect_it(pbj, fuel, tmp_path):
         write_files(tmp_path, {"klaim.yaml": f'{HEAD}fakta: {{liter: "{typed}"}}'})
         for expected, status in ((typed, 0), (IN_JSON[typed], 0), ("1125", 1), ("3", 1)):
             write_files(tmp_path, {"harapan.yaml": f'klaim: {{hasil: {{disetujui: "{expected}"}}}}'})
-            assert "klaim.yaml" in pbj("test", tmp_path, "--kantor", fuel.folder, status=status)
+            assert "klaim.yaml" in pbj("test", tmp_path, "--kantor", get_parts(fuel).folder, status=status)
 
 
 @pytest.mark.parametrize(

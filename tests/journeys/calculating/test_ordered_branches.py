@@ -109,7 +109,7 @@ def test_an_explanation_gives_the_written_condition(pbj, fuel, tmp_path):
 
 def test_the_rulebook_lists_the_written_branches_in_order(pbj, fuel, tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", "")  # without LibreOffice it writes no PDF
-    pbj("rulebook", "--rules", fuel.folder / "aturan", "--out", tmp_path)
+    pbj("rulebook", "--rules", get_parts(fuel).folder / "aturan", "--out", tmp_path)
     book = " ".join(fromstring((tmp_path / "buku-aturan.html").read_text("utf-8")).text_content().lower().split())
     written = [
         "cabang pertama yang berlaku",

@@ -41,26 +41,26 @@ def write_case(folder, case):
 
 @pytest.mark.lama
 def test_the_tools_for_a_case_show_each_link_with_its_figures(pbj, fee, low_bid):
-    explained = pbj("explain", FEE, "--kantor", fee.folder)
-    unreachable = pbj("why-not", FEE, "pungutan=gratis", "--kantor", fee.folder, status=1)
+    explained = pbj("explain", FEE, "--kantor", get_parts(fee).folder)
+    unreachable = pbj("why-not", FEE, "pungutan=gratis", "--kantor", get_parts(fee).folder, status=1)
     for link in LINKS:
         assert link in explained
         assert link in unreachable
     assert "Tidak mungkin" not in unreachable
     assert "Hitungan tidak dibalik: lembar, biaya, batas" in unreachable
-    assert "Harga wajar terendah: Rp704.000.000" in pbj("explain", LOW_BID, "--kantor", low_bid.folder)
-    reachable = pbj("why-not", LOW_BID, "harga-rendah=wajar", "--kantor", low_bid.folder)
+    assert "Harga wajar terendah: Rp704.000.000" in pbj("explain", LOW_BID, "--kantor", get_parts(low_bid).folder)
+    reachable = pbj("why-not", LOW_BID, "harga-rendah=wajar", "--kantor", get_parts(low_bid).folder)
     assert "paket.hps: Rp880.000.000 →" in reachable
     assert "Jumlah penawaran rendah: 0" in reachable
-    assert "mulai 18 Desember 2026" in pbj("schedule", FEE, "--kantor", fee.folder)
-    assert "Masa sanggah" in pbj("schedule", LOW_BID, "--kantor", low_bid.folder)
+    assert "mulai 18 Desember 2026" in pbj("schedule", FEE, "--kantor", get_parts(fee).folder)
+    assert "Masa sanggah" in pbj("schedule", LOW_BID, "--kantor", get_parts(low_bid).folder)
 
 
 def test_the_tools_for_rules_show_each_calculation(pbj, fee, low_bid):
-    assert RULE in pbj("sop", "informasi", "--kantor", fee.folder)
-    assert "Dihitung: Harga wajar terendah" in pbj("sop", "tender-seleksi", "--kantor", low_bid.folder)
-    assert "lembar yang disalin kali tarif per lembar" in pbj("facts", "--json", "--kantor", fee.folder)
-    assert "Dihitung," in pbj("facts", "--kantor", low_bid.folder)
+    assert RULE in pbj("sop", "informasi", "--kantor", get_parts(fee).folder)
+    assert "Dihitung: Harga wajar terendah" in pbj("sop", "tender-seleksi", "--kantor", get_parts(low_bid).folder)
+    assert "lembar yang disalin kali tarif per lembar" in pbj("facts", "--json", "--kantor", get_parts(fee).folder)
+    assert "Dihitung," in pbj("facts", "--kantor", get_parts(low_bid).folder)
 
 
 def test_missing_asks_for_the_inputs_and_for_what_lies_behind_each_branch(pbj, fee, low_bid, tmp_path):
@@ -76,7 +76,7 @@ def test_missing_asks_for_the_inputs_and_for_what_lies_behind_each_branch(pbj, f
 
 def test_missing_names_the_empty_cell(pbj, fee, tmp_path):
     case = write_case(tmp_path, load_case("fee", {PAGES: None}))
-    assert PAGES in pbj("missing", case, "--kantor", fee.folder)
+    assert PAGES in pbj("missing", case, "--kantor", get_parts(fee).folder)
 
 
 def test_the_proof_finds_a_gap_and_says_what_it_left_free(pbj, tmp_path):
@@ -105,21 +105,21 @@ def test_mutate_compares_an_amendment_that_begins_after_the_samples_and_ends(pbj
 
 def test_a_process_says_which_values_it_must_be_given(pbj, fee, low_bid, tmp_path):
     for office, sop, names in ((fee, "informasi", "lembar, biaya, batas"), (low_bid, "tender-seleksi", "harga_wajar")):
-        printed = pbj(
-            "export", "--format", "bpmn", "--sop", sop, "--out", tmp_path, "--kantor", get_parts(office).folder
-        )
+        folder = get_parts(office).folder
+        printed = pbj("export", "--format", "bpmn", "--sop", sop, "--out", tmp_path, "--kantor", folder)
         assert f"proses harus diberi nilainya: {names}" in printed
     assert "biaya" in (tmp_path / "informasi.bpmn").read_text("utf-8")
 
 
 def test_the_rulebook_shows_each_calculation(pbj, fee, tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", "")  # without LibreOffice it writes no PDF
-    pbj("rulebook", "--rules", fee.folder / "aturan", "--out", tmp_path)
+    pbj("rulebook", "--rules", get_parts(fee).folder / "aturan", "--out", tmp_path)
     assert "lembar yang disalin kali tarif per lembar" in (tmp_path / "buku-aturan.html").read_text("utf-8")
 
 
 def test_the_matrix_counts_a_name_that_only_a_calculation_reads_as_used(pbj, fee):
-    printed = pbj("matrix", "--rules", fee.folder / "aturan", "--orphans", "--kantor", fee.folder, status=1)
+    folder = get_parts(fee).folder
+    printed = pbj("matrix", "--rules", folder / "aturan", "--orphans", "--kantor", folder, status=1)
     for name in ("tarif", "lembar", "batas", ITEMS):
         assert f"TANPA-PEMAKAI {name} " not in printed
 
@@ -130,17 +130,10 @@ def test_the_diff_shows_a_changed_calculation_and_its_paper(pbj, fee, low_bid, t
         (low_bid, LOW_BID_RULES, "low-bid", "p.harga <", "p.harga <=", "Surat klarifikasi harga rendah"),
     ):
         case = write_case(tmp_path, load_case(name, {"isian": None}))
-        changed = shutil.copytree(get_parts(office).folder, tmp_path / name)
+        folder = get_parts(office).folder
+        changed = shutil.copytree(folder, tmp_path / name)
         replace_text(changed / rules, old, new)
-        printed = pbj(
-            "diff",
-            get_parts(office).folder / "aturan",
-            changed / "aturan",
-            "--kasus",
-            case,
-            "--kantor",
-            get_parts(office).folder,
-        )
+        printed = pbj("diff", folder / "aturan", changed / "aturan", "--kasus", case, "--kantor", folder)
         assert "Hitungan dahulu Dihitung:" in printed
         assert f"{paper}: 1 kasus" in printed
 

@@ -10,19 +10,15 @@ from pbj_rules.office.model import get_parts
 from tests.journeys.case_views.hosts import AWARD, EXAMPLE, TENDER, WHO, create_office
 
 WRONG_CALLS = [
-    "office.render(case, ['bapp'])",
-    "office.render(case, 'bapp')",
     "office.render(case, only=[1])",
-    "office.prepare(case, prepared.result.to_dict())",
     "office.prepare(case, issued='teks')",
     "office.prepare(case, issued=True)",
     "office.prepare(case, issued=prepared.render(['bapp'])[0])",
     "office.fields(['bapp'])",
-    "office.context(case, ['bapp'])",
-    "prepared.with_values({'paket.lokasi': 'Paringin'})",
+    "prepared.context(['bapp'])",
     "prepared.render(True)",
-    "prepared.render(final=True, numbers=7)",
-    "prepared.render(final=True, numbers={'bapp': 7})",
+    "office.prepare(case, numbers=7).render(final=True)",
+    "office.prepare(case, numbers={'bapp': 7}).render(final=True)",
     "prepared.form(None)",
     "prepared.find_skipped(['bapp'])",
     "prepared.find_examples(['bapp'])",
@@ -40,19 +36,16 @@ def test_a_wrong_argument_is_refused(call):
     assert raised.value.problems[0].kode in ("argumen-salah", "bukan-kasus")
 
 
+def test_the_papers_to_render_may_follow_the_case():
+    assert [paper.id for paper in EXAMPLE.render(TENDER, ["bapp"])] == ["bapp"]
+
+
 def test_public_objects_have_a_readable_repr(office):
     prepared, waiting = office.prepare(TENDER), {**TENDER, "fakta": {}}
     (draft,) = prepared.render([AWARD])
-    desk = Desk.open(get_parts(office).folder)
-    short = [
-        office,
-        office.engine,
-        Offices(get_parts(office).folder.parent),
-        desk,
-        desk.begin(TENDER, WHO),
-        prepared,
-        draft,
-    ]
+    folder = get_parts(office).folder
+    desk = Desk.open(folder)
+    short = [office, office.engine, Offices(folder.parent), desk, desk.begin(TENDER, WHO), prepared, draft]
     short += prepared.reference, prepared.reference.sheet(), prepared.review()[0], prepared.verify(draft.content)
     short += office.engine.questions(waiting)[0], missing(office, waiting), prepared.result.pemenang
     short += office.fields("bapp")[0], draft.peringatan[0]

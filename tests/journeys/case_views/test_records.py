@@ -20,6 +20,7 @@ from tests.journeys.case_views.hosts import (
     list_codes,
     load_sample,
 )
+from tests.support.internals import issue_in_transaction
 
 
 @pytest.fixture(scope="module")
@@ -39,7 +40,7 @@ def test_a_rollback_leaves_nothing(tmp_path):
     files = set(tmp_path.rglob("*"))
     prepared = host.prepare(TENDER)
     drafts = prepared.render()
-    prepared.render(final=True, numbers=host.number)
+    prepared.render(final=True)
     host.database.rollback()
     assert prepared.render() == drafts
     papers = host.issue(CHEAPER)
@@ -51,9 +52,9 @@ def test_a_rollback_leaves_nothing(tmp_path):
 def test_one_prepared_case_may_issue_twice():
     host = Host()
     prepared = host.prepare(TENDER)
-    papers = prepared.render(EARLIER, True, host.number) + prepared.render([AWARD], True, host.number)
-    later = EXAMPLE.prepare(TENDER, issued=[paper.record for paper in papers])
-    assert later.render(None, True, host.number)[:6] == papers
+    papers = prepared.render(EARLIER, True) + prepared.render([AWARD], True)
+    later = EXAMPLE.prepare(TENDER, issued=[paper.record for paper in papers], numbers=host.number)
+    assert later.render(None, True)[:6] == papers
 
 
 @pytest.mark.parametrize(
@@ -92,7 +93,7 @@ def test_records_do_not_go_with_the_offices_numbers(records, office):
 
 def test_own_numbers_warn_of_papers_in_the_offices_store(office):
     office.render(TENDER, only=EARLIER[:1], final=True)
-    (paper,) = office.render(TENDER, only=EARLIER[:1], final=True, numbers=Host().number)
+    (paper,) = office.prepare(TENDER, numbers=Host().number).render(EARLIER[:1], final=True)
     assert "register-lain" in list_codes(paper)
 
 
@@ -104,19 +105,19 @@ def test_a_typed_number_is_recorded_too():
 
 def test_a_bare_function_warns_when_it_reprints_or_cites_what_it_cannot_read():
     number = Host().number
-    first = EXAMPLE.render(TENDER, only=EARLIER, final=True, numbers=number)
-    again = EXAMPLE.render(TENDER, only=EARLIER, final=True, numbers=number)
+    first = EXAMPLE.prepare(TENDER, numbers=number).render(EARLIER, final=True)
+    again = EXAMPLE.prepare(TENDER, numbers=number).render(EARLIER, final=True)
     assert first == again
     assert not any("issued=" in paper.catatan for paper in first)
     assert all("dicetak-ulang" in list_codes(paper) for paper in again)
-    (award,) = EXAMPLE.render(CHEAPER, only=[AWARD], final=True, numbers=number)
+    (award,) = EXAMPLE.prepare(CHEAPER, numbers=number).render([AWARD], final=True)
     assert "rujukan-tak-terbaca" in list_codes(award)
     assert "issued=" in award.catatan
 
 
 def test_a_function_that_ignores_new_skips_no_number():
     counter = count(1)
-    EXAMPLE.render(TENDER, only=EARLIER, final=True, numbers=lambda *_, **__: next(counter))
+    EXAMPLE.prepare(TENDER, numbers=lambda *_, **__: next(counter)).render(EARLIER, final=True)
     assert next(counter) == len(EARLIER) + 1
 
 
@@ -150,6 +151,6 @@ class KeeperWithoutValues:
 
 def test_a_keeping_source_without_values_warns():
     numbers = KeeperWithoutValues()
-    EXAMPLE.render(TENDER, only=EARLIER, final=True, numbers=numbers)
-    (award,) = EXAMPLE.render(CHEAPER, only=[AWARD], final=True, numbers=numbers)
+    issue_in_transaction(EXAMPLE.prepare(TENDER), numbers, EARLIER)
+    (award,) = issue_in_transaction(EXAMPLE.prepare(CHEAPER), numbers, [AWARD])
     assert "rujukan-tak-terbaca" in list_codes(award)

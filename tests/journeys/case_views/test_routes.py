@@ -66,11 +66,9 @@ class Walk:
         table = self.folder / "hitam.csv"
         table.write_text(f"nama,npwp,mulai,selesai\n{name},{npwp},2025-04-26,2027-04-25\n", "utf-8")
         for index, office in enumerate(self.offices):
-            assert (
-                main(["blacklist", str(table), "--tanggal", "2026-04-20", "--kantor", str(get_parts(office).folder)])
-                == 0
-            )
-            self.offices[index] = Office.open(get_parts(office).folder)
+            folder = get_parts(office).folder
+            assert main(["blacklist", str(table), "--tanggal", "2026-04-20", "--kantor", str(folder)]) == 0
+            self.offices[index] = Office.open(folder)
         self.store.office, self.host.office = self.offices[1:3]
 
     def run_command(self, name, *options):
@@ -78,7 +76,16 @@ class Walk:
         out = Path(mkdtemp(dir=self.folder))
         file = out / "kasus.json"
         file.write_text(json.dumps(self.case, default=str), "utf-8")
-        arguments = ["--kantor", str(self.command.folder), "--out", str(out), "--only", name, "--json", *options]
+        arguments = [
+            "--kantor",
+            str(get_parts(self.command).folder),
+            "--out",
+            str(out),
+            "--only",
+            name,
+            "--json",
+            *options,
+        ]
         with redirect_stdout(StringIO()) as printed:
             status = main(["run", str(file), *arguments])
         if status:

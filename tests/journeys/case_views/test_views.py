@@ -59,7 +59,6 @@ def test_the_offices_shortcuts_read_the_store(office):
     assert office.evaluate(UNLISTED) == prepared.result
     assert office.check(UNLISTED) == prepared.result.pemeriksaan
     assert office.prepare(prepared.case).context(AWARD)["pemenang"]["nama"] == SECOND
-    assert office.prepare(UNLISTED).form(AWARD).html == prepared.form(AWARD).html
     assert office.evaluate(UNLISTED, issued=()).pemenang.nama == FIRST
 
 

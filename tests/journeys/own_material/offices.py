@@ -71,7 +71,7 @@ def describe_paper(name, text, fields=""):
 
 
 def issue(office, case, paper, **options):
-    (made,) = office.prepare(case).render(final=True, only=[paper], **options)
+    (made,) = office.prepare(case, **options).render(final=True, only=[paper])
     return made
 
 

@@ -97,7 +97,7 @@ def test_a_sheet_that_cites_the_other_round_is_refused(folder):
 def test_an_issued_estimate_needs_no_correction_when_the_next_round_changes_the_amount(folder):
     returned = return_estimate(SPK)
     first, second = returned["isian"]["hps"]
-    (draft, _) = Office.open(folder).prepare(returned).render_drafts(["hps"])
+    (draft, _) = get_view(Office.open(folder).prepare(returned)).render_drafts(["hps"])
     begun = {"isian.hps": first, "paket.hps": draft.context["jumlah_seluruhnya"], "fakta.hps_wajar": None}
     desk = Desk.open(folder)
     desk.begin(with_values(returned, begun), "Staf")

@@ -109,7 +109,7 @@ def test_accepted_edits_print_as_typed(desk, docxtpl_office, seed, sample):
         lines, accepted = accept_random_edits(desk, name, seed)
         expected.append(lines)
         tally += accepted
-    for office in (desk.office(), docxtpl_office):
+    for office in (Office(desk.office()), docxtpl_office):
         for paper, lines in zip(office.render(desk.package(1).stored.file, only=names), expected, strict=True):
             printed = list_paragraphs(docx.Document(BytesIO(paper.content)))
             assert tidy(paragraph.text for paragraph in printed) == lines, paper.name

@@ -2,7 +2,9 @@
 
 import pytest
 
-from pbj_rules import with_values
+from pbj_rules import Office, with_values
+from pbj_rules.office.model import get_parts
+from pbj_rules.office.registers import prepare_case
 from tests.app.journeys import shared_journey
 from tests.app.workflow.money import CLERICAL, WHO, read_amounts
 from tests.documents.reading_word import whole_text
@@ -115,7 +117,7 @@ class PlainCase(Route):
 
     @classmethod
     def begin(cls, desk, case):
-        return cls(desk.office(), case)
+        return cls(Office(desk.office()), case)
 
     @property
     def result(self):
@@ -123,7 +125,7 @@ class PlainCase(Route):
 
     @property
     def binding(self):
-        return self.office.prepare(self.file).read_issued().binding
+        return prepare_case(get_parts(self.office), self.file).read_issued().binding
 
     def fill(self, values):
         self.file = with_values(self.file, values)

@@ -129,9 +129,8 @@ def test_a_corrected_receipt_leaves_the_last_and_names_the_difference(begin):
 def test_a_corrected_swakelola_instalment_leaves_the_final_account(begin, desk):
     case = load_sample("swakelola/swakelola-tipe-iv-lengkap")
     package = begin(case)
-    package.issue(
-        *(f"{paper.id}.{paper.number}" for paper in get_view(Office(desk.office()).prepare(case)).productions)
-    )
+    productions = get_view(Office(desk.office()).prepare(case)).productions
+    package.issue(*(f"{paper.id}.{paper.number}" for paper in productions))
     paid = case["isian"]["pembayaran-swakelola"][0]["jumlah"]
     package.fill({"isian.pembayaran-swakelola[1].jumlah": paid - 500_000})
     assert [name for name in package.pending if name.startswith("pembayaran")] == ["pembayaran-swakelola"]

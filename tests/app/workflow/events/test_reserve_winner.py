@@ -5,7 +5,7 @@ from functools import partial
 
 import pytest
 
-from pbj_rules import InputError, ReasonRequiredError
+from pbj_rules import InputError, Office, ReasonRequiredError
 from pbj_rules.app.packages.winners import find_package_ending
 from tests.app.workflow.events.cases import (
     AGENDA,
@@ -285,14 +285,14 @@ def test_without_a_reserve_the_tender_is_repeated(desk):
 )
 def test_other_methods_are_repeated_too(desk, sample, winner):
     case = load_sample(sample)
-    day = desk.office().context(case, "sppbj")["tanggal"]
+    day = Office(desk.office()).prepare(case).context("sppbj")["tanggal"]
     package = StoredPackage.begin(desk, case)
     package.fill(leave(winner, day))
     assert list(find_package_ending(package.now).steps) == ["pemilihan-ulang", "batalkan"]
 
 
 def test_with_separate_duties_the_ppk_records_the_exit(desk, monkeypatch):
-    staffed = staff_office(desk.office(), monkeypatch)
+    staffed = staff_office(Office(desk.office()), monkeypatch)
     package = StoredPackage.begin(desk, tender())
     package.issue(*AWARD, "sppbj")
     staffed.accounts.separate_duties("administrator")

@@ -3,6 +3,7 @@ from datetime import UTC, datetime
 import pytest
 from attrs import evolve
 
+from pbj_rules import Office
 from tests.app.workflow.on_request.cases import WHO, load_planning
 from tests.support.staff import staff_office
 
@@ -24,4 +25,4 @@ def planning(desk):
 @pytest.fixture
 def staffed(desk, monkeypatch):
     """An account for each role."""
-    return evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
+    return evolve(staff_office(Office(desk.office()), monkeypatch), now=lambda: NOW)

@@ -42,9 +42,9 @@ def render(case, name):
 
 
 def test_the_bundle_cites_the_issued_draft_contract(desk):
-    office = desk.office()
-    (draft,) = Office(office).prepare(load_preparation()).render([DRAFT], final=True)
-    (bundle,) = Office(office).prepare(load_preparation()).render([BUNDLE], final=True)
+    office = Office(desk.office())
+    (draft,) = office.prepare(load_preparation()).render([DRAFT], final=True)
+    (bundle,) = office.prepare(load_preparation()).render([BUNDLE], final=True)
     assert f"Rancangan kontrak {draft.nomor} 6 Mei 2020" in read(bundle.content)
 
 

@@ -25,7 +25,7 @@ from tests.journeys.case_views.hosts import Host
 
 @pytest.fixture
 def office(desk):
-    return desk.office()
+    return Office(desk.office())
 
 
 @pytest.fixture

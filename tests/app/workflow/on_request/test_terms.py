@@ -82,12 +82,12 @@ def find_warnings(paper):
 
 @pytest.mark.parametrize("paper", FORMS)
 def test_every_term_stated_before_the_draft_prints_alike_in_both(desk, paper):
-    office = desk.office()
+    office = Office(desk.office())
     long_term = {"isian.kontrak.masa_hari": 400}
-    (plain,) = Office(office).prepare(load_contract(paper, long_term)).render([paper])
+    (plain,) = office.prepare(load_contract(paper, long_term)).render([paper])
     printed = set()
     for place, value in list_terms(paper).items():
-        prepared = Office(office).prepare(load_contract(paper, long_term | {place: value}))
+        prepared = office.prepare(load_contract(paper, long_term | {place: value}))
         drafted = list_lines(prepared.render([DRAFT])[0].content)
         changed = set(list_lines(prepared.render([paper])[0].content)) - set(list_lines(plain.content))
         sentences = [line for line in changed if not line.startswith("Rp") and not UNSETTLED.search(line)]
