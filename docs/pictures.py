@@ -29,6 +29,29 @@ EXAMPLE_OFFICE: Final = ROOT / "docs" / "contoh" / "kabupaten-andai"
 BPMN_JS: Final = "bpmn-js@18.33.1"
 # The package's values that a clerk has yet to type in the picture of the editor.
 BLANKS: Final = ("paket.kode_tender", "paket.sumber_dana", "paket.kode_rekening")
+# The form of a new package, and the values with which it waits at the question about objections.
+TENDER: Final[dict[str, str | float | bool]] = {
+    "nama": "Peningkatan Jalan Masuk Puskesmas",
+    "perangkat_daerah": "Dinas Kesehatan",
+    "jenis": "konstruksi",
+    "metode": "tender",
+    "pagu": "3,5 miliar",
+    "tahun_anggaran": str(NOW.year),
+}
+UNTIL_OBJECTIONS: Final = {
+    "paket.hps": 3_400_000_000,
+    "paket.sumber_dana": "APBD",
+    "paket.lokasi": "Puskesmas Contoh, Paringin",
+    "fakta": {
+        "perlu_asistensi": False,
+        "spek_rab_disetujui": True,
+        "perlu_pendampingan": False,
+        "dokumen_lengkap": True,
+        "metode_kualifikasi": "pascakualifikasi",
+        "perubahan_dokumen": [],
+        "jumlah_penawaran": 4,
+    },
+}
 PATIENCE_MS: Final = 120_000  # the first page compiles the templates
 DRAW_PROCESS: Final = """async xml => {
     const viewer = new BpmnJS({container: document.body});
@@ -149,7 +172,8 @@ def take_gallery(folder: Path) -> bytes:
 def take_package(folder: Path) -> bytes:
     """Show a package's next task, and the tasks after it."""
     with serve_office(folder / "kantor", "--contoh", height=790) as page:
-        page.evaluate("fetch('/contoh/tender', {method: 'POST'})")  # a tender that waits at its question
+        page.request.post("/baru", form=TENDER, fail_on_status_code=True)
+        page.request.patch("/api/kasus/2", data=UNTIL_OBJECTIONS, fail_on_status_code=True)
         page.goto("/paket/2")
         return capture_screen(page)
 

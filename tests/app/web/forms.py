@@ -4,6 +4,7 @@ from collections import defaultdict
 
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.issuing.stages import Screen
+from tests.app.web.sittings.readers import Reader
 from tests.support.yaml_files import load_yaml
 
 
@@ -24,6 +25,12 @@ def open_form(client, papers="", number=1, place=""):
     screen = Screen(client, client.get(f"/paket/{number}/tahap", params={"hanya": papers, "p": place}))
     assert screen.status == 200, screen.text
     return screen
+
+
+def follow_schedule(client):
+    """Empty the form's date box and save, so that the papers keep the days of the schedule and none waits."""
+    saved = Reader(client).open("/paket/1/tahap").press("Simpan", {"tanggal_naskah": ""})
+    assert saved.status == 200, saved.text
 
 
 def save(screen, typed):

@@ -60,7 +60,7 @@ def test_every_answer_is_typed_and_ids_fit_the_paths(program):
     owners = {"kasus": "paket", "usulan": "usulan", "number": "akun", "lampiran": "lampiran", "butir": "butir"}
     for one in (parameter for operation in operations.values() for parameter in operation["parameters"]):
         if one["in"] == "path" and one["name"] in owners:
-            assert schemas[owners[one["name"]]]["properties"]["id"]["type"] in one["schema"]["type"]
+            assert schemas[owners[one["name"]]]["properties"]["id"]["type"] == one["schema"]["type"]
 
 
 def test_operation_ids_stay(program, snapshot):

@@ -7,6 +7,7 @@ from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.app.workflow.sittings import get_sittings
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.packages_in_work import WHO
+from tests.app.web.forms import follow_schedule
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.app.web.pages import words_of
 from tests.support.perbup_samples import RETURNED_REPORT, read_answers
@@ -63,7 +64,8 @@ def test_a_later_copy_of_a_paper_says_its_number_once(returned_report):
 )
 def test_a_proposal_appears_once_and_in_its_input(desk, program, place, proposal, typed):
     begin_procurement(desk, "pengadaan-langsung", AGREED)
-    (item,) = open_page(program, "/paket/1/tahap?hari=").xpath("//*[@data-usulan=$place]", place=place)
+    follow_schedule(program)
+    (item,) = open_page(program, "/paket/1/tahap").xpath("//*[@data-usulan=$place]", place=place)
     (field,) = item.xpath(CONTROL)
     assert (field.name, field.get("id"), field.value) == (place, place, typed)
     assert (field.value or field.get("placeholder")) == proposal
@@ -97,7 +99,8 @@ def tender(desk):
 
 
 def test_a_schedule_is_one_table_with_named_stages(program, tender):
-    page = open_page(program, "/paket/1/tahap?hari=")  # on the schedule's days
+    follow_schedule(program)
+    page = open_page(program, "/paket/1/tahap")
     (table,) = page.xpath("//*[@id='ditawarkan']//table[@class='ceklis']")
     stages = tender.case.isian["jadwal-pemilihan"]["tahapan"]
     assert table.xpath("thead//th/text()") == ["Tahap", "Tanggal mulai", "Tanggal selesai"]

@@ -8,6 +8,7 @@ from playwright.sync_api import expect, sync_playwright
 from pbj_rules.inputs.places import with_values
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered
 from tests.app.web.application import ADDRESS
+from tests.app.web.forms import follow_schedule
 from tests.app.web.laptops import AGREED, begin_procurement
 from tests.support.programs import require
 
@@ -36,11 +37,12 @@ def tab(program):
         yield page
 
 
-def test_picking_a_supplier_fills_its_boxes_and_opens_no_fold(desk, tab):
+def test_picking_a_supplier_fills_its_boxes_and_opens_no_fold(desk, program, tab):
     begin_procurement(desk, "pengadaan-langsung", AGREED | {"hasil_disetujui": True, "anggaran_tersedia": True})
     earlier = with_values(load_unnumbered(SPK), {"penyedia[1].nama": FIRM})
     known = desk.begin(earlier, WHO).stored.file["penyedia"][0]
-    tab.goto("/paket/1/tahap?hari=")  # on the schedule's days, no paper waits for the bid
+    follow_schedule(program)  # so that no paper waits for the bid
+    tab.goto("/paket/1/tahap")
     picker, name = tab.get_by_label("Salin dari paket terdahulu"), tab.locator('[name="penyedia[1].nama"]')
     picker.select_option(index=1)
     expect(name).to_have_value(FIRM)

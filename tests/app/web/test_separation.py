@@ -5,6 +5,7 @@ import json
 from lxml.html import fromstring
 
 from tests.app.web.accounts import connect
+from tests.app.web.editor.forms import send_issue_form
 from tests.app.web.pages import words_of
 from tests.support.staff import GROUP, UNIT, load_tender
 
@@ -67,7 +68,7 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     staffed.accounts.separate_duties("administrator")
     pokja = connect(staffed, "pokja")
     confirmed = {"tanggal": str(staffed.package(1).case.isian["hps"]["tanggal"])}
-    asked = submit(pokja, pokja.post("/paket/1/naskah/hps/terbit", data=confirmed), alasan_wakil="PPK cuti")
+    asked = submit(pokja, send_issue_form(pokja, "/paket/1/naskah/hps", **confirmed), alasan_wakil="PPK cuti")
     assert (asked.status_code, staffed.package(1).left) == (403, ())
     assert submit(pokja, asked, alasan_terbit="Mendesak").status_code == 200
     history = words_of(pokja.get("/paket/1/riwayat").text, "ol")

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import io
-import re
-from html import unescape
 from typing import Any
 
+from lxml import html
 from openpyxl import Workbook
 from starlette.testclient import TestClient
 
@@ -35,11 +34,13 @@ def workbook(*rows: tuple[Any, ...]) -> bytes:
     return file.getvalue()
 
 
-def fields(page: str) -> dict[str, Any]:
+def fields(page: str) -> dict[str, list[str]]:
     """What a browser sends of the form that shows what would come."""
-    hidden = {name: unescape(value) for name, value in re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page)}
-    chosen = [re.search(r'value="([^"]*)" selected', one) for one in re.findall("<select.*?</select>", page, re.DOTALL)]
-    return hidden | {"kolom": [one[1] if one else "" for one in chosen]}
+    (form,) = html.fromstring(page).xpath("//form[.//input[@name='unggahan']]")
+    sent: dict[str, list[str]] = {}
+    for name, value in form.form_values():
+        sent.setdefault(name, []).append(value or "")
+    return sent
 
 
 def shown(program: TestClient, address: str, table: str | bytes) -> str:

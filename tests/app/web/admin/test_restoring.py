@@ -33,8 +33,9 @@ KILLED = """
 import importlib, os, sys
 from pbj_rules import Office
 from pbj_rules.app.admin.uploaded_backups import restore_upload
+from pbj_rules.office.model import get_parts
 setattr(importlib.import_module(sys.argv[2]), sys.argv[3], lambda *_, **__: os._exit(9))
-restore_upload(Office.open(sys.argv[1]), "cadangan.sqlite", sys.stdin.buffer, "Sari")
+restore_upload(get_parts(Office.open(sys.argv[1])), "cadangan.sqlite", sys.stdin.buffer, "Sari")
 """
 
 

@@ -63,9 +63,9 @@ def test_no_paper_of_another_district_has_an_example_value(real):
     wordings = (*templates_directory().glob("isian/*.yaml"), templates_directory() / "lazim.yaml")
     texts |= {file.name: re.sub("#.*|WIB, WITA", "", file.read_text("utf-8")) for file in wordings}
     texts["profil"] = (office.folder / "profil.yaml").read_text("utf-8")
-    texts |= {
-        (name, one.id): read_text(one.content) for name in COVERING for one in Office(office).render(minimal_case(name))
-    }
+    for name in COVERING:
+        for paper in Office(office).render(minimal_case(name)):
+            texts[name, paper.id] = read_text(paper.content)
     assert {name: found for name, text in texts.items() if (found := FOREIGN.findall(text))} == {}
     assert office.profile.logo is None
 

@@ -27,7 +27,7 @@ const word = await api.GET("/api/kasus/{kasus}/naskah/{paper}.docx", { params: {
 if (word.error) throw new Error(word.error.kesalahan[0].pesan);
 writeFileSync("typescript.docx", Buffer.from(word.data));
 
-const issued = await api.POST("/api/kasus/{kasus}/naskah/{paper}/terbit", { params: { path: { kasus: Number(kasus), paper } } });
+const issued = await api.POST("/api/kasus/{kasus}/naskah/{paper}/terbit", { params: { path: { kasus, paper } } });
 const accounts = await api.GET("/api/akun");
 const totals = await api.GET("/api/ringkasan");
 const list = await api.GET("/api/kasus", { params: { query: { batas: 2 } } });

@@ -7,7 +7,7 @@ from unittest.mock import patch
 
 from attrs import Factory, define, frozen
 
-from pbj_rules import Office
+from pbj_rules.office.parts import OfficeParts
 from tests.app.web.outcomes.tab import Tab, find_dates
 
 
@@ -66,7 +66,7 @@ class Diary:
     def run_clock(self):
         """Return a context in which the office's day is this diary's."""
         return patch.object(
-            Office, "now", lambda _: datetime(self.day.year, self.day.month, self.day.day, 3, tzinfo=UTC)
+            OfficeParts, "now", lambda _: datetime(self.day.year, self.day.month, self.day.day, 3, tzinfo=UTC)
         )
 
     def has_issued(self, *names):

@@ -1,4 +1,4 @@
-"""A form's one date: on the stage's form, on a paper's own page, and for programs that do not know it."""
+"""A form's one date: on the stage's form, and on a paper's own page."""
 
 from datetime import date, timedelta
 
@@ -12,6 +12,7 @@ from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.inputs.places import value_at
 from pbj_rules.office.model import get_parts
 from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
@@ -271,23 +272,6 @@ def test_a_day_is_not_lost_with_a_refused_value(tab, desk):
     assert set(list_saved_days(desk).values()) == {START}
 
 
-def test_an_old_link_still_gives_its_day_which_saving_keeps(tab, desk):
-    tab.open(f"{FORM}?hari=5+April+2027")
-    assert (tab.fields[DAY], list_saved_days(desk)) == ("5 April 2027", {})
-    tab.press("Simpan")
-    assert set(list_saved_days(desk).values()) == {START}
-    draft = tab.client.get(f"{HOME}/naskah/hps/konsep.docx?hari=1+April+2027")
-    assert "1 April 2027" in whole_text(draft.content)
-
-
-def test_a_post_of_an_older_page_saves_a_changed_day_and_no_other(tab, desk):
-    sent = {name: value for name, value in read_form(tab.open(FORM)).items() if name != "hari_semula"}
-    tab.client.post(FORM, data=sent | {"simpan": ""})
-    assert list_saved_days(desk) == {}
-    tab.client.post(FORM, data=sent | {"simpan": "", DAY: "5/4/2027"})
-    assert set(list_saved_days(desk).values()) == {START}
-
-
 def test_a_saved_day_off_still_asks(tab, desk, diary):
     diary.day = date(2027, 4, 12)
     tab.open(FORM).press("Simpan", {DAY: spell(SUNDAY)})
@@ -381,21 +365,18 @@ def test_a_papers_own_page_has_the_day_too(tab, desk, diary):
     assert read_days(desk) == {"hps": FRIDAY}
 
 
-@pytest.mark.parametrize("left_out", [(), ("dulu",)])
-def test_a_post_without_the_day_issues_on_the_planned_dates(tab, desk, left_out):
-    planned = read_planned(desk)
-    sent = read_form(tab.open(FORM))
-    known = {name: value for name, value in sent.items() if name not in (DAY, "hari_dibuka", *left_out)}
-    tab.client.post(FORM, data=known | {"terbitkan": ""})
-    assert INVITATION in read_days(desk)
-    assert read_days(desk).items() <= planned.items()
+def test_a_post_without_the_day_that_its_page_showed_issues_nothing(tab, desk):
+    sent = read_form(tab.open(FORM).press("Periksa"))
+    for name in (DAY, "hari_dibuka", "hari_semula"):
+        del sent[name]
+    tab.client.post(FORM, data=sent | {"terbitkan": ""})
+    assert read_days(desk) == {}
 
 
-def test_a_papers_post_without_the_day_issues_on_its_planned_date(tab, desk, diary):
-    diary.day, planned = FRIDAY, read_planned(desk)
-    (shown,) = tab.open(f"{HOME}/naskah/hps").page.xpath("//input[@name='usulan']/@value")
-    tab.client.post(f"{HOME}/naskah/hps/terbit", data={"usulan": shown})
-    assert read_days(desk) == {"hps": planned["hps"]}
+def test_a_papers_post_without_the_digest_of_its_page_issues_nothing(tab, desk):
+    refused = tab.client.post(f"{HOME}/naskah/hps/terbit")
+    assert (refused.status_code, read_days(desk)) == (422, {})
+    assert "berubah sejak terakhir ditampilkan" in refused.text
 
 
 def test_neither_the_day_nor_a_deadline_that_moves_with_it_voids_an_approval(tab, desk, diary):
@@ -418,7 +399,7 @@ def test_the_approval_of_the_package_outlasts_the_day_of_a_paper(tab, desk, diar
     assert not desk.review(PACKAGE).has_changed
 
 
-def test_a_waiting_paper_is_unticked_says_why_and_still_takes_its_inputs(tab, desk):
+def test_a_waiting_paper_is_unticked_says_why_and_takes_no_input(tab, desk):
     tab.open(FORM).press("Periksa").press("Terbitkan")
     desk.answer(PACKAGE, "Sari", "hasil_penawaran", "disepakati")
     first_day = find_work(desk.package(PACKAGE)).tasks[0].mulai
@@ -428,7 +409,7 @@ def test_a_waiting_paper_is_unticked_says_why_and_still_takes_its_inputs(tab, de
     assert tab.page.xpath("//input[@name='naskah'][@checked]") == []
     assert f"Mulai {first_day.day} April 2027" in tab.read("*[@id='menunggu']")
     tab.client.post(FORM, data=read_form(tab) | {"simpan": "", "penyedia[1].penawaran.harga": "120 juta"})
-    assert desk.package(PACKAGE).typed.penyedia[0]["penawaran"]["harga"] == 120_000_000
+    assert value_at(desk.package(PACKAGE).stored.file, "penyedia[1].penawaran.harga") is None
 
 
 def test_a_day_that_is_typed_in_the_schedule_is_waited_for(tab, desk):
@@ -441,7 +422,7 @@ def test_a_day_that_is_typed_in_the_schedule_is_waited_for(tab, desk):
     assert "Mulai 20 April 2027" in tab.read("*[@id='menunggu']")
 
 
-def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
+def test_a_purchase_on_a_day_off_asks_unless_its_date_is_typed(desk, diary):
     diary.day = SUNDAY
     typed = {"paket.nama": "Kertas", "paket.jenis": "barang", "tempelan": "Kertas\t10 rim\t50.000", "diterima": "ya"}
     typed |= {"fakta.katalog_elektronik": "tidak-tersedia", "fakta.kebutuhan_strategis": "tidak"}
@@ -452,7 +433,7 @@ def test_a_purchase_on_a_day_off_asks_on_the_page_only(desk, diary):
 
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat()}) == 1
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat(), "tanggal": "11/4/2027"}) == 0
-    assert count_doubts(typed) == 0
+    assert count_doubts(typed) == 1
     doubts = Purchases(desk).review("Sari", typed | {"hari_dibuka": SUNDAY.isoformat()}).doubts
     assert sum("Minggu, 11 April" in doubt.text for doubt in doubts) == 1
 

@@ -130,7 +130,7 @@ def test_the_list_counts_the_findings_that_the_package_shows(desk, program):
     del case["fakta"]["hasil_penawaran"]
     desk.begin(case, WHO)
     shown = fromstring(program.get("/paket/1").text).xpath("//li[@class='temuan']")
-    assert len(shown) < len(desk.package(1).result.pemeriksaan)
+    assert len(shown) < len(desk.package(1).findings)
     counted = re.findall(r"(\d+) hal perlu diperiksa", program.get("/").text)
     assert sum(map(int, counted)) == len(shown)
 

@@ -36,6 +36,9 @@ class Clerk:
     def does(self, what: str, **given: Any) -> Any:
         return self.client.post(f"{self.paper}/{what}", data=given, headers={"accept": "application/json"})
 
+    def issues(self, **given: Any) -> Any:
+        return send_issue_form(self.client, self.paper, **given)
+
     def types(self, place: str, text: str, before: str = "") -> Any:
         return self.does("isi", tempat=place, nilai=text, dulu=before)
 
@@ -51,3 +54,12 @@ def submit(client, page, values):
     for name, value in values.items():
         assert name in form.fields or form.xpath(".//button[@name=$n][@value=$v]", n=name, v=value), name
     return client.post(form.action, data=dict(form.form_values()) | values)
+
+
+def send_issue_form(client, address, **typed):
+    """Open a paper's page, and send the form that issues it. Nothing is ticked unless it is typed."""
+    (form,) = parse(client.get(address)).xpath("//form[contains(@action, '/terbit')]")
+    sent = {}
+    for name, value in form.form_values():
+        sent.setdefault(name, []).append(value or "")
+    return client.post(form.action, data=sent | typed)

@@ -7,7 +7,7 @@ import pytest
 from pbj_rules import Desk
 from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered
-from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert, save
+from tests.app.web.forms import follow_schedule, load_bidders, load_sample, open_form, read_alert, save
 from tests.app.web.places import KIND, find_value
 from tests.support.staff import UNIT
 
@@ -44,8 +44,8 @@ def read_rows(screen, heading):
 
 def open_all_papers(desk, client):
     """Open the form of every draft, also of those that wait, with the days of the schedule."""
-    query = {"hanya": ",".join(desk.package(1).produced), "hari": ""}
-    return Screen(client, client.get("/paket/1/tahap", params=query))
+    follow_schedule(client)
+    return open_form(client, ",".join(desk.package(1).produced))
 
 
 def open_page(client, address):
@@ -214,12 +214,6 @@ def test_a_check_page_does_not_issue_a_party_that_it_did_not_show(desk, purchase
     again = checked.send()
     assert not desk.package(1).left
     assert read_rows(again, STATED)["Nama penyedia"] == "Toko Lain"
-
-
-@pytest.mark.parametrize("value", ["", "1"])
-def test_a_post_as_in_0_5_0_issues_at_once(desk, purchase, value):
-    assert purchase.post("terbitkan", {"penyedia[1].alamat": "Jalan Baru 1"}, value).has("terbit")
-    assert len(desk.package(1).left) == 5
 
 
 def test_a_refused_suppliers_letter_comes_before_archiving(desk, program):

@@ -85,11 +85,11 @@ def test_every_field_and_table_of_every_paper_is_reached_from_an_empty_package(d
     for name in ["kontrak"] if only else fields.shared:
         wanted.update(list_leaves(f"isian.{name}", fields.shared[name].entries))
     for case in list_empty_cases(office):
-        prepared = Office(office).prepare(case)
+        view = get_view(Office(office).prepare(case))
         decided = {one.id: one.nilai for one in office.engine.evaluate(case).keputusan}
         extras = {name for name in papers if fields.papers[name].extra and fields.papers[name].is_decided(decided)}
-        made = {one.id for one in get_view(prepared).productions} & papers
-        made |= {document.id for document in get_view(prepared).evaluated.dokumen} & fields.on_request & papers
+        made = {one.id for one in view.productions} & papers
+        made |= {document.id for document in view.evaluated.dokumen} & fields.on_request & papers
         for paper in sorted(made | (extras if case["sop"] == "proses-utama" else set())):
             package = desk.begin(case | {"kasus": paper}, WHO)
             home = f"/paket/{package.id}"

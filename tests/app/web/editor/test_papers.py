@@ -133,7 +133,7 @@ def test_a_complete_paper_leaves_is_locked_and_can_be_corrected(clerk: Clerk) ->
     at = clerk.at("bapp")
     assert "Menunggu naskah lain" in at.sees()
     at.types("isian.sk-pokja.nomor", "47 Tahun 2020")
-    issued = at.does("terbit", tanggal="2020-07-27")
+    issued = at.issues(tanggal="2020-07-27")
     assert issued.status_code == 200, issued.text
     page = at.sees()
     assert "Terbit" in page
@@ -154,12 +154,12 @@ def test_what_a_check_calls_wrong_leaves_with_a_reason_alone(clerk: Clerk) -> No
     at.types("isian.bapp.tanggal", "7 Juli 2020")
     page = at.sees()
     assert "yang dirujuk atau dinilainya. Mengapa kali ini memang benar?" in page
-    refused = at.does("terbit")
+    refused = at.issues()
     assert refused.status_code == 422
     assert "Belum dapat diterbitkan" in refused.text
     checks = findall(r'name="pemeriksaan" value="([^"]+)"', page)
     reasons = ["SK lama masih berlaku"] * len(checks)
-    issued = at.does("terbit", pemeriksaan=checks, alasan=reasons, tanggal="2020-07-07")  # after the clerk's today
+    issued = at.issues(pemeriksaan=checks, alasan=reasons, tanggal="2020-07-07")  # after the clerk's today
     assert issued.status_code == 200, issued.text
     assert "Terbit dengan alasan: SK lama masih berlaku" in at.sees()
 

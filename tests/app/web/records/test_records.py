@@ -14,6 +14,7 @@ from pbj_rules.store import Store
 from pbj_rules.store.faults import busy
 from tests.app.web.accounts import connect
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
+from tests.support.internals import get_view
 from tests.support.staff import load_tender, staff_office
 
 
@@ -62,7 +63,7 @@ def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(des
     assert (after["ppk"]["nama"] == before["ppk"]["nama"]) != guessed
     if not guessed:
         assert Desk.open(folder).issue(1, "Ani", "hps").nomor == "027/1/HPS/2020"
-        assert Office.open(folder).prepare(case).drafts[0].context["ppk"]["nama"] == before["ppk"]["nama"]
+        assert get_view(Office.open(folder).prepare(case)).drafts[0].context["ppk"]["nama"] == before["ppk"]["nama"]
         assert get_parts(Office.open(folder)).former_names == {"dinaskesehatan": "Dinas Baru"}
 
 

@@ -8,6 +8,7 @@ from lxml import html
 from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.records.purchases import buy
+from tests.app.web.editor.forms import send_issue_form
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.documents.fields.payments import prepare
@@ -55,7 +56,7 @@ def test_the_paper_page_issues_nothing_until_the_kind_is_chosen(desk, program):
     assert (refused.status_code, list_issued(desk)) == (422, [])
 
     send_first_form(program, RECEIPT, "barang biasa")
-    program.post(f"{RECEIPT}/terbit")
+    send_issue_form(program, RECEIPT)
     assert list_issued(desk) == ["kuitansi"]
 
 

@@ -7,6 +7,7 @@ import pytest
 from pbj_rules.cli.main import main
 from pbj_rules.engine.case.writer import case_text
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.web.editor.forms import send_issue_form
 
 PAPER, DAY = "penilaian-katalog", "2026-10-05"
 PAGE = f"/paket/1/naskah/{PAPER}"
@@ -33,10 +34,10 @@ def test_the_page_issues_only_with_that_date_confirmed(desk, program, begin, tod
     begin(today, year)
     assert doubt in program.get(PAGE).text
     for sent in ({}, {"tanggal": "2026-10-06"}):
-        refused = program.post(f"{PAGE}/terbit", data=sent)
+        refused = send_issue_form(program, PAGE, **sent)
         assert (refused.status_code, desk.package(1).left) == (422, ())
         assert f'name="tanggal" value="{DAY}"' in refused.text
-    assert program.post(f"{PAGE}/terbit", data={"tanggal": DAY}).is_success
+    assert send_issue_form(program, PAGE, tanggal=DAY).is_success
     assert [one.number.split("/")[1] for one in desk.package(1).left] == ["1"]
 
 
@@ -50,7 +51,7 @@ def test_the_api_issues_and_warns(desk, program, begin, today, year, doubt):
 def test_today_needs_no_confirmation(desk, program, begin):
     begin(5, 2026)
     assert "data-tanggal-jauh" not in program.get(PAGE).text
-    assert program.post(f"{PAGE}/terbit").is_success
+    assert send_issue_form(program, PAGE).is_success
     assert desk.issue(1, WHO, "hps").catatan == ""
 
 

@@ -8,7 +8,7 @@ from attrs import evolve
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
-from pbj_rules.app.gallery.scenarios import begin_scenario, list_scenarios
+from pbj_rules.app.gallery.scenarios import list_scenarios, read_sample
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.workflow.beginning import example
 from tests.app.web.application import ADDRESS, KEY, create_app
@@ -37,17 +37,12 @@ def client(today):
 
 
 def test_every_method_has_a_scenario(desk):
-    methods = {one.kasus["paket"]["metode"] for one in list_scenarios().values() if one.kelompok == "Metode"}
+    methods = set()
+    for card in list_scenarios().values():
+        if card.kelompok == "Metode":
+            about = read_sample(card.contoh)["paket"]
+            methods.add(about.get("metode") or about["metode_pemilihan"].partition(",")[0].lower())
     assert methods == set(desk.office().engine.on(TODAY).national.regulation.fakta["paket.metode"].nilai) - {"lainnya"}
-
-
-@pytest.mark.parametrize("name", [card.id for card in list_scenarios().values() if card.tanya])
-def test_a_scenario_opens_today_at_its_question(today, name):
-    scenario = list_scenarios()[name]
-    package = begin_scenario(today, "Staf Contoh", scenario)
-    assert package.case.tanggal == TODAY
-    assert [one.fakta for one in package.questions][:1] == ([] if None in scenario.jawaban else [scenario.tanya])
-    assert [one.id for one in package.result.pemeriksaan if one.tingkat == "salah"] == []
 
 
 def test_an_answer_leads_to_a_package_with_its_papers(client):
@@ -56,11 +51,18 @@ def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert "14 Oktober 2020" in words(client.get("/contoh/masa-audit").text)
     assert client.get("/api/kasus").json()["kasus"] == []
     assert 'name="jawaban"' not in client.get("/contoh/kuorum").text
-    assert "Terlambat" not in words(client.post("/contoh/kuorum", data={"jawaban": 0}).text)
+    assert "Terlambat" not in words(client.post("/contoh/kuorum", data={BIDS: "3"}).text)
     made = [paper["id"] for paper in client.get("/api/kasus/1").json()["hasil"]["dokumen"]]
     assert "ba-evaluasi" in made
-    assert client.post("/contoh/kuorum", data={"jawaban": 7}).status_code == 422
+    assert client.post("/contoh/kuorum", data={BIDS: "banyak"}).status_code == 422
     assert client.get("/contoh/tidak-ada").status_code == 404
+
+
+def test_a_post_without_values_stores_the_cards_sample(client, today):
+    assert client.post("/contoh/kuorum").url.path == "/paket/1"
+    sample = today.office().engine.read(read_sample(list_scenarios()["kuorum"].contoh))
+    stored = today.package(1).case
+    assert (stored.tanggal, stored.fakta) == (sample.tanggal, sample.fakta)
 
 
 def test_each_outcome_shows_its_filled_paper_and_downloads_it(client, today):

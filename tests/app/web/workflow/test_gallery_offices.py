@@ -93,19 +93,13 @@ def test_every_sop_is_named_by_a_card():
     ],
 )
 def test_one_input_reaches_every_outcome_with_filled_papers(real, name, is_real, day):
-    office = real.office() if is_real else Office.open()
+    office = real.office() if is_real else get_parts(Office.open())
     card = list_scenarios()[name]
     unreached = {outcome["artinya"]: list_names(outcome["naskah"]) for outcome in card.hasil}
     assert len(unreached) > 1
     place, texts = list_edits(office, card)
     for text in texts:
-        trial = try_sample(
-            get_parts(office),
-            card,
-            card.contoh,
-            list_texts(get_parts(office), card, card.contoh, day) | {place: text},
-            TODAY,
-        )
+        trial = try_sample(office, card, card.contoh, list_texts(office, card, card.contoh, day) | {place: text}, TODAY)
         assert not trial.problems
         assert trial.decisions[-1].kutipan
         decision = trial.decisions[-1]

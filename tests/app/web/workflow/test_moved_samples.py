@@ -11,6 +11,7 @@ from pbj_rules.office.model import get_parts
 from pbj_rules.values.formatting import MONTHS, bulan_romawi
 from tests.app.web.workflow.cards import list_edits
 from tests.documents.reading_word import whole_text
+from tests.support.internals import get_view
 from tests.support.office_fixtures import example_as_office  # noqa: F401
 from tests.support.trials import subset
 
@@ -22,15 +23,14 @@ CITATION = re.compile(rf"/([IVX]+)/(\d{{4}}) tanggal (\d+) ({'|'.join(MONTHS)}) 
 
 
 def move(office, card, day, edits):
-    trial = try_sample(
-        get_parts(office), card, card.contoh, list_texts(get_parts(office), card, card.contoh, day) | edits, TODAY
-    )
+    parts = get_parts(office)
+    trial = try_sample(parts, card, card.contoh, list_texts(parts, card, card.contoh, day) | edits, TODAY)
     assert not trial.problems
     return trial
 
 
 def list_findings(office, case):
-    return {finding.id: finding.pesan for finding in office.prepare(case, issued=()).result.pemeriksaan}
+    return {finding.id: finding.pesan for finding in get_view(office.prepare(case, issued=())).findings}
 
 
 @pytest.mark.parametrize("name", list_scenarios())

@@ -5,10 +5,10 @@ from attrs import evolve
 from lxml import html
 
 from pbj_rules.app.packages.awaiting import list_due_findings
-from pbj_rules.app.packages.shown_findings import merge_findings
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.inputs.places import with_values
+from pbj_rules.office.checking.repeated_findings import merge_findings
 from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.web.outcomes.tab import Tab
 
@@ -24,21 +24,23 @@ def test_a_late_delivery_is_said_once(client, desk):
     dates = {f"isian.{place}": LATE for place in (*DATED, "ba-pembayaran.tanggal")}
     case = with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), dates)
     package = desk.begin(case, WHO)
-    found = {finding.id for finding in package.result.pemeriksaan}
-    assert {"terlambat-tanpa-denda", "pembayaran-tanpa-denda"} <= found  # a program still gets both
+    both = {"terlambat-tanpa-denda", "pembayaran-tanpa-denda"}
+    assert both <= {finding.id for finding in package.findings}
+    assert both & {finding.id for finding in package.result.pemeriksaan} == {"pembayaran-tanpa-denda"}
 
     form = "/tahap?hanya=ba-pemeriksaan-hasil,bast,ba-pembayaran"
     for path in ("", form):
         assert read_page(client, f"/paket/{package.id}{path}").count(" 5 hari") == 1, path
 
 
-def test_a_covered_error_shows_once_its_cause_has_a_reason():
+def test_a_covered_error_shows_once_its_cause_has_a_reason(desk):
     terms = SHIPPED.definitions.findings
+    case = desk.office().engine.read(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"))
     cause = Pemeriksaan("pembayaran-tanpa-denda", "salah", "Tanpa denda.", tempat=(), dasar=(), alasan=None)
     explained, late = evolve(cause, alasan="Disepakati"), evolve(cause, id="terlambat-tanpa-denda", pesan="Terlambat.")
-    assert merge_findings([cause, late], terms) == [cause]
-    assert merge_findings([explained, late], terms) == [explained, late]
-    assert merge_findings([explained, evolve(late, tingkat="periksa")], terms) == [explained]
+    assert merge_findings([cause, late], terms, case) == (cause,)
+    assert merge_findings([explained, late], terms, case) == (explained, late)
+    assert merge_findings([explained, evolve(late, tingkat="periksa")], terms, case) == (explained,)
 
 
 def test_a_payment_in_the_wrong_year_is_said_once_until_it_has_a_reason(desk):
@@ -48,8 +50,9 @@ def test_a_payment_in_the_wrong_year_is_said_once_until_it_has_a_reason(desk):
     def select_about_payment(findings):
         return [finding for finding in findings if "isian.ba-pembayaran.tanggal" in finding.tempat]
 
-    assert len(select_about_payment(package.result.pemeriksaan)) > 1  # a program still gets each
+    assert len(select_about_payment(package.findings)) > 1
     (first,) = select_about_payment(list_due_findings(package))
+    assert select_about_payment(package.result.pemeriksaan) == [first]
     package = desk.fill(package.id, WHO, {f"alasan.{first.id}": "Dibayar di muka"})
     assert "pembayaran-sebelum-tahun-anggaran" in [finding.id for finding in list_due_findings(package)]
 

@@ -1,8 +1,5 @@
 """The purchase form asks what a payment rests on: its invoice, what arrived, the tax status and the year."""
 
-import json
-from pathlib import Path
-
 import pytest
 
 from tests.app.issuing.stages import Screen as Stage
@@ -20,8 +17,6 @@ FURNITURE = row("Kursi", "10 unit", "1.250.000") | row("Lemari", "2 unit", "3.40
 PRICES = {"isian.hps.rincian[1].harga_satuan": "1.150.000", "isian.hps.rincian[2].harga_satuan": "3.100.000"}
 ESTIMATE = PRICES | {"isian.hps.sumber_data[1].uraian": "Harga dua toko", "paket.kode_rup": "71000009"}
 TAX_BOXES = (PKP, STATUS, "penyedia[1].perorangan", "isian.kuitansi.pph_persen", "isian.kuitansi.pajak_daerah")
-# The fields of the furniture's form, as 0.10.0 posted them.
-OLD_POST = json.loads(Path(__file__).with_name("belanja-0.10.0.json").read_text("utf-8"))
 
 
 def fill(client, day, values):
@@ -366,15 +361,6 @@ def test_the_check_page_shows_quantities_that_were_copied(client, desk):
     attested = check.page.get_element_by_id("diserahkan").text_content()
     assert "Kursi: 10 unit" in attested
     assert "Lemari: 2 unit" in attested
-
-
-@pytest.mark.parametrize(("received", "issued"), [("ya", PAPERS), ("tidak", PAPERS[:1])])
-def test_a_post_of_the_last_release_still_works(client, desk, received, issued):
-    screen = Screen(client)
-    screen.answer = client.post("/belanja", data=OLD_POST | {"diterima": received, "tanggal": "22/12/2026"})
-    sent = OLD_POST | {name: screen.fields[name] for name in ("diterima", "tanggal", "dilihat", "hari_dibuka")}
-    assert client.post("/belanja", data=sent | {"aksi": "terbit"}).url.path == "/paket/1/belanja"
-    assert list_issued(desk, 1) == ["hps", *issued]
 
 
 # ======== the estimate
