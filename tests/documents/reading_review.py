@@ -20,6 +20,7 @@ from pbj_rules.documents.ooxml.packing import BODY
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.clean_copy import paper_under_review
 from pbj_rules.review.approval.reviewing import Review
+from pbj_rules.review.verification.by_case import CaseReference
 from tests.documents.reading_word import W, body_of, parts_of, text_of
 from tests.support.internals import open_with_profile
 
@@ -118,22 +119,27 @@ def printed(content: bytes) -> tuple[Any, list[tuple[str, bytes]]]:
     return paper_under_review(open_paper(content)).pages, signs
 
 
-Reviewed = tuple[Case, Result, tuple[Review, ...]]
+def make_reference(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> CaseReference:
+    """A new reference of a case, under these rules and this profile."""
+    return open_with_profile(office, engine).prepare(mapping).reference
+
+
 # An entry holds its engine and profile, so that their ids in the key are not reused.
-_REVIEWED: dict[str, tuple[Engine, Profile, Reviewed]] = {}
+_REFERENCES: dict[str, tuple[Engine, Profile, CaseReference]] = {}
 
 
-def reviewed(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> Reviewed:
-    """The review of a case given as a mapping, made once for all tests that ask for the same."""
+def shared_reference(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> CaseReference:
+    """The reference of a case, made once for all tests that ask for the same."""
     key = repr((id(engine), id(office), mapping))
-    known = _REVIEWED.get(key)
-    if known:
-        return known[2]
+    if key not in _REFERENCES:
+        _REFERENCES[key] = engine, office, make_reference(engine, office, mapping)
+    return _REFERENCES[key][2]
+
+
+def reviewed(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> tuple[Case, Result, tuple[Review, ...]]:
+    """A case given as a mapping, its result without the checks, and its shared reviews."""
     case = engine.read(mapping)
-    prepared = open_with_profile(office, engine).prepare(case)
-    made = case, prepared.result, prepared.review()
-    _REVIEWED[key] = engine, office, made
-    return made
+    return case, engine.evaluate(case), shared_reference(engine, office, mapping).reviews
 
 
 def review_of(reviews: Sequence[Review], paper: str) -> Review:

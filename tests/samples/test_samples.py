@@ -9,15 +9,13 @@ import pytest
 from syrupy.assertion import SnapshotAssertion
 
 from pbj_rules import Engine, Office
-from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.analysis.expectations import Tried, described, try_cases
 from pbj_rules.engine.result import Result
 from pbj_rules.inputs import read_file
-from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, default_profile, samples_directory
+from pbj_rules.runtime.resources import EXPECTATIONS, cases_in, samples_directory
 from tests.documents.cases import SAMPLE_CASES, full_case, name_papers
-from tests.support.internals import get_view
+from tests.support.internals import get_view, give_no_number
 from tests.support.yaml_files import load_yaml
 
 SAMPLES = samples_directory()
@@ -111,13 +109,12 @@ def test_the_firing_record_holds_every_decision_and_every_paper(results: list[Re
         assert {step.baris for step in result.jejak} <= set(result.jalur)
 
 
-def test_the_complete_samples_fill_every_template_without_a_blank(engine: Engine) -> None:
-    rendered = set()
+def test_the_complete_samples_fill_every_template_without_a_blank() -> None:
+    office, rendered = Office.open(), set()
     for source in (*(SAMPLES / f"{name}.yaml" for name in COMPLETE), *map(full_case, SAMPLE_CASES)):
-        case = engine.read(source)
-        only = name_papers(get_view(Office.open().prepare(case)).productions)
-        profile = Profile.from_file(default_profile(), SHIPPED)
-        papers = render_papers(case, engine.evaluate(case), profile, only=only, final=True)
+        prepared = office.prepare(source, numbers=give_no_number)
+        only = name_papers(get_view(prepared).productions)
+        papers = prepared.render(only, final=True)
         assert not [paper.name for paper in papers if paper.kosong]
         rendered |= {paper.id for paper in papers}
     triggered = {paper.id for paper in SHIPPED.fields.papers.values() if paper.extra and paper.extra.triggers}

@@ -113,6 +113,5 @@ def test_the_schedule_dates_a_stage_by_its_spse_name():
 
 
 def test_a_national_layer_keeps_the_short_title_of_its_base():
-    assert {OFFICE.templates.definitions.shorten_title(one) for one in get_parts(OFFICE).library.values()} == {
-        "Perbup 21/2020"
-    }
+    laws = get_parts(OFFICE).library.values()
+    assert {OFFICE.templates.definitions.shorten_title(law) for law in laws} == {"Perbup 21/2020"}

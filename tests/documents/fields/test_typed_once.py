@@ -53,7 +53,7 @@ def made(sample: str) -> tuple[Case, Result, tuple[Paper, ...]]:
     file.get("pejabat", {}).pop("pejabat_penandatangan_kontrak", None)  # the PPK signs, as in the profile
     case = office().engine.read(with_values(file, posts))
     result = office().engine.evaluate(case)
-    return case, result, office().render(case, result, final=True)
+    return case, result, office().render(case, final=True)
 
 
 def words(paper: Paper) -> list[str]:

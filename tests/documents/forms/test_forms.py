@@ -29,14 +29,13 @@ def form_of(office: Office, case: dict[str, Any], paper: str) -> Form:
 
 @pytest.mark.parametrize("sample", subset(COVERING, COVERING[3::10]))
 def test_the_page_says_what_the_paper_says_word_for_word(shipped: Office, sample: str) -> None:
-    case = shipped.engine.read(SAMPLES[sample])
-    result = shipped.engine.evaluate(case)
-    papers = shipped.render(case, result)
+    prepared = shipped.prepare(SAMPLES[sample])
+    papers = prepared.render()
     several, seen = Counter(paper.id for paper in papers), Counter[str]()
     for paper in papers:
         seen[paper.id] += 1
         name = paper.id if several[paper.id] == 1 else f"{paper.id}.{seen[paper.id]}"
-        assert read_page(shipped.form(case, result, name).html) == read_word(paper.content), name
+        assert read_page(prepared.form(name).html) == read_word(paper.content), name
 
 
 def test_a_blank_does_not_repeat_the_word_before_it(shipped: Office) -> None:

@@ -99,7 +99,7 @@ def test_a_letterhead_without_a_government_leaves_the_district_unnamed():
     units = dict(office.profile.perangkat_daerah)
     unit = units["Dinas Kesehatan"]
     units["Dinas Kesehatan"] = evolve(unit, kop=evolve(unit.kop, induk=()))
-    office = get_parts(office).using(profile=evolve(office.profile, perangkat_daerah=units))
+    office = Office(get_parts(office).using(profile=evolve(office.profile, perangkat_daerah=units)))
     (paper,) = office.prepare(load_sample(SPK)).render(only=["spk"])
     assert "untuk dan atas nama Pemerintah Daerah c.q. Dinas Kesehatan, memerintahkan" in whole_text(paper.content)
 

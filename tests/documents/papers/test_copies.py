@@ -21,7 +21,7 @@ RECIPIENT = "Inspektur Andai"
 
 def copy_all_to(office, *recipients):
     copies = dict.fromkeys(SHIPPED.files, recipients)
-    return get_parts(office).using(profile=evolve(office.profile, tembusan=copies))
+    return Office(get_parts(office).using(profile=evolve(office.profile, tembusan=copies)))
 
 
 def list_copy_lines(made):

@@ -139,7 +139,7 @@ def test_a_final_paper_lists_what_it_still_needs_like_any_other(render: Render) 
 
 def test_review_sheet_marks_each_and_gives_its_ground():
     prepared = Office.open().prepare(asking("tender", {kind: {} for kind in EXTRAS}))
-    text = every_text(prepared.read_register().sheet().content)
+    text = every_text(prepared.reference.sheet().content)
     assert text.count(f"{MARK}: tidak disebut dalam peraturan.") == len(EXTRAS)
     for ground in filter(None, (SHIPPED.fields.papers[kind].extra.ground for kind in EXTRAS)):
         assert f"Dasar: {ground}." in text

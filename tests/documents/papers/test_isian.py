@@ -7,8 +7,7 @@ from typing import Any
 
 import pytest
 
-from pbj_rules import Engine
-from pbj_rules.documents import render_papers
+from pbj_rules import Engine, Office
 from pbj_rules.documents.fields.blanks import Blanks
 from pbj_rules.documents.fields.embedding import name_variables
 from pbj_rules.documents.fields.filling import Filler
@@ -21,6 +20,7 @@ from pbj_rules.inputs import node_from_python, read_text
 from pbj_rules.inputs.shapes import read_shape
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.cases import CASES, FULL, full_case
+from tests.support.internals import give_no_number
 
 
 def refused(isian: Any) -> list[str]:
@@ -77,12 +77,12 @@ def test_a_filler_checks_text_before_it_is_printed() -> None:
     assert [problem.path for problem in filler.problems] == ["isian.bapp.tempat"]
 
 
-def test_a_case_that_was_read_by_the_rules_alone_is_read_for_its_papers(office: Profile) -> None:
-    rules = Engine.default()
+def test_a_case_that_was_read_by_the_rules_alone_is_read_for_its_papers() -> None:
+    office, rules = Office.open(), Engine.default()
     given = json.loads(json.dumps(full_case("tender"), default=str))  # days as text
     case = rules.read(given)
-    assert render_papers(case, rules.evaluate(case), office, final=True)
+    assert office.prepare(case, numbers=give_no_number).render(final=True)
     given["isian"]["bapp"]["tanggl"] = "2020-04-13"
     case = rules.read(given)
     with pytest.raises(InputError, match=r"isian\.bapp\.tanggl: .*`tanggal`"):
-        render_papers(case, rules.evaluate(case), office)
+        office.render(case)

@@ -164,7 +164,8 @@ def test_a_warning_cites_the_number_that_its_predecessor_gets_in_the_same_batch(
     case, numbers = load_input("gedung-putus"), count(1)
     names = [paper.key.name for paper in get_view(open_office().prepare(case)).productions]
     only = names[: names.index("surat-peringatan.2") + 1]
-    papers = open_office().render(case, only=only, final=True, numbers=lambda *_: str(next(numbers)))
+    prepared = open_office().prepare(case, numbers=lambda *_: str(next(numbers)))
+    papers = prepared.render(only, final=True)
     first, second = (paper for paper in papers if paper.id == "surat-peringatan")
     assert f"dengan surat Nomor {first.nomor} tanggal" in whole_text(second.content)
 

@@ -8,13 +8,15 @@ from pbj_rules import Office, with_values
 from pbj_rules.documents.forms.page import Page
 from pbj_rules.office.checking.skipped_checks import SkippedChecks
 from pbj_rules.runtime.resources import samples_directory
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 
 def describe(office, file, paper):
     prepared = office.prepare(file)
     form = prepared.form(paper)
-    return form, form.notes, prepared.findings, prepared.find_skipped(form.draft, form.lacks)
+    view = get_view(prepared)
+    return form, form.notes, view.findings, view.find_skipped(form.draft, form.lacks)
 
 
 def disable_reuse(patch):

@@ -142,7 +142,7 @@ def test_liability_for_defects_covers_the_maintenance(days, months):
 def test_the_footer_is_as_wide_as_the_text_on_a4():
     office = Office.open()
     page = evolve(office.profile.halaman, lebar_mm=210, tinggi_mm=297)
-    office = get_parts(office).using(profile=evolve(office.profile, halaman=page))
+    office = Office(get_parts(office).using(profile=evolve(office.profile, halaman=page)))
     paper = office.render(SAMPLES["daftar-hitam-bersih"])[0]
     footer = etree.fromstring(parts_of(paper.content)["word/footer1.xml"])
     width = footer.find(f".//{W}tblW")

@@ -14,7 +14,6 @@ from hypothesis import strategies as st
 from lxml import etree
 
 from pbj_rules import Engine, Office
-from pbj_rules.documents import template_environment
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.ooxml.pictures import with_emblem
@@ -23,6 +22,7 @@ from pbj_rules.documents.papers.production import productions
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import CompiledTemplate, compile_template
 from pbj_rules.documents.templates.composing import dressed_template
+from pbj_rules.documents.templates.jinja.letters import build_letter_environment
 from pbj_rules.documents.templates.look import Look
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.reading_word import W, highlighted, parts_of
@@ -63,7 +63,7 @@ def by_docxtpl(path: Path, look: Look, context: dict[str, Any]) -> dict[str, byt
         }
         parts |= dict.fromkeys(emblems, look.logo)
     template = DocxTemplate(io.BytesIO(pack(parts)))
-    template.render(dict(context), jinja_env=template_environment())
+    template.render(dict(context), jinja_env=build_letter_environment(None))
     made = io.BytesIO()
     template.save(made)
     return unpack(io.BytesIO(made.getvalue()))

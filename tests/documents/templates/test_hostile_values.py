@@ -13,7 +13,6 @@ from hypothesis import strategies as st
 from lxml import etree
 
 from pbj_rules import Engine
-from pbj_rules.documents import render_papers
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import compile_template
 from pbj_rules.documents.templates.jinja.printing import TemplateFaultError
@@ -23,6 +22,7 @@ from tests.documents.conftest import Render, paper, text_of_paper
 from tests.documents.reading_word import body_of, parts_of, text_of, whole_text
 from tests.documents.templates.markup import HOSTILE
 from tests.documents.writing_word import BOLD, KIND, MAIN, line, relations, row, run, table, with_footer, word_file
+from tests.support.internals import open_with_profile
 from tests.support.trials import examples
 
 
@@ -57,7 +57,7 @@ def test_a_sign_that_word_cannot_hold_is_refused_with_its_field(sign: str, engin
     isian = {**checked.isian, "bapp": {**checked.isian["bapp"], "tempat": f"Ruang{sign}Rapat"}}
     changed = evolve(checked, isian=isian)
     with pytest.raises(InputError) as refused:
-        render_papers(changed, engine.evaluate(changed), office)
+        open_with_profile(office).render(changed)
     assert refused.value.problems[0].path == "isian.bapp.tempat"
     assert f"U+{ord(sign):04X}" in str(refused.value)
     assert "huruf ke-6" in str(refused.value)
@@ -82,7 +82,7 @@ def test_any_text_at_all_is_printed_as_it_is_or_refused_with_its_field(
     changed = evolve(checked, isian={**checked.isian, "surat-info-akun": letter})
     refused, papers = None, ()
     try:
-        papers = render_papers(changed, engine.evaluate(changed), office)
+        papers = open_with_profile(office).render(changed)
     except InputError as error:
         refused = error
     if refused is not None:
@@ -177,5 +177,5 @@ def test_a_name_of_a_case_that_no_property_can_hold_is_refused(sign: str, engine
     checked = engine.read(full_case("auditor"))
     changed = evolve(checked, kasus=f"a{sign}b")
     with pytest.raises(InputError) as refused:
-        render_papers(changed, engine.evaluate(changed), office)
+        open_with_profile(office).render(changed)
     assert {problem.path for problem in refused.value.problems} == {"kasus"}

@@ -7,22 +7,18 @@ import re
 import docx
 import pytest
 import yaml
-from docxtpl import DocxTemplate
 from jinja2 import UndefinedError
 
 from pbj_rules import InputError, Office
 from pbj_rules.app.admin.template_names import list_template_names
 from pbj_rules.app.admin.templates import declare_use, templates_of
 from pbj_rules.cli.main import main
-from pbj_rules.documents import template_environment
 from pbj_rules.documents.ooxml.packing import BODY, unpack
 from pbj_rules.office.model import get_parts
-from pbj_rules.review.approval.reviewing import review_drafts
 from pbj_rules.runtime.resources import samples_directory, templates_directory
 from pbj_rules.store.events import Actor
 from tests.documents.libreoffice import convert
 from tests.documents.reading_word import whole_text
-from tests.support.internals import get_view
 from tests.support.trials import subset
 from tests.support.yaml_files import load_yaml
 
@@ -95,8 +91,9 @@ def read_lines(document):
 
 
 def render_as_host(*lines):
-    template = DocxTemplate(write_letter(io.BytesIO(), *lines))
-    template.render(Office.open().prepare(load_tender()).context(ANNOUNCEMENT), template_environment())
+    prepared = Office.open().prepare(load_tender())
+    template = prepared.template(write_letter(io.BytesIO(), *lines))
+    template.render(prepared.context(ANNOUNCEMENT))
     return read_lines(template.docx)
 
 
@@ -170,7 +167,7 @@ def test_an_own_field_hides_the_package(folder):
 
 def test_comments_follow_a_derived_value_to_its_decision(folder):
     prepared = prepare_memo(folder, MEMO, "Oleh {{ sebutan }}{% if oleh_pokja %} sendiri{% endif %}.")
-    (review,) = review_drafts(get_view(prepared).papers, get_view(prepared).regulation, ["memo"])
+    (review,) = prepared.reference.select(["memo"]).reviews
     assert [anchor.words for anchor in review.anchors] == ["Memo", "Pokja", "sendiri"]
     cited = [statement.isi for statement in review.statements if "penetap-pemenang = pokja" in statement.sumber]
     assert sorted(cited) == ["Pokja", "sendiri"]

@@ -9,6 +9,7 @@ from pbj_rules.documents.timeline.fitting import Fitting, Key, Link
 from pbj_rules.office.model import get_parts
 from tests.documents.timeline.cases import OFFICE
 
+CALENDAR = get_parts(OFFICE).calendar
 A, B, C = (Key(name, 1, "tanggal") for name in "abc")
 
 
@@ -18,7 +19,7 @@ def august(day):
 
 
 def fit(stated, *links):
-    fitting = Fitting(get_parts(OFFICE).calendar, stated)
+    fitting = Fitting(CALENDAR, stated)
     for link in links:
         assert fitting.add_link(link)
     return fitting
@@ -61,9 +62,9 @@ def test_a_day_off_is_chosen_only_where_no_working_day_fits(first, last, day):
 def test_a_link_holds_exactly_where_the_calendar_says(days, working):
     for start, gap in product(range(10, 27), range(28)):
         stated = {A: august(start), B: august(start) + timedelta(gap)}
-        counted = get_parts(OFFICE).calendar.between(stated[A], stated[B], working=working)
+        counted = CALENDAR.between(stated[A], stated[B], working=working)
         assert fit(stated).add_link(Link(A, B, days, working)) is (counted >= days), stated
-        last_day = get_parts(OFFICE).calendar.after(stated[A], days, working=working)
+        last_day = CALENDAR.after(stated[A], days, working=working)
         assert fit(stated).add_link(Link(B, A, -days, working)) is (stated[B] <= last_day), stated
 
 
@@ -71,14 +72,14 @@ def test_a_link_holds_exactly_where_the_calendar_says(days, working):
 def test_a_deadline_on_a_day_off_lasts_until_the_next_working_day(days):
     for start, gap in product(range(10, 27), range(28)):
         stated = {A: august(start), B: august(start) + timedelta(gap)}
-        last_day = get_parts(OFFICE).calendar.open_from(stated[A] + timedelta(days))
+        last_day = CALENDAR.open_from(stated[A] + timedelta(days))
         assert fit(stated).add_link(Link(B, A, -days, rolls=True)) is (stated[B] <= last_day), stated
 
 
 @pytest.mark.parametrize("days", [1, 3, 14])
 def test_the_bounds_of_a_working_day_link_are_its_limits(days):
     links = Link(A, B, days, True), Link(B, A, -days, True)
-    after = get_parts(OFFICE).calendar.after
+    after = CALENDAR.after
     for stated in map(august, range(10, 27)):
         near = [stated + timedelta(gap) for gap in range(-30, 30)]
         last_day = after(stated, days, working=True)

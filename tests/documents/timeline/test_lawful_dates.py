@@ -86,9 +86,10 @@ def test_the_schedule_agrees_with_the_papers(name, seed):
     case = keep_some_dates(name, Random(f"{name}/{seed}"))
     prepared, schedule = OFFICE.prepare(case), OFFICE.schedule(case)
     outside, compared = [], 0
-    for paper in get_view(prepared).evaluated.dokumen:
-        moment = get_view(prepared).regulation.hari_naskah.get(f"{paper.id}.tanggal")  # some are dated by a later row
-        rows = [name for name in moment.names if name in get_view(prepared).evaluated.jalur] if moment else []
+    view = get_view(prepared)
+    for paper in view.evaluated.dokumen:
+        moment = view.regulation.hari_naskah.get(f"{paper.id}.tanggal")  # some are dated by a later row
+        rows = [name for name in moment.names if name in view.evaluated.jalur] if moment else []
         entries, row = prepared.case.isian.get(paper.id), schedule[rows[0] if rows else paper.baris]
         if paper.templat and not paper.salinan_dari and isinstance(entries, dict) and entries.get("tanggal"):
             compared += 1

@@ -6,11 +6,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from pbj_rules import Engine
-from pbj_rules.documents import review_sheet
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.cover_sheet import ReviewSheet
 from tests.documents.cases import COVERING, every_case
-from tests.documents.reading_review import reviewed
+from tests.documents.reading_review import shared_reference
 
 EVERY = every_case(COVERING[::2])
 LOCAL: dict[str, Any] = {
@@ -23,6 +22,5 @@ LOCAL: dict[str, Any] = {
 }
 
 
-def sheet_of(engine: Engine, office: Profile, mapping: Mapping[str, Any], **settings: Any) -> ReviewSheet:
-    case, result, reviews = reviewed(engine, office, mapping, **settings)
-    return review_sheet(case, result, office, engine.regulation, reviews, file="kasus.yaml")
+def sheet_of(engine: Engine, office: Profile, mapping: Mapping[str, Any]) -> ReviewSheet:
+    return shared_reference(engine, office, mapping).sheet(file="kasus.yaml")

@@ -227,14 +227,9 @@ SEALED = """
 import sys
 from pathlib import Path
 from pbj_rules import Office
-from pbj_rules.documents import review_papers
-from pbj_rules.documents import review_sheet
 from tests.documents.cases import full_case
-engine, office = Office.open().engine, Office.open().profile
-case = engine.read(full_case("tender"))
-result = engine.evaluate(case)
-reviews = review_papers(case, result, office, engine.regulation)
-print(review_sheet(case, result, office, engine.regulation, reviews, file=sys.argv[1]).data["segel"])
+prepared = Office.open().prepare(full_case("tender"))
+print(prepared.reference.sheet(file=sys.argv[1]).data["segel"])
 """
 
 

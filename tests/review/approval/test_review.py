@@ -12,7 +12,6 @@ import pytest
 from lxml import etree
 
 from pbj_rules import Engine, Result
-from pbj_rules.documents import review_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.templates.compiled import compile_template
@@ -29,6 +28,7 @@ from tests.documents.reading_review import (
     commented_paragraphs,
     comments_of,
     covers,
+    make_reference,
     paragraphs_of,
     printed,
     reviewed,
@@ -277,8 +277,8 @@ def test_a_paper_with_a_qr_code_has_it_in_its_draft_too(engine: Engine, office: 
 
 
 def test_drafts_are_the_same_bytes_every_time(engine: Engine, office: Profile) -> None:
-    case, result, first = reviewed(engine, office, full_case("tender"))
-    second = review_papers(case, result, office, engine.regulation)  # `reviewed` would return the same objects
+    first = reviewed(engine, office, full_case("tender"))[2]
+    second = make_reference(engine, office, full_case("tender")).reviews  # `reviewed` would return the same objects
     drafts = [[one.draft.content for one in reviews] for reviews in (first, second)]
     assert drafts[0] == drafts[1]
 

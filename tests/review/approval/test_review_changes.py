@@ -11,16 +11,14 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import review_sheet
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack, unpack
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.approval.basis import Change
 from pbj_rules.review.approval.cover_sheet import ReviewSheet
-from pbj_rules.review.verification.by_case import CaseReference
 from pbj_rules.runtime.resources import rules_directory, templates_directory
 from tests.documents.cases import full_case
-from tests.documents.reading_review import reviewed
+from tests.documents.reading_review import make_reference, shared_reference
 from tests.support.trials import subset
 
 CASE = full_case("tender")
@@ -28,17 +26,14 @@ _SHEETS: dict[tuple[int, int], ReviewSheet] = {}
 
 
 def signed(engine: Engine, office: Profile) -> ReviewSheet:
-    key = id(engine), id(office)  # `reviewed` keeps both alive, so their ids are not reused
+    key = id(engine), id(office)  # `shared_reference` keeps both alive, so their ids are not reused
     if key not in _SHEETS:
-        case, result, reviews = reviewed(engine, office, CASE)
-        _SHEETS[key] = review_sheet(case, result, office, engine.regulation, reviews)
+        _SHEETS[key] = shared_reference(engine, office, CASE).sheet()
     return _SHEETS[key]
 
 
 def found(sheet: ReviewSheet, engine: Engine, office: Profile, case: Mapping[str, Any] = CASE) -> list[Change]:
-    checked = engine.read(case)
-    now = CaseReference(checked, engine.evaluate(checked), office, engine.regulation)
-    return now.changes_since(sheet.data)
+    return make_reference(engine, office, case).changes_since(sheet.data)
 
 
 def beneath(changes: list[Change]) -> dict[tuple[str, str], tuple[str | None, str | None]]:
@@ -72,8 +67,7 @@ def test_an_added_and_a_removed_fact_are_named(engine: Engine, office: Profile) 
     sheet = signed(engine, office)
     (change,) = beneath(found(sheet, engine, office, case)).items()
     assert change == (("fakta", "isian.bapp.waktu"), ('"09.00 sampai dengan 11.00 WITA"', None))
-    fewer_case, result, reviews = reviewed(engine, office, case)
-    fewer = review_sheet(fewer_case, result, office, engine.regulation, reviews)
+    fewer = shared_reference(engine, office, case).sheet()
     (change,) = beneath(found(fewer, engine, office)).items()
     assert change == (("fakta", "isian.bapp.waktu"), (None, '"09.00 sampai dengan 11.00 WITA"'))
 
@@ -96,8 +90,7 @@ def test_an_answer_that_leads_elsewhere_is_named_with_the_rows_that_came_and_wen
 def test_an_empty_answer_differs_from_none(engine: Engine, office: Profile) -> None:
     case = {"kasus": "x", "sop": "tender-seleksi", "tanggal": "2020-04-01", "fakta": {}}
     answered = {**case, "fakta": {"perubahan_dokumen": []}}
-    checked, result, reviews = reviewed(engine, office, case)
-    sheet = review_sheet(checked, result, office, engine.regulation, reviews)
+    sheet = shared_reference(engine, office, case).sheet()
     assert ("fakta", "fakta.perubahan_dokumen[1]") in beneath(found(sheet, engine, office, answered))
 
 

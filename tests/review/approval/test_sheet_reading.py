@@ -22,9 +22,9 @@ from pbj_rules.documents.ooxml.seal import short_code
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.errors import InputError
 from pbj_rules.review.approval.cover_sheet import ReviewSheet
-from pbj_rules.review.verification.by_case import CaseReference
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.libreoffice import convert
+from tests.documents.reading_review import make_reference
 from tests.documents.reading_word import parts_of
 from tests.documents.tampering import edited as edited_file
 from tests.review.approval.drafts import sheet_of
@@ -130,20 +130,15 @@ def test_a_sheet_with_the_notes_of_its_signers_is_still_whole(sheet: ReviewSheet
 
 def test_a_sheet_is_verified_as_papers_are(sheet: ReviewSheet, engine: Engine, office: Profile) -> None:
     case = full_case("tender")
-    found = verify_paper(sheet.content, reference(engine, office, case))
+    found = verify_paper(sheet.content, make_reference(engine, office, case))
     assert (found.putusan, found.naskah, found.terbukti) == ("asli", "lembar-tinjauan", True)
     assert found.kode == short_code(sheet.data["segel"])
     signed = edited_file(sheet.content, "word/styles.xml", '<w:sz w:val="', '<w:sz w:val="1')
-    assert verify_paper(signed, reference(engine, office, case)).putusan == "tulisan-sama"
+    assert verify_paper(signed, make_reference(engine, office, case)).putusan == "tulisan-sama"
     case["paket"]["pagu"] += 1
-    found = verify_paper(sheet.content, reference(engine, office, case))
+    found = verify_paper(sheet.content, make_reference(engine, office, case))
     assert (found.putusan, found.terbukti) == ("berubah", False)
     assert "fakta paket.pagu: 12000000000 menjadi 12000000001" in found.alasan
-
-
-def reference(engine: Engine, office: Profile, given: Mapping[str, Any]) -> CaseReference:
-    case = engine.read(given)
-    return CaseReference(case, engine.evaluate(case), office, engine.regulation)
 
 
 @pytest.mark.needs("LibreOffice")

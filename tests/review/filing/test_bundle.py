@@ -14,7 +14,6 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine, Paper
-from pbj_rules.documents import render_papers
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.case.model import Case
@@ -23,6 +22,7 @@ from pbj_rules.review.filing.bundling import bundle, index_page
 from tests.documents.cases import CASES, COVERING, full_case, minimal_case
 from tests.documents.reading_word import parts_of
 from tests.support import covering_samples
+from tests.support.internals import open_with_profile
 from tests.support.trials import subset
 
 VOID = {"meta", "br"}
@@ -69,7 +69,7 @@ def made(engine: Engine, office: Profile) -> Any:
     def make(given: Mapping[str, Any]) -> tuple[Case, Result, tuple[Paper, ...]]:
         case = engine.read(given)
         result = engine.evaluate(case)
-        return case, result, render_papers(case, result, office)
+        return case, result, open_with_profile(office).render(case)
 
     return make
 

@@ -17,7 +17,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from pbj_rules import Engine, Paper
-from pbj_rules.documents import redline, render_papers
+from pbj_rules.documents import redline
 from pbj_rules.documents.fields.template_folder import SHIPPED, TemplateFolder
 from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.documents.papers.profile import Profile
@@ -31,6 +31,7 @@ from tests.documents.reading_word import W, digest, parts_of, whole_text
 from tests.documents.templates.markup import HOSTILE
 from tests.documents.tracked import accept_all, changes_in, reject_all, story
 from tests.documents.validators import faults
+from tests.support.internals import open_with_profile
 from tests.support.trials import draw, scale, subset
 
 DAY = date(2020, 5, 2)
@@ -190,8 +191,7 @@ def test_two_regulations_differ_in_what_papers_say(office: Profile, tmp_path: Pa
     (own / "parameter.yaml").write_text("parameter: [{id: ambang_pa_umum, nilai: 50000000000}]", encoding="utf-8")
     papers = []
     for engine in (Engine.default(), Engine.default(own)):
-        case = evolve(engine, isian=SHIPPED.fields.isian_shape()).read(full_case("tender"))
-        papers.append(render_papers(case, engine.evaluate(case), office))
+        papers.append(open_with_profile(office, engine).render(full_case("tender")))
     assert pairs_lead(papers[0], papers[1], tmp_path)
     (winner,) = (pair for pair in pair_papers(*papers) if pair.id == "ba-penetapan-pemenang")
     assert winner.a is not None
@@ -235,7 +235,7 @@ def test_two_templates_of_one_paper_differ(office: Profile, engine: Engine, tmp_
     file.write_bytes(edited(SHIPPED.files["bapp"].read_bytes(), lambda text: text.replace("bertempat di", "di", 1)))
     case = engine.read(full_case("tender"))
     other = evolve(office, templates=TemplateFolder(tmp_path / "baru"))
-    a, b = (render_papers(case, engine.evaluate(case), by) for by in (office, other))
+    a, b = (open_with_profile(by).render(case) for by in (office, other))
     assert pairs_lead(a, b, tmp_path) == 1
 
 

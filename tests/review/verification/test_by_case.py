@@ -11,7 +11,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine, Paper
-from pbj_rules.documents import render_papers, verify_paper
+from pbj_rules.documents import verify_paper
 from pbj_rules.documents.fields.template_folder import TemplateFolder
 from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.seal import (  # fmt: skip
@@ -28,11 +28,12 @@ from pbj_rules.documents.ooxml.shown_words import words_of
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.review.verification.by_case import CaseReference
 from pbj_rules.runtime.resources import templates_directory
-from pbj_rules.store import Store
+from pbj_rules.store import Numbering, Store
 from tests.documents.cases import full_case, minimal_case
 from tests.documents.conftest import bearing_qr
 from tests.documents.reading_word import parts_of, whole_text
 from tests.documents.tampering import BODY, FOOTER, STYLES, edited, with_part, zipped
+from tests.support.internals import give_no_number, issue_in_transaction, open_with_profile
 from tests.support.trials import sizes, subset
 
 Made = Callable[..., tuple[tuple[Paper, ...], CaseReference]]
@@ -42,10 +43,18 @@ Made = Callable[..., tuple[tuple[Paper, ...], CaseReference]]
 def made(engine: Engine, office: Profile) -> Made:
     """The papers of a case and what they are compared with."""
 
-    def make(given: Mapping[str, Any], by: Profile = office, **options: Any) -> tuple[tuple[Paper, ...], CaseReference]:
-        case = engine.read(given)
-        result = engine.evaluate(case)
-        return render_papers(case, result, by, **options), CaseReference(case, result, by, engine.regulation)
+    def make(
+        given: Mapping[str, Any],
+        by: Profile = office,
+        *,
+        only: list[str] | None = None,
+        final: bool = False,
+        numbers: Numbering | None = None,
+    ) -> tuple[tuple[Paper, ...], CaseReference]:
+        prepared = open_with_profile(by, engine).prepare(given, numbers=give_no_number)
+        if numbers is None:
+            return prepared.render(only, final), prepared.reference
+        return issue_in_transaction(prepared, numbers, only), prepared.reference
 
     return make
 
@@ -253,14 +262,13 @@ def test_a_file_without_a_seal_is_not_looked_for_in_the_case(made: Made) -> None
     ],
     ids=("that docxtpl renders", "whose words the fast reader cannot read"),
 )
-def test_a_paper_is_proven_whose_template_is_one(added: str, engine: Engine, office: Profile, tmp_path: Path) -> None:
+def test_a_paper_is_proven_whose_template_is_one(added: str, made: Made, office: Profile, tmp_path: Path) -> None:
     folder = tmp_path / "templat"
     shutil.copytree(templates_directory(), folder, ignore=shutil.ignore_patterns("*.yaml"))  # the shipped fields serve
     template = folder / "bapp.docx"
     template.write_bytes(edited(template.read_bytes(), BODY, "<w:sectPr", f"{added}<w:sectPr"))
-    case = engine.read(full_case("tender"))
-    result, own = engine.evaluate(case), evolve(office, templates=TemplateFolder(folder))
-    paper = bapp_of(render_papers(case, result, own))
-    found = verify_paper(paper, CaseReference(case, result, own, engine.regulation))
+    papers, case = made(full_case("tender"), evolve(office, templates=TemplateFolder(folder)))
+    paper = bapp_of(papers)
+    found = verify_paper(paper, case)
     assert (found.putusan, found.terbukti) == ("asli", True)
     assert verify_paper(edited(paper, BODY, "Dinas", "Dinaz")).putusan == "berubah"

@@ -14,9 +14,9 @@ from pbj_rules import Engine, Paper
 from pbj_rules.documents import verify_paper
 from pbj_rules.documents.ooxml.seal import CODE_MARK, QR_PICTURE, SEAL_PART, qr_picture, swapped
 from pbj_rules.documents.papers.profile import Profile
-from pbj_rules.review.verification.by_case import CaseReference
 from tests.documents.cases import CASES, TYPICAL, full_case, minimal_case
 from tests.documents.conftest import Render, bearing_qr
+from tests.documents.reading_review import make_reference
 from tests.documents.reading_word import parts_of
 from tests.documents.tampering import BODY, FOOTER, STYLES, edited, with_part, zipped
 from tests.support.trials import subset
@@ -293,8 +293,7 @@ def test_a_picture_that_holds_the_bytes_of_the_mark_by_chance_is_left_alone() ->
 def test_a_review_draft_has_the_words_of_its_paper_and_a_seal_that_vouches_for_its_comments(
     engine: Engine, office: Profile
 ) -> None:
-    case = engine.read(full_case("tender"))
-    now = CaseReference(case, engine.evaluate(case), office, engine.regulation)
+    now = make_reference(engine, office, full_case("tender"))
     draft = next(review.draft.content for review in now.reviews if review.paper.id == "bapp")
     found = verify_paper(draft)
     assert (found.putusan, found.naskah) == ("asli", "bapp")

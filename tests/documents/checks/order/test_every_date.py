@@ -129,9 +129,10 @@ class FrozenCase:
         self.name = name
         self.case = with_values(case, {"alasan": None})
         self._freeze()
-        self.prepared = OFFICE.prepare(self.case)
-        self.result = self.prepared.result
-        self.known = {(finding.id, finding.tempat) for finding in self.prepared.findings}
+        prepared = OFFICE.prepare(self.case)
+        self.view = get_view(prepared)
+        self.result = prepared.result
+        self.known = {(finding.id, finding.tempat) for finding in self.view.findings}
         self.named_after = {}
 
     def _freeze(self):
@@ -162,7 +163,7 @@ class FrozenCase:
 
     def list_trials(self):
         trials = []
-        for draft in self.prepared.drafts:
+        for draft in self.view.drafts:
             paper = draft.production
             text = read_text(draft)
             acts = {
@@ -229,7 +230,7 @@ class FrozenCase:
         if own is None:
             return []
         earlier = {}
-        for other in self.prepared.productions:
+        for other in self.view.productions:
             position = self._find_position(other)
             if position is not None and position < own:
                 earlier.setdefault(position, []).append(locate(other))
@@ -257,14 +258,14 @@ class FrozenCase:
 
     def _still_cites(self, trial):
         moved = with_values(self.case, {trial.paper: self.get_day(trial.act) - DAY})
-        (draft,) = (
-            draft for draft in get_view(OFFICE.prepare(moved)).drafts if locate(draft.production) == trial.paper
-        )
+        drafts = get_view(OFFICE.prepare(moved)).drafts
+        (draft,) = (draft for draft in drafts if locate(draft.production) == trial.paper)
         return trial.act in self._list_cited(draft, read_text(draft))
 
     def _collect_named(self, place, day):
         named = set()
-        for finding in OFFICE.prepare(with_values(self.case, {place: day})).findings:
+        moved = OFFICE.prepare(with_values(self.case, {place: day}))
+        for finding in get_view(moved).findings:
             is_about_number = finding.id.startswith("nomor-")  # a moved date no longer fits its typed number
             if (finding.id, finding.tempat) not in self.known and not is_about_number:
                 named.update(map(normalize, finding.tempat))
@@ -310,7 +311,7 @@ def run_trials(names=(*SAMPLES, *LAWS)):
     report = Report(set(), set(), set(), {})
     for case in iterate_cases(names):
         causes = {}
-        for paper in case.prepared.productions:
+        for paper in case.view.productions:
             report.papers.add(paper.id)
             causes[locate(paper)] = tuple(decision.id for decision in list_triggers(paper, case.result))
         for trial in case.list_trials():

@@ -10,6 +10,7 @@ from pbj_rules.runtime.resources import samples_directory
 from tests.documents.fields.bidders.ranked_bids import FAILED, price, tender
 from tests.documents.fields.bidders.tender import INPUTS, list_rows
 from tests.documents.reading_word import highlighted, whole_text
+from tests.support.internals import get_view
 from tests.support.trials import subset
 from tests.support.yaml_files import load_yaml
 
@@ -32,7 +33,7 @@ def load_input(name, values=None):
 def rank(case):
     """Return a sign for each bid: its rank, x if failed, - if not evaluated, ? if open."""
     prepared, signs = OFFICE.prepare(case), []
-    for bidder in prepared.profile.score_bids(prepared.typed).case.penyedia:
+    for bidder in get_view(prepared).profile.score_bids(prepared.typed).case.penyedia:
         bid = bidder["penawaran"]
         if bid.get("gugur"):
             signs.append("x")

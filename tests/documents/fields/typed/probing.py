@@ -12,7 +12,6 @@ from pbj_rules.documents.fields.declared import BIDDERS, key_of
 from pbj_rules.documents.papers.rendering import make_loader
 from pbj_rules.errors import InputError
 from tests.documents.fields.typed.samples import Sample, get_value, set_value
-from tests.support.internals import get_view
 
 REACHED, PASSED, UNREAD = "reached", "passed", "unread"
 MARKED = 5  # samples in which all texts of a group are typed at once
@@ -147,7 +146,7 @@ def _split_by_fact(samples, fact, is_declared):
     """Return the samples that read a fact, and the ended ones that do not; of each, the nearest first."""
     reaching, near, passing = [], [], []
     for sample in samples:
-        result = sample.prepared.evaluated
+        result = sample.view.evaluated
         is_read = any(fact.id in taken.fakta for taken in result.keputusan)
         if is_read or any(question.fakta == fact.id for question in result.menunggu):
             reaching.append(sample)
@@ -221,14 +220,14 @@ def _is_purchase(sample):
 
 
 def _cites(sample, paper):
-    load = make_loader(get_view(sample.prepared).profile)
-    return any(key_of(paper) in load(made).variables for made in sample.prepared.productions)
+    load = make_loader(sample.view.profile)
+    return any(key_of(paper) in load(made).variables for made in sample.view.productions)
 
 
 def _diversify(samples):
     traits = {}
     for sample in samples:
-        result = sample.prepared.evaluated
+        result = sample.view.evaluated
         outcomes = [(taken.id, taken.nilai) for taken in result.keputusan]
         traits[sample] = {*outcomes, *sample.papers, result.regulasi, get_value(sample.case, ("paket", "jenis"))}
     ordered, seen = [], set()

@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.declared import REQUESTED
 from pbj_rules.errors import InputError
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.cases import PERBUP_CASES, full_case
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 HERE = Path(__file__).parent
@@ -51,6 +52,7 @@ class Sample:
     def __init__(self, office, name, case):
         self.office, self.name, self.case = office, name, case
         self.prepared = office.prepare(case, issued=())
+        self.view = get_view(self.prepared)
         self._printed = {}
 
     def edit(self, path, value):
@@ -58,15 +60,15 @@ class Sample:
 
     @property
     def has_ended(self):
-        return not self.prepared.evaluated.menunggu
+        return not self.view.evaluated.menunggu
 
     @cached_property
     def papers(self):
-        return [paper.id for paper in self.prepared.productions]
+        return [paper.id for paper in self.view.productions]
 
     def offers(self, paper):
         """Return whether a row names a paper that it makes only on request."""
-        is_named = any(entry.id == paper for entry in self.prepared.evaluated.dokumen)
+        is_named = any(entry.id == paper for entry in self.view.evaluated.dokumen)
         return is_named and paper in self.office.templates.fields.on_request
 
     def request(self, paper):
@@ -79,14 +81,14 @@ class Sample:
     @cached_property
     def decisions(self):
         """The path and the outcomes, without the answers that a result merely repeats."""
-        result = self.prepared.evaluated
+        result = self.view.evaluated
         return result.status, result.jalur, [(taken.id, taken.nilai, taken.hasil) for taken in result.keputusan]
 
     def render(self, paper=None):
         """Return the XML of the papers with that id, or of all. Naming a paper requests it."""
         if paper not in self._printed:
             names = [paper] if paper else None
-            drafts = self.prepared.request(names).render_drafts(names)
+            drafts = self.view.request(names).render_drafts(names)
             self._printed[paper] = [draft.parts for draft in drafts]
         return self._printed[paper]
 
@@ -96,7 +98,7 @@ class Sample:
             return True
         if paper in self.papers and self.render(paper) != other.render(paper):
             return True
-        return self.render() != other.render() or self.prepared.findings != other.prepared.findings
+        return self.render() != other.render() or self.view.findings != other.view.findings
 
     def warns_of(self, place):
         """Return whether a warning names a place, or the table or paper that holds it."""
@@ -115,7 +117,7 @@ class Sample:
 
 def _answer_older_question(sample):
     """Samples written for the newest law lack one answer that the older laws ask first."""
-    if any(question.fakta == "kebutuhan_strategis" for question in sample.prepared.evaluated.menunggu):
+    if any(question.fakta == "kebutuhan_strategis" for question in sample.view.evaluated.menunggu):
         return sample.edit(("fakta", "kebutuhan_strategis"), False)
     return sample
 

@@ -75,23 +75,24 @@ def show_decision(law: str, sop: str, decision: str) -> list[Shown]:
 
 
 def render_case(case: dict[str, Any], prepared: PreparedCase) -> RenderedCase:
+    view = get_view(prepared)
     blanks = []
     papers = []
     ruled_out = RULED_OUT.get(prepared.typed.fakta.get("sebab_gagal", ("",))[0], ())
     errors = []
-    for finding in prepared.findings:
+    for finding in view.findings:
         is_expected = finding.id == FALSE_PREMISE and find_paper(finding.tempat[0])[0] in ruled_out
         if finding.tingkat == "salah" and finding.alasan is None and not is_expected:
             errors.append(finding)
-    for draft in get_view(prepared).drafts:
+    for draft in view.drafts:
         if draft.production.id in ruled_out:
             continue
         blanks += draft.kosong
         papers.append((draft.production, read_draft(draft)))
     return RenderedCase(
         case=case,
-        status=get_view(prepared).evaluated.status,
-        decided=frozenset((one.id, one.nilai) for one in get_view(prepared).evaluated.keputusan),
+        status=view.evaluated.status,
+        decided=frozenset((one.id, one.nilai) for one in view.evaluated.keputusan),
         blanks=tuple(blanks),
         errors=tuple(errors),
         papers=tuple(papers),

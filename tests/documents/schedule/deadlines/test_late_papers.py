@@ -78,10 +78,9 @@ def test_a_proposed_announcement_moves_with_its_whole_period(answered):
     prepared = EXAMPLE.prepare(date_case(OBJECTED | {"isian": {}}, days, is_scheduled=False), issued=())
     printed = prepared.context(ANNOUNCEMENT)
     announced = printed["tanggal"]
-    assert printed["sanggah_mulai"] == get_parts(EXAMPLE).calendar.after(announced, 1)
-    assert printed["sanggah_akhir"] == get_parts(EXAMPLE).calendar.open_from(
-        get_parts(EXAMPLE).calendar.after(announced, 5)
-    )
+    calendar = get_parts(EXAMPLE).calendar
+    assert printed["sanggah_mulai"] == calendar.after(announced, 1)
+    assert printed["sanggah_akhir"] == calendar.open_from(calendar.after(announced, 5))
     assert prepared.findings == ()
 
 
@@ -90,7 +89,7 @@ def test_a_late_objection_and_answer_still_issue_one_by_one_unless_the_end_was_t
     answer |= {"nomor_sanggah": "7/S/2026", "pokok_sanggah": [{"uraian": "Merek", "jawaban": "Sesuai", "benar": False}]}
     values = {"tanggal": "2026-10-05", "fakta.ada_sanggah": True, "fakta.sanggah_diterima": False}
     values |= {"isian.jadwal": {}, f"isian.{ANNOUNCEMENT}": {"tanggal": "2026-12-07"}, f"isian.{ANSWER}": answer}
-    desk = Desk.open(create_office(tmp_path).folder)
+    desk = Desk.open(get_parts(create_office(tmp_path)).folder)
     package = desk.begin(with_values(TENDER, values), "Staf")
     names = [paper.id for paper in package.papers if paper.id != "laporan-hasil-pemilihan"]
     issued = {name: desk.issue(1, "Staf", name) for name in names}
