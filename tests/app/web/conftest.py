@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 from starlette.testclient import TestClient
 
+from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.cli.init import write_office
 from pbj_rules.store import people
@@ -74,7 +75,7 @@ def screen(chromium: Browser, served_address: str) -> Iterator[Page]:
 
 @pytest.fixture
 def staffed(desk, monkeypatch):
-    return staff_office(desk.office(), monkeypatch)
+    return staff_office(Office(desk.office()), monkeypatch)
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.admin.upgrading import migrate_store, upgrade_files
 from pbj_rules.cli import desktop, serve
 from pbj_rules.cli.main import main
-from pbj_rules.office.model import get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.runtime.single_instance import Claim, claim_folder
 from pbj_rules.store import upgrading
 from pbj_rules.store.tables import LAYOUT
@@ -264,7 +264,7 @@ def test_failing_migrations_keep_one_backup_of_the_same_data(tmp_path, monkeypat
 
     def start():
         with pytest.raises(InputError):
-            list(migrate_store(get_parts(Office.open(office)), always_back_up=False))
+            list(migrate_store(OfficeParts(office), always_back_up=False))
         return {file: file.read_bytes() for file in list_backups(office)}
 
     first = start()

@@ -39,7 +39,7 @@ def load_purchase(name, code, unit):
 @pytest.fixture
 def staffed(desk, monkeypatch):
     """Package 1 is hidden from `ppk-lain`, who has package 2."""
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     desk.begin(load_purchase(SECRET, "111", UNIT), "Staf")
     desk.begin(load_purchase("Meja", "222", OTHER_UNIT), "Staf")
     return desk

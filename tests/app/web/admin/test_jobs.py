@@ -5,6 +5,7 @@ from threading import Event
 import pytest
 from lxml.html import fromstring
 
+from pbj_rules import Office
 from pbj_rules.app.admin.importing import import_packages
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.runtime.jobs import MAX_RUNNING, Jobs, ignore_progress
@@ -51,7 +52,7 @@ def test_a_program_follows_its_import(desk, program):
 
 
 def test_a_refusal_in_a_later_batch_stores_nothing(desk, monkeypatch):
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     desk.accounts.separate_duties("administrator")
     own = f"Nama Paket;Satuan Kerja\nMeja;{UNIT}\nKursi;{UNIT}\n".encode()
     with pytest.raises(NotAllowedError):

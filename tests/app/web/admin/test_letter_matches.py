@@ -187,8 +187,11 @@ def test_a_doubtful_mark_stops_saving_on_the_page_and_issuing_for_programs(desk,
         desk.issue(1, WHO, "nd")
 
 
-def test_a_plan_may_name_the_pieces_of_a_number(desk):
+def test_a_plan_names_a_number_whole_and_not_its_pieces(desk):
     begin_spk(desk, {})
-    plan = BAST | {"cocok": {"[nomor]": {"isian": "kode_rup"}, "[tahun]": {"isian": "tahun_anggaran"}}}
-    lines = read_lines(desk.letters.preview(create_letter(runs("RUP 027/[nomor]/RUP/[tahun]")), plan, 1))
-    assert "RUP 027/26100048/RUP/2026" in lines
+    letter = create_letter(runs("RUP 027/[nomor]/RUP/[tahun]"))
+    pieces = BAST | {"cocok": {"[nomor]": {"isian": "kode_rup"}, "[tahun]": {"isian": "tahun_anggaran"}}}
+    with pytest.raises(InputError, match=r"`\[nomor\]` tidak dikenal"):
+        desk.letters.preview(letter, pieces, 1)
+    whole = BAST | {"cocok": {"027/[nomor]/RUP/[tahun]": {"isian": "kode_rup"}}}
+    assert "RUP 26100048" in read_lines(desk.letters.preview(letter, whole, 1))

@@ -18,7 +18,7 @@ from pbj_rules import Desk, InputError, Office, restore
 from pbj_rules.app.admin.uploaded_backups import settle_restore
 from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
-from pbj_rules.office.model import get_parts
+from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.setup import create_blank_office
 from pbj_rules.store.backup_file import read_label
 from tests.app.web.admin.settings_forms import ANSWERS
@@ -131,7 +131,7 @@ def test_the_next_start_settles_a_killed_restore(folder, module, step, is_filled
     command = [sys.executable, "-c", KILLED, str(folder), f"pbj_rules.{module}", step]
     assert subprocess.run(command, input=BACKUP, check=False).returncode == 9
     assert (folder / UNFINISHED).exists()
-    notes = settle_restore(get_parts(Office.open(folder)), has_terminal=True)
+    notes = settle_restore(OfficeParts(folder), has_terminal=True)
     if is_filled:
         assert "kini selesai" in notes[0]
         assert describe_office(open_desk(folder)) == EXPECTED
@@ -144,9 +144,9 @@ def test_the_commands_mark_on_a_blank_office_is_lifted_only_without_a_terminal(f
     (tmp_path / "rusak").write_bytes(BACKUP[:9000])
     with pytest.raises(InputError):
         restore(tmp_path / "rusak", folder)
-    assert settle_restore(get_parts(Office.open(folder)), has_terminal=True) == []
+    assert settle_restore(OfficeParts(folder), has_terminal=True) == []
     assert (folder / UNFINISHED).exists()
-    assert settle_restore(get_parts(Office.open(folder)), has_terminal=False)
+    assert settle_restore(OfficeParts(folder), has_terminal=False)
     assert Office.open(folder).profile.belum_disiapkan
 
 

@@ -149,7 +149,7 @@ def test_cleaning_the_example_keeps_the_users_own_values(desk, by_setup):
     desk = Desk.open(desk.office().folder)
     units = desk.settings.read()["profil"]["perangkat_daerah"]
     units[0]["pejabat"]["ppk"]["nama"] = "Ani"
-    desk.settings.change({"perangkat_daerah": units, "lazim": {"semua": {"jadwal-pemilihan": {"zona_waktu": "WIB"}}}})
+    desk.settings.change({"perangkat_daerah": units, "zona_waktu": "WIB"})
     if by_setup:
         desk.settings.set_up("Admin", ANSWERS)
     else:

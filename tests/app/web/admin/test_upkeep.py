@@ -91,7 +91,7 @@ def test_an_old_blacklist_is_due_until_a_new_one_comes(own_desk):
 
 @pytest.mark.lama
 def test_other_staff_are_not_reminded(desk, monkeypatch):
-    staffed = evolve(staff_office(desk.office(), monkeypatch), now=lambda: NOW)
+    staffed = evolve(staff_office(Office(desk.office()), monkeypatch), now=lambda: NOW)
     Story(staffed, purchase("Toner", 7_215_000))  # an empty office shows its gallery
     for login, is_reminded in (("administrator", True), ("ppk", False)):
         page = accounts.connect(staffed, login).get("/").raise_for_status()

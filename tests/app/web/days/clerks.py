@@ -121,6 +121,16 @@ class PunctualClerk(Clerk):
                 diary.papers.append(IssuedPaper(copy.name, copy.paper.kode, copy.day, diary.day, diary.sitting, text))
 
 
+class SavingClerk(PunctualClerk):
+    """Fills a form in, and stops at its check page."""
+
+    def fill_open_form(self):
+        self._fill_form()
+
+    def _issue_papers(self, papers):
+        pass
+
+
 class LateClerk(PunctualClerk):
     """Opens every second form two working days after a merely planned day, until the contract is signed."""
 

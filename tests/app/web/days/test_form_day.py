@@ -19,7 +19,7 @@ from tests.app.offices import borrow_office
 from tests.app.packages_in_work import load_unnumbered
 from tests.app.records.paper_review.steps import GENSET, issue_until
 from tests.app.web.application import ADDRESS, KEY, create_app
-from tests.app.web.days.clerks import PunctualClerk
+from tests.app.web.days.clerks import SavingClerk
 from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
@@ -36,13 +36,6 @@ FORM = f"{HOME}/tahap"
 TUESDAY, FRIDAY, SUNDAY = date(2027, 4, 6), date(2027, 4, 9), date(2027, 4, 11)
 INVITATION = "undangan-langsung"
 SIGNED = {"isian.kontrak.tanggal": "2026-10-22", "penyedia[1].penawaran.memenuhi": True}
-
-
-class SavingClerk(PunctualClerk):
-    """Fills a form in, and stops at its check page."""
-
-    def _issue_papers(self, papers):
-        pass
 
 
 def hire(kind, office, diary):

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.app.web.days.clerks import HurriedClerk
+from tests.app.web.days.clerks import HurriedClerk, SavingClerk
 from tests.app.web.days.diary import Diary, WatchingTab
 from tests.app.web.days.walks import START, WALKS
 from tests.app.web.outcomes.clerk import PACKAGE
@@ -79,6 +79,7 @@ def test_going_ahead_early_keeps_today_and_asks_once(clerk):
     names = clerk.tab.open(FORM).page.xpath("//input[@name='naskah']/@value")
     tab = clerk.tab.open(f"{FORM}?hanya={','.join(names)}")
     assert tab.fields["tanggal_naskah"] == "6 April 2027"
+    SavingClerk(tab, clerk.desk, clerk.plan, Notebook(NEXT_DAY), clerk.diary).fill_open_form()
     doubts = [doubt.text_content() for doubt in tab.page.xpath("//*[@id='ragu']//li")]
     assert len(names) > 4
     assert sum("baru dapat terbit" in doubt for doubt in doubts) == 1

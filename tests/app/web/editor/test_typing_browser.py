@@ -6,6 +6,7 @@ import pytest
 from attrs import evolve
 from playwright.sync_api import expect
 
+from pbj_rules import Office
 from tests.app.packages_in_work import PURCHASE as PURCHASE_SAMPLE
 from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.web.controls import press, unfold
@@ -40,7 +41,7 @@ both_forms = pytest.mark.parametrize("form", [STAGE, PURCHASE], ids=["stage", "p
 
 @pytest.fixture
 def desk(desk, monkeypatch):
-    staffed = evolve(staff_office(desk.office(), monkeypatch), now=desk.office().now)
+    staffed = evolve(staff_office(Office(desk.office()), monkeypatch), now=desk.office().now)
     file = load_bidders(3)
     del file["isian"]["bapp"]
     staffed.begin(file, WHO)

@@ -10,7 +10,7 @@ import pytest
 from lxml.html import fromstring
 from openpyxl import load_workbook
 
-from pbj_rules import Desk, InputError
+from pbj_rules import Desk, InputError, Office
 from pbj_rules.app.packages.refusals import NotAllowedError
 from pbj_rules.app.records.file_types import validate_file
 from pbj_rules.documents.ooxml.packing import pack
@@ -139,7 +139,7 @@ def test_a_broken_package_still_gives_its_files(desk, program):
 
 
 def test_bids_and_the_hps_stay_secret_in_lists_history_and_zip(desk, monkeypatch):
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     desk.begin(load_tender(), WHO)
     for target in ({"to": "dok-penawaran"}, {"to": "hps"}, {"secret": True}):
         hidden = desk.attachments.add(1, WHO, "tersegel.pdf", PDF + b"tersegel", **target)

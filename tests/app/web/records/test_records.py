@@ -93,7 +93,7 @@ def test_api_verifies_a_file_however_curl_sends_it(program, desk):
 
 
 def test_withheld_papers_are_listed_without_a_link(desk, monkeypatch):
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     desk.begin(load_tender(), "Staf")
     reader = connect(desk, "ukpbj")
     connect(desk, "administrator").post("/pemisahan-tugas", data={"aktif": "true"})

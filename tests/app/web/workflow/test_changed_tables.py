@@ -8,6 +8,7 @@ from zipfile import ZipFile
 import pytest
 from sqlalchemy import update
 
+from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import templates_directory
 from pbj_rules.store.tables import CLOSED
@@ -72,7 +73,7 @@ def test_findings_of_a_package_that_a_release_closed_are_dated_and_then_kept(des
 
 
 def test_stored_findings_keep_secrets(desk, monkeypatch):
-    desk = staff_office(desk.office(), monkeypatch)
+    desk = staff_office(Office(desk.office()), monkeypatch)
     file = load_tender()
     file["isian"]["hps"]["rincian"][0]["jumlah"] = 987_654_321
     file["isian"]["hps"]["tanggal"] = "2020-06-06"

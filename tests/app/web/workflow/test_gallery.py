@@ -51,7 +51,8 @@ def test_an_answer_leads_to_a_package_with_its_papers(client):
     assert "14 Oktober 2020" in words(client.get("/contoh/masa-audit").text)
     assert client.get("/api/kasus").json()["kasus"] == []
     assert 'name="jawaban"' not in client.get("/contoh/kuorum").text
-    assert "Terlambat" not in words(client.post("/contoh/kuorum", data={BIDS: "3"}).text)
+    stored = client.post("/contoh/kuorum", data={BIDS: "3", "tanggal": "28 Desember 2026"})
+    assert "Terlambat" not in words(stored.text)
     made = [paper["id"] for paper in client.get("/api/kasus/1").json()["hasil"]["dokumen"]]
     assert "ba-evaluasi" in made
     assert client.post("/contoh/kuorum", data={BIDS: "banyak"}).status_code == 422
