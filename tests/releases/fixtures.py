@@ -23,6 +23,7 @@ PERBUP = "perbup-balangan-21-2020"
 RELEASES = [
     "e8163de", "194497f", "66e6e69", "8b91a20", "edd8c69", "7ff372d", "fa17f2c", "dff8f99", "7244589", "a5d2737",
 ]  # fmt: skip
+LAST = RELEASES[-1]  # only its folder also has programs: pages.md, surface.json and blocking-checks.json
 
 
 def write_baseline(release, checkout):

@@ -1,16 +1,15 @@
-"""Write what a host keeps: ``python -m tests.releases.host_records records|pickles FILE``.
+"""Write the records that a host keeps, once for each version of their format.
 
-Records are written once for each version of their format; pickles with a release's package first on the path.
+``python -m tests.releases.host_records FILE``
 """
 
 import json
 import lzma
-import pickle
 import sys
 from hashlib import sha256
 from pathlib import Path
 
-from tests.journeys.case_views.hosts import EARLIER, EXAMPLE, LISTED, TENDER, Host, ask_correction
+from tests.journeys.case_views.hosts import EARLIER, LISTED, Host, ask_correction
 
 
 def dump_records():
@@ -22,11 +21,5 @@ def dump_records():
     return json.dumps({"case": case, "records": host.records, "digests": digests}).encode()
 
 
-def dump_pickles():
-    prepared = EXAMPLE.prepare(TENDER)
-    return pickle.dumps((EXAMPLE.engine.read(TENDER), prepared.result, prepared.render(["bapp"])[0]))
-
-
 if __name__ == "__main__":
-    dump = {"records": dump_records, "pickles": dump_pickles}[sys.argv[1]]
-    Path(sys.argv[2]).write_bytes(lzma.compress(dump()))
+    Path(sys.argv[1]).write_bytes(lzma.compress(dump_records()))

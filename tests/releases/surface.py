@@ -1,4 +1,4 @@
-"""Describe the public surface of the installed package: names, signatures, flags and routes.
+"""Describe the public surface of the installed package: names, signatures, commands, flags and API routes.
 
 The names are those of ``docs/public-names.yaml``.
 Run this file in a release's checkout to write that release's ``surface.json``.
@@ -9,7 +9,6 @@ import inspect
 import json
 from contextlib import redirect_stdout, suppress
 from importlib import import_module
-from importlib.util import find_spec
 from io import StringIO
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -17,9 +16,14 @@ from unittest.mock import patch
 
 import attrs
 import yaml
+from starlette.testclient import TestClient
+
+from pbj_rules import Desk, Office, create_app
+from pbj_rules.cli.main import main
 
 PUBLIC_API = yaml.safe_load((Path(__file__).resolve().parents[2] / "docs/public-names.yaml").read_bytes())
 CASE = {"kasus": "contoh", "sop": "prakualifikasi", "tanggal": "2020-04-01", "fakta": {"jumlah_peserta": 5}}
+KEY = "kunci-untuk-uji"
 
 
 def describe_parameters(function):
@@ -46,6 +50,17 @@ def list_members(value):
     return sorted(name for name in members if not name.startswith("_"))
 
 
+def find_member(owner, name):
+    """Return a member of a class, or None for one that only its instances have. Raises AttributeError."""
+    if hasattr(owner, name):
+        return getattr(owner, name)
+    if name in getattr(owner, "__annotations__", ()):
+        return None
+    if attrs.has(owner) and name in attrs.fields_dict(owner):
+        return None
+    raise AttributeError(f"{owner.__name__} lacks the listed member {name}")
+
+
 def list_names():
     """Return the listed names with their listed members. A class that is listed with none has all that it defines."""
     names = {}
@@ -55,19 +70,14 @@ def list_names():
             value = getattr(import_module(module), name)
             names[f"{module}:{name}"] = describe_parameters(value)
             for member in members or list_members(value):
-                names[f"{module}:{name}.{member}"] = describe_parameters(getattr(value, member, None))
+                names[f"{module}:{name}.{member}"] = describe_parameters(find_member(value, member))
     return names
 
 
 def reach_objects(folder):
     """Return the objects whose classes are not exported, by the expression that gives them to a program."""
-    from pbj_rules import Desk
-    from pbj_rules.cli.main import main
-
-    with redirect_stdout(StringIO()):
-        main(["init", str(folder / "kantor")])
-    desk = Desk.open(folder / "kantor")
-    office = desk.office()
+    desk = Desk.open(folder)
+    office = Office.open(folder)
     desk.begin(CASE, "Staf Contoh")
     prepared = office.prepare(CASE)
     (draft, *_) = prepared.render()
@@ -101,8 +111,6 @@ def list_reached(folder):
 
 def capture_parser(*words):
     """Return the parser that answers ``pbj WORDS --help``."""
-    from pbj_rules.cli.main import main
-
     parsers = []
 
     def capture(_action, parser, *_):
@@ -119,19 +127,29 @@ def list_flags():
     return {name: sorted(capture_parser(name)._option_string_actions) for name in commands}
 
 
-def list_routes():
-    if not find_spec("pbj_rules.web"):
-        return []
-    from pbj_rules.web.app import PARTS
+def list_routes(folder):
+    """Return the operations of the OpenAPI description. The routes of pages are no public interface."""
+    client = TestClient(create_app(folder, KEY), "http://127.0.0.1", headers={"Authorization": f"Bearer {KEY}"})
+    paths = client.get("/api/openapi.json").raise_for_status().json()["paths"]
+    return sorted(f"{method.upper()} {path}" for path in paths for method in paths[path])
 
-    routes = (route for part in PARTS for route in part.ROUTES.routes)
-    return sorted(f"{method} {route.path}" for route in routes for method in route.methods)
+
+def describe_surface(scratch):
+    """Return the content of ``surface.json``. An office is made in the folder ``scratch``."""
+    folder = scratch / "kantor"
+    with redirect_stdout(StringIO()):
+        main(["init", str(folder)])
+    return {
+        "names": list_names(),
+        "flags": list_flags(),
+        "routes": dict.fromkeys(list_routes(folder)),
+        "reached": list_reached(folder),
+    }
 
 
 if __name__ == "__main__":
-    surface = {"names": list_names(), "flags": list_flags(), "routes": dict.fromkeys(list_routes())}
-    with TemporaryDirectory() as scratch:
-        surface["reached"] = list_reached(Path(scratch))
+    with TemporaryDirectory() as temporary:
+        surface = describe_surface(Path(temporary))
     # One entry a line, so that the file can be searched and compared.
     lines = {key: ",\n".join(json.dumps({k: v})[1:-1] for k, v in part.items()) for key, part in surface.items()}
     print("{" + ",\n".join(f'"{key}": {{\n{text}\n}}' for key, text in lines.items()) + "}")

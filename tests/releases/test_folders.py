@@ -157,7 +157,8 @@ def test_templates_keep_edits_and_get_the_rest(release, request):
     differing = {name for name in shipped if now[name] != shipped[name]} - {Path("profil/contoh.yaml")}
     assert differing == {Path("isian.yaml"), Path("isian/sk-pokja.yaml"), Path("sk-pokja.docx")}
     office = Office.open()
-    office = get_parts(office).using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
+    profile = evolve(office.profile, templates=TemplateFolder(folder))
+    office = Office(get_parts(office).using(profile=profile))
     assert "isian.sk-pokja.ruang" in office.render(CASE, only=["sk-pokja"])[0].kosong
 
 
@@ -189,6 +190,17 @@ def test_office_keeps_its_store_and_reports_conflicts(second, capsys):
     assert (office / "naskah" / "spmk.docx").read_bytes() == (templates_directory() / "spmk.docx").read_bytes()
     assert read_records(office) == read_records(HERE / "0be4d61" / "kantor")
     assert Office.open(office).templates.fields.is_amending("adendum-kontrak")
+
+
+def test_an_office_written_for_0_10_0_decides_and_issues(tmp_path, capsys):
+    office = shutil.copytree(HERE / "7244589" / "kota-umpama", tmp_path / "umpama")
+    assert main(["check", "--kantor", str(office)]) == 0
+    assert main(["test", str(office / "kasus"), "--kantor", str(office)]) == 0
+    assert "3 kasus, semuanya memberi hasil yang diharapkan." in capsys.readouterr().out
+    prepared = Office.open(office).prepare(office / "kasus" / "dua-rendah.yaml")
+    assert prepared.result.get_decision("harga-rendah").hasil["ambang"] == 704_000_000
+    (letter,) = prepared.render(["surat-harga-rendah"], final=True)
+    assert letter.nomor
 
 
 @pytest.mark.parametrize("name", ["", "tidak-ada", "register.sqlite"])

@@ -27,7 +27,8 @@ def home(tmp_path):
 
 
 def use_templates(office, folder):
-    return get_parts(office).using(profile=evolve(office.profile, templates=TemplateFolder(folder)))
+    profile = evolve(office.profile, templates=TemplateFolder(folder))
+    return Office(get_parts(office).using(profile=profile))
 
 
 def copy_into(home, old, patterns):
@@ -64,17 +65,14 @@ def test_old_folder_keeps_its_checks(old, law):
 def test_old_folder_names_the_checks_that_it_cannot_serve(old):
     case, office = load_road(), use_templates(Office.open(), old)
     prepared = office.prepare(case)
-    dropped = get_parts(office).checks(get_view(prepared).regulation).dropped
+    view = get_view(prepared)
+    dropped = get_parts(office).checks(view.regulation).dropped
     for result in (prepared.result, office.evaluate(case)):
         (warning,) = (one for one in result.peringatan if "pbj upgrade" in one)
         assert all(name in warning for name in dropped)
-    skipped = {
-        one.id
-        for paper in get_view(prepared).productions
-        for one in prepared.find_skipped(f"{paper.id}.{paper.number}")
-    }
+    skipped = {one.id for paper in view.productions for one in prepared.find_skipped(f"{paper.id}.{paper.number}")}
     assert skipped & dropped.keys()
-    assert not get_parts(Office.open()).checks(get_view(prepared).regulation).dropped
+    assert not get_parts(Office.open()).checks(view.regulation).dropped
 
 
 def test_old_folder_does_not_hide_a_misspelt_check(old, home):
@@ -100,8 +98,7 @@ def test_office_copies_still_derive_the_income_tax(old, home, copied):
 
 def test_a_copied_addendum_formula_inherits_no_term_of_the_shipped_one(old, home):
     def compute():
-        draft = Office.open(home).prepare(load_road()).render_drafts(["adendum-kontrak.1"])
-        return draft[0].context["nilai_baru"]
+        return Office.open(home).prepare(load_road()).context("adendum-kontrak.1")["nilai_baru"]
 
     shipped = compute()
     copy_into(home, old, ["isian/adendum-kontrak.yaml"])

@@ -38,6 +38,7 @@ def list_issued():
 
 def test_results_open():
     for _, stored in load_results():
+        assert "versi" not in stored
         read = Result.from_dict(stored).to_dict()
         assert read.pop("versi") == {"program": "0.1.0", "aturan": ""}
         for source in (decision["sumber"] for decision in read["keputusan"] if "sumber" in decision):
@@ -48,6 +49,7 @@ def test_results_open():
 def test_review_sheet_opens_and_names_what_changed(old, capsys):
     sheet = old / "tinjauan" / "lembar-tinjauan.docx"
     assert read_sheet(sheet) == read_sheet(sheet.with_suffix(".json"))
+    assert read_sheet(sheet) == read_sheet(str(sheet)) == read_sheet(sheet.read_bytes())
     assert verify_paper(sheet).putusan == "tulisan-sama"
     edit(old / "kasus.yaml", "  nama: ", "  nama: Revisi ")
     assert main(["review", "kasus.yaml", "--verify", str(sheet), "--json"]) == 1
@@ -110,7 +112,7 @@ def test_old_number_gets_no_new_text_silently(old, capsys):
     issue("lain", "--only", "sk-pokja")
     assert "--out FOLDER-LAMA" in capsys.readouterr().err
     (paper,) = Office.open(register="register.sqlite").render(CASE, only=["sk-pokja"], final=True)
-    assert paper.dibuat_ulang
+    assert "dibuat-ulang" in [warning.kode for warning in paper.peringatan]
     assert "--out FOLDER-LAMA" in paper.catatan
     assert main(["register", "register.sqlite"]) == 0
     assert "tanpa naskahnya (kasus paket-lama)" in capsys.readouterr().out

@@ -1,137 +1,188 @@
-"""Names, signatures, flags and routes of each release are still offered."""
+"""The listed names, commands, flags and API routes of the last release remain, unless the changelog lists them."""
 
 import json
-from functools import reduce
+from copy import deepcopy
 from importlib import import_module
-from pathlib import Path
 
-import attrs
 import pytest
 
-from tests.releases.surface import (
-    PUBLIC_API,
-    describe_parameters,
-    list_flags,
-    list_names,
-    list_reached,
-    list_routes,
-    reach_objects,
-)
+from tests.releases.changelog import find_unlisted, read_announced
+from tests.releases.fixtures import HERE, LAST
+from tests.releases.surface import PUBLIC_API, describe_surface, list_names
 
-pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
+RELEASED = json.loads((HERE / LAST / "surface.json").read_bytes())
+CHANGELOG = """## Unreleased
+### Check when upgrading
+- `Office.evaluate` gives more.
 
-# Private modules that the value graph replaced. They exported nothing through a package.
-REMOVED = {
-    f"pbj_rules.{name}"
-    for name in ("documents.context", "documents.proposed", "fields.computed", "fields.shared_formulas")
+| Removed | Use instead |
+|---|---|
+| `Office.form`, `Office.prepare(result=…)` | `Office.render(only=…)` or `Office.check` |
+| `documents.KeepingSource`, `office.store.numbering`, `pbj run --zip`, `pbj mutate`, `GET /api/deret` | Nothing |
+## 0.11.0
+
+Commit `aaaaaaa`
+"""
+SMALL = {
+    "names": {
+        "pbj_rules:Office": ["folder="],
+        "pbj_rules:Office.check": ["case"],
+        "pbj_rules:Office.evaluate": ["case", "*issued="],
+        "pbj_rules:Office.form": ["case", "paper"],
+        "pbj_rules:Office.prepare": ["case", "result=", "issued="],
+        "pbj_rules:Office.render": ["case", "only=", "final="],
+        "pbj_rules.documents:KeepingSource": [],
+        "pbj_rules.documents:KeepingSource.issue": [],
+    },
+    "reached": {"office.store:numbering": [], "office.store:writing": []},
+    "flags": {"run": ["--out", "--zip"], "mutate": ["--out"], "sop": ["--source"]},
+    "routes": {"GET /api/deret": None, "GET /api/kasus": None},
 }
-# They import durable-rules, so a test of their own covers them where it runs.
-DURABLE = ("pbj_rules.evaluation.durable", "pbj_rules.evaluation.durable_core")
-HERE = Path(__file__).parent
-SURFACES = {file.parent.name: json.loads(file.read_bytes()) for file in sorted(HERE.glob("*/surface.json"))}
 
 
-@pytest.fixture(params=SURFACES)
-def released(request):
-    return SURFACES[request.param]
+@pytest.fixture(scope="module")
+def current(tmp_path_factory):
+    return describe_surface(tmp_path_factory.mktemp("kantor"))
 
 
-def list_releases(part):
-    """Return the releases whose surface records this part."""
-    return [release for release, surface in SURFACES.items() if part in surface]
+def find_changed_arguments(old, new):
+    """Return the arguments that are gone, newly required or in another position.
+
+    Those that only move up into the position of a removed one are not returned.
+    """
+    old_names, new_names = ({parameter.strip("*=") for parameter in side} for side in (old, new))
+    changed = old_names - new_names
+    for parameter in new:
+        if not parameter.endswith("=") and parameter.strip("*") not in list_required(old):
+            changed.add(parameter.strip("*"))
+    kept = [name for name in list_positional(old) if name in new_names]
+    for position, name in enumerate(kept):
+        if list_positional(new)[position : position + 1] != [name]:
+            changed.add(name)
+    return changed
 
 
-def accepts_calls(old, new):
-    """Tell whether every call that fitted the old parameters fits the new ones."""
-    old_order, new_order = ([one.strip("=") for one in side if one[0] != "*"] for side in (old, new))
-    old_names, new_names = ({one.strip("*=") for one in side} for side in (old, new))
-    old_required, new_required = ({one.strip("*") for one in side if one[-1] != "="} for side in (old, new))
-    return new_order[: len(old_order)] == old_order and old_names <= new_names and new_required <= old_required
+def list_required(parameters):
+    return [parameter.strip("*") for parameter in parameters if not parameter.endswith("=")]
 
 
-def find_member(owner, name):
-    """A field of a class without slots exists only on its instances. So does a member that is only annotated."""
-    if not hasattr(owner, name) and name in getattr(owner, "__annotations__", ()):
-        return None
-    fields = attrs.fields_dict(owner) if isinstance(owner, type) and attrs.has(owner) else {}
-    return fields[name] if name in fields else getattr(owner, name)
+def list_positional(parameters):
+    return [parameter.strip("=") for parameter in parameters if not parameter.startswith("*")]
 
 
-def list_signatures(value):
-    """Return the parameters of a callable, and of the adapter that takes its old calls."""
-    load_adapter = getattr(value.__init__ if isinstance(value, type) else value, "load_adapter", None)
-    adapted = [[one for one in describe_parameters(load_adapter()) if one != "cls"]] if load_adapter else []
-    return [describe_parameters(value), *adapted]
+def spell_names(surface):
+    """Return the parameters of each name, which is spelled as in the changelog: ``documents.to_pdf``."""
+    names = {}
+    for key, parameters in (surface["names"] | surface["reached"]).items():
+        names[key.replace(":", ".").removeprefix("pbj_rules.")] = parameters
+    return names
 
 
-def find_broken(names, find_owner):
-    """Return the names, written ``owner:path``, that are gone or refuse a call that their release took."""
-    broken = {}
-    for name, old in names.items():
-        owner, path = name.split(":")
-        try:
-            value = reduce(find_member, path.split("."), find_owner(owner))
-        except AttributeError:
-            broken[name] = "missing"
+def find_breaks(released, current):
+    """Return what is gone or refuses a released call. A class or command that is gone stands for all that it had."""
+    old_names, new_names = spell_names(released), spell_names(current)
+    gone = old_names.keys() - new_names.keys()
+    breaks = {name for name in gone if name.rpartition(".")[0] not in gone}
+    for name, old in old_names.items():
+        if name in gone or old is None:
             continue
-        new = list_signatures(value)
-        if old is not None and not any(one is not None and accepts_calls(old, one) for one in new):
-            broken[name] = (old, new)
-    return broken
+        if new_names[name] is None:
+            breaks.add(f"{name}(…)")
+        else:
+            breaks.update(f"{name}({argument}=…)" for argument in find_changed_arguments(old, new_names[name]))
+    for command, flags in released["flags"].items():
+        if command in current["flags"]:
+            breaks.update(f"pbj {command} {flag}" for flag in flags if flag not in current["flags"][command])
+        else:
+            breaks.add(f"pbj {command}")
+    return breaks | (released["routes"].keys() - current["routes"].keys())
 
 
-def test_the_next_surface_has_only_what_is_listed(monkeypatch, tmp_path):
-    names = list_names()
-    assert find_broken(names, import_module) == {}
-    assert {"pbj_rules:Case.paket", "pbj_rules:Tahap.judul", "pbj_rules.bulk:evaluate_batches"} <= names.keys()
-    assert {"pbj_rules:Package.names", "pbj_rules:PreparedCase.with_values"}.isdisjoint(names)
-    reached = list_reached(tmp_path)
-    assert {"desk.remarks:accept", "desk.verify():terbukti"} <= reached.keys()
-    assert "desk.parties:load_last_file" not in reached
+def test_each_break_is_in_an_upgrade_list(current):
+    _, removed = read_announced()
+    assert find_unlisted(find_breaks(RELEASED, current), removed) == set()
+
+
+def test_listed_names_are_exported(current):
+    names = (name.split(":") for name in current["names"])
+    assert [path for module, path in names if path.split(".")[0] not in import_module(module).__all__] == []
+
+
+def test_the_next_surface_has_only_what_is_listed(current, monkeypatch):
+    assert {"pbj_rules:Case.paket", "pbj_rules:Tahap.judul", "pbj_rules.bulk:evaluate_batches"} <= current[
+        "names"
+    ].keys()
+    assert {"pbj_rules:Package.names", "pbj_rules:PreparedCase.with_values"}.isdisjoint(current["names"])
+    assert {"desk.remarks:accept", "desk.verify():terbukti"} <= current["reached"].keys()
+    assert "desk.parties:load_last_file" not in current["reached"]
+    assert "POST /api/kasus" in current["routes"]
+    assert [route for route in current["routes"] if " /api/" not in route] == []
 
     monkeypatch.setitem(PUBLIC_API, "names", {"Cases": {"Case": ["to_dict"]}})
     assert list(list_names()) == ["pbj_rules:Case", "pbj_rules:Case.to_dict"]
 
 
-def test_names_are_still_exported(released):
-    names = (name.split(":") for name in released["names"])
-    assert [path for module, path in names if path.split(".")[0] not in import_module(module).__all__] == []
+def test_a_listed_member_must_exist(monkeypatch):
+    monkeypatch.setitem(PUBLIC_API, "names", {"Cases": {"Case": ["to_yaml"]}})
+    with pytest.raises(AttributeError, match="to_yaml"):
+        list_names()
 
 
-def test_names_accept_their_released_arguments(released):
-    assert find_broken(released["names"], import_module) == {}
+def find_unannounced(changed):
+    _, removed = read_announced(CHANGELOG, "aaaaaaa")
+    return find_unlisted(find_breaks(SMALL, changed), removed)
 
 
-@pytest.mark.parametrize("released", list_releases("reached"), indirect=True)
-def test_services_and_their_results_keep_their_members(released, tmp_path):
-    objects = reach_objects(tmp_path)
-    assert find_broken(released["reached"], objects.get) == {}
+def test_listed_breaks_and_additions_pass():
+    changed = deepcopy(SMALL)
+    for name in (":Office.form", ".documents:KeepingSource", ".documents:KeepingSource.issue"):
+        del changed["names"][f"pbj_rules{name}"]
+    changed["names"]["pbj_rules:Office.prepare"] = ["case", "issued=", "*numbers="]
+    changed["names"]["pbj_rules:Office.decide"] = ["decision", "case"]
+    del changed["reached"]["office.store:numbering"]
+    del changed["flags"]["mutate"]
+    changed["flags"]["run"] = ["--out", "--pdf"]
+    del changed["routes"]["GET /api/deret"]
+    assert len(find_breaks(SMALL, changed)) == 7
+    assert find_unannounced(changed) == set()
 
 
-def test_commands_keep_their_flags(released):
-    flags = list_flags()
-    lost = [(name, flag) for name, old in released["flags"].items() for flag in old if flag not in flags.get(name, ())]
-    assert lost == []
+@pytest.mark.parametrize(
+    ("part", "key", "found"),
+    [
+        ("names", "pbj_rules:Office.check", "Office.check"),  # named as a replacement
+        ("names", "pbj_rules:Office.evaluate", "Office.evaluate"),  # named in a sentence
+        ("names", "pbj_rules:Office.prepare", "Office.prepare"),  # named for one argument
+        ("reached", "office.store:writing", "office.store.writing"),
+        ("flags", "sop", "pbj sop"),
+        ("routes", "GET /api/kasus", "GET /api/kasus"),
+    ],
+)
+def test_an_unlisted_removal_is_found(part, key, found):
+    changed = deepcopy(SMALL)
+    del changed[part][key]
+    assert find_unannounced(changed) == {found}
 
 
-def test_routes_remain(released):
-    assert set(released["routes"]) - set(list_routes()) == set()
+@pytest.mark.parametrize(
+    ("member", "parameters", "found"),
+    [
+        ("render", ["case", "final="], ["only=…"]),  # named as a replacement
+        ("prepare", ["case"], ["issued=…"]),  # named for another argument
+        ("evaluate", ["case", "*issued"], ["issued=…"]),
+        ("check", ["case", "day"], ["day=…"]),
+        ("render", ["case", "only=", "*final="], ["final=…"]),
+        ("render", ["case", "final=", "only="], ["only=…", "final=…"]),
+        ("check", None, ["…"]),
+    ],
+)
+def test_an_unlisted_change_of_arguments_is_found(member, parameters, found):
+    changed = deepcopy(SMALL)
+    changed["names"][f"pbj_rules:Office.{member}"] = parameters
+    assert find_unannounced(changed) == {f"Office.{member}({argument})" for argument in found}
 
 
-@pytest.mark.parametrize("released", list_releases("modules"), indirect=True)
-def test_modules_import_by_their_released_paths(released):
-    """Every path imports. A package keeps its names too; those of other modules are private."""
-    modules, lost = released["modules"], []
-    for path, names in modules.items():
-        if path in REMOVED or path in DURABLE:
-            continue
-        module = import_module(path)
-        if any(other.startswith(f"{path}.") for other in modules):
-            lost += [f"{path}:{name}" for name in names if not hasattr(module, name)]
-    assert lost == []
-
-
-@pytest.mark.needs("durable-rules")
-@pytest.mark.parametrize("path", DURABLE)
-def test_the_durable_evaluator_imports_by_its_released_paths(path):
-    import_module(path)
+def test_an_unlisted_flag_is_found():
+    changed = deepcopy(SMALL)
+    changed["flags"]["run"] = []
+    assert find_unannounced(changed) == {"pbj run --out"}
