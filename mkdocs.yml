@@ -85,7 +85,6 @@ nav:
       - appendix/keys.md
       - appendix/field-files.md
       - hukum/hasil.md
-      - appendix/deprecated.md
   - Development:
       - CONTRIBUTING.md
       - tests/README.md

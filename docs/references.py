@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import argparse
-import ast
 import inspect
 import json
 import re
@@ -102,17 +101,6 @@ def generate_signatures() -> Iterator[str]:
         yield f'<a id="{service["class"]}"></a>'
         yield f"### desk.{name}"
         yield f"```text\n{description}\n```"
-
-
-def generate_deprecated() -> Iterator[str]:
-    """Yield the table of the names that the adapters warn about."""
-    rows = []
-    for file in sorted(ROOT.glob("pbj_rules/compat/*.py")):
-        for node in ast.walk(ast.parse(file.read_bytes())):
-            match node:
-                case ast.Call(ast.Name("warn_deprecated"), [ast.Constant(str(old)), ast.Constant(str(new))]):
-                    rows.append((f"`{old}`", f"`{new}`"))
-    yield format_table(("Old", "New"), sorted(rows))
 
 
 @cache
@@ -299,7 +287,6 @@ def describe_command(parser: argparse.ArgumentParser, purpose: str, common: list
 SECTIONS = {
     "api": generate_signatures,
     "cli": generate_cli,
-    "deprecated": generate_deprecated,
     "fields": generate_fields,
     "keys": generate_keys,
     "names": generate_names,

@@ -34,16 +34,20 @@ def lock(office: str, name: str) -> StoredCase:
     return get_object_or_404(StoredCase.objects.select_for_update(), office=office, name=name)
 
 
-def prepare(stored: StoredCase) -> PreparedCase:
+def prepare(stored: StoredCase, case: Case | dict[str, Any]) -> PreparedCase:
     """This application keeps the register, so the office's own store is never opened."""
     records = Record.objects.filter(case=stored).values_list("text", flat=True)
-    return OFFICES[stored.office].prepare(stored.file, issued=records, numbers=partial(number, stored))
+    return OFFICES[stored.office].prepare(case, issued=records, numbers=partial(number, stored))
 
 
-def keep(office: str, case: Case) -> JsonResponse:
-    stored, _ = StoredCase.objects.update_or_create(office=office, name=case.kasus, defaults={"file": case.to_dict()})
-    questions = [question.to_dict() for question in OFFICES[office].engine.questions(case)]
-    return JsonResponse({"pertanyaan": questions, "peringatan": prepare(stored).result.peringatan})
+def keep(office: str, name: str, case: Case | dict[str, Any]) -> JsonResponse:
+    """If the case is refused, the request's transaction takes a new row back."""
+    stored, _ = StoredCase.objects.select_for_update().get_or_create(office=office, name=name, defaults={"file": {}})
+    prepared = prepare(stored, case)
+    stored.file = prepared.typed.to_dict()
+    stored.save()
+    questions = [question.to_dict() for question in OFFICES[office].engine.questions(prepared.typed)]
+    return JsonResponse({"pertanyaan": questions, "peringatan": prepared.result.peringatan})
 
 
 def describe(paper: Paper) -> dict[str, Any]:
@@ -60,20 +64,20 @@ def save(request: HttpRequest, office: str, name: str) -> JsonResponse:
     file = json.loads(request.body)
     if request.method == "PATCH":
         file = with_values(lock(office, name).file, file)
-    return keep(office, OFFICES[office].engine.read({**file, "kasus": name}))
+    return keep(office, name, {**file, "kasus": name})
 
 
 @transaction.atomic
 def answer(request: HttpRequest, office: str, name: str) -> JsonResponse:
     stored, given = lock(office, name), json.loads(request.body)
-    return keep(office, OFFICES[office].engine.answer(stored.file, given.get("fakta"), given.get("nilai")))
+    return keep(office, name, OFFICES[office].engine.answer(stored.file, given.get("fakta"), given.get("nilai")))
 
 
 def papers(request: HttpRequest, office: str, name: str) -> JsonResponse:
     stored = get_object_or_404(StoredCase, office=office, name=name)
     if request.method == "POST":
         return JsonResponse({"tugas": issue.delay(office, name, request.GET.getlist("hanya") or None).id}, status=202)
-    return JsonResponse([describe(paper) for paper in prepare(stored).render()], safe=False)
+    return JsonResponse([describe(paper) for paper in prepare(stored, stored.file).render()], safe=False)
 
 
 def number(stored: StoredCase, letter: Letter, new: bool) -> int | None:
@@ -93,7 +97,7 @@ def number(stored: StoredCase, letter: Letter, new: bool) -> int | None:
 def issue(office: str, name: str, only: list[str] | None) -> None:
     with transaction.atomic():
         stored = lock(office, name)
-        made = prepare(stored).render(only, final=True)
+        made = prepare(stored, stored.file).render(only, final=True)
         Record.objects.bulk_create(Record(case=stored, text=paper.record) for paper in made if paper.record)
     folder = DATA / office / name
     write_papers(made, folder)  # after the commit: if this fails, the next run gets the same files from the records

@@ -46,10 +46,10 @@ def prepare(database: Connection, office: Office, name: str, case: Case | dict[s
     return office.prepare(case, issued=records, numbers=register(database, office.name))
 
 
-def keep(database: Connection, office: Office, case: Case) -> dict[str, Any]:
-    prepared = prepare(database, office, case.kasus, case)
-    save(database, office.name, case.kasus, prepared.typed.to_dict())
-    questions = [question.to_dict() for question in office.engine.questions(case)]
+def keep(database: Connection, office: Office, name: str, case: Case | dict[str, Any]) -> dict[str, Any]:
+    prepared = prepare(database, office, name, case)
+    save(database, office.name, name, prepared.typed.to_dict())
+    questions = [question.to_dict() for question in office.engine.questions(prepared.typed)]
     return {"pertanyaan": questions, "peringatan": prepared.result.peringatan}
 
 
@@ -61,13 +61,14 @@ def describe(paper: Paper) -> dict[str, Any]:
 @app.put("/{office}/{name}")
 def begin(office: Opened, name: str, file: dict[str, Any]) -> dict[str, Any]:
     with transaction() as database:
-        return keep(database, office, office.engine.read({**file, "kasus": name}))
+        return keep(database, office, name, {**file, "kasus": name})
 
 
 @app.post("/{office}/{name}/jawaban")
 def answer(office: Opened, name: str, fakta: Annotated[str, Body()], nilai: Annotated[Any, Body()]) -> dict[str, Any]:
     with transaction() as database:
-        return keep(database, office, office.engine.answer(load(database, office.name, name), fakta, nilai))
+        case = office.engine.answer(load(database, office.name, name), fakta, nilai)
+        return keep(database, office, name, case)
 
 
 @app.patch("/{office}/{name}")
@@ -75,7 +76,7 @@ def edit(office: Opened, name: str, values: dict[str, Any]) -> dict[str, Any]:
     """Set values by their paths. `isian.ID.koreksi` begins the correction of an issued paper."""
     with transaction() as database:
         file = with_values(load(database, office.name, name), values)
-        return keep(database, office, office.engine.read({**file, "kasus": name}))
+        return keep(database, office, name, {**file, "kasus": name})
 
 
 @app.get("/{office}/{name}/naskah")

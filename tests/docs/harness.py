@@ -180,9 +180,10 @@ class PageRunner:
     def load_written(self):
         """Load at the end of the page, because its files may refer to each other."""
         office = Office.open("kantor")
-        get_parts(office).checks(office.engine.regulation).prepare()
+        parts = get_parts(office)
+        parts.checks(office.engine.regulation).prepare()
         read_alias_file(Path("kantor/impor.yaml"))
-        if not get_parts(office).stands_alone:
+        if not parts.stands_alone:
             get_view(office.prepare("kasus.yaml")).validate()
 
     @cached_property

@@ -13,6 +13,7 @@ import pytest
 
 import pbj_rules
 from docs.references import PUBLIC_API, list_public_names
+from docs.signatures import describe
 from pbj_rules import Office
 from tests.docs.harness import PAGES, ROOT
 from tests.support import stranger
@@ -21,6 +22,8 @@ from tests.support.stranger import Desk
 APPLICATION = Path(stranger.__file__)
 PUBLIC = list_public_names()
 PROMISED = [name for name in PUBLIC if "." not in name]
+GENERATED = re.compile(r"<!-- generated: .*?<!-- end: ", re.DOTALL)
+SHORTCUT = re.compile(r"\.evaluate\b|[Oo]ffice\.(?:check|render)\b|\.findings\b|engine\.read\b|\bEngine\b")
 
 
 def test_the_page_promises_every_name_of_the_package_and_no_other() -> None:
@@ -44,6 +47,20 @@ def test_public_name_has_a_docstring_and_its_members(name: str) -> None:
     for member in PUBLIC[name]:
         is_declared = hasattr(public, member) or member in public.__annotations__
         assert is_declared or f"self.{member}: " in inspect.getsource(public)
+
+
+@pytest.mark.parametrize("name", ["Office", "PreparedCase"])
+def test_reference_shows_no_constructor_of_a_main_class(name: str) -> None:
+    assert "__init__" not in describe(getattr(pbj_rules, name), PUBLIC[name])
+
+
+def test_hand_written_pages_teach_no_shortcut() -> None:
+    texts = {file.name: file.read_text(encoding="utf-8") for file in ROOT.glob("docs/contoh/*.py")}
+    for page, text in PAGES.items():
+        if page == "README.md" or (page.startswith("docs/") and not page.startswith("docs/development/")):
+            texts[page] = GENERATED.sub("", text)
+    for name, text in texts.items():
+        assert SHORTCUT.findall(text) == [], name
 
 
 def test_every_service_of_a_desk_is_listed_and_has_its_methods() -> None:
@@ -81,9 +98,9 @@ def test_the_log_tells_what_was_opened_read_and_made_and_nothing_of_the_case(
     case = {"kasus": "Budi", "sop": "prakualifikasi", "tanggal": "2020-04-01", "paket": {"nama": "Rumah Budi"}}
     with caplog.at_level(logging.INFO, "pbj_rules"):
         office = Office.open(tmp_path)
-        read = office.engine.read({**case, "fakta": {"jumlah_peserta": 5, "jumlah_lulus": 2}})
-        result = office.engine.evaluate(read)
-        office.render(read)
+        prepared = office.prepare({**case, "fakta": {"jumlah_peserta": 5, "jumlah_lulus": 2}})
+        result = prepared.result
+        prepared.render()
     opened, rules, *_, made = [record.getMessage() for record in caplog.records]
     assert opened == f"office opened: {tmp_path.name}"
     assert rules == f"rules read: perbup-balangan-21-2020, {result.versi.aturan}"

@@ -95,7 +95,7 @@ def test_usual_answers_finish_tenders_under_national_law():
     asked = set()
     for decision_id, changes in [(AWARD, {}), (AWARD, consulting), (QUORUM, NO_BIDS)]:
         case = with_values(EXAMPLE["CASES"][decision_id], today | changes)
-        while waiting := office.evaluate(case).menunggu:
+        while waiting := office.prepare(case).result.menunggu:
             fact = waiting[0].fakta
             asked.add(fact)
             case = office.engine.answer(case, fact, answers[fact])

@@ -31,7 +31,7 @@ def test_check_has_no_warning(folder, capsys):
 
 
 def test_the_final_letter_names_the_low_bidders(folder, tmp_path):
-    assert Office.open(folder).evaluate(CASE).pemeriksaan == ()
+    assert Office.open(folder).prepare(CASE).result.pemeriksaan == ()
     assert main(["run", str(CASE), "--kantor", str(folder), "--only", LETTER, "--final", "--out", str(tmp_path)]) == 0
     (file,) = tmp_path.rglob("*.docx")
     text = every_text(file.read_bytes())

@@ -13,7 +13,6 @@ from docs.references import (
     SECTIONS,
     fill_section,
     generate_cli,
-    generate_deprecated,
     generate_keys,
     generate_papers,
     list_arguments,
@@ -77,11 +76,6 @@ def test_nested_keys_are_listed_with_their_meaning_and_choices():
     assert "| `peran.NAME.lingkup` | paket yang dapat dibukanya | `kantor`, `unit`, `kelompok` |" in tables
     assert "| `tanggal` | hari kasus mulai | date |" in tables
     assert "| `penyedia.status_pph` | status PPh penyedia | `tarif umum`, " in tables
-
-
-def test_deprecated_names_are_listed_with_their_replacement():
-    (table,) = generate_deprecated()
-    assert "| `Case.from_file` | `Engine.read` |" in table
 
 
 def test_outcome_book_has_every_decision():

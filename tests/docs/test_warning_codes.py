@@ -9,12 +9,12 @@ CODE = re.compile(r'(?:\bPeringatan|\bNotice|\bDoubt|\btrouble=)\(\s*(?:"([\w.-]
 WARNS = re.compile(r"Peringatan\(|\bNotice\(|trouble=")
 CONSTANT = re.compile(r'^([A-Z_]+): Final = "([\w.-]+)"', re.MULTILINE)
 FROM_REFUSALS = {"koreksi-tertunda"}
-NEVER_RETURNED = {"catatan"}  # `Paper.add_notes` is private
 
 
 def test_the_manual_lists_every_code():
     shared = dict(CONSTANT.findall((ROOT / "pbj_rules/engine/case/notices.py").read_text("utf-8")))
-    for file in (ROOT / "pbj_rules/documents/papers/issuing.py", *(ROOT / "pbj_rules/office/issuing").rglob("*.py")):
+    papers = ROOT / "pbj_rules/documents/papers"
+    for file in (papers / "paper.py", papers / "issuing.py", *(ROOT / "pbj_rules/office/issuing").rglob("*.py")):
         shared.update(CONSTANT.findall(file.read_text("utf-8")))
     codes = set(FROM_REFUSALS)
     for file in (ROOT / "pbj_rules").rglob("*.py"):
@@ -25,4 +25,4 @@ def test_the_manual_lists_every_code():
         for literal, name in CODE.findall(source):
             codes.add(literal or constants[name])
     tables = PAGES["docs/reference/codes.md"].partition("### Values and checks")[2].partition("\n## ")[0]
-    assert set(re.findall(r"^\| `(\S+)` \|", tables, re.MULTILINE)) == codes - NEVER_RETURNED
+    assert set(re.findall(r"^\| `(\S+)` \|", tables, re.MULTILINE)) == codes
