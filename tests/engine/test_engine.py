@@ -194,7 +194,6 @@ def said_by(result: Result) -> dict[str, Any]:
         assert decision.pop("sumber") is None
         assert decision.pop("naskah") is None
         assert decision.pop("peringatan") is None
-        assert decision.pop("in_json") is None
     return said
 
 

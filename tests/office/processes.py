@@ -25,8 +25,7 @@ store = Store(address)
 """
 RENDER = """
 import resource
-from pbj_rules import Office
-from pbj_rules import Paper
+from pbj_rules import Office, Paper
 from pbj_rules.documents import write_papers
 from tests.store.letters import unnumbered
 from tests.support.internals import issue_in_transaction

@@ -55,7 +55,7 @@ def test_added_holiday_reaches_later_readers(home):
     with (home / "profil.yaml").open("a") as file:
         file.write("\nkalender:\n  libur:\n    2026-04-20: Hari Jadi Kabupaten\n")
     assert get_parts(office).calendar.closed(day) == ""
-    assert reopen(home).calendar.closed(day) == "Hari Jadi Kabupaten"
+    assert get_parts(reopen(home)).calendar.closed(day) == "Hari Jadi Kabupaten"
 
 
 def write_rule(home, word):

@@ -58,8 +58,7 @@ def write(file: Path, text: str) -> None:
 
 
 def papers_of(office: Office, case: Any, **how: Any) -> tuple[Paper, ...]:
-    checked = office.engine.read(case)
-    return office.render(checked, **how)
+    return office.render(case, **how)
 
 
 def asking_for(paper: str, **entries: Any) -> dict[str, Any]:
@@ -102,7 +101,7 @@ def test_a_register_that_is_a_function_gives_no_new_number_to_a_paper_that_is_on
     case = unnumbered("tender", "paket-1") | {"alasan": {"negosiasi-tanpa-rincian": reason}}
 
     def made(paper: str) -> str:
-        papers = Office.open().render(case, only=[paper], final=True, numbers=number)
+        papers = Office.open().prepare(case, numbers=number).render([paper], final=True)
         return text_of_paper(papers, paper)
 
     with pytest.raises(InputError, match=r"ba-evaluasi\.nomor"):

@@ -9,6 +9,7 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.reading_word import whole_text
 from tests.office.outside_events import HANDOVER, LATE, LETTER
+from tests.support.internals import get_view
 
 FINE = "terlambat-tanpa-denda"
 
@@ -33,7 +34,8 @@ def test_the_contractors_letter_is_asked_for_and_the_payment_says_that_its_fine_
 
 @pytest.mark.parametrize("payment", [{}, {"isian.ba-pembayaran": None}])
 def test_a_late_handover_shows_its_fine_without_vat(payment):
-    (finding,) = (one for one in prepare({**LATE, LETTER: "2026-12-14", **payment}).findings if one.id == FINE)
+    prepared = prepare({**LATE, LETTER: "2026-12-14", **payment})
+    (finding,) = (finding for finding in get_view(prepared).findings if finding.id == FINE)
     assert "12 hari" in finding.pesan
     assert "Rp1.924.324" in finding.pesan
 
@@ -42,7 +44,7 @@ def test_the_payment_shows_the_fine_until_it_deducts_it():
     late = {**LATE, LETTER: "2026-12-14"}
     assert FINE in [one.id for one in prepare(late).form("ba-pembayaran").findings]
     fined = prepare({**late, "isian.perhitungan-denda": {"tanggal": "2026-12-14"}})
-    assert FINE not in [one.id for one in fined.findings]
+    assert FINE not in [one.id for one in get_view(fined).findings]
     assert "1.924.324" in whole_text(fined.render(["ba-pembayaran"])[0].content)
 
 

@@ -17,7 +17,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office.layout import UNFINISHED
 from pbj_rules.office.location import remember_store
 from pbj_rules.office.model import get_parts
-from pbj_rules.store import Store, copying
+from pbj_rules.store import Store
 from pbj_rules.store.tables import TABLES
 from tests.store.letters import letter, numbers_in, take, unnumbered
 
@@ -192,14 +192,6 @@ def test_run_remembers_a_database_but_not_another_file(address):
     arguments = ["kasus.json", "--final", "--only", "bapp", "--out", "o", "--kantor", "k", "--register", address]
     assert main(["run", *arguments]) == 0
     assert (Office.open("k").store.name == Store(address).name) == ("://" in address)
-
-
-def test_released_functions_still_work():
-    with pytest.deprecated_call():
-        save, load = copying.back_up, copying.restore
-    save(Office.open("k").store, Path("b"))
-    load(Path("b"), Store("c"))
-    assert take(Store("c"), letter("kedua")) == ["2"]
 
 
 def test_new_table_is_copied_without_loading_it_whole(address, request):

@@ -10,8 +10,7 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import Engine
-from pbj_rules.documents import render_papers, write_papers
-from pbj_rules.documents.papers.profile import Profile
+from pbj_rules.documents import write_papers
 from pbj_rules.errors import InputError
 from pbj_rules.store import Store
 from tests.documents.cases import MADE
@@ -59,12 +58,11 @@ def test_a_failed_rendering_takes_no_number(store: Store, finally_rendered: Rend
 
 
 def test_a_name_that_cannot_be_printed_is_refused_before_it_reaches_the_store(
-    store: Store, engine: Engine, office: Profile
+    store: Store, engine: Engine, finally_rendered: Render
 ) -> None:
     case = engine.read(unnumbered("tender", "paket-1"))
-    result = engine.evaluate(case)
     with pytest.raises(InputError, match="tidak dapat dicetak"), store.numbering() as numbers:
-        render_papers(evolve(case, kasus="a\ud800"), result, office, final=True, numbers=numbers)
+        finally_rendered(evolve(case, kasus="a\ud800"), numbers)
     assert store.numbers() == ()
 
 

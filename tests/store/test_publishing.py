@@ -34,13 +34,13 @@ def read_state(desk):
 
 
 def upload_blacklist(office, name="CV Rekaan"):
-    file = get_parts(office).folder.parent / "daftar.csv"
+    file = office.folder.parent / "daftar.csv"
     file.write_text(f"nama,npwp,mulai,selesai\n{name},00.222.333.4-735.000,2020-01-01,2040-01-01\n")
-    import_blacklist(get_parts(office), file, None, date(2026, 12, 1))
+    import_blacklist(office, file, None, date(2026, 12, 1))
 
 
 def upload_receipt(office):
-    take_in(get_parts(office), templates_of(get_parts(office))["kuitansi"], RECEIPT)
+    take_in(office, templates_of(office)["kuitansi"], RECEIPT)
 
 
 @pytest.mark.lama
@@ -92,20 +92,18 @@ def test_after_a_kill_the_files_follow_the_log(folder, address, is_committed):
             os._exit(1)
     os.waitpid(child, 0)
     assert (folder / JOURNAL).exists()
-    office = Office.open(folder, register=address)
+    office = get_parts(Office.open(folder, register=address))
     assert not (folder / JOURNAL).exists()
-    assert [one["nama"] for one in get_parts(office).current_blacklist.entries] == [
-        "CV Baru" if is_committed else "CV Lama"
-    ]
+    assert [one["nama"] for one in office.current_blacklist.entries] == ["CV Baru" if is_committed else "CV Lama"]
     assert len(read_tables(office.store.address)[1]["peristiwa"]) == 1 + is_committed
 
 
 def test_the_receipt_and_the_block_of_its_name_are_replaced_apart(folder):
-    office = Office.open(folder)
-    paper, block = (templates_of(get_parts(office))[name] for name in ("kuitansi", "blok-kuitansi"))
-    take_in(get_parts(office), paper, paper.file.read_bytes())
+    office = get_parts(Office.open(folder))
+    paper, block = (templates_of(office)[name] for name in ("kuitansi", "blok-kuitansi"))
+    take_in(office, paper, paper.file.read_bytes())
     assert [one.relative_to(folder).as_posix() for one in folder.rglob("*.docx")] == ["naskah/kuitansi.docx"]
-    take_in(get_parts(office), block, block.file.read_bytes())
+    take_in(office, block, block.file.read_bytes())
     assert (folder / "blok" / block.file.name).exists()
     assert main(["check", str(folder / "blok" / block.file.name), "--kantor", str(folder)]) == 0
 

@@ -17,8 +17,9 @@ COVERING = sorted(SAMPLES.keys() & {*FILLED, *CHOSEN.read_text(encoding="utf-8")
 
 def list_paper_traits(prepared):
     """Yield each paper, whether it is a repeat, and each outcome that it records."""
-    for paper in get_view(prepared).productions:
-        declared = get_view(prepared).office.templates.fields.papers[paper.id]
+    view = get_view(prepared)
+    for paper in view.productions:
+        declared = view.office.templates.fields.papers[paper.id]
         yield "paper", paper.id, paper.number > 1
         for decision in (*declared.decisions, *declared.possible):
             yield "outcome", paper.id, decision, paper.conclusions.decisions.get(decision)

@@ -9,16 +9,13 @@ from typing import Any
 import docx
 import pytest
 
-from pbj_rules import Engine
+from pbj_rules import Engine, Office
 from pbj_rules.cli.main import main
-from pbj_rules.documents import render_papers
-from pbj_rules.documents.fields.template_folder import SHIPPED
-from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.engine.analysis.comparing import compare
 from pbj_rules.engine.analysis.conflicts import conflicts
 from pbj_rules.engine.regulation.quotes import normal_text
 from pbj_rules.inputs import read_file
-from pbj_rules.runtime.resources import default_profile, rules_directory, samples_directory
+from pbj_rules.runtime.resources import rules_directory, samples_directory
 from tests.documents.reading_word import whole_text
 
 PERBUP, NATIONAL, AMENDED = "perbup-balangan-21-2020", "perpres-16-2018", "perpres-12-2021"
@@ -198,7 +195,7 @@ def test_run_and_explain_name_the_article_and_sop_shows_the_layered_table(
     assert "19" not in {line.split(" ")[0] for line in table.splitlines()}
 
 
-def test_where_the_pa_alone_appoints_the_papers_name_the_pa_although_a_kpa_is_known(engine: Engine) -> None:
+def test_where_the_pa_alone_appoints_the_papers_name_the_pa_although_a_kpa_is_known() -> None:
     given = {
         "kasus": "x",
         "sop": "tender-seleksi",
@@ -210,8 +207,7 @@ def test_where_the_pa_alone_appoints_the_papers_name_the_pa_although_a_kpa_is_kn
     texts = {}
     for regulation in (PERBUP, NATIONAL):
         chosen = {**given, "regulasi": regulation}
-        case = engine.read(chosen)
-        papers = render_papers(case, engine.evaluate(case), Profile.from_file(default_profile(), SHIPPED))
+        papers = Office.open().render(chosen)
         texts[regulation] = {paper.id: whole_text(paper.content) for paper in papers}
     appointed = "bertanda tangan di bawah ini {} pada Dinas Kesehatan"
     assert appointed.format("Kuasa Pengguna Anggaran") in texts[PERBUP]["ba-penetapan-pemenang"]

@@ -8,7 +8,6 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.runtime.resources import samples_directory
-from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -71,8 +70,8 @@ def test_complete_samples_are_final_without_findings_or_tender_wording(name):
     assert not prepared.findings
     for paper in prepared.render(final=True):
         assert not re.findall("(?i)pokja|kelompok kerja|kuorum|sanggah|tender|sppbj", read_text(paper)), paper.name
-    for paper in get_view(prepared).drafts:
-        assert {place for one in prepared.find_skipped(paper) for place in one.kurang} <= {"daftar_hitam"}
+    for draft in prepared.render():
+        assert {place for check in draft.tak_terperiksa for place in check.kurang} <= {"daftar_hitam"}
 
 
 def test_a_volume_without_a_number_asks_for_its_amount():

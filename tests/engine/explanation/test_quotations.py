@@ -72,9 +72,9 @@ def test_the_review_sheet(regulation):
 def test_the_demo(regulation, capsys):
     demo = {"__file__": str(samples_directory() / "demo.py")}
     exec((samples_directory() / "demo.py").read_text("utf-8"), demo)
-    prepared = SimpleNamespace(regulation=regulation, result=SimpleNamespace(jejak=()))
+    prepared = SimpleNamespace(result=SimpleNamespace(jejak=()))
     for decision in list_decisions(regulation):
-        demo["show_decision"](prepared, decision)
+        demo["show_decision"](prepared, regulation, decision)
         printed = " ".join(capsys.readouterr().out.split())
         words, source = re.search(r"Dasar: “(.*)” \((.*)\)", printed).groups()
         assert_attributed(regulation, decision.baris, words, source)

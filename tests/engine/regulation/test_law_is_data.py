@@ -19,7 +19,6 @@ EXCEPTIONS = {
     ("bundling.py", "hps"): "the amount `paket.hps`, not the paper",
     ("lines.py", "hps"): "the amount `paket.hps`, not the paper",
     ("combining.py", "hps"): "the amount `paket.hps`, not the paper",
-    ("scenarios.py", "hps"): "the amount `paket.hps`, not the paper",
     ("trials.py", "hps"): "the amount `paket.hps`, not the paper",
     ("methods.py", "hps"): "the amount `paket.hps`, not the paper",
     ("rivals.py", "hps"): "the amount `paket.hps`, not the paper",

@@ -53,9 +53,10 @@ def undated(tmp_path_factory):
 
 @pytest.mark.parametrize("law", subset(LAWS, slice(1)))
 def test_the_case_date_chooses_the_rules(dated, engine, law):
-    pinned = PinnedOffice.of(get_parts(dated), dated.snapshot)
+    parts = get_parts(dated)
+    pinned = PinnedOffice.of(parts, parts.snapshot)
     versions, walks = set(), WalkCache(dated.engine)
-    plain = Engine.of(dated.library, "plain")
+    plain = Engine.of(parts.library, "plain")
     for day, least in {"2027-01-01": 2, "2028-07-01": 5, "2028-06-30": 2}.items():
         for bids, value in {least - 1: "kurang", least: "terpenuhi"}.items():
             case = dated.engine.read(tender(day, bids, law))
@@ -201,7 +202,7 @@ def test_errors_show_the_right_lines(tmp_path, name, text, line, said):
 
 
 def test_conflicts_with_national_law(dated):
-    found = find_office_conflicts(dated.library)
+    found = find_office_conflicts(get_parts(dated).library)
     numbers = {(one.setelan.id, one.kantor, one.nasional) for one in found if one.setelan.jenis == "parameter"}
     assert numbers == {
         ("kuorum_penawaran", "2 penawaran", "1 penawaran"),
@@ -216,7 +217,7 @@ def test_conflicts_with_national_law(dated):
 
 
 def test_amendments_name_each_change_once(dated):
-    found = list_amendments(dated.library.national, dated.library)
+    found = list_amendments(get_parts(dated).library.national, get_parts(dated).library)
     assert sorted((one.hal[-4:], one.id) for one in found) == [
         ("2027", "batas_langsung_barang"),
         ("2027", "batas_langsung_konstruksi"),

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from pbj_rules import Office
+from pbj_rules.office.parts import OfficeParts
 
 INPUTS = Path(__file__).parent / "inputs"
 OFFICE = Office.open()
@@ -10,6 +11,11 @@ FIRM = {"nama": "PT Contoh Dua", "npwp": "02.222.333.4-735.000"}
 OTHER = {"nama": "CV Rekaan Lain", "npwp": "71.234.567.8-735.000"}
 MASK = "**.***.333.*-*35.***"
 ENTRY = {**FIRM, "mulai": "2026-02-10", "selesai": "2027-02-09"}
+
+
+def open_with_list(blacklist):
+    """Return the example office with a `Blacklist`, which may have the date of an import."""
+    return Office(OfficeParts(blacklist=blacklist))
 
 
 def registration(firm=FIRM, **parts):

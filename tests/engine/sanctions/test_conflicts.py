@@ -6,12 +6,12 @@ from datetime import date
 
 import pytest
 
-from pbj_rules import Engine, InputError, Office
+from pbj_rules import Engine, InputError
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.identity import compare_identities, identify
 from pbj_rules.engine.sanctions.index import Index
 from pbj_rules.runtime.resources import rules_directory, samples_directory
-from tests.engine.sanctions.firms import OFFICE, registration, tender, verdict
+from tests.engine.sanctions.firms import OFFICE, open_with_list, registration, tender, verdict
 from tests.engine.sanctions.made_up import hide, make_firm, slip_name, slip_number
 
 NAME = "CV Meranti Jaya Lestari"
@@ -72,7 +72,7 @@ def test_a_legal_form_is_no_shared_word():
 @pytest.mark.parametrize("is_imported", [False, True], ids=["own list", "the office's list"])
 def test_the_number_decides_against_the_name_and_the_paper_names_the_entry(firm, outcome, is_imported):
     entry = OFFICE.engine.read(registration(daftar_hitam=[ENTRY])).daftar_hitam
-    office = Office(blacklist=Blacklist.of(entry, date(2026, 6, 1))) if is_imported else OFFICE
+    office = open_with_list(Blacklist.of(entry, date(2026, 6, 1))) if is_imported else OFFICE
     prepared = office.prepare(registration(firm) if is_imported else registration(firm, daftar_hitam=[ENTRY]))
     (draft,) = prepared.render(["hasil-daftar-hitam"])
     (warning,) = [warning.pesan for warning in draft.peringatan if warning.kode == "daftar-hitam-berbeda"]
@@ -107,7 +107,7 @@ def test_one_slip_never_clears_a_listed_firm(form, slip):
         entries = OFFICE.engine.read(registration(daftar_hitam=[entry])).daftar_hitam
         assert Index(entries).find(firm), (entry, firm)
         if round_ % 40 == 0:
-            office = Office(blacklist=Blacklist.of(entries, date(2026, 6, 1)))
+            office = open_with_list(Blacklist.of(entries, date(2026, 6, 1)))
             assert verdict(office.engine.evaluate(registration(firm)).to_dict()) != "tidak-masuk", (entry, firm)
             if len(firm["npwp"]) == len(listed["npwp"]):  # a bidder's number of another length is refused
                 findings = OFFICE.check(tender(firm, daftar_hitam=[entry]))

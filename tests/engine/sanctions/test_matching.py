@@ -11,7 +11,7 @@ from pbj_rules import Engine, InputError
 from pbj_rules.engine.sanctions.blacklist import Blacklist
 from pbj_rules.engine.sanctions.identity import compare_identities, identify
 from pbj_rules.engine.sanctions.index import Index
-from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, registration, verdict
+from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, MASK, OFFICE, OTHER, open_with_list, registration, verdict
 
 SPELLINGS = (
     "PT. CONTOH DUA", "P.T. Contoh-Dua", "Contoh Dua, PT", "PT.CONTOH  DUA (Persero) Tbk.", "CV Contoh Dua",
@@ -85,7 +85,7 @@ def test_list_is_stale_against_the_day_of_the_case(engine, day, stale):
 
 def test_empty_list_is_said_to_be_empty():
     own = OFFICE.evaluate(registration(daftar_hitam=[]))
-    shared = evolve(OFFICE, blacklist=Blacklist.of([])).evaluate(registration())
+    shared = open_with_list(Blacklist.of([])).evaluate(registration())
     assert (verdict(own.to_dict()), verdict(shared.to_dict())) == ("tidak-masuk", "tanya")
     assert own.peringatan == shared.peringatan == ("daftar hitam kosong: tidak ada entri yang dibandingkan",)
 

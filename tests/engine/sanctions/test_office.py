@@ -179,7 +179,10 @@ def test_the_page_asks_before_a_list_loses_a_running_sanction(client):
     assert "data per 1 Juni 2026" in asked.text
     assert 'type="hidden" name="hilang" value="0"' in client.get("/daftar-hitam").text
     assert "data per 18 Juni 2026" in upload(client, "18/6/2026", OTHER).text
-    warned = upload(client, "19/6/2026", FIRM, lost="")
+    refused = upload(client, "19/6/2026", FIRM, lost="")
+    assert "data per 18 Juni 2026" in refused.text
+    assert "1 sanksi yang masih berjalan" in refused.text
+    warned = upload(client, "19/6/2026", FIRM)
     assert "data per 19 Juni 2026" in warned.text
     assert "1 sanksi yang masih berjalan" in warned.text
 

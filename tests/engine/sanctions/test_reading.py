@@ -5,17 +5,16 @@ import shutil
 from datetime import date
 
 import pytest
-from attrs import evolve
 
 from pbj_rules import InputError
 from pbj_rules.bulk.listed import read_blacklist
 from pbj_rules.cli.main import main
 from pbj_rules.importing.tables.sources import open_source
-from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, OFFICE, OTHER, registration, verdict
+from tests.engine.sanctions.firms import ENTRY, FIRM, INPUTS, OTHER, open_with_list, registration, verdict
 
 
 def judge(source, firm=FIRM):
-    engine = evolve(OFFICE, blacklist=read_blacklist(source)[0]).engine
+    engine = open_with_list(read_blacklist(source)[0]).engine
     case = engine.read(registration(firm))
     assert engine.read(case.to_dict()) == case
     return verdict(engine.evaluate(case).to_dict())

@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import with_values
 from tests.office.issuing.cases import CATALOGUE, OFFICE, ORDER, load, purchase
+from tests.support.internals import get_view
 
 HANDOVER = "bast-pembelian"
 
@@ -13,7 +14,7 @@ HANDOVER = "bast-pembelian"
 )
 def test_dates_out_of_order_are_the_later_papers_error_until_it_is_issued(paper, issued, level):
     prepared = OFFICE.prepare(with_values(purchase(), {f"isian.{HANDOVER}.tanggal": "2026-10-05"}))
-    view = prepared.with_values(prepared.typed, "terbit", issued=issued)
+    view = get_view(prepared).with_values(prepared.typed, "terbit", issued=issued)
     (finding,) = (one for one in view.findings if one.tingkat == "salah")
     draft = view.papers.bind(paper)
     assert view.weigh_finding(finding, draft.production, draft.is_printed).tingkat == level

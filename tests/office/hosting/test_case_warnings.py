@@ -120,7 +120,8 @@ def test_an_old_list_does_not_concern_an_auditor():
 
 @pytest.mark.parametrize("code", GAPS)
 def test_a_stored_package_warns_its_signer_too(tmp_path, code):
-    desk = Desk.open(create_office(tmp_path).folder)
+    create_office(tmp_path)
+    desk = Desk.open(tmp_path)
     applicant = desk.begin(clear_applicant(code), WHO).id
     assert GAPS[code][1] in get_warning(desk.issue(applicant, WHO, CLEARANCE), code).pesan
     tender = desk.begin({**add_gap(TENDER, code), "kasus": "tender"}, WHO).id

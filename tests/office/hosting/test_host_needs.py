@@ -83,10 +83,10 @@ def test_a_result_prints_in_a_few_lines():
     assert "menunggu=['perubahan_dokumen']" in repr(EXAMPLE.evaluate({**TENDER, "fakta": {}}))
 
 
-def test_an_office_is_also_made_by_its_class(tmp_path, monkeypatch):
+def test_an_office_is_opened_by_a_relative_name(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     write_office(tmp_path / "kantor")
     assert Office.open("kantor") == Office.open("kantor")
     assert Office.open("kantor").prepare(TENDER).result.keputusan
     with pytest.raises(OfficeError):
-        Office("tidak-ada").prepare(TENDER)
+        Office.open("tidak-ada").prepare(TENDER)

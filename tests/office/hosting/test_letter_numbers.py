@@ -18,7 +18,7 @@ from lxml import etree
 
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
-from pbj_rules.documents import template_environment
+from pbj_rules.documents.templates.jinja.letters import build_letter_environment
 from tests.documents.reading_word import parts_of, whole_text
 from tests.office.hosting.cases import EXAMPLE, TENDER
 
@@ -43,13 +43,13 @@ ROUTES = {
 
 
 def compute(source, **values):
-    return template_environment(sandboxed=True).from_string(source).render(values)
+    return build_letter_environment(None).from_string(source).render(values)
 
 
 @pytest.mark.parametrize("route", ROUTES)
 def test_conditions_and_sums_are_exact(route):
     random = Random(route)
-    jinja = template_environment(sandboxed=True)
+    jinja = build_letter_environment(None)
     for _ in range(25):
         written = [f"{random.randrange(10 ** random.randint(1, 9))}.{random.randrange(100):02}" for _ in range(3)]
         limit = random.choice([written[0], written[1]])
@@ -76,7 +76,7 @@ def test_a_float_prints_as_a_decimal_does():
 
 def test_the_functions_and_filters_of_a_host_get_its_floats():
     assert compute("{{ half(x) }} {{ mean(xs) }}", x=0.5, xs=[0.5], half=lambda x: x * 0.5, mean=lambda xs: xs[0] / 1.0)
-    jinja = template_environment(sandboxed=True)
+    jinja = build_letter_environment(None)
     jinja.filters["half"] = lambda value: value * 0.5
     assert jinja.from_string("{{ x | half == 0.1 }}").render(x=0.2) == "True"
 

@@ -13,6 +13,7 @@ from pbj_rules.review.filing.effects import describe_effect
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.journeys.own_material.offices import write_folder
+from tests.support.internals import get_view
 
 SUBDISTRICT = Path(__file__).parents[3] / "docs/contoh/kecamatan-misal"
 RULES = """
@@ -144,4 +145,5 @@ def test_diff_names_a_letter_that_a_case_loses(same_path):
     old = open_office(same_path / "lama", first=ALWAYS).prepare(case)
     new = open_office(same_path / "baru", first="{id: nota, jika: total > 5000}").prepare(case)
     comparison = compared(old.result, new.result)
-    assert describe_effect(comparison, old.regulation, new.regulation) == "Nota: tidak dibuat lagi"
+    effect = describe_effect(comparison, get_view(old).regulation, get_view(new).regulation)
+    assert effect == "Nota: tidak dibuat lagi"

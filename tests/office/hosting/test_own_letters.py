@@ -10,13 +10,12 @@ from docx.opc.packuri import PackURI
 from docx.opc.part import Part
 from docx.oxml.ns import nsdecls
 from docx.shared import Mm
-from docxtpl import DocxTemplate, InlineImage, RichText
+from docxtpl import InlineImage, RichText
 from jinja2 import UndefinedError
 from jinja2.exceptions import SecurityError
 from lxml import etree
 
 from pbj_rules import InputError, with_values
-from pbj_rules.documents import template_environment
 from pbj_rules.runtime.resources import default_profile
 from tests.documents.reading_word import W, body_of, parts_of, text_of, whole_text
 from tests.office.hosting.cases import AWARD, EXAMPLE, FAILED, SHORT, TENDER, prepare_hosted, save, write_letter
@@ -66,7 +65,7 @@ def test_the_text_of_a_case_never_runs_as_jinja(name):
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_nor_in_the_footnote_of_a_plain_docx_template(name):
+def test_nor_in_a_footnote_with_the_context_of_one_paper(name):
     case = {
         "kasus": "contoh",
         "sop": "prakualifikasi",
@@ -74,8 +73,9 @@ def test_nor_in_the_footnote_of_a_plain_docx_template(name):
         "fakta": {"jumlah_peserta": 5, "jumlah_lulus": 2},
         "paket": {"nama": name},
     }
-    template = DocxTemplate(BytesIO(write_two_sections()))
-    template.render(EXAMPLE.prepare(case).context("laporan-prakualifikasi-gagal"), template_environment())
+    prepared = EXAMPLE.prepare(case)
+    template = prepared.template(write_two_sections())
+    template.render(prepared.context("laporan-prakualifikasi-gagal"))
     assert read_part(save(template), "footnotes") == name
 
 

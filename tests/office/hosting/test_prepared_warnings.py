@@ -1,4 +1,4 @@
-"""A prepared case's decision has the warnings that `decide` gives it, and its JSON has none of them."""
+"""A prepared case's decision has the warnings that `decide` gives it, in its JSON too."""
 
 import pickle
 
@@ -30,11 +30,12 @@ def test_it_has_the_warnings_of_decide(name):
 
 
 @pytest.mark.parametrize("name", CASES)
-def test_its_json_stays_without_them(name):
+def test_its_json_has_them(name):
     case, decision, _ = CASES[name]
     result = EXAMPLE.prepare(case).result
 
     assert all(isinstance(taken.peringatan, tuple) for taken in result.keputusan)
-    assert "peringatan" not in result.get_decision(decision).to_dict()
+    warnings = EXAMPLE.decide(decision, case).peringatan
+    assert result.get_decision(decision).to_dict()["peringatan"] == list(warnings)
     assert result.to_json() == EXAMPLE.evaluate(case).to_json()
     assert pickle.loads(pickle.dumps(result)).to_json() == result.to_json()

@@ -6,10 +6,10 @@ from types import SimpleNamespace
 import docx
 import pytest
 from docxtpl import RichText
+from jinja2 import Environment
 from markupsafe import Markup
 
 from pbj_rules import InputError, Office, with_values
-from pbj_rules.documents import template_environment
 from tests.documents.reading_word import W, body_of, whole_text
 from tests.office.hosting.cases import (
     AUDIT,
@@ -118,7 +118,7 @@ def test_a_control_character_costs_no_later_text():
     assert whole_text(letter) == "a\ufffdb\nA & B"
 
 
-@pytest.mark.parametrize("environment", [None, template_environment()], ids=["ours", "the host's"])
+@pytest.mark.parametrize("environment", [None, Environment(autoescape=True)], ids=["ours", "the host's"])
 def test_the_tag_of_rich_text_takes_rich_and_plain_values(environment):
     letter = docx.Document()
     letter.add_paragraph().add_run("{{r polos }} {{r tebal }}").italic = True
@@ -130,7 +130,6 @@ def test_the_tag_of_rich_text_takes_rich_and_plain_values(environment):
     assert runs["C & D"].find(f"{W}rPr/{W}b") is not None
 
 
-@pytest.mark.parametrize("environment", [None, template_environment()], ids=["ours", "the host's"])
 @pytest.mark.parametrize(
     ("reason", "sentence"),
     [
@@ -141,9 +140,9 @@ def test_the_tag_of_rich_text_takes_rich_and_plain_values(environment):
         (7, "Ditunda karena 7."),
     ],
 )
-def test_a_value_fits_its_sentence_as_in_a_paper(environment, reason, sentence):
+def test_a_value_fits_its_sentence_as_in_a_paper(reason, sentence):
     letter = write_letter("{% if sebab %}Ditunda karena {{ sebab }}.{% endif %}")
-    assert whole_text(render_letter(letter, {"sebab": reason}, environment=environment)) == sentence
+    assert whole_text(render_letter(letter, {"sebab": reason})) == sentence
     assert prepare_hosted(AUDIT).template(letter).get_undeclared_template_variables() == {"sebab"}
 
 

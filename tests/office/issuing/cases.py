@@ -10,6 +10,7 @@ from pbj_rules.office.issuing.finders.listing import list_doubts
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.model import get_parts
 from pbj_rules.runtime.resources import samples_directory
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -47,7 +48,7 @@ def purchase(price=4_000_000, name="belanja"):
 
 def find_doubts(kind, case, *papers, issued=(), today=TODAY, office=OFFICE, **subject):
     """Return the doubts of one kind about a case's drafts. ``subject``: further attributes of `Subject`."""
-    binding = Binding(office.prepare(case), issued)
+    binding = Binding(get_view(office.prepare(case)), issued)
     candidates = []
     for name in papers:
         (draft,) = binding.corrected.render_drafts([name])
@@ -70,7 +71,8 @@ def pass_gate(kept, case, *papers, caller=Caller.PROGRAM, **consent):
     """Save a case and return its final papers. Raises InputError."""
     stored = save(kept, case)
     request = Request(papers, Consent(caller, **consent), TODAY)
-    return list(issue(OFFICE.prepare(stored.file), kept.numbers, request).values())
+    view = get_view(OFFICE.prepare(stored.file))
+    return list(issue(view, kept.numbers, request).values())
 
 
 def issue_first(kept, case, *papers):

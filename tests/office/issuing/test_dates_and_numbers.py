@@ -22,6 +22,7 @@ from tests.office.issuing.cases import (
     pass_gate,
     purchase,
 )
+from tests.support.internals import get_view
 
 EARLY = "bertanggal 31 Desember 2025, sebelum Tahun Anggaran 2026"
 LATE = "di luar Tahun Anggaran 2026"
@@ -30,7 +31,7 @@ LATE = "di luar Tahun Anggaran 2026"
 @pytest.fixture(scope="module")
 def ask():
     """A function that gives the doubts about papers of the fiscal year 2026, given their dates by id."""
-    binding = Binding(OFFICE.prepare(load(PURCHASE)), ())
+    binding = Binding(get_view(OFFICE.prepare(load(PURCHASE))), ())
 
     def ask_about(days, today=TODAY):
         papers = [Candidate((paper, 1), paper, day, (), "", (), ()) for paper, day in days.items()]

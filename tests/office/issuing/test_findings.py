@@ -2,7 +2,7 @@
 
 import pytest
 
-from pbj_rules import with_values
+from pbj_rules import Office, with_values
 from pbj_rules.office.issuing.doubts import (
     BLOCKED_STEP,
     FINDING,
@@ -151,7 +151,7 @@ def test_ordering_from_a_listed_firm_needs_the_decree_that_lifted_the_sanction(l
 
 def test_older_rules_doubt_a_check_that_is_dated_within_a_sanction():
     """They decide on the day of the case, before the sanction began."""
-    older = get_parts(OFFICE).pins.resolve("")  # the rules of the release that stored no pins
+    older = Office(get_parts(OFFICE).pins.resolve(""))  # the rules of the release that stored no pins
     entry = {
         "nama": "CV Contoh Sembilan",
         "npwp": "00.999.111.2-735.000",

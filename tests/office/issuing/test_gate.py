@@ -5,12 +5,16 @@ from datetime import date
 import pytest
 
 from pbj_rules import InputError
+from pbj_rules.office.issuing.consent import Caller, Consent
+from pbj_rules.office.issuing.gate import Request, issue
 from tests.office.issuing.cases import OFFICE, ORDER, purchase, save
+from tests.support.internals import get_view, issue_in_transaction
 
 
 def test_a_warning_goes_only_on_the_paper_that_it_concerns(kept):
-    prepared = OFFICE.prepare(purchase())
-    order, handover = prepared.issue([ORDER, "bast-pembelian"], kept.numbers, today=date(2026, 10, 6))
+    view = get_view(OFFICE.prepare(purchase()))
+    request = Request([ORDER, "bast-pembelian"], Consent(Caller.LIBRARY), date(2026, 10, 6))
+    order, handover = issue(view, kept.numbers, request).values()
     assert order.catatan == ""
     assert "`bast-pembelian` bertanggal 12 Oktober 2026, sesudah hari ini" in handover.catatan
 
@@ -19,5 +23,5 @@ def test_a_warning_goes_only_on_the_paper_that_it_concerns(kept):
 def test_a_closed_package_issues_nothing(kept, state):
     stored = kept.cases.set_closed(save(kept, purchase()), state)
     with pytest.raises(InputError, match=f"paket ini sudah {state}"):
-        OFFICE.prepare(stored.file).issue([ORDER], kept.numbers)
+        issue_in_transaction(OFFICE.prepare(stored.file), kept.numbers, [ORDER])
     assert not kept.numbers.issued_in(stored.id)

@@ -113,7 +113,7 @@ HOMES = {
         {"sk-pokja"},
         {"ba-pembukaan-penawaran", *AWARD_PAPERS},
     ),
-    "terlambat-tanpa-denda": (
+    "pembayaran-tanpa-denda": (
         lambda: load("spk-lengkap-barang", {"isian.kontrak.masa_hari": 10}),
         {"ba-pembayaran"},
         PLANNING,
@@ -130,12 +130,11 @@ def test_a_finding_is_at_home_on_drafts_forms_and_review_drafts(check):
     assert told <= carriers
     assert not spared & carriers
 
-    made = {paper.id for paper in get_view(prepared).productions}
+    view = get_view(prepared)
+    made = {paper.id for paper in view.productions}
     for paper in (min(told), min(spared & made)):
         assert any(finding.id == check for finding in prepared.form(paper).findings) == (paper in told)
-        (review, *_) = review_drafts(
-            evolve(get_view(prepared).papers, result=prepared.result), get_view(prepared).regulation, [paper]
-        )
+        (review, *_) = review_drafts(evolve(view.papers, result=prepared.result), view.regulation, [paper])
         assert any(message in read_comments(review) for message in messages) == (paper in told)
 
 
@@ -251,7 +250,7 @@ def test_typing_the_proposals_changes_nothing(name):
     case = load(name)
     before = EXAMPLE.prepare(case)
     proposals = {}
-    for paper in before.productions:
+    for paper in get_view(before).productions:
         proposals |= {} if paper.is_on_request else before.form(paper.key.name).proposals
     after = EXAMPLE.prepare(with_values(case, proposals))
     assert read_words(after) == read_words(before)
@@ -277,11 +276,11 @@ def test_an_unfined_payment_is_refused_although_the_day_of_its_contract_is_only_
     assert levels["pembayaran-tanpa-denda"] == "salah"
 
 
-def test_an_assumption_is_listed_apart_and_can_still_be_looked_up():
+def test_an_assumption_is_listed_apart_from_the_proposals():
     form = EXAMPLE.prepare(load("pemenang-oleh-pokja")).form("bahp")
     place = next(place for place in form.assumptions if place.endswith(".harga_negosiasi"))
-    assert place not in list(form.proposals)
-    assert form.assumptions[place] == form.unstated[place] == form.proposals[place] == "tidak ada negosiasi"
+    assert place not in form.proposals
+    assert form.assumptions[place] == form.unstated[place] == "tidak ada negosiasi"
 
 
 def test_a_value_is_typed_in_one_place_although_the_file_shares_its_table():

@@ -66,7 +66,8 @@ def test_an_unknown_base_is_refused(tmp_path):
 
 
 def test_a_stored_package_keeps_the_districts_rules(tmp_path):
-    folder = create_office(tmp_path / "kantor", regulasi=HEAD, parameter=DAYS).folder
+    folder = tmp_path / "kantor"
+    create_office(folder, regulasi=HEAD, parameter=DAYS)
     package = Desk.open(folder).begin(load_sample(AUDIT) | {"regulasi": ID}, "Staf")
     shutil.rmtree(folder / "aturan")
     result = Desk.open(folder).package(package.id).result

@@ -15,6 +15,7 @@ from tests.documents.checks.packages import OFFICE, package
 from tests.documents.reading_word import whole_text
 from tests.documents.timeline.cases import load
 from tests.engine.regulation.amendments.limit_probes import APPEAL, LAW, LEAST, MOST, PROBES, QUICK, REFUSED, Period
+from tests.support.internals import get_view
 from tests.support.trials import subset
 from tests.support.yaml_files import dump_yaml
 
@@ -82,7 +83,9 @@ def set_limit(case, name, number):
 
 
 def find(check, case, office=OFFICE):
-    return [finding for finding in office.check(case) if finding.id == check]
+    """Return what one check finds, also where another finding tells of the same problem."""
+    view = get_view(office.prepare(case))
+    return [finding for finding in view.findings if finding.id == check]
 
 
 def count_mentions(number, text):

@@ -31,7 +31,7 @@ def test_a_shipped_name_does_not_hide_an_own_field(office):
 
 
 def test_usual_durations_count_without_a_file_of_units(office):
-    assert list_warnings(office.engine.regulation, office.rules) == []
+    assert list_warnings(office.engine.regulation, get_parts(office).rules) == []
     case = office.engine.read(CASE).to_dict() | {"isian": {}}
     schedule = office.schedule(case)
     assert (schedule.selesai - schedule.mulai).days >= 2
