@@ -18,6 +18,7 @@ def correct_award(desk, changes):
     return {one.naskah: desk.issue(1, WHO, one.naskah).catatan or "" for one in desk.package(1).pending}
 
 
-def import_list(client, name, npwp):
+def import_list(client, name, npwp, lost=0):
+    """``lost``: how many running sanctions the page is told that the new list may lack."""
     table = f"nama,npwp,mulai,selesai,nomor_sk\n{name},{npwp},2025-11-01,2027-11-01,800/12/2025\n"
-    client.post("/daftar-hitam", files={"berkas": ("hitam.csv", table)}).raise_for_status()
+    client.post("/daftar-hitam", files={"berkas": ("hitam.csv", table)}, data={"hilang": lost}).raise_for_status()

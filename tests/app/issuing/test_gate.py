@@ -12,6 +12,9 @@ from lxml import html
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office, ReasonRequiredError
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.issuing.paper_day import preview_paper
+from pbj_rules.app.issuing.preview import join_marks
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.issuing import doubts, plan_lines
@@ -87,9 +90,19 @@ class Work:
     def has_issued(self, number):
         return self.paper in [one.letter.paper for one in self.desk.package(number).left]
 
-    def by_paper_page(self, number, consents):
+    def open_paper_form(self, number):
         path = f"/paket/{number}/naskah/{self.paper}"
         (form,) = html.fromstring(self.client.get(path).text).xpath("//form[contains(@action, '/terbit')]")
+        return form
+
+    def post_unoffered_form(self, number):
+        """Send the form that the paper's page withholds, with the digest that it would have."""
+        preview = preview_paper(self.desk, Sheet(self.desk.package(number), self.paper))
+        sent = {"usulan": join_marks(preview.marks)}
+        return self.client.post(f"/paket/{number}/naskah/{self.paper}/terbit", data=sent).text
+
+    def by_paper_page(self, number, consents):
+        form = self.open_paper_form(number)
         sent = dict(form.form_values())
         if consents:
             sent |= {box.name: box.get("value") for box in form.xpath(".//input[@type='checkbox']")}
@@ -101,8 +114,9 @@ class Work:
 
     def by_stage_page(self, number, consents):
         screen = Stage(self.client, self.client.get(f"/paket/{number}/tahap?hanya={self.paper}"))
-        typed = {"alasan_terbit": REASON} if consents and screen.has("alasan_terbit") else {}
-        return screen.send(typed=typed if consents else {"pasti": ""}).text
+        checked = screen.check()
+        typed = {"alasan_terbit": REASON} if consents and checked.has("alasan_terbit") else {}
+        return checked.send(typed=typed if consents else {"pasti": ""}).text
 
     def by_api(self, number, consents):
         query = {"alasan_terbit": REASON} if consents else {}
@@ -237,7 +251,7 @@ def test_only_a_person_must_state_each_bidders_result(route, same_path):
     work.paper = "ba-evaluasi"
     case = work.desk.begin(load_award(), WHO).stored.file
     issue = {
-        "page": lambda: work.client.post("/paket/1/naskah/ba-evaluasi/terbit").text,
+        "page": lambda: work.post_unoffered_form(1),
         "api": lambda: work.client.post("/api/kasus/1/naskah/ba-evaluasi/terbit").json()["peringatan"][0],
         "desk": lambda: work.desk.issue(1, WHO, "ba-evaluasi").catatan,
         "library": lambda: work.office.render(case, only=["ba-evaluasi"], final=True)[0].catatan,
@@ -250,7 +264,7 @@ def test_only_a_person_must_state_each_bidders_result(route, same_path):
 def test_only_a_person_must_choose_the_kind_of_spending(route, work, capsys):
     number, work.paper = buy(work.desk, changes={KIND: None}, issue=False), "kuitansi"
     if route == "paper_page":  # it offers no form to issue with
-        said = work.client.post(f"/paket/{number}/naskah/{work.paper}/terbit").text
+        said = work.post_unoffered_form(number)
     elif route == "stage_page":
         said = (
             Stage(work.client, work.client.get(f"/paket/{number}/tahap?hanya={work.paper}")).send(typed={KIND: ""}).text
@@ -318,7 +332,8 @@ def test_a_doubt_that_only_numbering_shows_can_still_be_confirmed(work, monkeypa
     number = draft_order(work.desk, has_bought=False)
     raise_everywhere("number", work, monkeypatch)
     monkeypatch.setattr("pbj_rules.app.packages.repeats.NumberForecast.question_number", lambda *_: "")
-    refused = work.client.post(f"/paket/{number}/naskah/{PAPERS[0]}/terbit")
+    form = work.open_paper_form(number)
+    refused = work.client.post(form.action, data=dict(form.form_values()))
     assert html.fromstring(refused.text).xpath("//input[@name='pasti']/@value") == ["nomor"]
     screen = Stage(work.client, work.client.get(f"/paket/{number}/tahap?hanya={PAPERS[0]}")).send()
     assert "mungkin sudah pernah terbit" in screen.text

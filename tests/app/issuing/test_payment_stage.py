@@ -7,6 +7,7 @@ from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.documents.fields.payments import prepare
 from tests.office.outside_events import LATE, LETTER
+from tests.support.internals import get_view
 
 SHORT, UNFINED = "pembayaran-melebihi-yang-diterima", "pembayaran-tanpa-denda"
 DEFECTS = "isian.bast-pertama.cacat_kecil"
@@ -19,7 +20,7 @@ def receive(volume, changes, name="Kursi"):
 
 
 def list_said(prepared):
-    return [one.pesan for one in prepared.findings if one.id == SHORT]
+    return [one.pesan for one in get_view(prepared).findings if one.id == SHORT]
 
 
 @pytest.mark.parametrize("price", [1_110_000, 1_000_000])  # with and without VAT
@@ -34,7 +35,7 @@ def test_an_addendum_or_a_typed_amount_settles_it():
     less = {"isian.adendum-kontrak.volume[1].menjadi": 95, "isian.adendum-kontrak.volume[1].harga_satuan": 1_110_000}
     assert not list_said(receive("95", less))
     typed = receive("95", {**ADDENDUM, "isian.ba-pembayaran.bruto": 105_450_000})
-    assert [one.tingkat for one in typed.findings if one.id == SHORT] == ["periksa"]
+    assert [one.tingkat for one in get_view(typed).findings if one.id == SHORT] == ["periksa"]
     assert "salah" in [
         one.tingkat for one in receive("95", {**ADDENDUM, "isian.ba-pembayaran.bruto": 111_000_000}).findings
     ]
@@ -64,7 +65,7 @@ def test_late_work_offers_a_reason_and_the_penalty_paper(desk, program):
     added = screen.send("tambah_naskah", value=paper)
     assert not added.has(f"alasan:{UNFINED}")
     assert paper in added.page.xpath("//input[@name='naskah'][@checked]/@value")
-    assert "1.924.324" in " ".join(added.page.xpath("//main//@placeholder | //main//@value"))
+    assert "1.924.324" in program.get(f"/paket/1/naskah/{paper}").text
 
 
 def test_a_table_is_answered_with_none(desk, program):

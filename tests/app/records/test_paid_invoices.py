@@ -428,6 +428,14 @@ def fill_purchase(client, changes=()):
     return Screen(client).fill(values | dict(changes))
 
 
+def fill_receipt_form(client, package):
+    """Return the address and the values of the form that issues a receipt, with its doubts ticked."""
+    page = html.fromstring(client.get(f"/paket/{package}/naskah/kuitansi").text)
+    (form,) = page.xpath("//form[contains(@action, '/terbit')]")
+    ticks = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
+    return form.action, dict(form.form_values()) | ticks
+
+
 @pytest.mark.parametrize("route", ["purchase", "paper page", "program"])
 def test_the_history_does_not_keep_the_earlier_payment(desk, route):
     client = connect(desk)
@@ -440,7 +448,8 @@ def test_the_history_does_not_keep_the_earlier_payment(desk, route):
     else:
         package = buy(desk, "kedua", {CITED: "F-19"}, issue=False)
     if route == "paper page":
-        client.post(f"/paket/{package}/naskah/kuitansi/terbit?beralasan=1", data={"alasan_terbit": "Dibayar sebagian"})
+        address, sent = fill_receipt_form(client, package)
+        client.post(f"{address}?beralasan=1", data=sent | {"alasan_terbit": "Dibayar sebagian"})
     if route == "program":
         client.post(f"/api/kasus/{package}/naskah/kuitansi/terbit")
 
@@ -468,10 +477,7 @@ def test_two_clerks_at_once_do_not_both_pass_unasked(stored_desk, monkeypatch, r
             posts.append(("/belanja", screen.fields | {"aksi": "terbit"}))
         else:
             package = buy(stored_desk, unit, values | {CITED: "F-19", "pejabat.ppk": official}, issue=False)
-            page = html.fromstring(client.get(f"/paket/{package}/naskah/kuitansi").text)
-            (form,) = page.xpath("//form[contains(@action, '/terbit')]")
-            ticks = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
-            posts.append((form.action, dict(form.form_values()) | ticks))
+            posts.append(fill_receipt_form(client, package))
     both, find = Barrier(2), PaymentQueries.find_same_invoice
 
     def find_and_wait(queries, invoice):

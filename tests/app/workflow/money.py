@@ -243,7 +243,7 @@ class Story:
         """Return the messages of the standing findings, by their check."""
         self.save()
         found = {}
-        for one in self.desk.package(self.id).result.pemeriksaan:
+        for one in self.desk.package(self.id).findings:
             found[one.id] = f"{found.get(one.id, '')} {one.pesan}".strip()
         return found
 

@@ -28,6 +28,7 @@ class WatchedStory(Story):
         self.save()
         sheet = Sheet(self.desk.package(self.id), paper)
         page = SimpleNamespace(proposals=sheet.proposals, guesses=sheet.guesses, values=sheet.form.proposals)
+        page.unstated = sheet.form.unstated
         page.sources = sheet.form.draft.trace().origins
         issued = self.desk.issue(self.id, WHO, paper)
         page.confirmed = issued.usulan
@@ -89,7 +90,8 @@ def test_what_is_no_guess_is_a_default_or_was_seen_or_follows_from_those(pages):
         guessed = list_places(page.guesses)
         defaults = [place for place in page.values if is_listed(place, "bawaan") or sources[place].usual]
         seen_places.update(map(index_place, guessed + defaults))
-        seen_values += [(place.rpartition(".")[2], page.values[place]) for place in guessed + defaults]
+        proposed = {**page.unstated, **page.values}
+        seen_values += [(place.rpartition(".")[2], proposed[place]) for place in guessed + defaults]
         for place, value in page.values.items():
             is_seen = (place.rpartition(".")[2], value) in seen_values
             if not is_seen and not is_listed(place, "dihitung") and not rests_on(sources[place], seen_places):

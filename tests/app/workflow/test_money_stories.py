@@ -76,7 +76,10 @@ def test_a_shortage_is_said_once(desk):
     story.add("ba-pembayaran", "2026-09-04")
     package = desk.package(story.id)
     both = {"volume-kurang-tetapi-sesuai", "pembayaran-melebihi-yang-diterima"}
-    assert both <= {finding.id for finding in package.result.pemeriksaan}
+    assert both <= {finding.id for finding in package.findings}
+    assert [finding.id for finding in package.result.pemeriksaan if finding.id in both] == [
+        "volume-kurang-tetapi-sesuai"
+    ]
     (shown,) = [finding for finding in list_due_findings(package) if finding.id in both]
     assert "adendum kontrak" in shown.pesan
 

@@ -73,7 +73,9 @@ def test_a_repeated_tender_is_dated_today_and_waits_for_no_typed_day(desk, progr
     page = program.get(f"/paket/{number}").text
     assert "hari yang diketik" not in page
     stage = Screen(program, program.get(f"/paket/{number}/tahap"))
+    stage = stage.check(stage.fill({}))  # the typed prices raise a finding, which needs a reason
     check = stage.check(stage.fill({}))
+    assert check.has("periksa"), check.text
     assert "4 Januari 2027" in check.text, check.text
     assert "sesudah hari ini" not in check.text
 

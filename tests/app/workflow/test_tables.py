@@ -15,6 +15,7 @@ from pbj_rules.office.model import get_parts
 from pbj_rules.store import StoredCase
 from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, load_unnumbered, read_words
 from tests.app.workflow.cases import ORDER, STAGES, begin
+from tests.support.internals import get_view
 from tests.support.reviewer import Draft
 
 ITEMS = [{"uraian": name, "volume": f"{at} buah", "harga_satuan": 1000} for at, name in enumerate("ABC", 1)]
@@ -140,7 +141,8 @@ def test_one_member_of_the_profiles_team_changes_alone(desk):
 )
 def test_links_print_what_the_proposed_tables_printed(sample):
     office, file = Office.open(), load_unnumbered(sample)
-    package = Package(StoredCase(0, file, 1, get_parts(office).snapshot.digest), get_parts(office), left=())
+    parts = get_parts(office)
+    package = Package(StoredCase(0, file, 1, parts.snapshot.digest), parts, left=())
     tables = {
         source.place: rows
         for draft in package.drafts.values()
@@ -150,7 +152,7 @@ def test_links_print_what_the_proposed_tables_printed(sample):
     }
     linked = office.prepare(with_values(file, dict(sorted(tables.items()))))
     assert tables
-    assert {one.production.id: one.parts for one in linked.drafts} == {
+    assert {one.production.id: one.parts for one in get_view(linked).drafts} == {
         one.production.id: one.parts for one in package.drafts.values()
     }
     assert linked.findings == package.bound.findings

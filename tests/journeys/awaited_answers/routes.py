@@ -15,6 +15,7 @@ WHO = "Staf"
 AWARD, PAYMENT = "ba-penetapan-pemenang", "ba-pembayaran"
 BEFORE_AWARD = ["pengumuman-tender", "bapp", "ba-evaluasi", "ba-klarifikasi-negosiasi", "bahp"]
 CHOSEN = {"isian.belanja.jenis": "barang biasa"}
+CONSENT = ("pasti", "alasan_terbit")
 
 
 def load(name, values=None):
@@ -43,16 +44,27 @@ class Page:
 
     def read_doubts(self, paper):
         """A doubt that only quotes a finding points to it, so that finding is read too."""
-        page = self.client.get(f"/paket/1/tahap?hanya={paper}").text
+        page = self._check(paper, {}).text
         doubts = words_of(page, "ragu")
         return f"{doubts} {words_of(page, 'temuan')}" if "Periksa lagi yang diragukan" in doubts else doubts
 
     def issue(self, paper, **typed):
-        """Send a paper's form as a browser would, and return whether it was issued."""
+        """Send a paper's form and its check page as a browser would, and return whether it was issued."""
+        consent = {name: typed.pop(name) for name in CONSENT if name in typed}
+        checked = fromstring(self._check(paper, typed).text)
+        if not checked.xpath("//*[@id='periksa']"):
+            return False
+        return bool(fromstring(self._send(checked, "", consent).text).xpath("//*[@id='terbit']"))
+
+    def _check(self, paper, typed):
+        """Type in a paper's form, and press its main button."""
         shown = fromstring(self.client.get(f"/paket/1/tahap?hanya={paper}").text)
-        (form,) = shown.xpath("//form[.//button[@name='terbitkan']]")
+        return self._send(shown, "periksa", typed)
+
+    def _send(self, page, button_value, typed):
+        (form,) = page.xpath("//form[.//button[@name='terbitkan']]")
         assert set(typed) <= set(form.inputs.keys())
-        data = {"terbitkan": ""}
+        data = {"terbitkan": button_value}
         for name, value in form.form_values():
             data.setdefault(name, []).append((value or "").removeprefix("\n"))
-        return self.client.post(form.action, data=data | typed, follow_redirects=False).status_code == 303
+        return self.client.post(form.action, data=data | typed)

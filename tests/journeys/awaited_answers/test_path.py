@@ -6,6 +6,7 @@ from pbj_rules import InputError
 from pbj_rules.office.issuing import doubts
 from tests.documents.reading_word import whole_text
 from tests.journeys.awaited_answers.routes import AWARD, BEFORE_AWARD, WHO, list_levels, load
+from tests.support.internals import get_view
 from tests.support.trials import subset
 
 FAILURE = "ba-tender-gagal"
@@ -79,5 +80,5 @@ def test_a_person_who_issues_each_step_before_the_next_answer_is_asked_nothing(o
             break
         question = package.questions[0]
         package = desk.answer(1, WHO, question.fakta, whole.typed.fakta[question.fakta][question.kunjungan - 1])
-    desk.paper_sets.issue(1, WHO, [f"{one.id}.{one.number}" for one in whole.productions])
+    desk.paper_sets.issue(1, WHO, [f"{one.id}.{one.number}" for one in get_view(whole).productions])
     assert not desk.package(1).pending

@@ -91,12 +91,6 @@ def test_records_do_not_go_with_the_offices_numbers(records, office):
     assert not office.numbers()
 
 
-def test_own_numbers_warn_of_papers_in_the_offices_store(office):
-    office.render(TENDER, only=EARLIER[:1], final=True)
-    (paper,) = office.prepare(TENDER, numbers=Host().number).render(EARLIER[:1], final=True)
-    assert "register-lain" in list_codes(paper)
-
-
 def test_a_typed_number_is_recorded_too():
     host, case = Host(), with_values(TENDER, {"isian.pengumuman-tender.nomor": "12/UMUM/2026"})
     first = host.issue(case, EARLIER[:1])

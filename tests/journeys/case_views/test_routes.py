@@ -76,16 +76,8 @@ class Walk:
         out = Path(mkdtemp(dir=self.folder))
         file = out / "kasus.json"
         file.write_text(json.dumps(self.case, default=str), "utf-8")
-        arguments = [
-            "--kantor",
-            str(get_parts(self.command).folder),
-            "--out",
-            str(out),
-            "--only",
-            name,
-            "--json",
-            *options,
-        ]
+        folder = get_parts(self.command).folder
+        arguments = ["--kantor", str(folder), "--out", str(out), "--only", name, "--json", *options]
         with redirect_stdout(StringIO()) as printed:
             status = main(["run", str(file), *arguments])
         if status:

@@ -99,7 +99,7 @@ def test_the_page_asks_for_an_uneven_month(desk):
     package, page = StoredPackage.begin(desk, billed(OVERHAUL, [2])), Page(desk)
     package.issue("spk")
     assert not page.issue("ba-pembayaran")
-    assert "Ketik nilai prestasi" in page.read_doubts("ba-pembayaran")
+    assert "Ketik nilai prestasi" in page.read("/naskah/ba-pembayaran")
     assert page.issue("ba-pembayaran", **{"isian.ba-pembayaran[1].bruto": "8.325.000"})
     assert UNEVEN not in package.findings
 
