@@ -101,7 +101,7 @@ def tender(desk):
 def test_a_schedule_is_one_table_with_named_stages(program, tender):
     follow_schedule(program)
     page = open_page(program, "/paket/1/tahap")
-    (table,) = page.xpath("//*[@id='ditawarkan']//table[@class='ceklis']")
+    (table,) = page.xpath("//*[@id='ditawarkan']//table[@class='ceklis'][contains(thead, 'Tanggal')]")
     stages = tender.case.isian["jadwal-pemilihan"]["tahapan"]
     assert table.xpath("thead//th/text()") == ["Tahap", "Tanggal mulai", "Tanggal selesai"]
     assert table.xpath("tbody//th/text()") == [f"{number}. {row['tahap']}" for number, row in enumerate(stages, 1)]

@@ -10,6 +10,7 @@ from starlette.testclient import TestClient
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, try_issue
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.app.web.editor.forms import compute_digest
 from tests.app.web.screens import find_on_page, find_raw, list_ids, list_raw
 from tests.support.trials import scale
 
@@ -58,10 +59,11 @@ def test_the_screens_of_a_method(desk, program, sample, most):
         desk.corrections.begin(1, WHO, papers[0], "salah ketik")
     desk.fill(1, WHO, {"penyedia": firms, "paket.pagu": file["paket"]["pagu"] * 3 // 4, "paket.nama": "Paket lain"})
     look(1)
-    # Refusals: a paper that is not ready, a stale page, and what cannot be added, removed or answered.
+    # Refusals: an unread page, a paper that is not ready, a stale page, and what cannot be added, removed or answered.
     revision = desk.package(1).revision
     refused = (
         (f"naskah/{papers[-1]}/terbit", {}),
+        (f"naskah/{papers[-1]}/terbit", {"usulan": compute_digest(desk, papers[-1])}),
         (f"naskah/{papers[0]}/hapus", {"revisi": revision}),
         (f"naskah/{papers[0]}/hapus", {"revisi": 1}),
         ("pelengkap", {"naskah": "daftar-hadir.3"}),

@@ -28,7 +28,7 @@ def own_desk(own_folder):
 
 
 def list_due(office, day):
-    return {one.title: one.tax_year for one in list_upkeep(get_parts(office), date.fromisoformat(day))}
+    return {one.title: one.tax_year for one in list_upkeep(office, date.fromisoformat(day))}
 
 
 @pytest.mark.parametrize(
@@ -42,7 +42,7 @@ def list_due(office, day):
     ],
 )
 def test_next_year_is_due_from_december(day, due):
-    assert list_due(Office.open(), day) == due
+    assert list_due(get_parts(Office.open()), day) == due
 
 
 @pytest.mark.lama

@@ -11,6 +11,10 @@ import lxml.html
 from attrs import frozen
 from starlette.testclient import TestClient
 
+from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.issuing.paper_day import preview_paper
+from pbj_rules.app.issuing.preview import join_marks
+
 
 @frozen
 class Clerk:
@@ -56,10 +60,20 @@ def submit(client, page, values):
     return client.post(form.action, data=dict(form.form_values()) | values)
 
 
-def send_issue_form(client, address, **typed):
-    """Open a paper's page, and send the form that issues it. Nothing is ticked unless it is typed."""
+def read_issue_form(client, address):
+    """Return the fields of the form that issues a paper from its page, with nothing ticked."""
     (form,) = parse(client.get(address)).xpath("//form[contains(@action, '/terbit')]")
-    sent = {}
+    fields = {}
     for name, value in form.form_values():
-        sent.setdefault(name, []).append(value or "")
-    return client.post(form.action, data=sent | typed)
+        fields.setdefault(name, []).append(value or "")
+    return fields
+
+
+def send_issue_form(client, address, **typed):
+    return client.post(f"{address}/terbit", data=read_issue_form(client, address) | typed)
+
+
+def compute_digest(desk, paper):
+    """Return the `usulan` of a paper of the first package, whose page has no form because it is not ready."""
+    preview = preview_paper(desk, Sheet(desk.package(1), paper))
+    return join_marks(preview.marks)

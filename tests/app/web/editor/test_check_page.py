@@ -244,8 +244,12 @@ def test_the_answers_behind_a_tax_can_be_changed_although_no_paper_prints_them(d
     desk.begin(load_unnumbered("pengadaan-langsung/spk-lengkap-konstruksi-diulang"), WHO)
     form = open_form(program, "ba-pembayaran")
     of_firm = [f"penyedia[1].{name}" for name in ("pkp", "sertifikat_konstruksi", "skala", "status_pph")]
-    of_payment = [f"isian.ba-pembayaran.{name}" for name in ("cara_pembayaran", "pemungut_pajak", "perlakuan_pph")]
-    assert [place for place in (KIND, "isian.belanja.dana_bos", *of_firm, *of_payment) if not form.has(place)] == []
+    offered = (KIND, "isian.belanja.dana_bos", *of_firm, "isian.ba-pembayaran.perlakuan_pph")
+    assert [place for place in offered if not form.has(place)] == []
+    for computed in ("isian.ba-pembayaran.cara_pembayaran", "isian.ba-pembayaran.pemungut_pajak"):
+        assert open_form(program, "ba-pembayaran", place=computed).has(computed)
+    checked = open_all_papers(desk, program).check()
+    assert checked.page.xpath("//@href[contains(., 'p=isian.ba-pembayaran.cara_pembayaran#')]")
 
 
 def test_construction_is_offered_only_its_own_kinds_of_spending(desk, program):

@@ -10,6 +10,7 @@ from pbj_rules import Office
 from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
+from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.workflow.drafts import list_requestable
 from pbj_rules.documents.fields.declared import BIDDERS
@@ -66,7 +67,21 @@ def fill_everything(desk, client, number, address, wanted):
     # A number typed for a cited paper would add that paper, so each is filled in on its own page.
     own = page.xpath("//*[@id='isian-lain']/fieldset/@id")[0]
     mine = (f"{own}.", "penyedia", *(f"isian.{name}." for name in package.office.templates.fields.shared))
-    names = [name for name in page.forms[-1].fields if strip_indexes(name) in wanted and name.startswith(mine)]
+
+    def select_wanted(places):
+        return [place for place in places if strip_indexes(place) in wanted and place.startswith(mine)]
+
+    paper = address.rpartition("/")[2]
+    computed = StageScreen.propose(desk, desk.package(number), [paper], "").preview.computed
+    type_values(client, package, page, select_wanted(page.forms[-1].fields))
+    for place in select_wanted(proposal.item.places[0] for proposal in computed):  # each has its input on request
+        opened = parse(client.get(f"/paket/{number}/tahap", params={"hanya": paper, "p": place}))
+        type_values(client, package, opened, [place])
+    return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
+
+
+def type_values(client, package, page, names):
+    """Save a value in each of these inputs of a form."""
     entries = {name: entry_of(package, name) for name in names}
     values = {name: one.choices[0] if one.choices else TYPED.get(one.kind, "Contoh") for name, one in entries.items()}
     for name, entry in entries.items():
@@ -74,7 +89,6 @@ def fill_everything(desk, client, number, address, wanted):
         if choices and page.forms[-1].fields[name] == values[name]:  # left as offered, it would stay a proposal
             values[name] = next(choice for choice in choices if choice != values[name])
     parse(submit(client, page, values))
-    return {strip_indexes(place) for place, _ in values_at_places(desk.package(number).stored.file)}
 
 
 @sizes("only", USUAL_PAPERS, scale((*USUAL_PAPERS, *draw(SHIPPED.files, 6)), None))

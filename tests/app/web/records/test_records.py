@@ -13,6 +13,7 @@ from pbj_rules.runtime.resources import samples_directory
 from pbj_rules.store import Store
 from pbj_rules.store.faults import busy
 from tests.app.web.accounts import connect
+from tests.app.web.editor.forms import read_issue_form
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
 from tests.support.internals import get_view
 from tests.support.staff import load_tender, staff_office
@@ -69,13 +70,14 @@ def test_renamed_unit_keeps_its_officials_only_if_the_letterhead_confirms_it(des
 
 def test_failed_write_is_503_on_forms(program, desk, monkeypatch):
     desk.begin(make_case("a"), "Ani")
+    issue_form = read_issue_form(program, f"/paket/1/naskah/{REQUEST}")
 
     def refuse(store, _packages=None):
         raise busy(store.address)
 
     monkeypatch.setattr(Store, "writing", refuse)
     for path, data in (
-        (f"/paket/1/naskah/{REQUEST}/terbit", {}),
+        (f"/paket/1/naskah/{REQUEST}/terbit", issue_form),
         (f"/paket/1/naskah/{REQUEST}/isi", {"tempat": "paket.nama", "nilai": "Baru", "dulu": "Lama"}),
         ("/nomor/lanjut", {"berikut": "5", "tahun": "2020"}),
         ("/orang", {"masuk": "ani", "nama": "Ani", "sandi": "sandi-yang-panjang", "peran": "administrator"}),

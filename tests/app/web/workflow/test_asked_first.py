@@ -8,7 +8,7 @@ from lxml import html
 from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.records.purchases import buy
-from tests.app.web.editor.forms import send_issue_form
+from tests.app.web.editor.forms import compute_digest, send_issue_form
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.documents.fields.payments import prepare
@@ -51,7 +51,9 @@ def test_the_paper_page_issues_nothing_until_the_kind_is_chosen(desk, program):
     (choice,) = page.xpath("//form[@id='utama']//select[@required]")
     assert not choice.value
     assert not page.xpath("//form[contains(@action, '/terbit')]")
-    refused = program.post(f"{RECEIPT}/terbit", data={"pasti": "belum-dipilih", "alasan_terbit": "Sudah jelas"})
+    sent = {"usulan": compute_digest(desk, "kuitansi"), "pasti": "belum-dipilih", "alasan_terbit": "Sudah jelas"}
+    refused = program.post(f"{RECEIPT}/terbit", data=sent)
+    assert "berubah sejak terakhir ditampilkan" not in refused.text
     assert "Pilih dahulu apa yang dibeli" in refused.text
     assert (refused.status_code, list_issued(desk)) == (422, [])
 
