@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from pbj_rules.inputs.places import with_values
-from tests.documents.checks.packages import OFFICE
+from tests.documents.checks.packages import OFFICE, list_unmerged
 from tests.support.yaml_files import load_yaml
 
 FOLDER = Path(__file__).with_name("hukum")
@@ -18,7 +18,7 @@ def load_case(number, changes=None, *, value=None):
 
 
 def list_findings(case, prefix=""):
-    return {(one.id, one.tingkat) for one in OFFICE.check(case) if one.id.startswith(prefix)}
+    return {(one.id, one.tingkat) for one in list_unmerged(case) if one.id.startswith(prefix)}
 
 
 def open_form(case, paper="ba-pembayaran", office=OFFICE):

@@ -11,7 +11,9 @@ from typing import Any
 from attrs import evolve
 
 from pbj_rules import Case, Office
+from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.runtime.resources import samples_directory
+from tests.support.internals import get_view
 
 OFFICE = Office.open()
 PACKAGES = ("barang", "konsultansi", "jalan")
@@ -38,6 +40,11 @@ def changed(name: str, change: Mapping[str, Any], without: tuple[str, ...] = (),
         *way, last = steps(place)
         del at(case, way)[last]
     return OFFICE.engine.read(case | parts)
+
+
+def list_unmerged(case: Case | Mapping[str, Any]) -> tuple[Pemeriksaan, ...]:
+    """What each check finds in a case, before the findings that tell of one problem are merged."""
+    return get_view(OFFICE.prepare(case)).findings
 
 
 def steps(place: str) -> list[Any]:

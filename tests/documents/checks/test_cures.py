@@ -15,7 +15,7 @@ from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.model import get_parts
 from tests.documents.checks.examples import EXAMPLES, case_of
 from tests.documents.checks.law_cases import FOLDER, load_case
-from tests.documents.checks.packages import OFFICE
+from tests.documents.checks.packages import OFFICE, list_unmerged
 from tests.office.hosting.cases import AWARD, BIDS, SANCTION, TENDER, prepare_hosted, read_text, render_by_id
 from tests.support.yaml_files import load_yaml
 
@@ -43,7 +43,7 @@ def list_first_places(case: Case, only: str | None = None) -> list[tuple[str, st
             patch.setattr(
                 _Finder, "found_in", lambda finder, known: run(finder, known) if finder.read.check == only else ()
             )
-        findings = OFFICE.check(case)
+        findings = list_unmerged(case)
     return [(found.id, found.tempat[0]) for found in findings if found.tingkat == "salah" and found.id in BLOCKING]
 
 

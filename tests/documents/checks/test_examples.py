@@ -13,7 +13,7 @@ from pbj_rules.documents.templates.compiled import compile_template, stamps_of
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE, SLIPS
 from pbj_rules.runtime.resources import cases_in, samples_directory
 from tests.documents.checks.examples import EXAMPLES, case_of
-from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, steps
+from tests.documents.checks.packages import OFFICE, PACKAGES, at, changed, left_out, list_unmerged, steps
 from tests.support.trials import scale, sizes
 from tests.support.yaml_files import load_yaml
 
@@ -26,7 +26,7 @@ def said(example: dict[str, Any], check: str) -> list[str]:
     case, run = case_of(example), _Finder.found_in
     with pytest.MonkeyPatch.context() as patch:  # the other checks have their own examples
         patch.setattr(_Finder, "found_in", lambda one, known: run(one, known) if one.read.check == check else iter(()))
-        found = [finding for finding in OFFICE.check(case) if finding.id not in BUILT_IN]
+        found = [finding for finding in list_unmerged(case) if finding.id not in BUILT_IN]
     for one in found:
         assert "(kosong)" not in one.pesan
         assert one.tempat
@@ -47,9 +47,9 @@ def test_what_a_check_calls_right_mends_what_it_speaks_of() -> None:
     mending = {check.id for check in CHECKS.values() if any(finding.seharusnya for finding in check.temuan)}
     for example in (one for one in EXAMPLES if one["pemeriksaan"] in mending):
         case = case_of(example["salah"])
-        for one in OFFICE.check(case):
+        for one in list_unmerged(case):
             if one.id == example["pemeriksaan"] and one.seharusnya:
-                again = OFFICE.check(with_values(case.to_dict(), one.seharusnya))
+                again = list_unmerged(with_values(case.to_dict(), one.seharusnya))
                 assert (one.id, one.tempat) not in [(other.id, other.tempat) for other in again], one.seharusnya
                 mended.add(one.id)
     assert mended == mending
@@ -57,8 +57,8 @@ def test_what_a_check_calls_right_mends_what_it_speaks_of() -> None:
 
 @pytest.mark.parametrize("odd", ODD, ids=lambda one: next(iter(one["ubah"])))
 def test_no_check_speaks_of_what_only_looks_odd(odd: dict[str, Any]) -> None:
-    before = {one.id for one in OFFICE.check(changed(odd["kasus"], {}))}
-    assert [one.pesan for one in OFFICE.check(changed(odd["kasus"], odd["ubah"])) if one.id not in before] == []
+    before = {one.id for one in list_unmerged(changed(odd["kasus"], {}))}
+    assert [one.pesan for one in list_unmerged(changed(odd["kasus"], odd["ubah"])) if one.id not in before] == []
 
 
 def test_every_check_has_an_example() -> None:
@@ -68,7 +68,7 @@ def test_every_check_has_an_example() -> None:
 @pytest.mark.lama
 def test_no_sample_is_wrong() -> None:
     cases = [OFFICE.engine.read(file) for file in cases_in(samples_directory())]
-    wrong = {(case.kasus, one.id) for case in cases for one in OFFICE.check(case) if one.tingkat == "salah"}
+    wrong = {(case.kasus, one.id) for case in cases for one in list_unmerged(case) if one.tingkat == "salah"}
     unfit = (  # they show just that
         "rencana-seleksi-barang-500-juta",
         "rencana-tender-konsultansi-500-juta",
@@ -92,12 +92,12 @@ REPLACED = {
 @pytest.mark.sample(1)
 def test_a_missing_value_makes_no_check_speak_but_those_that_ask_whether_it_is_there(step, name: str) -> None:
     asking = {check.id for check in CHECKS.values() if any("ada " in finding.bila for finding in check.temuan)}
-    before = {one.id for one in OFFICE.check(changed(name, {}))}
+    before = {one.id for one in list_unmerged(changed(name, {}))}
     spoke = [
         (way, one.id)
         for number, (way, case) in enumerate(left_out(name))
         if number % step == 0 or way == ("penyedia", 0, "nama")
-        for one in OFFICE.check(case)
+        for one in list_unmerged(case)
         if one.id not in before | asking
     ]
     # An offer without a reason to fail has passed.

@@ -129,7 +129,8 @@ def test_a_fine_is_deducted_or_paid_in():
 
 @pytest.mark.parametrize("draft", [{}, {"isian.perhitungan-denda": {"tanggal": "2026-11-30"}}])
 def test_a_fine_that_no_payment_deducts_is_reported(draft):
-    held, found = sorted(prepare("04d", draft).findings, key=lambda one: one.tingkat != "salah")
+    findings = get_view(prepare("04d", draft)).findings
+    held, found = sorted(findings, key=lambda one: one.tingkat != "salah")
     assert "Rp2.000.000" in found.pesan
     assert (held.id, held.tingkat) == ("pembayaran-tanpa-denda", "salah")
 

@@ -8,6 +8,7 @@ import pytest
 
 from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
+from tests.documents.checks.packages import list_unmerged
 from tests.documents.reading_word import whole_text
 from tests.support.yaml_files import load_yaml
 
@@ -181,7 +182,7 @@ def test_lateness_is_judged_by_the_latest_addendum_however_they_are_typed(road, 
     addenda.reverse()
     assert {one.id for one in OFFICE.check(road)} - before == {"adendum-belum-selaras"}
     road["isian"]["ba-pemeriksaan-hasil"]["permohonan_tanggal"] = date(2020, 10, 20)
-    [late] = [one.pesan for one in OFFICE.check(road) if one.id == "terlambat-tanpa-denda"]
+    [late] = [one.pesan for one in list_unmerged(road) if one.id == "terlambat-tanpa-denda"]
     assert "3 hari setelah 17 Oktober 2020" in late
 
 

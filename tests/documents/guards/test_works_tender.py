@@ -6,6 +6,7 @@ import yaml
 from pbj_rules import Office, with_values
 from pbj_rules.documents.papers.profile_guards import list_profile_doubts
 from pbj_rules.engine.result import EMPTY_TEXT, ODD_DATE, REPEATED_ROW
+from tests.documents.checks.packages import list_unmerged
 from tests.documents.guards.cases import list_findings, list_warned
 from tests.office.hosting.cases import EXAMPLE, PROFILE
 from tests.support.yaml_files import load_yaml
@@ -75,7 +76,7 @@ def test_a_swapped_day_in_the_announced_table_is_doubted_although_it_lies_near_t
 
 
 def test_a_deadline_in_the_wrong_year_does_not_fail_the_bids():
-    findings = EXAMPLE.check(with_values(WORKS, {f"{TABLE}[3].selesai": "2025-12-15"}))
+    findings = list_unmerged(with_values(WORKS, {f"{TABLE}[3].selesai": "2025-12-15"}))
     (late,) = [finding for finding in findings if finding.id == "penawaran-setelah-batas-akhir"]
     assert (late.tingkat, late.tempat[0], late.perbaikan) == ("salah", f"{TABLE}[3].selesai", "")
     assert "Apakah maksudnya 15 Desember 2026?" in late.pesan

@@ -7,6 +7,7 @@ from pbj_rules.engine.result import FALSE_PREMISE
 from pbj_rules.inputs.places import with_values
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.conftest import text_of_paper
+from tests.support.internals import get_view
 from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -24,7 +25,8 @@ def change(case, values):
 
 def list_false(case, office=OFFICE):
     """Return the message for each paper whose premise is false, by its place."""
-    return {one.tempat[0]: one.pesan for one in office.prepare(case).findings if one.id == FALSE_PREMISE}
+    findings = get_view(office.prepare(case)).findings
+    return {finding.tempat[0]: finding.pesan for finding in findings if finding.id == FALSE_PREMISE}
 
 
 def assert_kept_back(case, kind, decision, office=OFFICE):

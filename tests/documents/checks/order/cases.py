@@ -2,7 +2,7 @@
 
 from pbj_rules import with_values
 from tests.app.web.forms import load_sample
-from tests.documents.checks.packages import OFFICE
+from tests.documents.checks.packages import OFFICE, list_unmerged
 from tests.documents.reading_word import whole_text
 
 WHO = "Staf Contoh"
@@ -49,7 +49,7 @@ def build_goods(changes, bids=3):
 
 def find_levels(case):
     """Return the highest level of each check that speaks."""
-    return dict(sorted((finding.id, finding.tingkat) for finding in OFFICE.check(case)))
+    return dict(sorted((finding.id, finding.tingkat) for finding in list_unmerged(case)))
 
 
 def find_day(case, paper, entry="tanggal"):

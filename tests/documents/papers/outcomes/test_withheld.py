@@ -12,6 +12,7 @@ from tests.documents.papers.outcomes.choosing import FIELDS, choose_walks, list_
 from tests.documents.papers.outcomes.showing import render_walk
 from tests.documents.papers.outcomes.stories import CHAPTERS, LAWS
 from tests.documents.papers.outcomes.walks import OFFICE
+from tests.support.internals import get_view
 
 LAWFULLY_EARLIER = {
     # They say that the sequel is still open.
@@ -34,30 +35,31 @@ def withhold_answers(law, decision):
             case = render_walk(walk).case
             facts = {name: value for name, value in case["fakta"].items() if name != fact}
             waiting = OFFICE.prepare(case | {"fakta": facts})
-            if fact in [one.fakta for one in waiting.evaluated.menunggu]:
+            if fact in [one.fakta for one in waiting.result.menunggu]:
                 seen.add(fact)
                 yield walk, waiting, fact
 
 
 def list_found(prepared, check):
-    return {find_paper(one.tempat[0]) for one in prepared.findings if one.id == check}
+    return {find_paper(one.tempat[0]) for one in get_view(prepared).findings if one.id == check}
 
 
 def list_dependent(walk, waiting, fact, decision):
     """Return the papers of a waiting case that some answer makes false, or gives another conclusion."""
+    view = get_view(waiting)
     dependent = set()
-    for answer in walk.story.list_answers(waiting.regulation.fakta[fact], walk.law):
+    for answer in walk.story.list_answers(view.regulation.fakta[fact], walk.law):
         if answer is None:
             continue
         answered = OFFICE.prepare(OFFICE.engine.answer(waiting.typed, fact, answer))
         dependent |= list_found(answered, FALSE_PREMISE)
-        for paper in answered.productions:
+        for paper in get_view(answered).productions:
             value = paper.conclusions.decisions.get(decision)
             if any(
                 one.value == value and one.needs_branch for one in FIELDS.papers[paper.id].premises.get(decision, ())
             ):
                 dependent.add((paper.id, paper.number))
-    return dependent & {(one.id, one.number) for one in waiting.productions}
+    return dependent & {(one.id, one.number) for one in view.productions}
 
 
 def try_dependent(law, decision):
