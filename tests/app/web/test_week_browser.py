@@ -1,16 +1,18 @@
 """In Chromium: three small purchases, one corrected and one copied. No guess is issued unseen."""
 
 from datetime import timedelta
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
 
+from pbj_rules import Desk
+from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.application import KEY
 from tests.app.web.clerk import KIND, Clerk
 from tests.app.web.clock import NOW, fix_clock
 from tests.app.web.controls import PASTE
-from tests.app.web.pages import list_places
 from tests.app.web.places import find_value
 from tests.app.web.viewports import photograph
 from tests.app.web.workflow.purchases import STATIONERY
@@ -25,7 +27,7 @@ SNACKS = "Nama Barang\tJumlah\tSatuan\tHarga Satuan\nKudapan\t75\tkotak\t20.000\
 class WatchfulClerk(Clerk):
     """Compares the proposals that the page shows with those that the issued paper rests on."""
 
-    def __init__(self, page, values):
+    def __init__(self, page, folder, values):
         common = {
             "*tanggal": "hari ini",
             "*.pkp": "ya",
@@ -35,6 +37,7 @@ class WatchfulClerk(Clerk):
         }
         super().__init__(page, values | common, {"katalog elektronik": "tidak-tersedia"})
         self.headers, self.shown = {"Authorization": f"Bearer {KEY}"}, []
+        self.desk = Desk.open(folder / "kantor")
 
     def order(self, name, kind, budget):
         self.begin({"Nama paket": name, "Perangkat daerah": "Dinas Kesehatan", kind: True, "Pagu": budget})
@@ -78,12 +81,20 @@ class WatchfulClerk(Clerk):
     def issue_paper(self):
         items = self.page.locator("[data-usulan]:visible").all()
         shown = [place for item in items for place in item.get_attribute("data-usulan").split()]
-        form = self.page.request.get(self.page.url.partition("#")[0].replace("/naskah/", "/tahap?hanya="))
-        computed = list_places(form.text(), "hitungan")
+        computed = self.list_computed()
         super().issue_paper()
         confirmed = next(one["usulan"] for one in self.read_state()["naskah"] if one["id"] == self.issued[-1])
         assert sorted(confirmed) == sorted(shown + computed)
         self.shown += shown
+
+    def list_computed(self):
+        """Return the places of the open paper's proposals that are no guesses."""
+        package = self.desk.package(self.package_url.rpartition("/")[2])
+        paper = urlsplit(self.page.url).path.rpartition("/")[2]
+        places = []
+        for proposal in StageScreen.propose(self.desk, package, [paper], "").preview.computed:
+            places += proposal.item.places
+        return places
 
     def read_state(self):
         return self.page.request.get(self.package_url.replace("/paket/", "/api/kasus/"), headers=self.headers).json()
@@ -95,7 +106,7 @@ class WatchfulClerk(Clerk):
 
 @pytest.mark.lama
 def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(page, tmp_path):
-    clerk = WatchfulClerk(page, {"penyedia[1].nama": "Toko Pena"})
+    clerk = WatchfulClerk(page, tmp_path, {"penyedia[1].nama": "Toko Pena"})
     clerk.order("Alat tulis kantor", "Barang", "8,5 juta")
     clerk.paste(STATIONERY, "Amplop coklat")
     clerk.fill_paper()
@@ -127,13 +138,13 @@ def test_stationery_is_corrected_as_a_set_and_copied_for_snacks(page, tmp_path):
 
     six_weeks_later = NOW + timedelta(weeks=6)
     with fix_clock(six_weeks_later):
-        copy_for_snacks(page, clerk.package_url.rpartition("/")[2], six_weeks_later.date())
+        copy_for_snacks(page, tmp_path, clerk.package_url.rpartition("/")[2], six_weeks_later.date())
 
 
-def copy_for_snacks(page, original, today):
+def copy_for_snacks(page, tmp_path, original, today):
     handover = {"isian.bast-pembelian.tanggal": (today + timedelta(2)).isoformat()}
     values = {"penyedia[1].nama": "Warung Sedap", KIND: "makanan dari restoran atau warung", **handover}
-    copier = WatchfulClerk(page, values)
+    copier = WatchfulClerk(page, tmp_path, values)
     copier.begin({"Nama paket": "Kudapan rapat", "Pagu": "3 juta", "Seperti paket terdahulu": original})
     copier.answer_questions()
     copier.open(SET[0])
@@ -153,11 +164,11 @@ def copy_for_snacks(page, original, today):
 
 
 @pytest.mark.lama
-def test_a_vehicle_service_is_typed_row_by_row(page):
+def test_a_vehicle_service_is_typed_row_by_row(page, tmp_path):
     rows = {"[1].uraian": "Ganti oli", "[1].volume": "1 paket", "[1].harga_satuan": "850.000"}
     rows |= {"[2].uraian": "Ganti ban", "[2].volume": "4 buah", "[2].harga_satuan": "875.000"}
     cells = {ROWS + cell: text for cell, text in rows.items()}
-    clerk = WatchfulClerk(page, {"penyedia[1].nama": "Bengkel Maju", KIND: "jasa biasa", **cells})
+    clerk = WatchfulClerk(page, tmp_path, {"penyedia[1].nama": "Bengkel Maju", KIND: "jasa biasa", **cells})
     clerk.order("Servis kendaraan dinas", "Jasa Lainnya", "5 juta")
     clerk.fill_paper()
     clerk.page.reload()
