@@ -100,6 +100,16 @@ def test_an_error_that_is_merged_away_still_blocks():
     assert [warning.pemeriksaan for warning in blocking] == [shown.id]
 
 
+def test_errors_that_share_a_likely_date_are_not_merged():
+    tender = OFFICE.prepare(samples_directory() / "proses-utama/tender-yang-diketik.yaml").typed
+    dates = {"sppbj.batas_tanda_tangan": "2020-09-01", "kontrak.tanggal": "2020-09-08", "spp.tanggal": "2020-09-03"}
+    prepared = OFFICE.prepare(with_values(tender, {f"isian.{place}": day for place, day in dates.items()}))
+    about_contract = [finding for finding in prepared.result.pemeriksaan if "isian.kontrak.tanggal" in finding.tempat]
+    errors = [finding.id for finding in about_contract if finding.tingkat == "salah"]
+    assert "kontrak-lewat-batas-tanda-tangan" in errors
+    assert len(errors) > 1
+
+
 def test_the_other_names_of_a_drafts_warnings_are_views():
     prepared = OFFICE.prepare({"kasus": "contoh", "sop": "prakualifikasi", "tanggal": "2020-04-01"})
     (draft,) = prepared.render(["pengumuman-prakualifikasi"])

@@ -13,7 +13,6 @@ from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import Pasted, build_paste_target, parse_clipboard
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.packages.copies import one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import require_reason
@@ -75,8 +74,6 @@ class Filling:
         """Store texts as `type` does, then append or remove a row. Removing needs the revision that was shown."""
 
         def values(package: Package) -> dict[str, Any]:
-            if self.paper and not (texts or add or remove):
-                one_paper(package, self.paper)  # nothing below would refuse an unknown paper
             self._check(package, {place: text for place, text in seen.items() if place in texts})
             if remove and revision != str(package.revision):
                 raise StaleError

@@ -37,7 +37,7 @@ class Duties:
         names = strip_indexes(place).split(".")
         for length in range(len(names), 0, -1):
             if (named := self.policy.tempat.get(".".join(names[:length]))) is not None:
-                return self.replace_decided(named)
+                return self._replace_decided(named)
         part, name = (*names, "")[:2]
         if part == "isian":
             is_only_cited = names[-1] in ("nomor", "tanggal") and self.package.is_unrequested(name)
@@ -52,7 +52,7 @@ class Duties:
             return self._find_askers(chain(visited, rows), name) or self.policy.lainnya
         return self._find_askers(self.package.regulation.rows(), f"{part}.{name}")
 
-    def replace_decided(self, actors: tuple[str, ...]) -> tuple[str, ...]:
+    def _replace_decided(self, actors: tuple[str, ...]) -> tuple[str, ...]:
         """Return the actors, each replaced by the official whom a decision of the package names in its place."""
         decisions = self.policy.pelaku_menurut_keputusan
         if decisions.keys().isdisjoint(actors):

@@ -20,7 +20,7 @@ def merge_findings(
     """Return one finding for each problem. ``issued``: the case's papers whose dates are settled."""
     merged = _drop_covered(_join_equal(findings), terms)
     merged = _drop_same_dates(merged, terms, case, issued)
-    return tuple(_drop_same_slips(merged, case))
+    return tuple(_drop_same_slips(merged, terms, case))
 
 
 def list_doubted_dates(finding: Pemeriksaan, terms: FindingTerms, case: Case) -> set[str]:
@@ -70,17 +70,23 @@ def _drop_covered(findings: list[Pemeriksaan], terms: FindingTerms) -> list[Peme
 def _drop_same_dates(
     findings: list[Pemeriksaan], terms: FindingTerms, case: Case, issued: Collection[PaperKey]
 ) -> list[Pemeriksaan]:
-    """Leave out what only doubts dates, while an error without a reason doubts one of them."""
+    """Leave out what only doubts the dates of an error that has no reason, and in which a guard suspects a slip.
+
+    Without a slip, findings that share a date may be separate problems, such as a missed deadline and a wrong order.
+    """
 
     def repeats(finding: Pemeriksaan, error: Pemeriksaan) -> bool:
         shared = list_doubted_dates(finding, terms, case) & list_doubted_dates(error, terms, case)
-        if error.slip and finding.slip == error.slip and _holds_date(case, error.slip):
+        if finding.slip == error.slip:
             shared.add(error.slip)
         # An issued date is settled: a report and an award before the end of its objection period are two problems.
         shares_open_date = any(find_paper(place) not in issued for place in shared)
         return shares_open_date and finding.alasan is None
 
-    errors = list(filter(_is_open_error, findings))
+    errors = []
+    for finding in findings:
+        if _is_open_error(finding) and finding.slip and _holds_date(case, finding.slip):
+            errors.append(finding)
     errors.sort(key=lambda error: len(list_doubted_dates(error, terms, case)), reverse=True)
     kept = findings
     for error in errors:
@@ -89,12 +95,12 @@ def _drop_same_dates(
     return kept
 
 
-def _drop_same_slips(findings: list[Pemeriksaan], case: Case) -> list[Pemeriksaan]:
+def _drop_same_slips(findings: list[Pemeriksaan], terms: FindingTerms, case: Case) -> list[Pemeriksaan]:
     """Keep one warning of each check about a mistyped date. An order in the next year follows every later paper."""
     kept = []
     told = set()
     for finding in findings:
-        if finding.tingkat == "periksa" and finding.slip and _holds_date(case, finding.slip):
+        if finding.tingkat == "periksa" and finding.slip in list_doubted_dates(finding, terms, case):
             if (finding.id, finding.slip) in told:
                 continue
             told.add((finding.id, finding.slip))

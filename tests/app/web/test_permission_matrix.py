@@ -264,8 +264,6 @@ MATRIX = [
     ("POST /api/kasus/{kasus}/aturan", EDITORS, {"alasan": "a"}),
     ("POST /api/kasus/{kasus}/pejabat", EDITORS, {"peran": "ppk", "pejabat": {"nama": "A"}, "mulai": "2020-09-01"}),
     ("GET /paket/{number}/naskah/{paper}", SECRET_READERS),
-    ("GET /paket/{number}/naskah/{paper}/semua", SECRET_READERS),
-    ("POST /paket/{number}/naskah/{paper}/semua", SECRET_EDITORS),
     ("GET /paket/{number}/naskah/{paper}/rak", SECRET_READERS),
     ("GET /paket/{number}/naskah/{paper}/usul", SECRET_READERS),
     ("GET /paket/{number}/naskah/{paper}/tinjau", SECRET_READERS),

@@ -40,7 +40,7 @@ def test_an_awaited_value_is_entered_where_its_link_leads(desk, program, file):
     desk.begin(file, WHO)
     issued = desk.issue(1, WHO, "undangan-langsung.1")
     place = f"{desk.package(1).place_of('undangan-langsung', 1)}.tempat"
-    page = parse(program.get("/paket/1/naskah/ba-evaluasi/semua", params={"p": place}))
+    page = parse(program.get("/paket/1/tahap", params={"hanya": "ba-evaluasi", "p": place}))
     assert parse(submit(program, page, {place: "Aula"})).forms[-1].fields[place] == "Aula"
     assert desk.list_issued(1)[0].paper.content == issued.content
 

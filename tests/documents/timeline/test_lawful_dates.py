@@ -9,7 +9,6 @@ import pytest
 
 from pbj_rules import with_values
 from pbj_rules.inputs.places import value_at
-from tests.documents.checks.packages import list_unmerged
 from tests.documents.timeline.cases import OFFICE, SPSE_TENDER, load
 from tests.support.internals import get_view
 
@@ -78,7 +77,7 @@ def test_a_date_past_its_limit_is_always_found(check, moved, days, limit, seed):
     day = date.fromisoformat(value_at(case, limit)) + timedelta(days)
     # The minimum for announcements rests on a guideline that is younger than the sample.
     level = "periksa" if check == "pengumuman-tender-kurang-lama" else "salah"
-    findings = list_unmerged(with_values(case, {moved: day}))
+    findings = OFFICE.prepare(with_values(case, {moved: day})).result.pemeriksaan
     assert (check, level) in [(finding.id, finding.tingkat) for finding in findings]
 
 

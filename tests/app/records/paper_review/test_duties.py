@@ -81,7 +81,6 @@ def test_staff_cannot_write_one_through_a_form_or_an_import(desk, lawyer, client
     cell, paper = f"{PLACE}[1].semula", "/paket/1/naskah/hps"
     assert client.post(f"{paper}/isi", data={"tempat": cell, "nilai": "Sumber", "dulu": ""}).is_client_error
     assert client.post(f"{paper}/tempel", data={"tempat": cell, "teks": "Sumber\tAsal"}).is_client_error
-    client.post(f"{paper}/semua", data={cell: "Sumber", "revisi": 1})
     open_form(client, "hps", place=cell).send("simpan", {cell: "Sumber", f"tempel:{PLACE}": "Sumber\tAsal"})
     address = f"/paket/1/impor?ke={PLACE}"
     preview = client.post(address, data={"tabel": "semula\tmenjadi\nSumber\tAsal"})

@@ -142,17 +142,6 @@ def test_a_refused_form_keeps_what_was_typed(desk, program):
     assert (case.paket["lokasi"], case.isian["kontrak"]["nilai"]) == ("Hilir", 2_000_000)
 
 
-def test_the_former_list_leads_to_the_form_and_still_saves(desk, program):
-    begin(desk, anggaran_tersedia=True)
-    address = "/paket/1/naskah/kontrak/semua"
-    moved = program.get(address, params={"p": "paket.lokasi"}, follow_redirects=False)
-    assert moved.headers["location"] == f"{CONTRACT}&p=paket.lokasi"
-    sent = {"dulu": "paket.lokasi=", "paket.lokasi": "Hulu"}
-    assert program.post(address, data=sent, follow_redirects=False).status_code == 303
-    assert "baru mengubahnya" in program.post(address, data=sent | {"paket.lokasi": "Hilir"}).text
-    assert desk.package(1).case.paket["lokasi"] == "Hulu"
-
-
 @pytest.mark.lama
 def test_a_long_table_is_paged_and_a_double_click_changes_one_row(desk, program):
     begin(desk, anggaran_tersedia=True)

@@ -127,6 +127,7 @@ def test_no_official_does_the_part_of_another(officials):
     assert ppk.client.patch(address, json=bid).json()["kesalahan"][0]["seharusnya"] == "pejabat-pengadaan"
     assert officer.client.patch(address, json=bid).status_code == 200
 
-    # Programs written for 0.6.0 name the Pokja here.
-    acting = {"atas_nama": "pokja", "alasan_wakil": "Sedang cuti"}
-    assert ppk.client.patch(address, json={"penyedia[1].penawaran.nomor": "1"}, params=acting).status_code == 200
+    bid_number = {"penyedia[1].penawaran.nomor": "1"}
+    for actor, status in (("pokja", 403), ("pejabat-pengadaan", 200)):
+        acting = {"atas_nama": actor, "alasan_wakil": "Sedang cuti"}
+        assert ppk.client.patch(address, json=bid_number, params=acting).status_code == status
