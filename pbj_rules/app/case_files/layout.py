@@ -18,7 +18,7 @@ from pbj_rules.runtime.file_names import make_safe_name
 from pbj_rules.runtime.open_files import read_whole
 
 if TYPE_CHECKING:
-    from pbj_rules.documents.papers.issuing import Original
+    from pbj_rules.documents.papers.kept_papers import Original
 
 __all__ = ["Layout", "plan_layout"]
 

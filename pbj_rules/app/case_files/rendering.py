@@ -70,7 +70,7 @@ def _issue_case(office: OfficeParts, case: CaseFile, request: Request, numbers: 
         if stored is None:
             reported_case = _read_before_issue(case.registered)
         else:
-            from pbj_rules.app.issuing.service import open_for_command
+            from pbj_rules.app.stage_forms.submitting import open_for_command
 
             package, authorize = open_for_command(office, kept, stored, numbers.who, request.consent.reason)
             reported_case = RegisteredCase(package.bound, None)

@@ -8,7 +8,7 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.documents.finals.batch import issue_papers
+from pbj_rules.documents.finals.batch import make_finals
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from pbj_rules.documents.papers.letters import Letter
 from pbj_rules.documents.papers.paper import Paper
@@ -66,7 +66,7 @@ def make_paper(prepared: CaseView, name: str, findings: Sequence[Pemeriksaan]) -
     is_demo = prepared.profile.examples.is_demo
     (made,) = prepared.papers.draft([name])
     if all(place.endswith(".nomor") for place in made.kosong):
-        (made,) = issue_papers(prepared.papers, findings, [name], _SampleNumbers("" if is_demo else "CONTOH-"))
+        (made,) = make_finals(prepared.papers, findings, [name], _SampleNumbers("" if is_demo else "CONTOH-"))
     if is_demo:
         return made.paper
     parts = unpack(made.paper.content)

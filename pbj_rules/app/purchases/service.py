@@ -10,9 +10,6 @@ from typing import Any, Final, Literal
 
 from attrs import frozen
 
-from pbj_rules.app.issuing.preview import require_shown
-from pbj_rules.app.issuing.sent_day import SHOWN_ON
-from pbj_rules.app.issuing.service import issue_opened
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import refresh_summaries
 from pbj_rules.app.permissions.access import Access, ask_reasons, require_reason
@@ -24,6 +21,9 @@ from pbj_rules.app.purchases.item_order import ORDER
 from pbj_rules.app.purchases.plan_lines import PlanLine, find_line
 from pbj_rules.app.purchases.renamed_shops import OWNERS, RENAMED
 from pbj_rules.app.purchases.screen import Screen, name_owner, review_draft
+from pbj_rules.app.stage_forms.preview import require_shown
+from pbj_rules.app.stage_forms.sent_day import SHOWN_ON
+from pbj_rules.app.stage_forms.submitting import issue_opened
 from pbj_rules.app.workflow.beginning import store_package
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.engine.case.model import written_value

@@ -11,7 +11,7 @@ from attrs import frozen
 
 from pbj_rules.documents.finals.batch import build_numbers
 from pbj_rules.documents.papers.graph import ValueGraph
-from pbj_rules.documents.papers.issuing import Issuing
+from pbj_rules.documents.papers.kept_papers import KeptPapers
 from pbj_rules.documents.papers.letters import Letter, NumberSource
 from pbj_rules.documents.papers.numbering import NumberForm, find_form
 from pbj_rules.documents.papers.production import Production
@@ -55,7 +55,7 @@ def draw_numbers(parts: Sequence[tuple[CaseView, Sequence[str]]], register: Numb
         by_form: dict[NumberForm | None, list[_Turn]] = defaultdict(list)
         for view, names in parts:
             selected = view.papers.select(names)
-            issuing = Issuing.of(view.papers.case, register, view.profile)
+            issuing = KeptPapers.of(view.papers.case, register, view.profile)
             wanted = frozenset(paper.key for paper in selected)
             graph = view.papers.build_graph(build_numbers(register, give, wanted, issuing))
             undrawn = view.papers.build_graph()  # a formula for a date may read numbers

@@ -9,7 +9,7 @@ from zipfile import BadZipFile, ZipFile
 
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.documents.ooxml.properties import read_property
-from pbj_rules.documents.papers.issuing import Original
+from pbj_rules.documents.papers.kept_papers import Original
 from pbj_rules.documents.templates.signatures import lacks_company
 from pbj_rules.errors import InputError
 from pbj_rules.review.filing.verifying import verify_paper

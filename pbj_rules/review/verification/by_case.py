@@ -16,7 +16,7 @@ from typing import Any, Final
 
 from attrs import define, evolve, field
 
-from pbj_rules.documents.finals.batch import issue_papers
+from pbj_rules.documents.finals.batch import make_finals
 from pbj_rules.documents.ooxml.opened import OpenedPaper, open_paper
 from pbj_rules.documents.ooxml.page_text import PageText
 from pbj_rules.documents.ooxml.pictures import same_picture
@@ -173,7 +173,7 @@ class CaseReference:
     def _final(self, name: str, numbers: _Numbers) -> Paper:
         """One final paper with these running numbers. Raises InputError where it lacks more than these."""
         # No findings: whether it should have been made is another question.
-        (made,) = issue_papers(self.papers, (), [name], numbers, preflight=False)
+        (made,) = make_finals(self.papers, (), [name], numbers, preflight=False)
         return made.paper
 
     def compare(self, file: OpenedPaper, seal: Seal, *, under_review: bool) -> Finding:

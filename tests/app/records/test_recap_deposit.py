@@ -7,14 +7,14 @@ import pytest
 from attrs import evolve
 from openpyxl import load_workbook
 
-from tests.app.issuing.contract_stories import (
+from tests.app.records.purchases import buy
+from tests.app.stage_forms.contract_stories import (
     RETENTION,
     begin_advanced,
     begin_instalments,
     begin_maintenance,
     retain_last,
 )
-from tests.app.records.purchases import buy
 from tests.app.workflow.money import NOW, WHO
 
 HELD, OWED = "Retensi yang ditahan", "Utang penyedia"

@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.issuing.stages import Screen
+from tests.app.stage_forms.stages import Screen
 from tests.app.web.sittings.readers import Reader
 from tests.support.yaml_files import load_yaml
 

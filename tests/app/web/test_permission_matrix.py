@@ -393,7 +393,11 @@ def choose_callers(route, allowed, most_trusted):
 @pytest.mark.parametrize("entry", MATRIX, ids=lambda entry: entry[0])
 def test_a_route_lets_through_exactly_its_roles(site, entry, most_trusted, monkeypatch):
     route, allowed, body = (*entry, {})[:3]
-    for module in ("app.desk", "app.issuing.paper_sets", "app.web.editor.papers"):  # LibreOffice takes seconds a call
+    for module in (
+        "app.desk",
+        "app.stage_forms.paper_sets",
+        "app.web.editor.papers",
+    ):  # LibreOffice takes seconds a call
         monkeypatch.setattr(f"pbj_rules.{module}.to_pdf", lambda papers, **_: papers)
     callers = choose_callers(route, allowed, most_trusted)
     allowed = allowed & callers

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
-from pbj_rules.app.issuing.stage_screen import StageScreen
+from pbj_rules.app.stage_forms.stage_screen import StageScreen
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.application import KEY
 from tests.app.web.clerk import KIND, Clerk

@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from pbj_rules.app.issuing.form_day import FormDay
 from pbj_rules.app.packages.work import find_work
+from pbj_rules.app.stage_forms.form_day import FormDay
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.linting import read_template
 from pbj_rules.inputs.paper_keys import PaperKey

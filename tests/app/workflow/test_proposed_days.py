@@ -12,8 +12,8 @@ from pbj_rules.app.packages.endings import ROUND, load_endings
 from pbj_rules.app.packages.windows import find_package_windows
 from pbj_rules.app.workflow.restart import plan_restart
 from pbj_rules.inputs.places import value_at, values_at_places
-from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.stage_forms.stages import Screen
 from tests.app.workflow.cases import FAILED, SAMPLES
 from tests.support.desk_fixtures import JANUARY, desk_in_january  # noqa: F401
 from tests.support.yaml_files import load_yaml

@@ -6,10 +6,10 @@ import docx
 import pytest
 
 from pbj_rules import Desk, InputError, Office
-from pbj_rules.app.issuing.form_day import FormDay
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.service import issue_preview
 from pbj_rules.app.packages.work import find_work
+from pbj_rules.app.stage_forms.form_day import FormDay
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.submitting import issue_preview
 from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.paper_keys import PaperKey

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from pbj_rules.app.issuing.form_day import is_begun_earlier
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.sent_day import mark_day
+from pbj_rules.app.stage_forms.form_day import is_begun_earlier
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.sent_day import mark_day
 from pbj_rules.app.workflow.date_warnings import MOVED_DATES
 from pbj_rules.values.parse import format_value
 

@@ -14,12 +14,12 @@ from fastapi.responses import JSONResponse, RedirectResponse
 from pbj_rules.app.editor.filling import Filling, OvertakenError
 from pbj_rules.app.editor.proposals import load_earlier, proposals
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.paper_day import preview_paper
-from pbj_rules.app.issuing.preview import join_marks
-from pbj_rules.app.issuing.sent_day import DAY, SentDay
-from pbj_rules.app.issuing.service import issue_sheet
 from pbj_rules.app.packages.places import called, remedy
 from pbj_rules.app.permissions.access import LONGEST_REASON
+from pbj_rules.app.stage_forms.paper_day import preview_paper
+from pbj_rules.app.stage_forms.preview import join_marks
+from pbj_rules.app.stage_forms.sent_day import DAY, SentDay
+from pbj_rules.app.stage_forms.submitting import issue_sheet
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.editor.day_box import collect_day

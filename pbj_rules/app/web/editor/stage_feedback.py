@@ -8,11 +8,11 @@ from typing import Final
 from attrs import evolve
 
 from pbj_rules.app.desk import StaleError
-from pbj_rules.app.issuing.check_page import CheckPage
-from pbj_rules.app.issuing.stage_form import StageForm
-from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import ReasonRequiredError
+from pbj_rules.app.stage_forms.check_page import CheckPage
+from pbj_rules.app.stage_forms.stage_form import StageForm
+from pbj_rules.app.stage_forms.stage_screen import StageScreen
 from pbj_rules.app.web.editor.stage_page import Feedback
 from pbj_rules.app.web.rendering import describe_problem
 from pbj_rules.errors import InputError, OfficeError, Problem

@@ -18,7 +18,6 @@ from fastapi.responses import RedirectResponse
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.proposals import list_models
-from pbj_rules.app.issuing.paper_sets import can_make_pdf
 from pbj_rules.app.packages import places
 from pbj_rules.app.packages.awaiting import list_due_findings
 from pbj_rules.app.packages.copies import paper_with
@@ -33,6 +32,7 @@ from pbj_rules.app.purchases.service import Purchases
 from pbj_rules.app.records.legal import list_verdicts, signatures
 from pbj_rules.app.records.points import count_open
 from pbj_rules.app.records.recap import list_paid
+from pbj_rules.app.stage_forms.paper_sets import can_make_pdf
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.forms import SentTexts
 from pbj_rules.app.web.rendering import describe_problem, page

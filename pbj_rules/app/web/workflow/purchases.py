@@ -9,8 +9,6 @@ from typing import Annotated, Final, get_args
 from fastapi import APIRouter, Form, HTTPException, Request, Response
 from fastapi.responses import RedirectResponse
 
-from pbj_rules.app.issuing.paper_sets import can_make_pdf
-from pbj_rules.app.issuing.preview import join_marks
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
@@ -18,6 +16,8 @@ from pbj_rules.app.purchases.drafting import LINE, list_required_choices
 from pbj_rules.app.purchases.repeating import list_repeated_texts
 from pbj_rules.app.purchases.screen import describe_assumed_tax
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
+from pbj_rules.app.stage_forms.paper_sets import can_make_pdf
+from pbj_rules.app.stage_forms.preview import join_marks
 from pbj_rules.app.web.access import Asking, Requested, desk_of
 from pbj_rules.app.web.forms import TYPING, SentTexts, release_typing
 from pbj_rules.app.web.rendering import describe_problem, page

@@ -7,7 +7,7 @@ from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
 from pbj_rules.documents.fields.template_folder import is_office_paper
-from pbj_rules.documents.papers.issuing import REVERSED
+from pbj_rules.documents.papers.kept_papers import REVERSED
 from pbj_rules.documents.papers.letters import IssuedPaper
 from pbj_rules.documents.papers.printed_values import collect_printed, index_place
 from pbj_rules.inputs.paper_keys import PaperKey

@@ -2,7 +2,7 @@
 
 To add one, write a finder that only reads its `Subject`, and list it in `FINDERS`. Name the papers that the doubt
 concerns: only those get the warning. For the trials to test it on every route, add it to ``KINDS`` in
-tests/app/issuing/test_gate.py, and make the cases raise it: in ``changes`` or ``raise_everywhere``, and in the purchase
+tests/app/stage_forms/test_gate.py, and make the cases raise it: in ``changes`` or ``raise_everywhere``, and in the purchase
 test's ``typed``.
 """
 

@@ -7,10 +7,10 @@ import pytest
 
 from pbj_rules import Office, with_values
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.issuing.form_day import FormDay
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.service import issue_preview
 from pbj_rules.app.packages.review_queue import list_waiting
+from pbj_rules.app.stage_forms.form_day import FormDay
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.submitting import issue_preview
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import unpack

@@ -8,7 +8,7 @@ from docx.text.paragraph import Paragraph
 
 from pbj_rules import Office, with_values
 from pbj_rules.app.desk import Desk
-from pbj_rules.app.issuing.preview import SetPreview
+from pbj_rules.app.stage_forms.preview import SetPreview
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.markup import w

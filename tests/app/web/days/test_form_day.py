@@ -7,9 +7,9 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk, with_values
-from pbj_rules.app.issuing.form_day import FormDay
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.purchases.service import Purchases
+from pbj_rules.app.stage_forms.form_day import FormDay
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at

@@ -12,8 +12,8 @@ from attrs import frozen
 from starlette.testclient import TestClient
 
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.paper_day import preview_paper
-from pbj_rules.app.issuing.preview import join_marks
+from pbj_rules.app.stage_forms.paper_day import preview_paper
+from pbj_rules.app.stage_forms.preview import join_marks
 
 
 @frozen

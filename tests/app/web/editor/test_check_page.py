@@ -5,8 +5,8 @@ import re
 import pytest
 
 from pbj_rules import Desk
-from tests.app.issuing.stages import Screen
 from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered
+from tests.app.stage_forms.stages import Screen
 from tests.app.web.forms import follow_schedule, load_bidders, load_sample, open_form, read_alert, save
 from tests.app.web.places import KIND, find_value
 from tests.support.staff import UNIT

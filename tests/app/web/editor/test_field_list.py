@@ -10,8 +10,8 @@ from pbj_rules import Office
 from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.stage_screen import StageScreen
 from pbj_rules.app.packages.places import entry_of
+from pbj_rules.app.stage_forms.stage_screen import StageScreen
 from pbj_rules.app.workflow.drafts import list_requestable
 from pbj_rules.documents.fields.declared import BIDDERS
 from pbj_rules.documents.fields.template_folder import SHIPPED

@@ -5,9 +5,9 @@ from datetime import date
 import pytest
 from lxml import html
 
-from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, read_words
 from tests.app.records.purchases import buy
+from tests.app.stage_forms.stages import open_stage
 from tests.app.web.editor.forms import compute_digest, send_issue_form
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen

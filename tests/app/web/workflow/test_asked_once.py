@@ -3,8 +3,8 @@
 import pytest
 from lxml.html import fromstring
 
-from tests.app.issuing import stages as stage
 from tests.app.packages_in_work import WHO, read_words
+from tests.app.stage_forms import stages as stage
 from tests.app.web import accounts
 from tests.app.web.admin.settings_forms import submit
 from tests.app.web.forms import load_bidders, load_sample, open_form, read_alert, save

@@ -7,8 +7,8 @@ from attrs import evolve
 
 from pbj_rules import with_values
 from pbj_rules.engine.result import EMPTY_TEXT
-from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.stage_forms.stages import open_stage
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued
 
 PAPER = "penilaian-katalog"

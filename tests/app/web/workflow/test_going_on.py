@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 import pytest
 from attrs import evolve
 
-from tests.app.issuing.stages import ANSWERS, BIDDERS, Screen
 from tests.app.packages_in_work import WHO, list_pending
+from tests.app.stage_forms.stages import ANSWERS, BIDDERS, Screen
 from tests.app.web.forms import load_bidders, open_form, read_alert
 
 STARTS = ("persiapan-pemilihan", "prakualifikasi", "tender-seleksi")

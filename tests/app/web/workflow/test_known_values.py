@@ -8,8 +8,8 @@ from attrs import evolve
 from pbj_rules import Desk
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.workflow.beginning import new_package
-from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, read_words
+from tests.app.stage_forms.stages import open_stage
 from tests.app.web.admin.settings_forms import connect, submit
 from tests.app.web.workflow.known_values import RANK, change_ppk
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.app.issuing.stages import Screen as Stage
 from tests.app.packages_in_work import WHO, read_words
+from tests.app.stage_forms.stages import Screen as Stage
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued, row
 from tests.support.desk_fixtures import desk_in_january  # noqa: F401

@@ -1,6 +1,6 @@
 """What earlier packages know of a supplier and a unit is not asked again."""
 
-from pbj_rules.app.issuing.check_page import CheckPage
+from pbj_rules.app.stage_forms.check_page import CheckPage
 from pbj_rules.app.workflow.beginning import new_package
 from tests.app.packages_in_work import PURCHASE, SPK, WHO, load_unnumbered, read_words
 

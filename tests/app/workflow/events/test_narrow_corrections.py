@@ -7,9 +7,9 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Office
 from pbj_rules.app.workflow.corrections import OF_ALL
-from tests.app.issuing.stages import Screen
 from tests.app.journeys import shared_journey
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
+from tests.app.stage_forms.stages import Screen
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.events.cases import (
     AWARD,

@@ -9,14 +9,14 @@ from typing import NamedTuple
 
 from attrs import frozen
 
-from pbj_rules.app.issuing.saved_day import SavedDay, describe_saving, find_saved_day
-from pbj_rules.app.issuing.sent_day import SentDay
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.typed_dates import read_typed_papers
 from pbj_rules.app.packages.windows import describe_wait, find_package_windows
 from pbj_rules.app.packages.work import find_first_days
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.stage_forms.saved_day import SavedDay, describe_saving, find_saved_day
+from pbj_rules.app.stage_forms.sent_day import SentDay
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.documents.fields.typed_papers import TypedPapers

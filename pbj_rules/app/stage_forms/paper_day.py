@@ -5,10 +5,10 @@ from __future__ import annotations
 from attrs import evolve
 
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.form_day import FormDay, list_old_work
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.sent_day import SentDay
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.stage_forms.form_day import FormDay, list_old_work
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.sent_day import SentDay
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
 

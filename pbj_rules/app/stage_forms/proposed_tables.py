@@ -8,9 +8,9 @@ from attrs import evolve, frozen
 
 from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.inputs import Input
-from pbj_rules.app.issuing.stage_tables import find_table
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entries_in, entry_of
+from pbj_rules.app.stage_forms.stage_tables import find_table
 
 
 @frozen

@@ -8,13 +8,13 @@ from typing import Final
 
 from attrs import frozen
 
-from pbj_rules.app.issuing.bid_table import BidRow, list_bid_rows, spread_over_bidders
-from pbj_rules.app.issuing.input_groups import is_for_one_firm
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.stage_tables import find_table
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.access import GROUP
+from pbj_rules.app.stage_forms.bid_table import BidRow, list_bid_rows, spread_over_bidders
+from pbj_rules.app.stage_forms.input_groups import is_for_one_firm
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.stage_tables import find_table
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_calculated, is_listed
 from pbj_rules.engine.case.terms import TEAM

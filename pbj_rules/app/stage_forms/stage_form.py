@@ -11,17 +11,17 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.merging import NO_ROWS, Merge
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.editor.pasting import parse_table
-from pbj_rules.app.issuing.form_day import save_day
-from pbj_rules.app.issuing.preview import list_marks
-from pbj_rules.app.issuing.sent_day import SentDay
-from pbj_rules.app.issuing.service import issue_preview
-from pbj_rules.app.issuing.stage_screen import StageScreen
-from pbj_rules.app.issuing.stage_tables import can_be_none
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError, load_visible
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.stage_forms.form_day import save_day
+from pbj_rules.app.stage_forms.preview import list_marks
+from pbj_rules.app.stage_forms.sent_day import SentDay
+from pbj_rules.app.stage_forms.stage_screen import StageScreen
+from pbj_rules.app.stage_forms.stage_tables import can_be_none
+from pbj_rules.app.stage_forms.submitting import issue_preview
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.drafts import plan_addition
 from pbj_rules.app.workflow.methods import require_same_method

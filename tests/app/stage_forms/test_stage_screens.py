@@ -4,8 +4,8 @@ import pytest
 from starlette.testclient import TestClient
 
 from pbj_rules import Office
-from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.stage_forms.stages import open_stage
 from tests.app.web.application import ADDRESS, create_app
 from tests.support.staff import staff_office
 

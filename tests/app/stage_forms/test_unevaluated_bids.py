@@ -1,6 +1,6 @@
 """Choosing "Tidak dievaluasi" on a stage's page, and taking it back."""
 
-from tests.app.issuing.stages import open_stage
+from tests.app.stage_forms.stages import open_stage
 from tests.documents.fields.bidders.ranked_bids import FAILED, tender
 from tests.documents.reading_word import whole_text
 

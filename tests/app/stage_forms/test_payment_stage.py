@@ -3,8 +3,8 @@
 import pytest
 
 from pbj_rules import with_values
-from tests.app.issuing.stages import open_stage
 from tests.app.packages_in_work import WHO, load_unnumbered
+from tests.app.stage_forms.stages import open_stage
 from tests.documents.fields.payments import prepare
 from tests.office.outside_events import LATE, LETTER
 from tests.support.internals import get_view

@@ -11,10 +11,10 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.issuing.bid_table import list_bid_rows
-from pbj_rules.app.issuing.preview import SetPreview
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entries_in, entry_of, quoted
+from pbj_rules.app.stage_forms.bid_table import list_bid_rows
+from pbj_rules.app.stage_forms.preview import SetPreview
 from pbj_rules.app.workflow.decided import Decided, decisions
 from pbj_rules.app.workflow.stage_rows import map_stages
 from pbj_rules.documents.fields.names import DEADLINES

@@ -3,8 +3,8 @@
 import pytest
 
 from pbj_rules import with_values
-from tests.app.issuing.awards import RESULTS, WHO
-from tests.app.issuing.stages import Screen, open_stage
+from tests.app.stage_forms.awards import RESULTS, WHO
+from tests.app.stage_forms.stages import Screen, open_stage
 from tests.documents.fields.bidders.tender import load_award
 from tests.support.desk_fixtures import desk_with_award  # noqa: F401
 

@@ -10,14 +10,14 @@ from typing import Final
 from attrs import evolve, frozen
 
 from pbj_rules.app.editor.inputs import Input, build_input
-from pbj_rules.app.issuing.input_groups import is_for_one_firm
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.proposed_tables import ProposedTable, build_proposed_table, find_repeated
-from pbj_rules.app.issuing.stage_blanks import StageBlanks
-from pbj_rules.app.issuing.stage_tables import Table, build_table, find_table
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entries_in, entry_of
 from pbj_rules.app.permissions.access import GROUP
+from pbj_rules.app.stage_forms.input_groups import is_for_one_firm
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.proposed_tables import ProposedTable, build_proposed_table, find_repeated
+from pbj_rules.app.stage_forms.stage_blanks import StageBlanks
+from pbj_rules.app.stage_forms.stage_tables import Table, build_table, find_table
 from pbj_rules.app.workflow.known_values import list_earlier_values
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_assumed, is_calculated

@@ -5,8 +5,8 @@ import pytest
 from pbj_rules import Office, with_values
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.winner_details import list_details
-from tests.app.issuing.awards import import_list
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered, read_words
+from tests.app.stage_forms.awards import import_list
 from tests.documents.fields.bidders.tender import NAMES, load_tender
 from tests.support.desk_fixtures import desk_with_award  # noqa: F401
 from tests.support.trials import subset

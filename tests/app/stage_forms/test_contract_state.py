@@ -5,7 +5,9 @@ from itertools import product
 import pytest
 
 from pbj_rules import Desk, InputError
-from tests.app.issuing.contract_stories import (
+from tests.app.journeys import shared_journey
+from tests.app.offices import borrow_office
+from tests.app.stage_forms.contract_stories import (
     ADVANCE,
     ADVANCE_BOND,
     BOND_DOUBT,
@@ -29,8 +31,6 @@ from tests.app.issuing.contract_stories import (
     bond,
     retain_last,
 )
-from tests.app.journeys import shared_journey
-from tests.app.offices import borrow_office
 from tests.app.workflow.money import NOW, WHO
 from tests.support.covering_samples import SAMPLES
 from tests.support.trials import subset

@@ -7,8 +7,8 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.engine.result import FALSE_PREMISE
-from tests.app.issuing.awards import RESULTS, WHO, correct_award, issue_award
-from tests.app.issuing.stages import Screen, open_stage
+from tests.app.stage_forms.awards import RESULTS, WHO, correct_award, issue_award
+from tests.app.stage_forms.stages import Screen, open_stage
 from tests.documents.fields.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY, registration

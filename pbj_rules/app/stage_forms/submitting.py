@@ -9,17 +9,17 @@ from attrs import evolve
 
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.form_day import save_day
-from pbj_rules.app.issuing.paper_day import preview_paper
-from pbj_rules.app.issuing.preview import SetPreview, require_shown
-from pbj_rules.app.issuing.sent_day import SentDay
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
 from pbj_rules.app.permissions.session import Session, store_recovered
+from pbj_rules.app.stage_forms.form_day import save_day
+from pbj_rules.app.stage_forms.paper_day import preview_paper
+from pbj_rules.app.stage_forms.preview import SetPreview, require_shown
+from pbj_rules.app.stage_forms.sent_day import SentDay
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.corrections import OF_ALL, plan_joining
-from pbj_rules.documents.papers.issuing import describe_missing_original, is_remade
+from pbj_rules.documents.papers.kept_papers import describe_missing_original, is_remade
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.requests import plan_requests
 from pbj_rules.errors import InputError, Problem, Refusal

@@ -15,10 +15,10 @@ from attrs import field, frozen
 
 from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.form_day import FormDay, Wait, warns_of_day_off
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.repeats import NumberForecast
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.stage_forms.form_day import FormDay, Wait, warns_of_day_off
 from pbj_rules.app.workflow.tables import apply_values
 from pbj_rules.documents.guards.texts import list_invalid
 from pbj_rules.documents.papers.contradicting import SkippedCheck

@@ -13,15 +13,15 @@ from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.field_list import FieldList
 from pbj_rules.app.editor.inputs import Input, list_suggestions
 from pbj_rules.app.editor.parties import Parties, Party
-from pbj_rules.app.issuing.form_day import FormDay, Wait, list_old_work
-from pbj_rules.app.issuing.preview import SetPreview, Shared
-from pbj_rules.app.issuing.sent_day import SentDay
-from pbj_rules.app.issuing.stage_blanks import StageBlanks
-from pbj_rules.app.issuing.stage_inputs import StageInputs
-from pbj_rules.app.issuing.stage_papers import StagePaper, choose_papers, list_stage_papers
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import entry_of
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.stage_forms.form_day import FormDay, Wait, list_old_work
+from pbj_rules.app.stage_forms.preview import SetPreview, Shared
+from pbj_rules.app.stage_forms.sent_day import SentDay
+from pbj_rules.app.stage_forms.stage_blanks import StageBlanks
+from pbj_rules.app.stage_forms.stage_inputs import StageInputs
+from pbj_rules.app.stage_forms.stage_papers import StagePaper, choose_papers, list_stage_papers
 from pbj_rules.app.workflow.drafts import Addable, find_addable
 from pbj_rules.documents.papers.sources import is_listed
 from pbj_rules.engine.result import FALSE_PREMISE, Pemeriksaan

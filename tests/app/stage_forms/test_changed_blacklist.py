@@ -10,8 +10,8 @@ from pbj_rules.engine.sanctions.screening import screen_bidders
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.issuing.drafts import draft_view
 from pbj_rules.values.formatting import rupiah
-from tests.app.issuing.awards import RESULTS, WHO, correct_award, import_list, issue_award
-from tests.app.issuing.stages import Screen
+from tests.app.stage_forms.awards import RESULTS, WHO, correct_award, import_list, issue_award
+from tests.app.stage_forms.stages import Screen
 from tests.documents.fields.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
 from tests.engine.sanctions.firms import ENTRY

@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping
 from datetime import date
 from typing import Any, Final, NamedTuple
 
-from pbj_rules.app.issuing.sent_day import DAY
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.typed_dates import read_typed_papers
+from pbj_rules.app.stage_forms.sent_day import DAY
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.store import Kept

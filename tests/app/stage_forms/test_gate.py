@@ -13,8 +13,8 @@ from starlette.testclient import TestClient
 
 from pbj_rules import Desk, InputError, Office, ReasonRequiredError
 from pbj_rules.app.editor.sheet import Sheet
-from pbj_rules.app.issuing.paper_day import preview_paper
-from pbj_rules.app.issuing.preview import join_marks
+from pbj_rules.app.stage_forms.paper_day import preview_paper
+from pbj_rules.app.stage_forms.preview import join_marks
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.issuing import doubts, plan_lines
@@ -23,11 +23,11 @@ from pbj_rules.office.issuing.doubts import Doubt, Level
 from pbj_rules.office.issuing.finders import listing
 from pbj_rules.office.model import get_parts
 from pbj_rules.store.number_doubts import record_restore
-from tests.app.issuing.stages import Screen as Stage
 from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
 from tests.app.packages_in_work import WHO
 from tests.app.records.purchases import buy
+from tests.app.stage_forms.stages import Screen as Stage
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, plan, row

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from pbj_rules.documents.fields.payments import Payment
     from pbj_rules.documents.papers.rendering import Rendered
 
-__all__ = ["Issuing", "Original", "describe_missing_original", "hand_back", "is_remade"]
+__all__ = ["KeptPapers", "Original", "describe_missing_original", "hand_back", "is_remade"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
@@ -34,7 +34,7 @@ REMADE: Final = "dibuat-ulang"
 
 
 @frozen
-class Issuing:
+class KeptPapers:
     """The papers of a case that left before, by their places in it, and what keeps those that leave now."""
 
     source: KeepingSource | None
@@ -43,7 +43,7 @@ class Issuing:
     store: SeriesSource | None = None
 
     @classmethod
-    def of(cls, case: Case, source: NumberSource | None, profile: Profile) -> Issuing:
+    def of(cls, case: Case, source: NumberSource | None, profile: Profile) -> KeptPapers:
         """Nothing was issued, and nothing is kept, where whoever gives the numbers keeps no papers."""
         if not isinstance(source, KeepingSource):
             return cls(None, {}, profile)

@@ -8,11 +8,11 @@ from typing import Final
 
 from attrs import evolve, frozen
 
-from pbj_rules.app.issuing.preview import SetPreview
-from pbj_rules.app.issuing.service import issue_papers
 from pbj_rules.app.packages.copies import copy_of, one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
+from pbj_rules.app.stage_forms.preview import SetPreview
+from pbj_rules.app.stage_forms.submitting import issue_papers
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import has_soffice, join_pdfs, to_pdf

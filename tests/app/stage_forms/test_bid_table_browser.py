@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.app.issuing.awards import WHO
+from tests.app.stage_forms.awards import WHO
 from tests.app.web.application import KEY
 from tests.app.web.servers import serve
 from tests.app.web.stage_clerk import StageClerk
