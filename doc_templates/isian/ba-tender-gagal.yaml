@@ -24,7 +24,7 @@ mungkin: [tindak-lanjut-gagal, penetap-pemenang, tender-ulang, penunjukan-langsu
 lanjutan: [penawaran-ulang, tindak-lanjut-dokumen-salah, tindak-lanjut-penolakan-pa] # di halaman, naskah ini menunggu jawabannya
 fakta: [jumlah_penawaran, jumlah_penawaran_perpanjangan, sebab_gagal, sebab_gagal_tender_cepat]
 premis: # tanpa pemicu, naskah ini mencatat kegagalan karena sebab yang tidak ditanyakan aturan
-  kuorum-penawaran: [kurang, {nilai: terpenuhi, kecuali: tanpa_sebab}]
+  kuorum-penawaran: [{nilai: kurang, kecuali: perpanjangan_terbuka}, {nilai: terpenuhi, kecuali: tanpa_sebab}]
   kuorum-penawaran-perpanjangan: [gagal, {nilai: terpenuhi, kecuali: tanpa_sebab}]
   pernyataan-gagal: [pokja, {nilai: pa-kpa, bercabang: ya}, {nilai: tidak-gagal, kecuali: masih_ada_penawar}]
   cepat-verifikasi: [gagal, {nilai: gagal-oleh-pa-kpa, bercabang: ya}, {nilai: lulus, kecuali: masih_ada_penawar}]
@@ -116,6 +116,17 @@ turunan:
   tanpa_sebab:
     judul: naskah ini menyatakan pemilihan gagal tanpa menyebut sebabnya
     tabel: {baris: [{bila: {masih_ada_penawar: ya, banyak_sebab: {ada: tidak}}, maka: true}]}
+  perpanjangan_terbuka:
+    judul: hasil perpanjangan waktunya belum dijawab
+    tabel: {baris: [{bila: {keputusan.kuorum_penawaran: kurang, keputusan.kuorum_penawaran_perpanjangan: {ada: tidak}}, maka: true}]}
+  mengakhiri_pemilihan: # kegagalan yang diputuskan aturan mengikuti keputusannya, yang dapat berlanjut ke evaluasi atau penawaran ulang
+    judul: pemilihan ini gagal karena sebab yang diketik
+    tabel:
+      baris:
+        - {bila: {gagal_sendiri: ya}, maka: false}
+        - {bila: {kurang_penawaran: ya}, maka: false}
+        - {bila: {tanggal: {ada: ya, sebelum: pengumuman_tender.tanggal}}, maka: false} # tentang tender sebelumnya
+        - {maka: true}
   kurang_penawaran:
     judul: pemilihan gagal karena penawarannya tetap kurang setelah perpanjangan
     tabel:

@@ -265,6 +265,6 @@ class _PinnedChecks(Checks):
         found = super().failed(case, known)
         message = "Pemeriksaan {} tidak dapat dijalankan: isian yang dibacanya tidak ada lagi dalam templat."
         return found + tuple(
-            Pemeriksaan(name, "periksa", message.format(name), (), (), case.alasan.get(name))
+            Pemeriksaan(name, "periksa", message.format(name), (), (), case.find_reason(name))
             for name in self._unreadable
         )

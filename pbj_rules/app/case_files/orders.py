@@ -29,7 +29,6 @@ class Order:
         with_index: Write an index page for each case.
         as_zip: Pack the files of each case, with its index page.
         who: Who issues.
-        reason: Why the papers are issued in spite of a doubt.
         is_brief: Sum the proposed values up in one line.
     """
 
@@ -40,5 +39,4 @@ class Order:
     with_index: bool = False
     as_zip: bool = False
     who: str = ""
-    reason: str = ""
     is_brief: bool = False

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -11,7 +10,7 @@ from attrs import evolve
 from pbj_rules.app.case_files.layout import Layout
 from pbj_rules.app.case_files.orders import CaseFile
 from pbj_rules.documents.papers.paper import Paper
-from pbj_rules.errors import InputError, Problem, reraise_outage
+from pbj_rules.errors import InputError, reraise_outage
 from pbj_rules.office.hosting.papers import render_drafts
 from pbj_rules.office.parts import OfficeParts
 from pbj_rules.office.registers import RegisteredCase
@@ -37,7 +36,9 @@ def make_papers(
     if numbers is None:
         return [_draft_case(case.registered, layout.order.only) for case in cases]
     numbers = evolve(numbers, who=layout.order.who)
-    request = _build_request(office, layout)
+    from pbj_rules.office.issuing.gate import Request  # drafts need no gate
+
+    request = Request(layout.order.only, office.now().date(), originals=layout.originals)
     return [_issue_case(office, case, request, numbers) for case in cases]
 
 
@@ -45,15 +46,6 @@ def _draft_case(case: RegisteredCase, only: Sequence[str] | None) -> CasePapers:
     """Return a case's drafts without the warnings that take the checks: its result has the findings."""
     drafts = render_drafts(case, only)
     return CasePapers(case, tuple(evolve(draft, late=None) for draft in drafts))
-
-
-def _build_request(office: OfficeParts, layout: Layout) -> Request:
-    """Return what the gate is asked for: the ordered papers, today, on a program's behalf."""
-    from pbj_rules.office.issuing.consent import Caller, Consent
-    from pbj_rules.office.issuing.gate import Request
-
-    consent = Consent(Caller.PROGRAM, reason=layout.order.reason)
-    return Request(layout.order.only, consent, office.now().date(), originals=layout.originals)
 
 
 def _issue_case(office: OfficeParts, case: CaseFile, request: Request, numbers: Numbering) -> CasePapers:
@@ -72,14 +64,14 @@ def _issue_case(office: OfficeParts, case: CaseFile, request: Request, numbers: 
         else:
             from pbj_rules.app.stage_forms.submitting import open_for_command
 
-            package, authorize = open_for_command(office, kept, stored, numbers.who, request.consent.reason)
+            package, authorize = open_for_command(office, kept, stored, numbers.who)
             reported_case = RegisteredCase(package.bound, None)
             request = evolve(request, authorize=authorize)
         papers = issue(case.registered.view, numbers, request)
     except InputError as error:
         reraise_outage(error)
         file = case.path if stored else None
-        raise InputError(_word_for_command(problem, file) for problem in error.problems) from None
+        raise InputError(evolve(problem, file=problem.file or file) for problem in error.problems) from None
     return CasePapers(reported_case, tuple(papers.values()))
 
 
@@ -92,9 +84,3 @@ def _read_before_issue(case: RegisteredCase) -> RegisteredCase:
     if case.read_issued().binding is None:
         return RegisteredCase(case.view, None)
     return case
-
-
-def _word_for_command(problem: Problem, file: str | None) -> Problem:
-    """Return a problem that names the command's flag instead of a program's argument, and at least this file."""
-    remedy = problem.remedy and re.sub("`alasan_terbit`.*", "--alasan-terbit", problem.remedy)
-    return evolve(problem, file=problem.file or file, remedy=remedy)

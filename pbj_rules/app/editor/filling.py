@@ -153,7 +153,7 @@ class Filling:
         return Sheet(Corrections(self.session).begin(self.package, self.who, self.paper, reason, others), self.paper)
 
     def explain(self, reasons: Mapping[str, str]) -> Sheet:
-        """Store why failed checks are right after all, by the ids of those checks."""
+        """Store why something is right after all, by the id of its check or the key of its question."""
         return self._fill(lambda _: {f"alasan.{check}": require_reason(reason) for check, reason in reasons.items()})
 
     def plan(self, package: Package, texts: Mapping[str, str]) -> dict[str, Any]:

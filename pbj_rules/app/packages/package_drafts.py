@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import AbstractContextManager
 from functools import cached_property
 from operator import attrgetter
 from typing import TypeVar
@@ -22,6 +23,7 @@ from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.reading import Reading
 from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.issuing.drafts import list_draft_warnings
+from pbj_rules.store import Kept
 
 _Draft = TypeVar("_Draft", Rendered, DraftState)
 
@@ -35,12 +37,14 @@ class PackageDrafts:
         bound: The view that new papers read.
         load_corrected: Returns the view that corrections read, which most packages never need.
         load_content: Returns the file of an issued paper.
+        open_store: Opens the store, of which some doubts need to know.
     """
 
     binding: Binding
     bound: CaseView
     load_corrected: Callable[[], CaseView]
     load_content: Callable[[IssuedPaper], bytes]
+    open_store: Callable[[], AbstractContextManager[Kept]] | None = None
 
     def choose_view(self, paper: PaperKey) -> CaseView:
         """Return the view that a paper's draft is made from."""
@@ -83,7 +87,9 @@ class PackageDrafts:
             by_key = {self.productions[name].key: name for name in own}
             for draft in view.list_outlines([key.name for key in by_key]):  # together, as they share most values
                 prepared = self.binding.prepared if follows_issued else view
-                reading = Reading(self.binding, self.load_content) if follows_issued else Reading()
+                reading = (
+                    Reading(self.binding, self.load_content, None, self.open_store) if follows_issued else Reading()
+                )
                 name = by_key[draft.production.key]
                 warnings[name] = list_draft_warnings(prepared, reading, draft, self.states[name].examples)
         return warnings

@@ -27,15 +27,8 @@ class NotAllowedError(PbjError):
 
 
 class ReasonRequiredError(NotAllowedError):
-    """The act is allowed once a reason is given.
+    """The act is another's duty, and is allowed with a reason. ``actors``: whom the caller must act for, by id."""
 
-    Attributes:
-        actors: Whom the caller must act for: names by id.
-        returned: Whether the legal team has returned the package.
-    """
-
-    def __init__(
-        self, problems: Iterable[Problem], actors: Mapping[str, str] | None = None, returned: bool = False
-    ) -> None:
+    def __init__(self, problems: Iterable[Problem], actors: Mapping[str, str] | None = None) -> None:
         super().__init__(problems)
-        self.actors, self.returned = dict(actors or {}), returned
+        self.actors = dict(actors or {})

@@ -13,12 +13,11 @@ from attrs import frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.paper_reviews import PaperReview, list_paper_reviews
-from pbj_rules.office.issuing.review_points import count_open_points
+from pbj_rules.office.issuing.review_points import count_open_points, list_open_requests
 from pbj_rules.office.issuing.signed_package import SignedPackage
 from pbj_rules.store import Kept, SignOff
 from pbj_rules.values.formatting import tanggal_panjang
 
-REQUESTED: Final = "tinjauan-diminta"
 _MOST_NAMED: Final = 2
 
 
@@ -63,15 +62,12 @@ def list_requests(package: Package, kept: Kept | None = None) -> list[ReviewRequ
     if kept is None:
         with package.home.store.reading() as reader:
             return list_requests(package, reader)
-    acts = [change for change in kept.cases.history(package.id) if change.act == REQUESTED]
-    verdicts = kept.signoffs.list_all(package.id) if acts else ()
+    verdicts = kept.signoffs.list_all(package.id)
     requests = []
-    for act in acts:
+    for act, waiting in list_open_requests(kept.cases.history(package.id), verdicts):
         details = act.details
-        since = verdicts[: len(verdicts) - details.get("sesudah_putusan", 0)]
-        waiting = set(details.get("naskah", ())).difference(*(verdict.papers for verdict in since))
         if names := tuple(name for name, paper in package.produced.items() if paper.key.name in waiting):
-            is_whole = details["seluruh_paket"] and not since
+            is_whole = details["seluruh_paket"] and len(verdicts) == details.get("sesudah_putusan", 0)
             requests.append(ReviewRequest(act.who, act.when, details["pesan"], names, is_whole))
     return requests
 

@@ -13,11 +13,12 @@ from pbj_rules.app.packages.plans import is_plan
 from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.loading import UnknownPackageError, load_case, load_visible
 from pbj_rules.app.workflow.overview import name_method
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.engine.analysis.methods import find_referral, judge_method
 from pbj_rules.engine.result import Keputusan
 from pbj_rules.errors import InputError, Refusal
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.doubts import Doubt
 from pbj_rules.office.issuing.plan_lines import compute_rest, load_purchases, read_budget, read_spent
 from pbj_rules.office.purchase_terms import load_definition
 from pbj_rules.store.package_list.filters import ARCHIVED, CANCELLED, Filter
@@ -69,10 +70,10 @@ class PlanLine:
         texts = definition["rencana"]["temuan"]
         words = {"pagu": rupiah(self.budget), "metode": name_method(planned), "kini": name_method(method)}
         if planned != method:
-            yield Doubt("rencana.metode", Level.EXPLAIN, texts["metode"].format(**words))
+            yield Doubt("rencana.metode", texts["metode"].format(**words))
         years = [find_budget_year(one.typed.paket, one.typed.tanggal) for one in (line, purchase)]
         if years[0] != years[1]:
-            yield Doubt("rencana.tahun", Level.EXPLAIN, texts["tahun"].format(rencana=years[0], belanja=years[1]))
+            yield Doubt("rencana.tahun", texts["tahun"].format(rencana=years[0], belanja=years[1]))
         whole = None
         with Refusal():  # a line without a kind cannot be judged
             if referral := find_referral(engine):
@@ -80,14 +81,14 @@ class PlanLine:
         if whole is None:
             return
         if whole.dilarang:
-            yield Doubt("rencana.pemecahan", Level.EXPLAIN, texts["pemecahan"].format(**words))
+            yield Doubt("rencana.pemecahan", texts["pemecahan"].format(**words))
         own = {one.id: one.nilai for one in purchase.evaluated.keputusan}
         shown = [one for one in whole.keputusan if one.id in definition["keputusan"] and whole.boleh]
         # By the purchase's rules: a line without a method may follow a regulation that knows no such decisions.
         others = [" ".join(describe_decision(purchase, one)) for one in shown if own.get(one.id) != one.nilai]
         if others:
             text = texts["sekaligus"].format(**words, keputusan="; ".join(others))
-            yield Doubt("rencana.sekaligus", Level.NOTE, text)
+            yield Doubt("rencana.sekaligus", text, level=Level.NOTE)
 
 
 def describe_decision(package: Package, decision: Keputusan) -> tuple[str, str]:

@@ -8,11 +8,11 @@ from hashlib import sha256
 from itertools import count
 from typing import Any, Final, Literal
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.summaries import refresh_summaries
-from pbj_rules.app.permissions.access import Access, ask_reasons, require_reason
+from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.loading import load_case, load_visible, parse_id
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.purchases.drafting import LINE, Draft
@@ -23,13 +23,14 @@ from pbj_rules.app.purchases.renamed_shops import OWNERS, RENAMED
 from pbj_rules.app.purchases.screen import Screen, name_owner, review_draft
 from pbj_rules.app.stage_forms.preview import require_shown
 from pbj_rules.app.stage_forms.sent_day import SHOWN_ON
-from pbj_rules.app.stage_forms.submitting import issue_opened
+from pbj_rules.app.stage_forms.submitting import submit_opened
 from pbj_rules.app.workflow.beginning import store_package
 from pbj_rules.app.workflow.changes import fill_package
 from pbj_rules.engine.case.model import written_value
+from pbj_rules.engine.case.reasons import is_tied
 from pbj_rules.errors import InputError, Refusal
-from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import FINDING, UNCHOSEN, drop_advice
+from pbj_rules.office.issuing.doubts import weigh_doubt
+from pbj_rules.office.issuing.refusal import describe_answers, require_settled
 from pbj_rules.values.parse import parse_value
 
 # Issue the caller's own papers, or all in their owners' names; keep a draft; go the ordinary way.
@@ -38,7 +39,7 @@ KEY: Final = "kunci"
 USED_KEY: Final = "kunci-ulang-sudah-dipakai"
 _KEY_FORM: Final = re.compile(r"[\w-]{16,64}", re.ASCII)
 _SHOWN: Final = "dilihat"
-_NOT_CONTENT: Final = (KEY, _SHOWN, SHOWN_ON, OWNERS, ORDER, "aksi", "atas_nama", "alasan_wakil", "alasan_terbit")
+_NOT_CONTENT: Final = (KEY, _SHOWN, SHOWN_ON, OWNERS, ORDER, "aksi", "atas_nama", "alasan_wakil")
 
 
 @frozen
@@ -77,15 +78,15 @@ class Purchases:
             reasons = _read_reasons(screen, act)
             package, draft = self._store(screen, act, reasons), screen.draft
             book.add(package.id, draft.line.package.id if draft.line else None, key, digest)
-            consent = _build_consent(screen, reasons)
             if draft.line:
                 access.kept.listing.change(package.id, package.stored.file)  # its budget is the line's
                 access.kept.listing.change(draft.line.package.id, draft.line.package.stored.file)
                 book.lock_line(package.id)
-                with ask_reasons():  # a correction may have taken the rest since the review
-                    consent.require(screen.find_overdraft(package.id))
+                terms = access.office.templates.definitions.findings
+                overdrafts = screen.find_overdraft(package.id)  # a correction may have taken the rest since the review
+                require_settled([weigh_doubt(doubt, terms, package.typed) for doubt in overdrafts])
             if papers := {"terbit": screen.own, "wakili": screen.papers}.get(act):
-                issue_opened(self.session, access, package, papers, consent)
+                submit_opened(self.session, access, package, papers)
         refresh_summaries(access.office, [package.id, *locked])
         return package.id
 
@@ -121,16 +122,11 @@ class Purchases:
     def _store(self, screen: Screen, act: Act, reasons: Mapping[str, str]) -> Package:
         draft, access = screen.draft, screen.draft.access
         file: dict[str, Any] = draft.build_ordinary_file() if act == "biasa" else draft.build_file()
-        if of_checks := {key.removeprefix("alasan."): one for key, one in reasons.items() if key.startswith("alasan.")}:
-            file["alasan"] = of_checks
-        # The rules know no check for the plan line or a doubtful date, so the history keeps those reasons.
-        others = (one for one in screen.doubts if one.field in reasons and not one.field.startswith("alasan."))
-        explained = []
-        for doubt in others:
-            sentence = drop_advice(screen.describe(doubt))
-            stop = "" if sentence.endswith((".", "?")) else "."
-            explained.append(f"{sentence}{stop} Alasan: {reasons[doubt.field]}")
-        note = " · ".join(explained)
+        if reasons:
+            file["alasan"] = dict(reasons)
+        # Issuing records the answers to the gate, which knows nothing of the shop and the plan line.
+        own = [doubt for doubt in screen.questions if doubt.key in reasons and not doubt.papers and is_tied(doubt.key)]
+        note = describe_answers(evolve(doubt, answer=reasons[doubt.key]) for doubt in own)
         names = (f"{file['kasus']} ({number})" if number > 1 else file["kasus"] for number in count(1))
         access.kept.cases.lock_named([file["kasus"]])
         file["kasus"] = next(name for name in names if access.kept.cases.find(name) is None)
@@ -153,34 +149,16 @@ def _validate(screen: Screen, act: Act) -> None:
 
 
 def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
-    """Return the reasons by their fields.
+    """Return the reasons by their keys.
 
     A draft needs some too: it already holds its share of the plan line, and it forgets the shop's earlier name.
     """
     reasons, is_issuing = {}, act in ("terbit", "wakili")
-    for doubt in screen.doubts:
-        if not doubt.field:
-            continue
-        name, text = doubt.field, screen.get_reason(doubt)
-        if text or is_issuing or doubt.kind == RENAMED or name.startswith(f"{LINE}."):
+    for doubt in screen.questions:
+        text = screen.draft.form.get_text(doubt.path)
+        if text or is_issuing or doubt.kind == RENAMED or doubt.kind.startswith(f"{LINE}."):
             with Refusal() as refusal:
-                reasons[name] = require_reason(text)
+                reasons[doubt.key] = require_reason(text)
             if refusal.problems:
-                raise InputError.of(refusal.problems[0].message, path=name, kode=refusal.problems[0].kode)
+                raise InputError.of(refusal.problems[0].message, path=doubt.path, kode=refusal.problems[0].kode)
     return reasons
-
-
-def _build_consent(screen: Screen, reasons: Mapping[str, str]) -> Consent:
-    """This screen has no ticks: a written reason also confirms."""
-    by_key = {one.key: reasons[one.field] for one in screen.doubts if one.field in reasons}
-    confirmed = list(by_key)
-    preview = screen.draft.preview
-    if preview and any(error.slip and f"alasan.{error.id}" in reasons for error in preview.errors):
-        confirmed.append(FINDING)  # its message held a guard's question, which stands alone once it has a reason
-    return Consent(
-        Caller.PERSON,
-        confirmed=confirmed,
-        reasons=by_key,
-        reason=screen.draft.access.reasons.returned,
-        as_program=(UNCHOSEN,),  # its form requires those values, or shows their proposals in open fields
-    )

@@ -11,10 +11,11 @@ from attrs import Factory, define
 from pbj_rules.app.editor.parties import Parties
 from pbj_rules.app.purchases.form import Form, Items
 from pbj_rules.app.purchases.renamed_shops import RENAMED, describe_renames, read_owners, write_owners
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs.places import value_at, values_at_places
-from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.doubts import Doubt
 from pbj_rules.office.issuing.renamed_suppliers import OF_THE_FIRM, is_same_name, parse_npwp
 from pbj_rules.office.issuing.winner_details import list_sources
 from pbj_rules.office.parts import OfficeParts
@@ -110,7 +111,9 @@ class Shop:
                 values |= dict.fromkeys(places)
                 if any(_fold(part) not in _fold(typed.text) for part in parts):
                     changes.append(f"{typed.title}: dahulu {', '.join(parts)}, kini {typed.text}")
-        self.doubts += (Doubt(SHOP, Level.NOTE, f"Berbeda dari belanja sebelumnya: {change}") for change in changes)
+        self.doubts += (
+            Doubt(SHOP, f"Berbeda dari belanja sebelumnya: {change}", level=Level.NOTE) for change in changes
+        )
 
     def _check_rename(self) -> None:
         form, shop = self.form, load_definition()["penyedia"]
@@ -119,7 +122,7 @@ class Shop:
         places += (f"isian.{source}" for _, source in list_sources(self.office.templates))
         owners = read_owners(form, name, [place for place in form.texts if place.startswith(tuple(places))])
         self.owners = write_owners(form, owners)
-        self.doubts += (Doubt(RENAMED, Level.CONFIRM, text) for text in describe_renames(form, name, owners))
+        self.doubts += (Doubt(RENAMED, text) for text in describe_renames(form, name, owners))
 
     def _check_npwp(self) -> None:
         """Ask about a typed NPWP that the office knows under another name, and tell of a namesake with another."""
@@ -137,10 +140,10 @@ class Shop:
             if owners and (others or not any(is_same_name(name, owner) for owner in owners)):
                 text = f"NPWP {typed} dikenal sebagai milik “{owners[0]}”, bukan “{name}”. "
                 text += "Kosongkan NPWP, PKP, dan rekeningnya untuk memakai data toko yang diingat"
-                self.doubts.append(Doubt(SHOP, Level.CONFIRM, text))
+                self.doubts.append(Doubt(SHOP, text))
             elif others:
                 text = f"Berbeda dari belanja sebelumnya: NPWP “{name}” dahulu {others[0]}, kini {typed}"
-                self.doubts.append(Doubt(SHOP, Level.NOTE, text))
+                self.doubts.append(Doubt(SHOP, text, level=Level.NOTE))
 
 
 def _fold(text: str) -> str:

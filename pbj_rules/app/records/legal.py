@@ -19,7 +19,7 @@ from pbj_rules.app.packages.paper_states import PaperState
 from pbj_rules.app.packages.places import called
 from pbj_rules.app.packages.recovery import MOVED
 from pbj_rules.app.packages.refusals import NotAllowedError
-from pbj_rules.app.packages.review_queue import REQUESTED, ReviewRequest, describe_request, list_requests
+from pbj_rules.app.packages.review_queue import ReviewRequest, describe_request, list_requests
 from pbj_rules.app.packages.summaries import refresh_summaries
 from pbj_rules.app.permissions.access import require_reason
 from pbj_rules.app.permissions.loading import StaleError
@@ -38,6 +38,7 @@ from pbj_rules.engine.result import Pemeriksaan, Perbedaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import strip_indexes
+from pbj_rules.office.issuing.review_points import REQUESTED
 from pbj_rules.office.issuing.signed_package import SignedPackage, list_entered, list_form_days
 from pbj_rules.review.approval.basis import Basis, Change, digest_of_data
 from pbj_rules.review.approval.cover_sheet import ReviewSheet

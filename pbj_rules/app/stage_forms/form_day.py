@@ -19,13 +19,14 @@ from pbj_rules.app.stage_forms.saved_day import SavedDay, describe_saving, find_
 from pbj_rules.app.stage_forms.sent_day import SentDay
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.tables import apply_values
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.fields.typed_papers import TypedPapers
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.schedule.windows import Window
 from pbj_rules.engine.regulation.calendar import Calendar
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.issuing.doubts import DATE, Doubt, Level
+from pbj_rules.office.issuing.doubts import DATE, Doubt
 from pbj_rules.values.formatting import hari_tanggal, tanggal_panjang
 
 
@@ -148,7 +149,7 @@ class FormDay:
     def list_doubts(self, dated: Collection[str], faulted: Collection[PaperKey | None]) -> Iterator[Doubt]:
         """Yield the doubts about giving the day to the named papers.
 
-        ``faulted``: those that a check calls too early. It demands a reason, so their wait is not asked again.
+        ``faulted``: those that a check calls too early. It demands a reason, so their wait is not told again.
         """
         if self.day is None or not dated:
             return
@@ -156,17 +157,17 @@ class FormDay:
         asked = {wait.reason for paper, wait in self.waits.items() if paper in faulted}
         waits = {name: self.waits.get(PaperKey.from_name(name)) for name in dated}
         early = {name: wait for name, wait in waits.items() if wait and wait.reason not in asked}
-        if early:  # one question for the whole form
+        if early:  # one note for the whole form
             first_days = [f"{tanggal_panjang(wait.day)}: {wait.reason}" for wait in sorted(set(early.values()))]
             text = f"bertanggal {tanggal_panjang(self.day)}, padahal baru dapat terbit {'; dan '.join(first_days)}"
-            yield Doubt(DATE, Level.CONFIRM, text, tuple(early), self.day.isoformat())
+            yield Doubt(DATE, text, tuple(early), day=self.day.isoformat(), level=Level.NOTE)
 
 
 def doubt_day_off(calendar: Calendar, day: date, papers: Collection[str]) -> Iterator[Doubt]:
     """Yield a doubt if a form gives its papers a day on which the office is closed."""
     if calendar.closed(day):
         text = f"bertanggal {hari_tanggal(day)}, yang bukan hari kerja"
-        yield Doubt(DATE, Level.CONFIRM, text, tuple(papers), day.isoformat())
+        yield Doubt(DATE, text, tuple(papers), day=day.isoformat(), level=Level.NOTE)
 
 
 def is_begun_earlier(session: Session, package: Package) -> bool:
@@ -213,7 +214,7 @@ def save_day(
 
 
 def warns_of_day_off(package: Package, finding: Pemeriksaan, day: date | None) -> bool:
-    """Return whether a finding only says that the office is closed on a day, which a form asks about itself."""
+    """Return whether a finding only says that the office is closed on a day, which a form says itself."""
     terms = package.office.templates.definitions.findings
     if day is None or finding.tingkat != "periksa" or finding.id not in terms.about_day_off:
         return False

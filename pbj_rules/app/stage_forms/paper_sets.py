@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from importlib.util import find_spec
 from typing import Final
 
@@ -12,14 +12,12 @@ from pbj_rules.app.packages.copies import copy_of, one_paper
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.stage_forms.preview import SetPreview
-from pbj_rules.app.stage_forms.submitting import issue_papers
+from pbj_rules.app.stage_forms.submitting import submit_papers
 from pbj_rules.app.workflow.drafts import find_name
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.pdf import has_soffice, join_pdfs, to_pdf
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import DATE, SUPPLIER
 from pbj_rules.review.filing.bundling import bundle
 
 _PDF_SECONDS: Final = 120
@@ -39,25 +37,12 @@ class PaperSets:
         names = tuple(find_name(package, one_paper(package, one)) or one for one in _list_names(papers))
         return SetPreview(self.session, package, names)
 
-    def issue(
-        self,
-        number: int | str,
-        who: str,
-        papers: Iterable[str],
-        seen: int | None = None,
-        *,
-        confirmed_dates: Collection[str] | None = None,
-    ) -> tuple[Paper, ...]:
+    def issue(self, number: int | str, who: str, papers: Iterable[str], seen: int | None = None) -> tuple[Paper, ...]:
         """Issue all the papers or none, and return them in the order given. Raises InputError.
 
         They cite each other's numbers, whatever their order. One that was issued before is returned unchanged.
-        With ``confirmed_dates``, a doubtful date is refused unless it is among them, in ISO form, and a renamed
-        supplier needs a reason.
         """
-        consent = Consent(Caller.PROGRAM)
-        if confirmed_dates is not None:
-            consent = Consent(Caller.PROGRAM, confirmed_dates, as_person=(DATE, SUPPLIER))
-        return issue_papers(self.session, number, who, _list_names(papers), seen, consent)
+        return submit_papers(self.session, number, who, _list_names(papers), seen)
 
     def download(self, number: int | str, papers: Iterable[str], *, pdf: bool = False) -> bytes:
         """Return one ZIP of their Word files, or one PDF, which needs LibreOffice. Raises InputError.

@@ -4,22 +4,24 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from datetime import date
 from functools import cached_property
 from hashlib import sha256
 from itertools import cycle
 from typing import Any, Final, Generic, TypeVar
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 from pbj_rules.app.editor.confirmations import Proposal
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.repeats import NumberForecast
+from pbj_rules.app.permissions.access import Access
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.app.stage_forms.form_day import FormDay, Wait, warns_of_day_off
 from pbj_rules.app.workflow.tables import apply_values
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.guards.texts import list_invalid
 from pbj_rules.documents.papers.contradicting import SkippedCheck
 from pbj_rules.documents.papers.printed_values import index_place, read_place
@@ -28,9 +30,9 @@ from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.issuing.consent import DEMANDS, Caller
-from pbj_rules.office.issuing.doubts import DATE, Candidate, Doubt, Level, Subject
+from pbj_rules.office.issuing.doubts import DATE, Candidate, Doubt, Subject, Viewer
 from pbj_rules.office.issuing.finders.listing import list_doubts
+from pbj_rules.office.issuing.refusal import list_questions
 from pbj_rules.store import Kept
 from pbj_rules.values.formatting import tanggal_panjang
 
@@ -151,7 +153,7 @@ class SetPreview:
         return [finding for finding in self._all_findings if finding.tingkat == "salah"]
 
     def select_shown(self, findings: Iterable[Pemeriksaan]) -> list[Pemeriksaan]:
-        """Return one finding for each problem, unless `day_doubts` asks about it."""
+        """Return one finding for each problem, unless `day_doubts` tells of it."""
         shown = self.package.bound.merge_findings(findings)
         day = self.form_day.day if self.form_day and self.dated else None
         return [finding for finding in shown if not warns_of_day_off(self.package, finding, day)]
@@ -205,14 +207,14 @@ class SetPreview:
 
     @cached_property
     def day_doubts(self) -> tuple[Doubt, ...]:
-        """The doubts about the form's day, of which the gate knows nothing."""
+        """The notes about the form's day, of which the gate knows nothing."""
         if self.form_day is None:
             return ()
         faulted = {find_paper(place, "tanggal") for error in self._early_errors for place in error.tempat}
         return (*self.form_day.list_doubts(self.dated, faulted), *self._doubt_unused_day(self.form_day))
 
     def _doubt_unused_day(self, form_day: FormDay) -> Iterator[Doubt]:
-        """A paper's own page issues at once, so it must ask before it passes over a day that was typed in the box."""
+        """A paper's own page issues at once, so it must say when it passes over a day that was typed in the box."""
         draft, unused = self._opened.form.draft if self._opened else None, form_day.day
         if draft is None or self.dated or unused is None or unused == form_day.today:
             return
@@ -221,7 +223,7 @@ class SetPreview:
             text = (
                 f"bertanggal {tanggal_panjang(day)} menurut tanggal lain yang diketik, bukan {tanggal_panjang(unused)}"
             )
-            yield Doubt(DATE, Level.CONFIRM, text, self.papers, day.isoformat())
+            yield Doubt(DATE, text, self.papers, day=day.isoformat(), level=Level.NOTE)
 
     @property
     def has_typed_dates(self) -> bool:
@@ -254,61 +256,34 @@ class SetPreview:
             line = self._line or kept.purchases.get_line(stored.id)
             if self.package.withheld:  # the amount may follow from a secret; the gate tells whoever may issue
                 line = None
-            viewer = access.build_viewer(stored)
+            viewer = build_viewer(access, self.package)
             load_content = kept.numbers.content_of
             subject = Subject(
                 self.package.binding, papers, today, kept, stored, line, viewer, load_content=load_content
             )
             doubts = list_doubts(subject)
-        return (*doubts, *self.day_doubts)
+        # A page has its own places for errors, and for the notes of findings and of the case.
+        return (*(doubt for doubt in doubts if _needs_telling(doubt)), *self.day_doubts)
 
-    def list_demanding(self, *demands: str) -> list[Doubt]:
-        """Return the doubts that ask one of these of a person. A template names each `Demand`, such as ``TICK``."""
-        return [one for one in self.doubts if DEMANDS[one.level][Caller.PERSON].name in demands]
-
-    @cached_property
-    def ticked_findings(self) -> list[Doubt]:
-        """Those of `repeated_findings` that ask for a tick."""
-        return [doubt for doubt in self.list_demanding("TICK") if doubt in self.repeated_findings]
+    @property
+    def stops(self) -> list[Doubt]:
+        """The doubts that no answer lifts."""
+        return [doubt for doubt in self.doubts if doubt.level is Level.STOP]
 
     @cached_property
-    def repeated_findings(self) -> list[Doubt]:
-        """The doubts that only quote one of `findings`. A page prints their words once."""
-        return self.list_quoting(self.findings)
+    def questions(self) -> list[Doubt]:
+        """One doubt for each question that has no answer yet."""
+        asked_by_errors = {error.question for error in self.errors}
+        return [doubt for doubt in list_questions(self.doubts) if doubt.key not in asked_by_errors]
 
-    def list_quoting(self, findings: Iterable[Shared[Pemeriksaan]]) -> list[Doubt]:
-        """Return the doubts that only quote one of some findings."""
-        texts = tuple(shared.item.pesan.removesuffix(".") for shared in findings)
-        return [doubt for doubt in self.doubts if doubt.text.endswith(texts)]
+    @property
+    def notes(self) -> list[Doubt]:
+        """The doubts that only tell."""
+        return [doubt for doubt in self.doubts if doubt.level is Level.NOTE]
 
-    def list_waiting(self, findings: Iterable[Shared[Pemeriksaan]]) -> list[Doubt]:
-        """Return the doubts that only repeat a slip which an open error among some findings asks about."""
-        shown = [shared.item for shared in findings]
-        slips = [error.slip for error in shown if error.slip and error.tingkat == "salah" and error.alasan is None]
-        if not slips:
-            return []
-        about_slips = [finding for finding in self._all_findings if finding.slip in slips]
-        left_out = [finding for finding in (*self.errors, *about_slips) if finding not in shown]
-        return self._list_repeating(slips, left_out)
-
-    def list_told(self, findings: Sequence[Shared[Pemeriksaan]]) -> list[Doubt]:
-        """Return the doubts that add nothing to some findings: they quote one, or repeat the slip that it asks about.
-
-        A tick is still needed for them. A doubt that needs more than a tick keeps its own words. So do `day_doubts`:
-        a day off or a waiting period is another problem, which the same tick confirms.
-        """
-        slips = [shared.item.slip for shared in findings if shared.item.slip and shared.item.alasan is None]
-        asked = {(shared.item.id, shared.item.slip) for shared in findings if shared.item.slip in slips}
-        repeats = [finding for finding in self._all_findings if (finding.id, finding.slip) in asked]
-        repeating = [doubt for doubt in self._list_repeating(slips, repeats) if doubt not in self.day_doubts]
-        spared = [doubt for doubt in self.list_demanding("NOTHING", "TICK") if doubt in repeating]
-        return [*self.list_quoting(findings), *spared]
-
-    def _list_repeating(self, slips: Iterable[str], findings: Iterable[Pemeriksaan]) -> list[Doubt]:
-        """Return the doubts about the day at the place of a slip, and those that quote one of some findings."""
-        days = {str(read_place(self.package.bound.case, place)) for place in slips}
-        texts = tuple(finding.pesan.removesuffix(".") for finding in findings)
-        return [doubt for doubt in self.doubts if doubt.day in days or doubt.text.endswith(texts)]
+    def is_asked(self, finding: Pemeriksaan) -> bool:
+        """Return whether one of `questions` has the words of a finding."""
+        return any(doubt.key == finding.question for doubt in self.questions)
 
     @cached_property
     def marks(self) -> frozenset[str]:
@@ -329,6 +304,21 @@ class SetPreview:
         """Return the paper that gets this number when it is issued; else an empty text."""
         key = find_paper(place, "nomor")
         return next((name for name, one in self.package.produced.items() if one.key == key), "")
+
+
+def build_viewer(access: Access, package: Package) -> Viewer:
+    """Return what the doubts about a package may tell a caller."""
+    viewer, visible = access.build_viewer(package.stored), package if package.withheld else access.view(package)
+    if not visible.withheld:
+        return viewer
+    return evolve(viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.findings))
+
+
+def _needs_telling(doubt: Doubt) -> bool:
+    if doubt.level is Level.NOTE:
+        return doubt.source is None or (doubt.finding is None and doubt.source.is_noted)
+    finding = doubt.finding
+    return finding is None or finding.tingkat != "salah" or finding.is_certain or bool(doubt.remedy)
 
 
 def list_marks(*items: object) -> frozenset[str]:
@@ -374,14 +364,10 @@ def _locate_day(sheet: Sheet) -> str:
 
 
 def _describe_draft(sheet: Sheet, kept: Kept) -> Candidate:
-    draft, proposed = sheet.form.draft, tuple(sheet.form.unstated)
-    if draft is None:
-        return Candidate(PaperKey.from_name(sheet.name), sheet.name, None, proposed, "", (), ())
-    day = draft.context["tanggal"]
-    number_doubt = NumberForecast(sheet.prepared, kept).question_number(draft)
-    key = PaperKey.from_name(sheet.name)
-    known_day = day if isinstance(day, date) else None
-    return Candidate(key, sheet.name, known_day, proposed, number_doubt, sheet.form.unchosen, sheet.form.sources)
+    form = sheet.form
+    assert form.draft is not None  # a preview has no issued paper
+    number_doubt = NumberForecast(sheet.prepared, kept).question_number(form.draft)
+    return Candidate(form.draft, sheet.name, tuple(form.unstated), number_doubt, form.unchosen, form.sources)
 
 
 def _locate_row(place: str, position: int) -> str:

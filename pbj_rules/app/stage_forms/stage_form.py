@@ -21,11 +21,12 @@ from pbj_rules.app.stage_forms.preview import list_marks
 from pbj_rules.app.stage_forms.sent_day import SentDay
 from pbj_rules.app.stage_forms.stage_screen import StageScreen
 from pbj_rules.app.stage_forms.stage_tables import can_be_none
-from pbj_rules.app.stage_forms.submitting import issue_preview
+from pbj_rules.app.stage_forms.submitting import submit_preview
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.drafts import plan_addition
 from pbj_rules.app.workflow.methods import require_same_method
 from pbj_rules.app.workflow.tables import insert_row, list_rows
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Problem, collect_problems
 from pbj_rules.inputs.paper_keys import PaperKey, parse_place
@@ -42,8 +43,7 @@ class StageForm:
         texts: The inputs that were changed, by place.
         pasted: Whole tables, by place.
         picked: The keys of earlier suppliers, by place.
-        reasons: By the ids of failed checks.
-        confirmed: The keys of the doubts that were ticked.
+        reasons: By the ids of failed checks, and by the keys of questions.
         extended: A table that gets an empty row.
         emptied: The tables of which it was said that they have no rows.
         added: A supplementary paper to add.
@@ -59,7 +59,6 @@ class StageForm:
     pasted: Mapping[str, str]
     picked: Mapping[str, str]
     reasons: Mapping[str, str]
-    confirmed: Collection[str]
     day: SentDay
     extended: str = ""
     emptied: Collection[str] = ()
@@ -187,10 +186,10 @@ class StageForm:
 
     def list_new_demands(self, screen: StageScreen) -> list[str]:
         """Return the bidders' empty inputs that a finding insists on, and that the form did not have yet."""
-        need_reason = screen.package.office.templates.definitions.findings.need_reason
+        terms = screen.package.office.templates.definitions.findings
         places: list[str] = []
         for finding in (shared.item for shared in screen.preview.findings):
-            if finding.alasan is None and (finding.tingkat == "salah" or finding.id in need_reason):
+            if finding.alasan is None and (finding.tingkat == "salah" or terms.get_level(finding.id) > Level.NOTE):
                 places += (place for place in finding.tempat if place.startswith("penyedia["))
         return [place for place in places if place not in self.shown and screen.texts.get(place) == ""]
 
@@ -216,7 +215,7 @@ class StageForm:
                     found[f"Perbaiki temuan ini{other_way}: {finding.pesan}"] = f"temuan-{number}"
                 else:
                     found.setdefault(f"Perbaiki temuan di bagian “Perlu diperiksa”{other_way}.", f"temuan-{number}")
-        return found | {f"{doubt.text}.": "ragu" for doubt in preview.list_demanding("CHANGE")}
+        return found | {f"{doubt.text}.": "ragu" for doubt in preview.stops}
 
     def has_shown(self, screen: StageScreen) -> bool:
         """Return whether the page that sent it had every guess, amount, finding and doubt of the saved papers."""
@@ -225,7 +224,7 @@ class StageForm:
 
     def issue(self, screen: StageScreen, who: str) -> None:
         """Issue the screen's papers at the revision that it has. Raises as `PaperSets.issue` does."""
-        issue_preview(screen.preview, who, screen.package.revision, self.confirmed)
+        submit_preview(screen.preview, who, screen.package.revision)
 
 
 def _number_first_copies(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,8 +1,8 @@
-"""Takes a request for a stored package's papers to the gate, with the caller's permissions and reasons."""
+"""Takes a request for a stored package's papers to the gate, with the caller's permissions."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from attrs import evolve
@@ -11,20 +11,18 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.permissions.access import Access, Reasons, ask_reasons
+from pbj_rules.app.permissions.access import Access, Reasons
 from pbj_rules.app.permissions.session import Session, store_recovered
 from pbj_rules.app.stage_forms.form_day import save_day
 from pbj_rules.app.stage_forms.paper_day import preview_paper
-from pbj_rules.app.stage_forms.preview import SetPreview, require_shown
+from pbj_rules.app.stage_forms.preview import SetPreview, build_viewer, require_shown
 from pbj_rules.app.stage_forms.sent_day import SentDay
 from pbj_rules.app.workflow.changes import save_values
 from pbj_rules.app.workflow.corrections import OF_ALL, plan_joining
-from pbj_rules.documents.papers.kept_papers import describe_missing_original, is_remade
 from pbj_rules.documents.papers.paper import Paper
 from pbj_rules.documents.papers.requests import plan_requests
-from pbj_rules.errors import InputError, Problem, Refusal
+from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.issuing.consent import NEEDS_REASON, Caller, Consent
 from pbj_rules.office.issuing.gate import Request, issue
 from pbj_rules.office.issuing.signed_package import FORM_DAY
 from pbj_rules.office.issuing.stored import Authorize, IssueRecord
@@ -32,44 +30,31 @@ from pbj_rules.office.parts import OfficeParts
 from pbj_rules.store import Kept, StoredCase
 
 
-def issue_papers(
-    session: Session, number: int | str, who: str, papers: Sequence[str], seen: int | None, consent: Consent
+def submit_papers(
+    session: Session, number: int | str, who: str, papers: Sequence[str], seen: int | None
 ) -> tuple[Paper, ...]:
     """Issue all the papers or none, and return them in the order given. One issued before is returned unchanged.
 
-    Raises ReasonRequiredError for a missing reason, and InputError for whatever else the gate refuses.
+    Raises NotAllowedError for another's duty, and InputError for whatever the gate refuses.
     """
     with session.edit(number, who, seen) as (access, package):
         if requests := plan_requests(package.typed.isian, package.office.templates.fields, papers):
             package = save_values(access, package, session.now(), requests, {})  # a refusal takes it back
-        joining = plan_joining(access, package, papers) if consent.caller is Caller.PROGRAM else {}
+        joining = plan_joining(access, package, papers)
         if not joining:
-            return issue_opened(session, access, package, papers, consent)
+            return submit_opened(session, access, package, papers)
         begun = save_values(access, package, session.now(), joining, {OF_ALL: True})
-    return issue_papers(session, number, who, papers, begun.revision, consent)
+    return submit_papers(session, number, who, papers, begun.revision)
 
 
-def issue_opened(
-    session: Session, access: Access, package: Package, papers: Sequence[str], consent: Consent
-) -> tuple[Paper, ...]:
-    """Do `issue_papers` within a transaction that holds the package."""
+def submit_opened(session: Session, access: Access, package: Package, papers: Sequence[str]) -> tuple[Paper, ...]:
+    """Do `submit_papers` within a transaction that holds the package."""
     now = session.now()
-    consent = evolve(consent, reason=access.reasons.returned)
-    try:
-        records = _authorize(access, package, papers, now)
-    except ReasonRequiredError as error:
-        raise _add_doubts(error, SetPreview(session, access.view(package), tuple(papers)), consent) from None
+    records = _authorize(access, package, papers, now)
     only = [key.name for key in records]
-    viewer = access.build_viewer(package.stored)
-    visible = access.view(package)
-    if visible.withheld:
-        viewer = evolve(viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.findings))
-    request = Request(only, consent, now.date(), viewer, authorize=lambda name: records[PaperKey.from_name(name)])
-    with ask_reasons():
-        issued = issue(package.prepared, access.kept.numbers, request)
-    lost = [describe_missing_original(one.id) for one in issued.values() if is_remade(one)]
-    if lost:
-        raise InputError(lost)
+    viewer = build_viewer(access, package)
+    request = Request(only, now.date(), viewer, authorize=lambda name: records[PaperKey.from_name(name)])
+    issued = issue(package.prepared, access.kept.numbers, request)
     return tuple(issued[key] for key in records)
 
 
@@ -78,7 +63,6 @@ def _authorize(access: Access, package: Package, papers: Sequence[str], now: dat
     records = {}
     problems: list[Problem] = []
     actors: dict[str, str] = {}
-    is_returned = False
     for paper in papers:
         try:
             records[PaperKey.from_name(paper)] = IssueRecord(
@@ -87,50 +71,35 @@ def _authorize(access: Access, package: Package, papers: Sequence[str], now: dat
         except ReasonRequiredError as error:
             problems += error.problems
             actors |= error.actors
-            is_returned |= error.returned
     if problems:
-        raise ReasonRequiredError(dict.fromkeys(problems), actors, is_returned)
+        raise ReasonRequiredError(dict.fromkeys(problems), actors)
     return records
 
 
-def _add_doubts(error: ReasonRequiredError, preview: SetPreview, consent: Consent) -> ReasonRequiredError:
-    """Ask for the doubts' reason in the same refusal, so that the caller is refused only once."""
-    with Refusal():  # the gate reports a paper that cannot be rendered
-        unexplained = consent.list_unexplained(preview.doubts)
-        return ReasonRequiredError((*unexplained, *error.problems), error.actors, error.returned or bool(unexplained))
-    return error
-
-
-def issue_preview(preview: SetPreview, who: str, seen: int | None, confirmed: Collection[str]) -> None:
-    """Issue what a person has checked on a page, and store the day of its form. Raises as `issue_papers` does."""
-    session, number, consent = preview.session, preview.package.id, Consent(Caller.PERSON, confirmed)
-    days = preview.package.given_days
-    if not days and not preview.day_doubts:
-        issue_papers(session, number, who, preview.papers, seen, consent)
+def submit_preview(preview: SetPreview, who: str, seen: int | None) -> None:
+    """Issue what a person has checked on a page, and store the day of its form. Raises as `submit_papers` does."""
+    session, number, days = preview.session, preview.package.id, preview.package.given_days
+    if not days:
+        submit_papers(session, number, who, preview.papers, seen)
         return
     with session.edit(number, who, preview.package.revision) as (access, package):
         requests = plan_requests(package.typed.isian, package.office.templates.fields, preview.papers)
         values = requests | {place: day and day.isoformat() for place, day in days.items()}
-        if values:  # a refusal takes it back
-            package = save_values(access, package, session.now(), values, {FORM_DAY: True})
-        consent.require(preview.day_doubts)
-        issue_opened(session, access, package, preview.papers, consent)
+        package = save_values(access, package, session.now(), values, {FORM_DAY: True})  # a refusal takes it back
+        submit_opened(session, access, package, preview.papers)
 
 
-def issue_sheet(
-    by: Filling, reasons: Mapping[str, str], shown: str, confirmed: Collection[str], day: SentDay | None
-) -> None:
-    """Issue a paper from its own page, with the ``reasons`` for failed checks.
+def submit_sheet(by: Filling, reasons: Mapping[str, str], shown: str, day: SentDay | None) -> None:
+    """Issue a paper from its own page, with the ``reasons`` for failed checks and questions.
 
-    ``shown``: the joined `SetPreview.marks` of its page. ``confirmed``: the keys of the ticked doubts.
-    ``day``: None from a page without a date box.
+    ``shown``: the joined `SetPreview.marks` of its page. ``day``: None from a page without a date box.
     """
     session, today = by.session, by.session.now().date()
     if reasons:
         by.explain(reasons)
     sheet = Sheet(session.package(by.package), by.paper)
     if sheet.issued is not None:
-        issue_papers(session, by.package, by.who, [by.paper], None, Consent(Caller.PERSON, confirmed))
+        submit_papers(session, by.package, by.who, [by.paper], None)
         return
     if day is not None and day.is_changed(today):  # it stays, also if the paper must be read again or is refused
         with session.edit(by.package, by.who, sheet.package.revision) as (access, package):
@@ -140,28 +109,23 @@ def issue_sheet(
     if day is not None and day.is_outdated(today) and (preview.form_day is None or preview.form_day.day == today):
         raise InputError.of(day.describe_change(today), kode="sudah-berubah")
     require_shown(preview.marks, shown)
-    issue_preview(preview, by.who, sheet.package.revision, confirmed)
+    submit_preview(preview, by.who, sheet.package.revision)
 
 
-def open_for_command(
-    office: OfficeParts, kept: Kept, stored: StoredCase, who: str, reason: str
-) -> tuple[Package, Authorize]:
+def open_for_command(office: OfficeParts, kept: Kept, stored: StoredCase, who: str) -> tuple[Package, Authorize]:
     """Return a package, and the guard for issuing it, to a command that holds the write lock. Raises InputError.
 
-    Once duties are separated, ``who`` must be the name of an account. ``reason``: why a returned package is issued.
+    Once duties are separated, ``who`` must be the name of an account.
     """
     package = Package(stored, office)
 
     def authorize(paper: str) -> IssueRecord:
         try:
-            access = Access.load(office, kept, None, who, Reasons(returned=reason))
+            access = Access.load(office, kept, None, who, Reasons())
             note = access.authorize_issue(package, paper)
         except NotAllowedError as error:
             remedy = "tugas di kantor ini dipisahkan: sebutkan nama akun penerbitnya dengan --oleh, atau pakai halaman"
-            problems = []
-            for one in error.problems:
-                problems.append(one if one.kode == NEEDS_REASON else evolve(one, expected="", remedy=remedy))
-            raise InputError(problems) from None
+            raise InputError(evolve(problem, expected="", remedy=remedy) for problem in error.problems) from None
         return IssueRecord(paper, access.who, office.now(), **note)
 
     store_recovered(kept, package)

@@ -17,7 +17,6 @@ __all__ = ["PARAMETERS", "ask_reason", "read_reasons"]
 PARAMETERS: Final = {
     "atas_nama": "pelaku yang diwakili, dipisah koma: `seharusnya` dari kesalahan `perlu-atas-nama`",
     "alasan_wakil": "mengapa pelaku itu diwakili",
-    "alasan_terbit": "mengapa naskah tetap diterbitkan: jawaban atas kesalahan `perlu-alasan-terbit`",
 }
 _IN_FORM: Final = "beralasan"  # in the query: the form has the reasons. Other forms are left for their routes to read
 
@@ -27,7 +26,7 @@ async def read_reasons(request: Request) -> Reasons:
     query = request.query_params
     given = await read_form(request) if _IN_FORM in query else query
     actors = tuple(actor.strip() for text in given.getlist("atas_nama") for actor in str(text).split(","))
-    return Reasons(actors, str(given.get("alasan_wakil", "")), str(given.get("alasan_terbit", "")))
+    return Reasons(actors, str(given.get("alasan_wakil", "")))
 
 
 def ask_reason(request: Request, error: ReasonRequiredError, form: FormData) -> Response:

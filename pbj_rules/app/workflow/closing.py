@@ -10,13 +10,11 @@ from attrs import evolve, frozen
 from pbj_rules.app.packages.endings import ARCHIVED, CANCELLED
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.work import find_work
-from pbj_rules.app.permissions.access import Access, ask_reasons, require_reason
+from pbj_rules.app.permissions.access import Access, require_reason
 from pbj_rules.app.permissions.closed_views import collect_findings
 from pbj_rules.app.permissions.session import Session
 from pbj_rules.errors import InputError
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.issuing.consent import Caller, Consent
-from pbj_rules.office.issuing.doubts import OVERDRAFT, Doubt, Level
 from pbj_rules.office.issuing.plan_lines import describe_overdraft, load_purchases, read_spent
 from pbj_rules.store import Kept, StoredCase
 from pbj_rules.values.formatting import rupiah
@@ -60,14 +58,12 @@ class Closing:
         """Close a package that needs no more work. If some is left, the result's `warnings` name it."""
         return self._set_state(number, who, ARCHIVED, reason, seen)
 
-    def reopen(
-        self, number: int, who: str, reason: str, seen: int | None = None, *, caller: Caller = Caller.PROGRAM
-    ) -> Package:
+    def reopen(self, number: int, who: str, reason: str, seen: int | None = None) -> Package:
         """Continue a closed package where it stood. This takes the same authority as closing it did.
 
-        If a cancelled purchase no longer fits its plan line, a person must give a reason and `warnings` say so.
+        If a cancelled purchase no longer fits its plan line, `warnings` and the history say so.
         """
-        return self._set_state(number, who, REOPENED, reason, seen, caller)
+        return self._set_state(number, who, REOPENED, reason, seen)
 
     def _set_state(
         self,
@@ -76,7 +72,6 @@ class Closing:
         act: str,
         reason: str,
         seen: int | None,
-        caller: Caller = Caller.PROGRAM,
         paid: bool | Mapping[str, bool] | None = None,
     ) -> Package:
         state = "" if act == REOPENED else act
@@ -90,11 +85,9 @@ class Closing:
                 raise InputError.of(f"masih ada koreksi tertunda: {names}", remedy=remedy, kode="koreksi-tertunda")
             warnings = _describe_work_left(package, state)
             reason = require_reason(reason)
-            if was == CANCELLED and (doubt := _find_overdraft(access, package.stored)):
-                with ask_reasons():
-                    explained = Consent(caller, reason=access.reasons.returned).require([doubt])
-                reason = f"{reason} · {explained or doubt.text}"
-                warnings.append(doubt.text)
+            if was == CANCELLED and (overdraft := _describe_overdraft(access, package.stored)):
+                reason = f"{reason} · {overdraft}"
+                warnings.append(overdraft)
             if state == CANCELLED and any(not one.closed for one in load_purchases(access.kept, package.id)):
                 warnings.append("Belanja dari rencana ini tidak ikut dibatalkan, tetapi rencananya tidak bersisa lagi")
             payments = list_payments(package) if state == CANCELLED else {}
@@ -148,11 +141,10 @@ def _read_answers(payments: Mapping[str, str], paid: bool | Mapping[str, bool] |
     return answers
 
 
-def _find_overdraft(access: Access, purchase: StoredCase) -> Doubt | None:
+def _describe_overdraft(access: Access, purchase: StoredCase) -> str:
     """Others may have spent a cancelled purchase's share of its plan line."""
     office, kept = access.office, access.kept
     line = kept.purchases.lock_line(purchase.id)
     if line is None:
-        return None
-    text, _ = describe_overdraft(office, kept, line, purchase.id, read_spent(office, kept, evolve(purchase, closed="")))
-    return Doubt(OVERDRAFT, Level.EXPLAIN, text) if text else None
+        return ""
+    return describe_overdraft(office, kept, line, purchase.id, read_spent(office, kept, evolve(purchase, closed="")))

@@ -32,6 +32,7 @@ class AmountLimits:
     """When an amount is doubted."""
 
     may_be_zero: tuple[str, ...] = key(_NAMES, name="boleh_nol")
+    never_zero: tuple[str, ...] = key(_NAMES, default=(), name="tidak_pernah_nol")
     totals: tuple[str, ...] = key(_NAMES, name="nilai_paket")
     comparable: tuple[tuple[str, ...], ...] = key(TupleOf(_NAMES), name="harga_butir")
     smallest_total: int = key(AMOUNT, name="terkecil")

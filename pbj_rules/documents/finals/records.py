@@ -6,8 +6,9 @@ import hashlib
 import json
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from datetime import date
+from itertools import count
 from typing import Any, Final
 
 from attrs import asdict, define, evolve, field, frozen
@@ -15,13 +16,15 @@ from attrs import asdict, define, evolve, field, frozen
 from pbj_rules.documents.papers.letters import FunctionSource, IssuedPaper, Letter, NotingSource, NumberSource, Package
 from pbj_rules.documents.papers.paper import Paper, Peringatan
 from pbj_rules.documents.papers.printed_values import PrintedValues
+from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.engine.case.model import Case
 from pbj_rules.errors import InputError, refuse_argument
 from pbj_rules.inputs.formats import current_tag, parse_version
-from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 
 ADVICE: Final = "simpan `Paper.record` setiap naskah, lalu berikan semuanya lewat `prepare(…, issued=…)`"
 _KIND: Final = "terbit"
+_FIRST_STAND_IN: Final = 900_001  # beyond any series, so that it repeats no number
 
 
 @frozen
@@ -143,12 +146,41 @@ class RecordKeeper:
     def keep_paper(self, paper: IssuedPaper, content: bytes, /) -> None:
         self._new[paper.letter.key] = Record(len(self.given) + len(self._new), paper, content)
 
+    def rehearse(self) -> RecordKeeper:
+        """Return a keeper of the same records that asks the host for no new number."""
+        return RecordKeeper(_StandIns(self.numbers), self.given)
+
+    def list_warnings(self, made: Rendered) -> Iterator[Peringatan]:
+        """Yield what a record that the host did not keep means for a paper that this call made."""
+        key = made.production.key
+        in_force = {record.paper.letter.key: record.paper for record in self.given}
+        unread = self.unread | {other for other, paper in in_force.items() if paper.values is None}
+        cited = unread & {find_paper(source.place) for source in made.sources} if unread else set()
+        if cited and key not in in_force:
+            names = ", ".join(f"`{paper}`" for paper, _ in sorted(cited))
+            text = f"Naskah ini merujuk {names} tanpa dapat membaca isinya, jadi dapat bertentangan dengannya; {ADVICE}"
+            yield Peringatan("rujukan-tak-terbaca", text)
+        if key in self._new and key in self._reprinted:
+            text = "Nomor naskah ini sudah pernah diberikan. Berkas ini dibuat dari data sekarang"
+            yield Peringatan("dicetak-ulang", f"{text}, dan dapat berbeda dari yang terbit; {ADVICE}")
+
     def attach_record(self, key: PaperKey, paper: Paper) -> Paper:
         """Return a paper with its record, if this call issued it."""
-        if key not in self._new:
-            return paper
-        paper = evolve(paper, record=self._new[key].to_json())
-        if key not in self._reprinted:
-            return paper
-        text = "Nomor naskah ini sudah pernah diberikan. Berkas ini dibuat dari data sekarang"
-        return paper.add_warnings(Peringatan("dicetak-ulang", f"{text}, dan dapat berbeda dari yang terbit; {ADVICE}"))
+        return evolve(paper, record=self._new[key].to_json()) if key in self._new else paper
+
+
+@frozen
+class _StandIns:
+    """A `NumberSource` that repeats a host's numbers, and makes up the new ones."""
+
+    numbers: NumberSource
+    _serials: Iterator[int] = field(factory=lambda: count(_FIRST_STAND_IN))
+
+    def issue(self) -> AbstractContextManager[Callable[[Letter], str | None]]:
+        return nullcontext(lambda letter: self.given_before(letter) or str(next(self._serials)))
+
+    def given_before(self, letter: Letter, /) -> str | None:
+        return self.numbers.given_before(letter)
+
+    def holder(self, office: str, paper: str, year: int, number: str, /) -> Letter | None:
+        return self.numbers.holder(office, paper, year, number)

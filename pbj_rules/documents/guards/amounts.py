@@ -28,7 +28,8 @@ def doubt_amounts(amounts: Sequence[DeclaredValue], limits: AmountLimits, method
             continue
         is_total = amount.name in limits.totals
         if is_total and amount.value < limits.smallest_total:
-            yield _doubt_small_total(amount, limits.smallest_total)
+            is_certain = amount.value == 0 and is_named(amount.name, limits.never_zero)
+            yield _doubt_small_total(amount, limits.smallest_total)._replace(is_certain=is_certain)
         elif amount.value == 0:
             yield Slip(ODD_AMOUNT, (amount.place,), f"{_describe(amount)}. {_FILL_IN}")
         elif is_total:

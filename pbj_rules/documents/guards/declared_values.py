@@ -62,6 +62,7 @@ class Slip(NamedTuple):
 
     ``is_located``: the guard can tell which value is wrong, and does not only see that two disagree.
     ``quote``: the value in words, if no other value of the case can be like it.
+    ``is_certain``: the value cannot be meant, so no reason helps.
     """
 
     id: str
@@ -69,6 +70,7 @@ class Slip(NamedTuple):
     message: str
     is_located: bool = True
     quote: str = ""
+    is_certain: bool = False
 
 
 class Declarations(dict[str, Entry]):

@@ -18,8 +18,11 @@ from pbj_rules.documents.guards.revocations import doubt_revocations
 from pbj_rules.documents.guards.rows import doubt_rows
 from pbj_rules.documents.guards.texts import TEXT_KINDS, doubt_text
 from pbj_rules.documents.guards.unit_prices import doubt_unit_prices
+from pbj_rules.engine.case.bids import find_failure
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.result import ODD_AMOUNT
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
+from pbj_rules.inputs.places import value_at
 
 __all__ = ["CasePath", "find_slips", "list_plain_slips"]
 
@@ -53,7 +56,15 @@ def find_slips(stated: StatedValues, case: Case, terms: GuardTerms, path: CasePa
         slips += _keep_first(_doubt_days(days, case, terms, path))
     if case.daftar_hitam:
         slips += doubt_revocations(case)
-    return slips
+    return [_spare_failed_bid(slip, case) for slip in slips]
+
+
+def _spare_failed_bid(slip: Slip, case: Case) -> Slip:
+    """A bid that failed may have had no price."""
+    if slip.id != ODD_AMOUNT or not slip.is_certain or not slip.places[0].startswith("penyedia["):
+        return slip
+    bidder = value_at({"penyedia": case.penyedia}, slip.places[0].partition(".")[0])
+    return slip._replace(is_certain=find_failure(bidder) is None)
 
 
 def list_plain_slips(

@@ -11,7 +11,7 @@ from attrs import evolve
 from pbj_rules.documents.fields.guard_terms import GuardTerms
 from pbj_rules.documents.guards.declared_values import Slip
 from pbj_rules.engine.case.model import Case
-from pbj_rules.engine.result import EMPTY_TEXT, MISSED_DEADLINE, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
+from pbj_rules.engine.result import EMPTY_TEXT, MISSED_DEADLINE, ODD_AMOUNT, ODD_ID, REPEATED_ROW, Bunyi, Pemeriksaan
 from pbj_rules.inputs.paper_keys import find_paper
 
 __all__ = ["add_slips"]
@@ -30,15 +30,16 @@ def add_slips(
     kept = list(findings)
     untold = []
     for slip in slips:
-        if slip.id not in case.alasan:
+        if case.find_reason(slip.id) is None:
             kept = [finding for finding in kept if not (_yields(finding, terms) and _names(finding, slip.places[0]))]
         if any(_tells(finding, slip, terms) for finding in kept):
             kept = _let_checks_tell(kept, slip, terms)
         else:
             untold.append(slip)
     for slip in untold:
-        reason = case.alasan.get(slip.id)
-        kept.append(Pemeriksaan(slip.id, "periksa", slip.message, slip.places, (_GROUND,), reason, slip=slip.places[0]))
+        reason = None if slip.is_certain else case.find_reason(slip.id)
+        finding = Pemeriksaan(slip.id, "periksa", slip.message, slip.places, (_GROUND,), reason)
+        kept.append(evolve(finding, slip=slip.places[0], is_certain=slip.is_certain))
     return tuple(kept)
 
 
@@ -106,9 +107,9 @@ def _point_at(finding: Pemeriksaan, slip: Slip) -> Pemeriksaan:
     if slip.is_located and is_elsewhere and place in finding.conflicting and not is_about_one_paper:
         others = [other for other in finding.conflicting if other != place]
         finding = evolve(finding, tempat=(place, *others), perbaikan="", seharusnya={})
-    if slip.is_located and is_elsewhere:
+    if slip.is_located and (is_elsewhere or slip.id == ODD_AMOUNT):
         finding = evolve(finding, pesan=f"{finding.pesan} {slip.message}")
-    return evolve(finding, slip=place)
+    return evolve(finding, slip=place, is_certain=slip.is_certain)
 
 
 def _yields(finding: Pemeriksaan, terms: GuardTerms) -> bool:

@@ -59,7 +59,7 @@ def _doubt_parties(listed: DeclaredList, ids: Mapping[str, str], terms: GuardTer
             f"{who} tercatat dua kali dalam {listed.title}, pada baris {other + 1} dan {index + 1}, sehingga "
             f"daftar itu hanya memuat {len(listed.rows) - len(repeats)} nama. Ganti atau hapus baris {index + 1}."
         )
-        yield Slip(REPEATED_ROW, _locate(listed, index, other), message)
+        yield Slip(REPEATED_ROW, _locate(listed, index, other), message, is_certain="NIP" in ids.values())
 
 
 def _read_id(row: Row, ids: Mapping[str, str]) -> str:

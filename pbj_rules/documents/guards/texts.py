@@ -26,7 +26,7 @@ def doubt_text(stated: DeclaredValue, terms: GuardTerms) -> Slip | None:
             f"{kapital_awal(stated.title)} hanya berisi “{text}”, yaitu tanda kosong dari program atau lembar kerja. "
             "Isi yang sebenarnya, atau kosongkan."
         )
-        return Slip(EMPTY_TEXT, (stated.place,), message)
+        return Slip(EMPTY_TEXT, (stated.place,), message, is_certain=True)
     kind = find_id_kind(stated.name, stated.entry.kind, terms)
     if kind == "NPWP" and has_assumed_zeros(text):
         message = (

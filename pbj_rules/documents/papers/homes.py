@@ -34,8 +34,8 @@ def select_findings(
     """Return the findings that a paper's signer can act on, each with its level for that paper.
 
     An error holds back every paper that prints one of its values. A warning stays at home, and a missed deadline
-    with the late paper. An error about the bidders also warns whoever chooses among them, and so does a sanction
-    while it lasts. A slip warns every paper that prints it.
+    with the late paper. An error about the bidders also holds back whoever chooses among them, whom a sanction
+    warns while it lasts. A slip warns every paper that prints it.
 
     Args:
         findings: Those of the case.
@@ -67,7 +67,9 @@ def _select_finding(
         is_blocking = weighed.tingkat == "salah" and weighed.alasan is None
         return weighed if is_blocking or is_first_owner or _is_at_home(finding, paper, prints, papers) else None
     is_bidders_error = finding.tingkat == "salah" and is_about_bidders(finding.conflicting)
-    if (is_bidders_error or _may_fall_in_sanction(finding, paper, papers)) and chooses_firm(paper, prints, papers):
+    if is_bidders_error and chooses_firm(paper, prints, papers):
+        return weigh(finding, paper, prints) if weigh else finding
+    if _may_fall_in_sanction(finding, paper, papers) and chooses_firm(paper, prints, papers):
         return evolve(finding, tingkat="periksa")
     return None
 

@@ -25,12 +25,12 @@ if TYPE_CHECKING:
     from pbj_rules.documents.fields.payments import Payment
     from pbj_rules.documents.papers.rendering import Rendered
 
-__all__ = ["KeptPapers", "Original", "describe_missing_original", "hand_back", "is_remade"]
+__all__ = ["KeptPapers", "Original", "hand_back"]
 
 # Paragraphs that are told one by one of each paper that its case has left behind.
 _TOLD: Final = 2
 REVERSED: Final = "keputusan-berbalik"
-REMADE: Final = "dibuat-ulang"
+CASE_CHANGED: Final = "kasus-berubah"
 
 
 @frozen
@@ -95,11 +95,7 @@ class KeptPapers:
         """Refuse a number that its series has printed, and question one that another series has."""
         paper, letter = made.paper, issued.letter
         if store.lacks_original(letter, typed=typed):
-            # Not stored, so that the original can still be adopted.
-            problem = describe_missing_original(letter.paper)
-            note = f"Berkas ini ({issued.number}) dibuat ulang dan tidak disimpan sebagai naskah terbit"
-            warning = Peringatan(REMADE, f"{problem.message}. {note}; {problem.remedy}")
-            return made.with_paper(paper.add_warnings(warning))
+            raise InputError([_describe_missing_original(letter.paper)])
         other, same_series = store.find_repeat(letter, issued.number, typed=typed) or (None, False)
         if other is not None:
             message = f"nomor “{issued.number}” sudah dipakai `{other.paper}` kasus `{other.case}` ({other.office})"
@@ -121,11 +117,6 @@ class KeptPapers:
         return evolve(made, number_doubt=doubt).with_paper(paper)
 
 
-def is_remade(paper: Paper) -> bool:
-    """Return whether a paper bears an old register's number, but is not the original and was not stored."""
-    return any(warning.kode == REMADE for warning in paper.peringatan)
-
-
 def _warn_of_repeat(paper: Paper, issued: IssuedPaper, earlier: Iterable[IssuedPaper]) -> Paper:
     """A host's register may count apart what the office's pattern prints alike."""
     for other in earlier:
@@ -144,7 +135,7 @@ def hand_back(issued: IssuedPaper, content: bytes, now: Paper, decisions: Mappin
     note = "" if content == now.content else _left_behind(issued, content, now)
     paper = evolve(now, content=content, kode=issued.code, nomor=issued.number, kosong=(), usulan=issued.usulan)
     reversals = list_reversals(issued, decisions or {})
-    return paper.add_warnings(*reversals, is_first=True).add_warnings(Peringatan("kasus-berubah", note))
+    return paper.add_warnings(*reversals, is_first=True).add_warnings(Peringatan(CASE_CHANGED, note))
 
 
 def list_reversals(issued: IssuedPaper, decisions: Mapping[str, str]) -> list[Peringatan]:
@@ -162,7 +153,7 @@ def list_reversals(issued: IssuedPaper, decisions: Mapping[str, str]) -> list[Pe
     return warnings
 
 
-def describe_missing_original(paper: str) -> Problem:
+def _describe_missing_original(paper: str) -> Problem:
     """Say that an old register numbered a paper which the store lacks, and how to adopt it."""
     return Problem(
         f"`{paper}` sudah diberi nomor oleh versi lama, tetapi naskah aslinya belum tersimpan dan isinya dapat berbeda",

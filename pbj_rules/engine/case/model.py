@@ -74,7 +74,7 @@ class Case:
     jawaban_daftar_hitam: Mapping[str, bool] = key(ANSWERS, "apakah entri yang diragukan mengenai peserta itu", {})
     fakta: Mapping[str, tuple[Any, ...]] = key(TOLD, "jawaban, menurut nama fakta", {})
     isian: Mapping[str, Any] = key(TOLD, "isian dokumen", {})
-    alasan: Mapping[str, str] = key(TOLD, "mengapa suatu pemeriksaan tidak berlaku kali ini, menurut id-nya", {})
+    alasan: Mapping[str, str] = key(TOLD, "sebab atau jawaban, menurut id pemeriksaan atau kunci pertanyaannya", {})
     bagian: Mapping[str, Mapping[str, Any]] = field(factory=dict)
     doubts: tuple[str, ...] = field(default=(), eq=False, repr=False)
     timeline: Timeline | None = field(default=None, eq=False)
@@ -114,6 +114,11 @@ class Case:
         parts = asdict(self, recurse=False)
         del parts["timeline"], parts["screened"], parts["turns"], parts["limits"]  # they never change
         return evolve(self, **copy_nested(parts))
+
+    def find_reason(self, key: str) -> str | None:
+        """Return the reason under a key of ``alasan``. A text without a letter or digit gives none."""
+        reason = self.alasan.get(key)
+        return reason if reason and any(map(str.isalnum, reason)) else None
 
     @property
     def ruled(self) -> Case:

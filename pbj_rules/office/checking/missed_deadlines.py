@@ -47,7 +47,7 @@ def find_missed_deadlines(
         if not is_told:
             deadline = regulation.tenggat[last.tenggat]
             message = _describe_lateness(paper, day, deadline, last)
-            reason = graph.case.alasan.get(MISSED_DEADLINE)
+            reason = graph.case.find_reason(MISSED_DEADLINE)
             yield Pemeriksaan(MISSED_DEADLINE, "periksa", message, places, (_cite(deadline),), reason)
 
 
@@ -78,10 +78,3 @@ def is_counted_from_plan(finding: Pemeriksaan, templates: TemplateFolder, case: 
         if isinstance(value_at({"isian": case.isian}, place), PlannedDay) and index_place(place) not in counted:
             return True
     return False
-
-
-def rests_on_counted_day(finding: Pemeriksaan, case: Case) -> bool:
-    """Return whether a finding compares a day that nobody typed or issued, and that is counted from a firm one."""
-    counted = case.timeline.counted if case.timeline else ()
-    places = [place for place in finding.tempat if index_place(place) in counted]
-    return any(isinstance(value_at({"isian": case.isian}, place), PlannedDay) for place in places)

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import ValueSource
 from pbj_rules.errors import Problem
+from pbj_rules.inputs.paper_keys import PaperKey
+from pbj_rules.office.binding.differences import PendingCorrection
 from pbj_rules.office.binding.issued import describe_issued, find_root
 from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.trials import Difference, is_within
@@ -42,13 +44,15 @@ def _list_clashes(binding: Binding, read: Collection[str]) -> set[str]:
     return clashes
 
 
-def describe_overruled(binding: Binding, sources: Collection[ValueSource]) -> str:
+def describe_overruled(
+    binding: Binding, uncorrected: Mapping[PaperKey, PendingCorrection], sources: Collection[ValueSource]
+) -> str:
     """Return a warning if a new paper prints an issued value in place of an entered one; else an empty text."""
-    if not binding.pending:
+    if not uncorrected:
         return ""
     read = {index_place(source.place) for source in sources}
     names, changes = [], []
-    for key, pending in binding.pending.items():
+    for key, pending in uncorrected.items():
         held = {*map(find_root, pending.differences), *binding.differences.issued.values[key].settled}
         if pending.differences and held & read:
             names.append(describe_issued(pending.paper))

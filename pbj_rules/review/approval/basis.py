@@ -16,6 +16,7 @@ from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.rendering import Rendered
 from pbj_rules.documents.templates.blocks import used_blocks
 from pbj_rules.engine.case.model import Case
+from pbj_rules.engine.case.reasons import is_tied
 from pbj_rules.engine.explanation.cases import CaseTeller, readings_used
 from pbj_rules.engine.regulation.decisions import Branch
 from pbj_rules.engine.regulation.model import Regulation
@@ -66,6 +67,8 @@ def _short(value: str | None) -> str:
 def basis_of(case: Case, result: Result, profile: Profile, regulation: Regulation, papers: Sequence[Rendered]) -> Basis:
     """Return the record of a case: values as JSON, templates and papers by digest, and the papers' text."""
     files = dict(file for one in papers for file in list_templates(one, profile.templates.fields))
+    # An answer to the gate changes neither a word nor a decision.
+    case = attrs.evolve(case, alasan={key: text for key, text in case.alasan.items() if not is_tied(key)})
     return {
         "fakta": dict(_values(attrs.asdict(case, filter=attrs.filters.exclude(*_UNSTATED)))),
         "profil": dict(_values(profile.as_written())),

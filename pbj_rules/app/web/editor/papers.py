@@ -19,10 +19,12 @@ from pbj_rules.app.permissions.access import LONGEST_REASON
 from pbj_rules.app.stage_forms.paper_day import preview_paper
 from pbj_rules.app.stage_forms.preview import join_marks
 from pbj_rules.app.stage_forms.sent_day import DAY, SentDay
-from pbj_rules.app.stage_forms.submitting import issue_sheet
+from pbj_rules.app.stage_forms.submitting import submit_sheet
 from pbj_rules.app.web.access import Asking, desk_of
 from pbj_rules.app.web.describing import WORD
 from pbj_rules.app.web.editor.day_box import collect_day
+from pbj_rules.app.web.editor.stage_fields import collect_reasons
+from pbj_rules.app.web.forms import SentForm, select_texts
 from pbj_rules.app.web.records.issued import show_copy
 from pbj_rules.app.web.rendering import describe_problem, page, rendered
 from pbj_rules.app.workflow.drafts import explain_kept, find_addable, find_name
@@ -34,7 +36,7 @@ from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.errors import InputError, Refusal, reraise_outage
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.inputs.places import value_at
-from pbj_rules.office.issuing.consent import list_unconfirmed
+from pbj_rules.office.issuing.refusal import UNCONFIRMED, select_questions
 from pbj_rules.review.approval.reviewing import explain_draft
 from pbj_rules.values.parse import format_value
 
@@ -162,22 +164,21 @@ def correct(request: Request, by: By, sebab: Text, juga: SomeTexts = (), semua: 
 def issue(
     request: Request,
     by: By,
+    sent: SentForm,
     pemeriksaan: SomeTexts = (),
     alasan: SomeTexts = (),
     usulan: Text = "",
-    tanggal: SomeTexts = (),
-    pasti: SomeTexts = (),
     tanggal_naskah: Text = "",
     hari_dibuka: Text = "",
     hari_semula: Text = "",
 ) -> Response:
-    """Issue the paper, with the reasons for what a check calls wrong.
+    """Issue the paper, with the reasons for what a check calls wrong, and the answers to its questions.
 
-    ``usulan``: the digest of what was shown. ``tanggal``, ``pasti``: the keys of the ticked doubts.
+    ``usulan``: the digest of what was shown.
     """
     day = SentDay(tanggal_naskah, hari_dibuka, hari_semula) if tanggal_naskah or hari_dibuka else None
     with Refusal() as refusal:
-        issue_sheet(by, _paired(pemeriksaan, alasan), usulan, (*tanggal, *pasti), day)
+        submit_sheet(by, _paired(pemeriksaan, alasan) | collect_reasons(select_texts(sent)), usulan, day)
         return _back(request)
     if any(problem.path == DAY for problem in refusal.problems):
         day = None
@@ -235,13 +236,13 @@ def _told(
         "alamat_paket": package,
         "alamat_naskah": f"{package}/naskah/{sheet.name}",
         "isian": {one.place: _describe_input(sheet, one) for one in open_values if one.place not in sheet.numbers},
-        "salah": refused.problems if refused else (),
+        "salah": [problem for problem in refused.problems if problem.kode != UNCONFIRMED] if refused else (),
         "sebut": partial(called, sheet.package),
         "perbaikan": partial(remedy, sheet.package),
         "lihat": preview,
         **collect_day(preview),
         "tanda": join_marks,
-        "ditagih": list_unconfirmed(refused.problems if refused else ()),
+        "ditagih": select_questions(refused.problems if refused else ()),
         "sekolom": sheet.open_ticks,
         "berikutnya": find_addable(sheet.package, form.id),
         "dapat_dihapus": sheet.is_supplementary and not explain_kept(sheet.package, sheet.name),

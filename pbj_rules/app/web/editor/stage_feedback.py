@@ -16,9 +16,9 @@ from pbj_rules.app.stage_forms.stage_screen import StageScreen
 from pbj_rules.app.web.editor.stage_page import Feedback
 from pbj_rules.app.web.rendering import describe_problem
 from pbj_rules.errors import InputError, OfficeError, Problem
-from pbj_rules.office.issuing.consent import list_unconfirmed
+from pbj_rules.office.issuing.refusal import UNCONFIRMED, select_questions
 
-__all__ = ["STALE", "choose_next_step", "explain_refusal", "lacks_consent"]
+__all__ = ["STALE", "choose_next_step", "explain_refusal", "lacks_answers"]
 
 STALE: Final = "Paket ini baru saja berubah. Ketikan Anda masih ada di bawah; periksa lagi, lalu ulangi."
 _QUOTED: Final = re.compile(r"`([^`]*)`")
@@ -41,11 +41,11 @@ def choose_next_step(screen: StageScreen, form: StageForm) -> Feedback:
     return Feedback(periksa=CheckPage(screen.preview))
 
 
-def lacks_consent(error: Exception) -> bool:
-    """Return whether issuing was refused for want of a reason or a tick, which the check page asks for."""
+def lacks_answers(error: Exception) -> bool:
+    """Return whether issuing was refused only for want of reasons or ticks, which the check page asks for."""
     if isinstance(error, ReasonRequiredError):
         return True
-    return isinstance(error, InputError) and bool(list_unconfirmed(error.problems))
+    return isinstance(error, InputError) and all(problem.kode == UNCONFIRMED for problem in error.problems)
 
 
 def explain_refusal(error: InputError | ReasonRequiredError | StaleError, package: Package) -> Feedback:
@@ -60,12 +60,15 @@ def explain_refusal(error: InputError | ReasonRequiredError | StaleError, packag
 
 
 def _explain_problems(error: InputError, package: Package) -> Feedback:
-    """Ask for the ticks that are missing, else show each problem beside its input."""
-    messages = [_describe(problem, package) for problem in error.problems]
-    unconfirmed = list_unconfirmed(error.problems)
-    if unconfirmed:
-        return Feedback(halangan=["Pastikan tanggal, nomor, atau hal berikut.", *messages], ditagih=unconfirmed)
-    places = [problem.path or f"#{position}" for position, problem in enumerate(error.problems)]
+    """Ask the questions that are all that is left, else show each other problem beside its input."""
+    if lacks_answers(error):
+        halangan = ["Jawab dahulu pertanyaan di bawah “Pastikan dahulu”."]
+        return Feedback(
+            halangan=halangan, tautan=dict.fromkeys(halangan, "ragu"), ditagih=select_questions(error.problems)
+        )
+    problems = [problem for problem in error.problems if problem.kode != UNCONFIRMED]
+    places = [problem.path or f"#{position}" for position, problem in enumerate(problems)]
+    messages = [_describe(problem, package) for problem in problems]
     return Feedback(status=422, salah=dict(zip(places, messages, strict=True)))
 
 

@@ -12,9 +12,8 @@ from fastapi.responses import RedirectResponse
 from pbj_rules.app.packages.package import Package
 from pbj_rules.app.packages.places import called, entry_of
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
-from pbj_rules.app.purchases.drafting import LINE, list_required_choices
+from pbj_rules.app.purchases.drafting import LINE
 from pbj_rules.app.purchases.repeating import list_repeated_texts
-from pbj_rules.app.purchases.screen import describe_assumed_tax
 from pbj_rules.app.purchases.service import KEY, USED_KEY, Act, Purchases
 from pbj_rules.app.stage_forms.paper_sets import can_make_pdf
 from pbj_rules.app.stage_forms.preview import join_marks
@@ -69,11 +68,7 @@ def show_outcome(request: Request, who: Asking, package: Requested) -> Response:
     purchases = Purchases(desk_of(request))
     issued = [one for one in package.papers if one.keadaan == "terbit" and not package.withholds(one.id)]
     shown = {"pemilik": purchases.list_owners(package.id, who.name), "rencana": purchases.find_line(package.id)}
-    choices = list_required_choices(package.office)
-    assumed = [describe_assumed_tax(package, at) for at in choices if any(at in one.usulan for one in issued)]
-    return page(
-        request, "belanja_selesai.html", paket=package, anggapan=assumed, terbit=issued, ada_pdf=can_make_pdf(), **shown
-    )
+    return page(request, "belanja_selesai.html", paket=package, terbit=issued, ada_pdf=can_make_pdf(), **shown)
 
 
 @ROUTES.get("/paket/{number}/pagu")

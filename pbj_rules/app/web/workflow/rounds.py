@@ -30,7 +30,6 @@ from pbj_rules.documents.fields.conclusions import find_triggered
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
 from pbj_rules.inputs.shapes import Choice, Either, Field, Flag, MapOf, Record, Text, parse_shape
-from pbj_rules.office.issuing.consent import Caller
 
 ROUTES: Final = APIRouter()
 Typed = Annotated[str, Form()]
@@ -130,7 +129,7 @@ def submit_state(
     """Close or reopen a package. ``dibayar``: for each issued payment, its name and `=ya` or `=tidak`."""
     paid = {name: answer == "ya" for name, _, answer in (one.partition("=") for one in dibayar) if answer}
     with Refusal() as refusal:
-        _find_action(desk_of(request), keadaan, Caller.PERSON, paid)(package.id, who.name, alasan, None)
+        _find_action(desk_of(request), keadaan, paid)(package.id, who.name, alasan, None)
         return RedirectResponse(f"/paket/{package.id}", 303)
     problem = describe_problem(refusal.problems[0])
     return _render_state(request, package, 422, dipilih=keadaan, alasan=alasan, salah=problem, dijawab=dibayar)
@@ -170,16 +169,16 @@ def set_state(
     request: Request, who: Asking, kasus: int, given: Annotated[dict[str, Any], sent(_STATE)], seen: SeenRevision
 ) -> JSONResponse:
     """Cancel, archive or reopen a package."""
-    action = _find_action(desk_of(request), given["keadaan"], Caller.PROGRAM, given.get("dibayar"))
+    action = _find_action(desk_of(request), given["keadaan"], given.get("dibayar"))
     return respond_with(action(kasus, who.name, given["alasan"], seen))
 
 
 def _find_action(
-    desk: Desk, state: str, caller: Caller, paid: bool | Mapping[str, bool] | None
+    desk: Desk, state: str, paid: bool | Mapping[str, bool] | None
 ) -> Callable[[int, str, str, int | None], Package]:
     actions: dict[str, Callable[[int, str, str, int | None], Package]] = {
         CANCELLED: partial(desk.closing.cancel, paid=paid),
         ARCHIVED: desk.closing.archive,
-        REOPENED: partial(desk.closing.reopen, caller=caller),
+        REOPENED: desk.closing.reopen,
     }
     return actions[parse_shape(_STATES, node_from_python(state), None, path="keadaan")]

@@ -6,10 +6,12 @@ from collections.abc import Iterator
 from functools import cache, partial
 
 from pbj_rules.documents.fields.definitions import ContractTerms
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.fields.template_folder import is_office_paper
 from pbj_rules.documents.papers.kept_papers import REVERSED
 from pbj_rules.documents.papers.letters import IssuedPaper
-from pbj_rules.documents.papers.printed_values import collect_printed, index_place
+from pbj_rules.documents.papers.printed_values import collect_printed, index_place, read_place
+from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
 from pbj_rules.office.binding.views import find_unnamed_contract
@@ -23,7 +25,6 @@ from pbj_rules.office.issuing.doubts import (
     UNPRINTED,
     Candidate,
     Doubt,
-    Level,
     Subject,
 )
 from pbj_rules.office.issuing.unprinted_changes import describe_unprinted_changes
@@ -40,7 +41,7 @@ def find_replaced_terms(subject: Subject) -> Iterator[Doubt]:
         if _has_older_terms(subject, paper, terms) and subject.templates.is_shipped(paper.key.id, terms.blocks):
             text = "Koreksi ini mengganti syarat umum kontrak yang sudah terbit dengan syarat bawaan yang baru"
             advice = "Bila para pihak tidak menyepakatinya, batalkan koreksi ini dan buat adendum"
-            yield Doubt(NEW_TERMS, Level.EXPLAIN, f"{text}. {advice}", (paper.name,))
+            yield Doubt(NEW_TERMS, f"{text}. {advice}", (paper.name,))
 
 
 def _has_older_terms(subject: Subject, paper: Candidate, terms: ContractTerms) -> bool:
@@ -65,12 +66,12 @@ def find_departures_from_draft(subject: Subject) -> Iterator[Doubt]:
             continue
         if departures := _describe_departures(subject, paper, draft):
             text = f"Syarat ini berbeda dari {describe_issued(draft)} yang sudah terbit: {departures}"
-            yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice}", (paper.name,), spares_programs=True)
+            yield Doubt(NEW_TERMS, f"{text}. {advice}", (paper.name,))
         if draft.letter.paper == paper.key.id:
             continue
         if passages := list_reworded(subject.binding, draft, subject.load_content(draft)):
             text = f"Kata-katanya berbeda dari {describe_issued(draft)} yang sudah terbit: {'; '.join(passages)}"
-            yield Doubt(NEW_TERMS, Level.CONFIRM, f"{text}. {advice} templatnya", (paper.name,), spares_programs=True)
+            yield Doubt(NEW_TERMS, f"{text}. {advice} templatnya", (paper.name,))
 
 
 def find_corrected_terms(subject: Subject) -> Iterator[Doubt]:
@@ -85,7 +86,7 @@ def find_corrected_terms(subject: Subject) -> Iterator[Doubt]:
         if departures := _describe_departures(subject, paper, draft):
             text = f"Koreksi ini mengubah syarat yang mungkin sudah dibaca peserta: {departures}"
             advice = "Bila bukan salah tulis, batalkan koreksi ini dan ubah dengan adendum"
-            yield Doubt(NEW_TERMS, Level.EXPLAIN, f"{text}. {advice}", (paper.name,), spares_programs=True)
+            yield Doubt(NEW_TERMS, f"{text}. {advice}", (paper.name,))
 
 
 def _describe_departures(subject: Subject, paper: Candidate, draft: IssuedPaper) -> str:
@@ -103,9 +104,9 @@ def find_changed_values(subject: Subject) -> Iterator[Doubt]:
             continue
         changes = list_changes(subject.binding, paper.key, subject.viewer.hides)
         if changes:
-            level = Level.CONFIRM if any(change.is_money for change in changes) else Level.NOTE
+            level = Level.ASK if any(change.is_money for change in changes) else Level.NOTE
             text = f"Koreksi ini mengubah {'; '.join(change.text for change in changes)}"
-            yield Doubt(CHANGED, level, text, (paper.name,))
+            yield Doubt(CHANGED, text, (paper.name,), level=level)
 
 
 def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
@@ -121,7 +122,7 @@ def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
             "masa sanggah, jawaban tentang sanggah, serta rekening dan jumlah yang diketik sendiri: "
             "semuanya tidak ikut berganti"
         )
-        yield Doubt(NEW_WINNER, Level.EXPLAIN, text, (paper.name,))
+        yield Doubt(NEW_WINNER, text, (paper.name,), key=name_question(NEW_WINNER, *names))
 
 
 def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
@@ -138,9 +139,10 @@ def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
             if outcomes and stated not in outcomes:
                 text = (
                     f"Naskah {describe_issued(issued)} masih berlaku dan menyatakan `{stated}`, sedangkan keputusan "
-                    f"`{name}` kini `{outcomes[-1]}`. Koreksi atau cabut naskah itu, atau kembalikan jawabannya"
+                    f"`{name}` kini `{outcomes[-1]}`. Koreksi naskah itu, atau kembalikan jawabannya; "
+                    "perkara yang baru memerlukan putaran atau kasus baru"
                 )
-                yield Doubt(REVERSED, Level.CONFIRM, text, names, spares_programs=True)
+                yield Doubt(REVERSED, text, names)
 
 
 def find_recalculated_papers(subject: Subject) -> Iterator[Doubt]:
@@ -149,7 +151,7 @@ def find_recalculated_papers(subject: Subject) -> Iterator[Doubt]:
     own = [paper for paper in subject.new if paper.key not in in_force and is_office_paper(paper.key.id)]
     names = tuple(paper.name for paper in own)
     for finding in subject.binding.recalculated.values() if names else ():
-        yield Doubt(REVERSED, Level.CONFIRM, finding.pesan.removesuffix("."), names, spares_programs=True)
+        yield Doubt(REVERSED, finding.pesan.removesuffix("."), names, level=Level.ASK)
 
 
 def find_inherited_details(subject: Subject) -> Iterator[Doubt]:
@@ -159,7 +161,10 @@ def find_inherited_details(subject: Subject) -> Iterator[Doubt]:
         for place in list_inherited_details(subject.binding, paper.key, paper.sources, is_for_rival):
             name = describe_detail(place)
             text = f"Pemenang paket ini telah berganti. Pastikan {name} yang diketik adalah milik pemenang yang baru"
-            yield Doubt(NEW_WINNER, Level.CONFIRM, text, (paper.name,))
+            view = subject.get_view(paper)
+            winner = [verdict.nama for verdict in view.verdicts if verdict.hasil == "pemenang"]
+            key = name_question(NEW_WINNER, place, read_place(view.entered, place), *winner)
+            yield Doubt(NEW_WINNER, text, (paper.name,), key=key)
 
 
 def find_carried_failures(subject: Subject) -> Iterator[Doubt]:
@@ -169,11 +174,11 @@ def find_carried_failures(subject: Subject) -> Iterator[Doubt]:
             who = "Seorang peserta" if subject.viewer.hides_bidders else name
             text = f"{who} tetap gugur karena daftar hitam, meskipun daftar yang sekarang tidak memastikan sanksinya"
             advice = "Bila sanksi itu tidak berlaku pada hari evaluasi, nyatakan dahulu hasil peserta itu"
-            yield Doubt(SANCTION, Level.CONFIRM, f"{text}. {advice}", (paper.name,))
+            yield Doubt(SANCTION, f"{text}. {advice}", (paper.name,), level=Level.ASK)
 
 
 def find_unprinted_changes(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each new detail of a supplier that payments follow, and that its addendum does not print."""
     for paper in subject.new:
         for text in describe_unprinted_changes(subject.get_view(paper), paper.key):
-            yield Doubt(UNPRINTED, Level.CONFIRM, text, (paper.name,))
+            yield Doubt(UNPRINTED, text, (paper.name,))

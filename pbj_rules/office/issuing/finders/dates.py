@@ -7,10 +7,16 @@ from datetime import date, timedelta
 from functools import partial
 from typing import Final
 
+from attrs import evolve
+
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
+from pbj_rules.engine.case.reasons import name_question
+from pbj_rules.engine.result import EVERY_PAPER
 from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.doubts import (
     BACKDATED,
@@ -20,7 +26,6 @@ from pbj_rules.office.issuing.doubts import (
     VACANT,
     Candidate,
     Doubt,
-    Level,
     Subject,
 )
 from pbj_rules.office.issuing.former_officials import describe_former_officials
@@ -37,7 +42,7 @@ def find_odd_numbers(subject: Subject) -> Iterator[Doubt]:
     """Yield what the register says against each paper's number."""
     for paper in subject.papers:
         if paper.number_doubt:
-            yield Doubt(NUMBER, Level.CONFIRM, paper.number_doubt, (paper.name,))
+            yield Doubt(NUMBER, paper.number_doubt, (paper.name,))
 
 
 def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
@@ -46,7 +51,6 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
     payments = subject.templates.definitions.payments.papers
     purchase_order = load_definition()["butir"]["naskah"]
     is_purchase = any(production.id == purchase_order for production in view.productions)
-    new_names = subject.new_names
     later_days = _find_far_later_days(subject)
     questioned_days = _list_questioned_days(subject)
     for paper in subject.papers:
@@ -57,19 +61,29 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
         oddities = ["sesudah hari ini"] if paper.day > subject.today else []
         if paper.day not in questioned_days:
             oddities += _list_odd_years(paper.day, view.typed, last_year, needs_budget=needs_budget)
+        level = Level.ASK if oddities and paper in subject.new else Level.NOTE  # what follows is true as recorded
         places: tuple[str, ...] = ()
         if _is_backdated_by_default(subject, paper):
             oddities.append(_UNSTATED_DAY)
             places = (f"{paper.key.place}.tanggal",)
-        is_only_overtaken = not oddities
         if latest := later_days.get(paper.name):
             oddities.append(f"jauh sebelum naskah terakhir dalam deretnya ({tanggal_panjang(latest)})")
         if oddities:
-            text = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}"
-            level = Level.CONFIRM if paper.name in new_names else Level.NOTE
-            yield Doubt(
-                DATE, level, text, (paper.name,), paper.day.isoformat(), places, spares_programs=is_only_overtaken
-            )
+            text, day = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}", paper.day.isoformat()
+            doubt = Doubt(DATE, text, (paper.name,), day=day, places=places, level=level, key=name_question(DATE, day))
+            yield _join_slip(doubt, subject.get_view(paper), paper)
+
+
+def _join_slip(doubt: Doubt, view: CaseView, paper: Candidate) -> Doubt:
+    """Return a doubt about a date as part of the question about the mistyped date that it is, or that it follows."""
+    is_typed = read_place(view.entered, f"{paper.key.place}.tanggal") is not None
+    for finding in sorted(view.findings, key=lambda finding: finding.tingkat == "salah"):
+        place = finding.tempat[0] if finding.slip == EVERY_PAPER else finding.slip
+        slipped = read_place(view.case, place) if place else None
+        is_cause = isinstance(slipped, date) and (slipped == paper.day or not is_typed)
+        if is_cause and (finding.tingkat == "periksa" or finding.takes_reason):
+            return evolve(doubt, key=finding.question, answer=finding.alasan or "")
+    return doubt
 
 
 def _list_questioned_days(subject: Subject) -> set[date | None]:
@@ -186,7 +200,7 @@ def find_backdated_papers(subject: Subject) -> Iterator[Doubt]:
             names = "; ".join(overtaken)
             text = f"Tanggal {tanggal_panjang(paper.day)} mendahului naskah terbit yang nilainya ikut berubah: {names}"
             advice = "Bila tanggalnya keliru, perbaiki; naskah yang sudah terbit tetap seperti ketika terbit"
-            yield Doubt(BACKDATED, Level.JUSTIFY, f"{text}. {advice}", (paper.name,))
+            yield Doubt(BACKDATED, f"{text}. {advice}", (paper.name,))
 
 
 def find_former_officials(subject: Subject) -> Iterator[Doubt]:
@@ -195,7 +209,7 @@ def find_former_officials(subject: Subject) -> Iterator[Doubt]:
         if paper.day is None:
             continue
         for text in describe_former_officials(subject.binding, paper.key, paper.day):
-            yield Doubt(OFFICIAL, Level.CONFIRM, text, (paper.name,))
+            yield Doubt(OFFICIAL, text, (paper.name,))
 
 
 def find_vacant_posts(subject: Subject) -> Iterator[Doubt]:
@@ -208,4 +222,4 @@ def find_vacant_posts(subject: Subject) -> Iterator[Doubt]:
             text = f"{sentence}. Sebutkan siapa yang menandatangani"
             remedy = f"isi `{place}`, atau catat penggantinya dalam profil"
             warning = f"{sentence}, sehingga namanya tidak tercetak; {remedy}"
-            yield Doubt(VACANT, Level.CHOOSE, text, (paper.name,), places=(place,), warning=warning)
+            yield Doubt(VACANT, text, (paper.name,), places=(place,), warning=warning)

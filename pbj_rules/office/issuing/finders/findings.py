@@ -1,82 +1,106 @@
-"""Doubts about failed checks that do not stop a paper, but that its signer must not pass over."""
+"""Doubts about failed checks and slips."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from functools import partial
+from typing import Literal
+
+from attrs import evolve
 
 from pbj_rules.documents.fields.declared import Fields
-from pbj_rules.documents.fields.definitions import Definitions
+from pbj_rules.documents.fields.definitions import FindingTerms
+from pbj_rules.documents.fields.levels import Level
+from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.homes import select_findings
+from pbj_rules.documents.papers.paper import Peringatan
+from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import (
-    AWAITED_ANSWER,
-    BROKEN_SEQUENCE,
-    CHANGED_CLAUSE,
-    COUNTED_REWORDING,
-    LOST_REWORDING,
-    MISDATED_DECISION,
-    UNCERTAIN_TEMPLATE,
+    EVERY_PAPER,
     Pemeriksaan,
 )
 from pbj_rules.engine.sanctions.revocations import cites_decree
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
+from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.issuing.doubts import (
     BLOCKED_STEP,
     FINDING,
     SANCTION,
-    UNANSWERED,
     Candidate,
     Doubt,
-    Level,
     Subject,
 )
 
 
-def find_open_findings(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each warning about a paper's own entries that a person must answer. None stops a program."""
-    for paper in subject.new:
-        for finding in subject.get_view(paper).findings:
-            level = _weigh_open_finding(finding, paper.key, subject.templates.definitions)
-            if level is None:
-                continue
-            if finding.id == AWAITED_ANSWER:
-                yield Doubt(UNANSWERED, level, subject.quote(finding), (paper.name,))
-            else:
-                yield Doubt(FINDING, level, subject.quote(finding), (paper.name,))
-
-
-def _weigh_open_finding(finding: Pemeriksaan, paper: PaperKey, definitions: Definitions) -> Level | None:
-    """Return what a warning about a paper's own entries asks of a person. None for any other finding."""
-    if finding.tingkat != "periksa" or not finding.tempat or find_paper(finding.tempat[0]) != paper:
-        return None
-    if finding.id == AWAITED_ANSWER:
-        return Level.FIX if paper.id in definitions.papers.awaits else Level.EXPLAIN
-    if finding.id in definitions.findings.need_tick:
-        return _ask_unless_explained(finding)
-    if finding.id in (UNCERTAIN_TEMPLATE, LOST_REWORDING, COUNTED_REWORDING, BROKEN_SEQUENCE, CHANGED_CLAUSE):
-        return Level.CONFIRM
-    if finding.id in (*definitions.findings.need_reason, MISDATED_DECISION):
-        return Level.NOTE if finding.alasan else Level.EXPLAIN
-    return None
-
-
-def find_slips(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each value that a guard doubts, on the papers that warn of it. A check may speak for it."""
-    for paper in subject.new:
+def find_findings(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each finding that a paper's signer can act on. An issued paper is not judged again."""
+    terms, new = subject.templates.definitions.findings, subject.new
+    for paper in subject.papers:
         view = subject.get_view(paper)
-        slips = [finding for finding in view.findings if finding.slip]
-        production = next((made for made in view.productions if made.key == paper.key), None)
-        if not slips or production is None:
+        weighed = list(_weigh_findings(view, paper, terms))
+        merged = view.merge_findings(finding for finding, _ in weighed)
+        told = {(finding.id, finding.pesan): finding for finding in merged}
+        for finding, level in weighed:
+            # A repeat is left out, unless it is a stop: mending the finding that tells it need not mend that.
+            shown = told.get((finding.id, finding.pesan))
+            if paper not in new:
+                level = Level.NOTE
+            if shown is not None or level is Level.STOP:
+                yield _build_doubt(subject, paper, shown or finding, level, is_shown=shown is not None)
+            if paper in new and finding.id in terms.sanctions and finding.tingkat == "salah" and finding.alasan:
+                yield _doubt_lifted_sanction(subject, paper, finding, finding.alasan)
+
+
+def _weigh_findings(view: CaseView, paper: Candidate, terms: FindingTerms) -> Iterator[tuple[Pemeriksaan, Level]]:
+    """Yield the findings that reach a paper, each as it stands there and with its level."""
+    if not view.findings:
+        return
+    production = paper.made.production
+    signers = find_signers(view.case, view.profile, production, paper.made.context["tanggal"])
+    prints = match_printed(production, paper.made.compiled, view.profile.templates, signers)
+    select = partial(select_findings, paper=production, prints=prints, papers=view.papers, weigh=view.weigh_finding)
+    for finding in view.findings:
+        listed = terms.get_level(finding.id) if finding.tingkat == "periksa" else Level.NOTE
+        if listed is Level.STOP and _is_error(select([evolve(finding, tingkat="salah", alasan=None)])):
+            yield finding, Level.STOP  # it reaches as far as an error does
             continue
-        is_printed = view.papers.match_printed(production)
-        for slip in select_findings(slips, production, is_printed, view.papers, view.weigh_finding):
-            if slip.tingkat == "salah" or _weigh_open_finding(slip, paper.key, subject.templates.definitions):
-                continue  # it blocks, or is asked about already
-            yield Doubt(FINDING, _ask_unless_explained(slip), subject.quote(slip), (paper.name,), spares_programs=True)
+        for shown in select([finding]):
+            has_slip = bool(finding.slip) and (finding.slip == EVERY_PAPER or prints(finding.slip))
+            yield shown, _weigh_shown(shown, listed, has_slip=has_slip)
 
 
-def _ask_unless_explained(finding: Pemeriksaan) -> Level:
-    return Level.NOTE if finding.alasan else Level.CONFIRM
+def _is_error(selected: Sequence[Pemeriksaan]) -> bool:
+    return any(finding.tingkat == "salah" for finding in selected)
+
+
+def _weigh_shown(finding: Pemeriksaan, listed: Level, *, has_slip: bool) -> Level:
+    """``listed``: the level of its check's warnings. ``has_slip``: the paper rests on the slip that it tells."""
+    if finding.is_certain and (has_slip or (listed is Level.ASK and not finding.slip)):
+        return Level.STOP
+    if finding.tingkat == "salah":
+        return Level.STOP if finding.alasan is None else Level.NOTE
+    if finding.is_certain and finding.slip:  # it takes no answer, and stops the papers that print it
+        return Level.NOTE
+    return Level.ASK if has_slip or listed is Level.ASK else Level.NOTE
+
+
+def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level: Level, *, is_shown: bool) -> Doubt:
+    terms, text = subject.templates.definitions.findings, subject.quote(finding)
+    is_own = finding.alasan is None and paper.key in map(find_paper, finding.tempat[:1])
+    tingkat: Literal["salah", "periksa"] = "salah" if _is_error([finding]) and finding.alasan is None else "periksa"
+    warning = Peringatan(FINDING, text if is_shown else "", tingkat, finding.tempat, finding.id, is_noted=is_own)
+    doubt = Doubt(FINDING, text, (paper.name,), places=finding.tempat, level=level, finding=finding, source=warning)
+    if level is Level.NOTE:
+        return doubt
+    is_open = level is Level.STOP or finding.alasan is None
+    if is_open and subject.is_secret(finding):  # its key would give the value away
+        return evolve(doubt, level=Level.STOP, remedy="minta pejabat yang dapat melihat nilai itu menyelesaikannya")
+    is_error = any(
+        other.tingkat == "salah" and other.question == finding.question for other in subject.get_view(paper).findings
+    )
+    takes_tick = not is_error and (bool(finding.slip) or finding.id in terms.need_tick)
+    return evolve(doubt, key=finding.question, answer=finding.alasan or "", takes_tick=takes_tick)
 
 
 def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
@@ -99,7 +123,7 @@ def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
         if later:
             text = f"Naskah sebelumnya, {blocked.title}, masih tertahan: {subject.quote(finding)}"
             warning = f"{text}. Minta penanda tangannya membereskan itu sebelum Anda menandatangani naskah ini"
-            yield Doubt(BLOCKED_STEP, Level.EXPLAIN, text, tuple(later), warning=warning)
+            yield Doubt(BLOCKED_STEP, text, tuple(later), warning=warning)
 
 
 def _find_blocked_paper(finding: Pemeriksaan) -> PaperKey | None:
@@ -117,33 +141,10 @@ def _follows(paper: Production, earlier: Production, fields: Fields) -> bool:
     return not fields.collect_premises(paper.id).keys().isdisjoint(fields.papers[earlier.id].premises)
 
 
-def find_lifted_blocks(subject: Subject) -> Iterator[Doubt]:
-    """Yield a doubt for each error that lets a paper through: a later paper's error, or a sanction with a reason."""
-    sanctions = subject.templates.definitions.findings.sanctions
-    for paper in subject.new:
-        view = subject.get_view(paper)
-        errors = [finding for finding in view.findings if finding.tingkat == "salah" and finding.takes_reason]
-        errors = [finding for finding in errors if finding.alasan is None or finding.id in sanctions]
-        if not errors:
-            continue
-        (production,) = view.papers.select([paper.key.name])
-        is_printed = view.papers.match_printed(production)
-        for finding in errors:
-            if not any(map(is_printed, finding.tempat)):
-                continue
-            if not select_findings([finding], production, is_printed, view.papers, view.weigh_finding):
-                continue
-            is_lowered = view.weigh_finding(finding, production, is_printed) is not finding
-            if is_lowered:
-                yield Doubt(FINDING, Level.NOTE, subject.quote(finding), (paper.name,))
-            elif finding.alasan is not None:
-                yield _doubt_lifted_sanction(subject, paper, finding, finding.alasan)
-
-
 def _doubt_lifted_sanction(subject: Subject, paper: Candidate, finding: Pemeriksaan, reason: str) -> Doubt:
-    """Return the doubt about a sanction that a reason set aside. A person's reason must cite the decree."""
+    """Return the doubt about a sanction that a reason set aside. The reason must cite the decree."""
     text = f"{subject.quote(finding)}. Alasan yang ditulis: “{reason}”"
     if cites_decree(reason, subject.templates.definitions.findings.decree_words):
-        return Doubt(SANCTION, Level.NOTE, text, (paper.name,))
+        return Doubt(SANCTION, text, (paper.name,), level=Level.NOTE)
     advice = "Sebutkan dalam alasan itu keputusan yang mencabut sanksinya, dengan nomor dan tanggalnya"
-    return Doubt(SANCTION, Level.FIX, f"{text}. {advice}", (paper.name,))
+    return Doubt(SANCTION, f"{text}. {advice}", (paper.name,), places=(f"alasan.{finding.id}",))

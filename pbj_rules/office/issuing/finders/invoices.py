@@ -12,8 +12,9 @@ from attrs import evolve
 from pbj_rules.documents.fields.payments import Payment, Payments
 from pbj_rules.documents.fields.records import LazyRecord
 from pbj_rules.documents.finals.invoices import Invoice, identify_invoice
+from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.issuing.doubts import PAID_BEFORE, Candidate, Doubt, Level, Subject
+from pbj_rules.office.issuing.doubts import PAID_BEFORE, Candidate, Doubt, Subject
 from pbj_rules.values.formatting import rupiah, tanggal_panjang
 
 if TYPE_CHECKING:  # the store is imported only where there is one
@@ -149,4 +150,5 @@ def _build_doubt(paper: Candidate, own: PaperPayment, earlier: list[str]) -> Dou
         text = f"Pada hari yang sama, {payment.penyedia} sudah dibayar dengan jumlah yang sama"
     advice = "Bila ini bagian lain atau tagihan lain, teruskan dengan alasan"
     names = "; ".join(dict.fromkeys(earlier))
-    return Doubt(PAID_BEFORE, Level.EXPLAIN, f"{text}. {advice}. Yang terdahulu: {names}", (paper.name,))
+    key = name_question(PAID_BEFORE, paper.key.name, text, rupiah(payment.bruto or 0), len(earlier))
+    return Doubt(PAID_BEFORE, f"{text}. {advice}. Yang terdahulu: {names}", (paper.name,), key=key)

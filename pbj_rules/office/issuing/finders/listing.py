@@ -1,9 +1,7 @@
 """Lists the doubts about some papers. A finder in `FINDERS` reaches every page, the API, the command and the library.
 
-To add one, write a finder that only reads its `Subject`, and list it in `FINDERS`. Name the papers that the doubt
-concerns: only those get the warning. For the trials to test it on every route, add it to ``KINDS`` in
-tests/app/stage_forms/test_gate.py, and make the cases raise it: in ``changes`` or ``raise_everywhere``, and in the purchase
-test's ``typed``.
+To add one, write a finder that only reads its `Subject`, list it in `FINDERS`, and give its kind a level in
+``definisi.yaml``. Name the papers that the doubt concerns: only those get the warning.
 """
 
 from __future__ import annotations
@@ -13,17 +11,20 @@ from typing import Final
 
 from attrs import evolve
 
-from pbj_rules.office.issuing.doubts import Doubt, Subject
+from pbj_rules.office.issuing.doubts import Doubt, Subject, weigh_doubt
 from pbj_rules.office.issuing.finders import (
     corrections,
     dates,
+    endings,
     findings,
     invoices,
     other_packages,
     patterns,
     payments,
     reviews,
+    settings,
     unstated,
+    warnings,
 )
 
 FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
@@ -37,10 +38,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     corrections.find_replaced_terms,
     corrections.find_departures_from_draft,
     corrections.find_corrected_terms,
-    findings.find_open_findings,
-    findings.find_slips,
     findings.find_blocked_steps,
-    findings.find_lifted_blocks,
     corrections.find_changed_values,
     corrections.find_replaced_winners,
     corrections.find_reversed_papers,
@@ -56,14 +54,22 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     corrections.find_unprinted_changes,
     payments.find_unissued_payments,
     invoices.find_paid_invoices,
+    endings.find_ended_cases,
+    settings.find_own_parameters,
+    settings.find_other_law,
+    findings.find_findings,
+    warnings.find_case_warnings,
+    warnings.find_paper_warnings,
 ]
 
 
 def list_doubts(subject: Subject) -> tuple[Doubt, ...]:
-    """Return all doubts. One that several papers share stands once, with all their names."""
+    """Return all doubts with their levels and answers. One that several papers share stands once."""
     names_by_doubt: dict[Doubt, tuple[str, ...]] = {}
     for find in FINDERS:
         for doubt in find(subject):
             shared = evolve(doubt, papers=())
             names_by_doubt[shared] = names_by_doubt.get(shared, ()) + doubt.papers
-    return tuple(evolve(doubt, papers=names) for doubt, names in names_by_doubt.items())
+    terms, case = subject.templates.definitions.findings, subject.binding.prepared.typed
+    doubts = (evolve(doubt, papers=tuple(dict.fromkeys(names))) for doubt, names in names_by_doubt.items())
+    return tuple(weigh_doubt(doubt, terms, case) for doubt in doubts)

@@ -9,7 +9,6 @@ from pbj_rules.office.issuing.doubts import (
     SPLIT,
     SUPPLIER,
     Doubt,
-    Level,
     Subject,
 )
 
@@ -24,9 +23,9 @@ def find_overdraft(subject: Subject) -> Iterator[Doubt]:
     if amount is None:
         return
     office = subject.binding.prepared.office
-    text, is_refused = describe_overdraft(office, subject.kept, subject.line, subject.stored.id, amount)
+    text = describe_overdraft(office, subject.kept, subject.line, subject.stored.id, amount)
     if text:
-        yield Doubt(OVERDRAFT, Level.JUSTIFY if is_refused else Level.EXPLAIN, text, subject.new_names)
+        yield Doubt(OVERDRAFT, text, subject.new_names)
 
 
 def find_split_purchases(subject: Subject) -> Iterator[Doubt]:
@@ -44,7 +43,7 @@ def find_split_purchases(subject: Subject) -> Iterator[Doubt]:
         same_day = queries.list_between(paper.day, paper.day)
         text = describe_split(subject.get_view(paper), paper.key, package_id, same_day)
         if text:
-            yield Doubt(SPLIT, Level.NOTE, text, (paper.name,))
+            yield Doubt(SPLIT, text, (paper.name,))
 
 
 def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
@@ -52,10 +51,8 @@ def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
     transaction, package = subject.kept, subject.stored
     if transaction is None or package is None or not subject.new:
         return
-    from pbj_rules.office.issuing.renamed_suppliers import find_renames
+    from pbj_rules.office.issuing.renamed_suppliers import find_mixed_suppliers
 
     office, viewer = subject.binding.prepared.office, subject.viewer
-    for place, rename in find_renames(office, transaction, package, viewer.scope, viewer.hides).items():
-        level = Level.CONFIRM if rename.may_be_slip else Level.EXPLAIN
-        places = (f"{place}.npwp",)
-        yield Doubt(SUPPLIER, level, rename.question, subject.new_names, "", places, spares_programs=rename.may_be_slip)
+    for place, question in find_mixed_suppliers(office, transaction, package, viewer.scope, viewer.hides).items():
+        yield Doubt(SUPPLIER, question, subject.new_names, places=(f"{place}.npwp",))

@@ -9,7 +9,7 @@ from pbj_rules.documents.papers.numbering import find_pattern
 from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.documents.papers.profile import Profile
 from pbj_rules.documents.papers.profile_guards import find_written_year, has_stray_brace
-from pbj_rules.office.issuing.doubts import NUMBER, Doubt, Level, Subject
+from pbj_rules.office.issuing.doubts import NUMBER, Doubt, Subject
 
 
 def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
@@ -26,7 +26,7 @@ def find_spoilt_numbers(subject: Subject) -> Iterator[Doubt]:
         if fault := _describe_fault(pattern, paper.day):
             remedy = "Minta administrator membetulkannya dalam profil, atau ketik nomornya"
             text = f"Pola nomornya, “{pattern}”, {fault}. {remedy}"
-            yield Doubt(NUMBER, Level.CONFIRM, text, (paper.name,), spares_programs=True)
+            yield Doubt(NUMBER, text, (paper.name,))
 
 
 def _may_be_spoilt(profile: Profile, paper: str) -> bool:

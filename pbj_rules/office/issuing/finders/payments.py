@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.case_view import CaseView
-from pbj_rules.office.issuing.doubts import UNPAID, Doubt, Level, Subject
+from pbj_rules.office.issuing.doubts import UNPAID, Doubt, Subject
 
 
 def find_unissued_payments(subject: Subject) -> Iterator[Doubt]:
@@ -23,7 +23,7 @@ def find_unissued_payments(subject: Subject) -> Iterator[Doubt]:
             title = payments.titles.get(key.id, key.id)
             text = f"{title} ke-{key.number} belum terbit, tetapi naskah ini menghitungnya sebagai sudah dibayar"
             advice = "Bila memang dibayar, terbitkan dahulu; bila tidak, hapus konsepnya"
-            yield Doubt(UNPAID, Level.EXPLAIN, f"{text}. {advice}", (paper.name,), places=(key.place,))
+            yield Doubt(UNPAID, f"{text}. {advice}", (paper.name,), places=(key.place,))
 
 
 def _find_counted(view: CaseView, key: PaperKey, total: str) -> set[PaperKey]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.open_places import select_copied
 from pbj_rules.inputs.paper_keys import find_paper
@@ -14,7 +15,6 @@ from pbj_rules.office.issuing.doubts import (
     UNCHOSEN,
     UNSTATED,
     Doubt,
-    Level,
     Subject,
 )
 
@@ -30,13 +30,13 @@ def find_unstated_results(subject: Subject) -> Iterator[Doubt]:
             named = ", ".join(f"`{place}`" for place in places[:_MOST_NAMED])
             remedy = "pastikan penyedia dan hasil pada naskah ini sama dengan berita acara evaluasi"
             warning = f"{text}; {remedy}, lalu isi {named}"
-            yield Doubt(UNSTATED, Level.FIX, text, (paper.name,), places=places, warning=warning)
+            yield Doubt(UNSTATED, text, (paper.name,), places=places, warning=warning)
 
 
 def find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each value that a person must answer, and that is only guessed."""
     case = subject.binding.prepared.typed
-    if not case.isian and subject.stored is None:  # it only asks for decisions, and its drafts are empty forms
+    if not case.isian and subject.is_draft:  # it only asks for decisions, and its drafts are empty forms
         return
     papers_by_place: dict[str, list[str]] = {}
     for paper in subject.new:
@@ -49,10 +49,10 @@ def find_unchosen_values(subject: Subject) -> Iterator[Doubt]:
         warning = f"Naskah ini hanya memakai usulan untuk {entry.title}; isi `{place}`"
         if is_closed(subject.binding, place):
             text = f"Naskah ini memakai usulan untuk {entry.title}, yang tidak disebut dalam naskah yang sudah terbit"
-            yield Doubt(UNCHOSEN, Level.CONFIRM, text, tuple(names), places=(place,), warning=warning)
+            yield Doubt(UNCHOSEN, text, tuple(names), places=(place,), warning=warning, level=Level.ASK)
         else:
             text = f"{'Pilih' if entry.kind in _CHOICES else 'Isi'} dahulu {entry.title}"
-            yield Doubt(UNCHOSEN, Level.CHOOSE, text, tuple(names), places=(place,), warning=warning)
+            yield Doubt(UNCHOSEN, text, tuple(names), places=(place,), warning=warning)
 
 
 def is_closed(binding: Binding, place: str) -> bool:
@@ -72,4 +72,4 @@ def find_copied_values(subject: Subject) -> Iterator[Doubt]:
             named += f", dan {len(places) - _MOST_NAMED} lainnya"
         warning = f"Nilai ini disalin dari paket lain dan belum diperiksa: {named}; isi lagi untuk memastikannya"
         text = "Periksa dan simpan dahulu nilai yang disalin dari paket lain"
-        yield Doubt(COPIED, Level.CHOOSE, text, (paper.name,), places=places, warning=warning)
+        yield Doubt(COPIED, text, (paper.name,), places=places, warning=warning)

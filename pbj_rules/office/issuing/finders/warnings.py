@@ -1,0 +1,86 @@
+"""The warnings of a case and of a paper's making, as doubts, so that they pass the gate like any other."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from attrs import evolve
+
+from pbj_rules.documents.fields.levels import Level
+from pbj_rules.documents.papers.kept_papers import CASE_CHANGED, REVERSED
+from pbj_rules.documents.papers.paper import Peringatan
+from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.engine.case.reasons import name_question
+from pbj_rules.inputs.paper_keys import find_paper
+from pbj_rules.office.issuing.case_warnings import list_case_warnings
+from pbj_rules.office.issuing.conflicts import describe_overruled
+from pbj_rules.office.issuing.doubts import FOLLOWS_ISSUED, Candidate, Doubt, Subject
+from pbj_rules.office.issuing.winner_changes import describe_changed_list
+
+_FETCH: Final = "berkas yang sudah terbit tetap dapat diambil: minta naskah ini tanpa `final`, atau unduh dari paketnya"
+
+
+def find_case_warnings(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each warning of the case that concerns a paper, and for each paper that it follows."""
+    new = subject.new
+    for paper in subject.papers:
+        if paper.key not in subject.binding.in_force:
+            yield from _doubt_followed(subject, paper)
+            yield from (Doubt.of(warning, paper.name) for warning in _warn_unissued_addenda(paper, subject))
+        elif paper in new:
+            yield from (Doubt.of(warning, paper.name) for warning in _warn_uncorrected_citations(paper, subject))
+        for warning in list_case_warnings(subject.get_view(paper), paper.made, paper.sources):
+            doubt = Doubt.of(evolve(warning, is_noted=False), paper.name)
+            yield doubt if paper in new else evolve(doubt, level=Level.NOTE)
+
+
+def find_paper_warnings(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for each warning that making a paper gave. An issued one need only still agree with its case."""
+    new = subject.new
+    for paper in subject.papers:
+        for warning in paper.warnings:
+            doubt = Doubt.of(warning, paper.name)
+            if paper in new:
+                yield doubt
+            elif warning.kode in (CASE_CHANGED, REVERSED) and subject.binding.in_force[paper.key].values is not None:
+                yield evolve(doubt, places=(paper.key.place,), remedy=_FETCH)
+            else:  # the first releases kept no values, so a new template may be all that differs
+                yield evolve(doubt, level=Level.NOTE)
+
+
+def _doubt_followed(subject: Subject, paper: Candidate) -> Iterator[Doubt]:
+    """Yield a doubt if a new paper follows issued ones instead of what was typed since, or of today's blacklist."""
+    binding, corrected = subject.binding, {other.key for other in subject.new}
+    pending = {key: waiting for key, waiting in binding.pending.items() if key not in corrected}
+    if text := describe_overruled(binding, pending, paper.sources):
+        differences = [waiting.differences for waiting in pending.values()]
+        doubt = Doubt.of(Peringatan(FOLLOWS_ISSUED, text), paper.name)
+        yield evolve(doubt, key=name_question(FOLLOWS_ISSUED, *differences))
+    if any(source.place == "penyedia" for source in paper.sources) and (text := describe_changed_list(binding)):
+        yield evolve(Doubt.of(Peringatan(FOLLOWS_ISSUED, text), paper.name), level=Level.NOTE)
+
+
+def _warn_unissued_addenda(paper: Candidate, subject: Subject) -> Iterator[Peringatan]:
+    """An addendum with a typed number may have been signed elsewhere, so its sum and dates only draw a warning."""
+    if not subject.binding.issued:
+        return
+    fields = subject.binding.prepared.profile.templates.fields
+    issued = {*subject.binding.in_force, *(candidate.key for candidate in subject.papers)}
+    cited = {source.place for source in paper.sources if source.place.endswith(".nomor") and source.stated}
+    for place in sorted(cited):
+        key = find_paper(place)
+        if key is not None and key not in issued and fields.is_amending(key[0]):
+            text = f"Naskah ini mengikuti `{key[0]}` ke-{key[1]}, yang belum terbit; pastikan itu sudah ditandatangani"
+            yield Peringatan("adendum-belum-terbit", text, tempat=(place,))
+
+
+def _warn_uncorrected_citations(paper: Candidate, subject: Subject) -> Iterator[Peringatan]:
+    """A correction that is issued first keeps the old number of a paper that is corrected after it."""
+    waiting = subject.binding.pending.keys() - {candidate.key for candidate in subject.new}
+    cited = {index_place(source.place) for source in paper.sources}
+    for key in sorted(waiting):
+        place = f"{key.place}.nomor"
+        if place in cited and not subject.binding.is_begun(key):  # a begun one has no number to cite yet
+            text = f"Koreksi ini menyebut nomor lama `{key.name}`, yang juga perlu dikoreksi; terbitkan bersama-sama"
+            yield Peringatan("rujukan-belum-dikoreksi", text, tempat=(place,))
