@@ -119,6 +119,13 @@ turunan:
   perpanjangan_terbuka:
     judul: hasil perpanjangan waktunya belum dijawab
     tabel: {baris: [{bila: {keputusan.kuorum_penawaran: kurang, keputusan.kuorum_penawaran_perpanjangan: {ada: tidak}}, maka: true}]}
+  kurang_penawaran:
+    judul: pemilihan gagal karena penawarannya tetap kurang setelah perpanjangan
+    tabel:
+      baris:
+        - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal}, maka: true}
+        - {bila: {keputusan.cepat_perpanjangan: gagal}, maka: true}
+        - {maka: false}
   mengakhiri_pemilihan: # kegagalan yang diputuskan aturan mengikuti keputusannya, yang dapat berlanjut ke evaluasi atau penawaran ulang
     judul: pemilihan ini gagal karena sebab yang diketik
     tabel:
@@ -127,13 +134,6 @@ turunan:
         - {bila: {kurang_penawaran: ya}, maka: false}
         - {bila: {tanggal: {ada: ya, sebelum: pengumuman_tender.tanggal}}, maka: false} # tentang tender sebelumnya
         - {maka: true}
-  kurang_penawaran:
-    judul: pemilihan gagal karena penawarannya tetap kurang setelah perpanjangan
-    tabel:
-      baris:
-        - {bila: {keputusan.kuorum_penawaran_perpanjangan: gagal}, maka: true}
-        - {bila: {keputusan.cepat_perpanjangan: gagal}, maka: true}
-        - {maka: false}
   kurang_dari_kuorum: # menurut Pasal 51 ayat (2) huruf b Perpres 16/2018 satu penawaran cukup, jadi dasarnya bukan Perpres itu
     tabel:
       baris:

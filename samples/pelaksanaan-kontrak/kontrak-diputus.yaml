@@ -25,6 +25,11 @@ pejabat:
     pangkat: Pembina Utama Muda (IV/c)
     jabatan: Kepala Dinas Pekerjaan Umum dan Penataan Ruang selaku Pengguna Anggaran
     alamat: Jalan Contoh Nomor 4, Paringin
+  pjphp_pphp:
+    nama: Nama PPHP Contoh
+    nip: "000000000000000103"
+    pangkat: Penata Muda Tingkat I (III/b)
+    jabatan: Ketua Panitia Pemeriksa Hasil Pekerjaan
   ppk:
     nama: Nama PPK Contoh
     nip: "000000000000000102"

@@ -30,7 +30,7 @@ penyedia:
     alamat: Jalan Contoh Nomor 42, Paringin
     wakil: {nama: Nama Wakil Mebel, jabatan: Direktur}
     pkp: ya
-    penawaran: {nomor: "09/PNW/2026", tanggal: 2026-10-12, harga: 132000000, harga_negosiasi: 128760000}
+    penawaran: {nomor: "09/PNW/2026", tanggal: 2026-10-12, harga: 132000000, harga_negosiasi: 128760000, memenuhi: ya}
 isian:
   jadwal: {}
   hps:

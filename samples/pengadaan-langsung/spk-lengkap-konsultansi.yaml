@@ -32,7 +32,7 @@ penyedia:
     wakil: {nama: Nama Wakil Riset, jabatan: Direktur}
     pkp: ya
     perorangan: tidak
-    penawaran: {nomor: "09/PNW/2026", tanggal: 2026-10-12, harga: 44000000, harga_negosiasi: 43290000}
+    penawaran: {nomor: "09/PNW/2026", tanggal: 2026-10-12, harga: 44000000, harga_negosiasi: 43290000, memenuhi: ya}
 isian:
   jadwal: {}
   hps:

@@ -26,7 +26,7 @@ penyedia:
     wakil: {nama: Nama Wakil Satu, jabatan: Direktur Utama}
     kualifikasi: {lulus: ya, nilai: "91,50"}
     pembuktian: {sesuai: ya}
-    penawaran: {nomor: 011/PEN/CSK/VII/2020, tanggal: 2020-07-24, harga: 11180000000, harga_negosiasi: 11100000000, nilai_teknis: "88,40"}
+    penawaran: {nomor: 011/PEN/CSK/VII/2020, tanggal: 2020-07-24, harga: 11180000000, harga_negosiasi: 11100000000, nilai_teknis: "88,40", memenuhi: ya}
     pkp: true
   - nama: PT Contoh Dua Konsultan
     npwp: "00.222.333.4-735.000"
@@ -34,7 +34,7 @@ penyedia:
     wakil: {nama: Nama Wakil Dua}
     kualifikasi: {lulus: ya, nilai: "87,25"}
     pembuktian: {sesuai: ya}
-    penawaran: {nomor: 27/CDK/VII/2020, tanggal: 2020-07-23, harga: 10950000000, nilai_teknis: "84,10"}
+    penawaran: {nomor: 27/CDK/VII/2020, tanggal: 2020-07-23, harga: 10950000000, nilai_teknis: "84,10", memenuhi: ya}
   - nama: PT Contoh Tiga Konsultan
     npwp: "00.333.444.5-735.000"
     alamat: Jalan Contoh Nomor 13, Banjarmasin
@@ -43,7 +43,7 @@ penyedia:
       wakil: Nama Kuasa Tiga
       dokumen: Akta pendirian, izin usaha, kontrak pengalaman sejenis, dan surat kuasa
       sesuai: ya
-    penawaran: {nomor: 104/CTK-PEN/2020, tanggal: 2020-07-24, harga: 11320000000, nilai_teknis: "81,75"}
+    penawaran: {nomor: 104/CTK-PEN/2020, tanggal: 2020-07-24, harga: 11320000000, nilai_teknis: "81,75", memenuhi: ya}
   - nama: PT Contoh Empat Konsultan
     npwp: "00.444.555.6-735.000"
     kualifikasi: {lulus: tidak, nilai: "58,00", alasan: Nilai pengalaman sejenis di bawah ambang batas}

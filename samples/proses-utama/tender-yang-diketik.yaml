@@ -125,7 +125,7 @@ isian:
   spp: {syarat_kemas: kelengkapan medis dikemas terpisah dalam peti kayu}
   ba-pemeriksaan-hasil:
     - permohonan_nomor: 640/PCE/XI/2020
-      permohonan_tanggal: 2020-11-30
+      permohonan_tanggal: 2020-11-25
       laporan_penyedia: 639/PCE/XI/2020 tanggal 20 November 2020
       hasil_periksa:
         - {volume_diterima: 3 unit, mutu: Sesuai dengan spesifikasi, sesuai: ya}
@@ -135,7 +135,7 @@ isian:
           cacat: Sensor aliran ventilator rusak
       batas_perbaikan: 2020-12-09
     - permohonan_nomor: 648/PCE/XI/2020
-      permohonan_tanggal: 2020-12-03
+      permohonan_tanggal: 2020-11-30
       hasil_periksa:
         - {volume_diterima: 3 unit, mutu: Sesuai dengan spesifikasi, sesuai: ya}
         - {volume_diterima: 1 unit, mutu: Sesuai dengan spesifikasi; ventilator telah diganti, sesuai: ya}

@@ -15,6 +15,7 @@ from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.homes import select_findings
 from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.parties import find_signers
+from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.documents.papers.production import Production
 from pbj_rules.engine.result import (
     EVERY_PAPER,
@@ -61,34 +62,53 @@ def _weigh_findings(view: CaseView, paper: Candidate, terms: FindingTerms) -> It
     prints = match_printed(production, paper.made.compiled, view.profile.templates, signers)
     select = partial(select_findings, paper=production, prints=prints, papers=view.papers, weigh=view.weigh_finding)
     for finding in view.findings:
-        listed = terms.get_level(finding.id) if finding.tingkat == "periksa" else Level.NOTE
-        if listed is Level.STOP and _is_error(select([evolve(finding, tingkat="salah", alasan=None)])):
-            yield finding, Level.STOP  # it reaches as far as an error does
+        listed = _find_listed_level(finding, view, paper, terms)
+        as_error = evolve(finding, tingkat="salah", alasan=None)
+        if listed is Level.STOP and (_has_error(select([as_error])) or _computes_from(paper, finding)):
+            yield finding, Level.STOP
             continue
         for shown in select([finding]):
             has_slip = bool(finding.slip) and (finding.slip == EVERY_PAPER or prints(finding.slip))
-            yield shown, _weigh_shown(shown, listed, has_slip=has_slip)
+            is_own_matter = listed is Level.ASK and not view.is_later_matter(finding, production, prints)
+            yield shown, _weigh_shown(shown, has_slip=has_slip, asks=is_own_matter)
 
 
-def _is_error(selected: Sequence[Pemeriksaan]) -> bool:
-    return any(finding.tingkat == "salah" for finding in selected)
+def _has_error(findings: Sequence[Pemeriksaan]) -> bool:
+    return any(finding.tingkat == "salah" for finding in findings)
 
 
-def _weigh_shown(finding: Pemeriksaan, listed: Level, *, has_slip: bool) -> Level:
-    """``listed``: the level of its check's warnings. ``has_slip``: the paper rests on the slip that it tells."""
-    if finding.is_certain and (has_slip or (listed is Level.ASK and not finding.slip)):
-        return Level.STOP
-    if finding.tingkat == "salah":
-        return Level.STOP if finding.alasan is None else Level.NOTE
-    if finding.is_certain and finding.slip:  # it takes no answer, and stops the papers that print it
+def _computes_from(paper: Candidate, finding: Pemeriksaan) -> bool:
+    """Return whether a paper reads the entry to mend, as a receipt reads what arrived without printing it."""
+    place = index_place(finding.tempat[0]) if finding.tempat and finding.takes_reason else ""
+    read = (index_place(source.place) for source in paper.sources if find_paper(source.place))
+    return any(place == entry or place.startswith(f"{entry}[") for entry in read)
+
+
+def _find_listed_level(finding: Pemeriksaan, view: CaseView, paper: Candidate, terms: FindingTerms) -> Level:
+    """Return the level that the definitions give a warning on one paper. An error has none there."""
+    if finding.tingkat != "periksa" or paper.key.id in terms.noted_on.get(finding.id, ()):
         return Level.NOTE
-    return Level.ASK if has_slip or listed is Level.ASK else Level.NOTE
+    if finding.id in terms.impossible:
+        own_days = [place for place in finding.tempat if find_paper(place, "tanggal") == paper.key]
+        if own_days and read_place(view.entered, own_days[0]) is None:
+            return Level.STOP
+    return terms.get_level(finding.id)
+
+
+def _weigh_shown(finding: Pemeriksaan, *, has_slip: bool, asks: bool) -> Level:
+    """``has_slip``: the paper rests on the slip that the finding tells. ``asks``: its check asks on this paper."""
+    if finding.tingkat == "salah" and finding.alasan is None:
+        return Level.STOP
+    if finding.is_certain:  # it takes no answer
+        return Level.STOP if has_slip or (asks and not finding.slip) else Level.NOTE
+    return Level.ASK if finding.tingkat == "periksa" and (has_slip or asks) else Level.NOTE
 
 
 def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level: Level, *, is_shown: bool) -> Doubt:
     terms, text = subject.templates.definitions.findings, subject.quote(finding)
     is_own = finding.alasan is None and paper.key in map(find_paper, finding.tempat[:1])
-    tingkat: Literal["salah", "periksa"] = "salah" if _is_error([finding]) and finding.alasan is None else "periksa"
+    blocks = finding.tingkat == "salah" and finding.alasan is None
+    tingkat: Literal["salah", "periksa"] = "salah" if blocks else "periksa"
     warning = Peringatan(FINDING, text if is_shown else "", tingkat, finding.tempat, finding.id, is_noted=is_own)
     doubt = Doubt(FINDING, text, (paper.name,), places=finding.tempat, level=level, finding=finding, source=warning)
     if level is Level.NOTE:

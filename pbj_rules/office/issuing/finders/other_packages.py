@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.office.issuing.doubts import (
     OVERDRAFT,
     SPLIT,
@@ -11,6 +12,7 @@ from pbj_rules.office.issuing.doubts import (
     Doubt,
     Subject,
 )
+from pbj_rules.office.issuing.finders.invoices import find_paid_invoices
 
 
 def find_overdraft(subject: Subject) -> Iterator[Doubt]:
@@ -43,7 +45,8 @@ def find_split_purchases(subject: Subject) -> Iterator[Doubt]:
         same_day = queries.list_between(paper.day, paper.day)
         text = describe_split(subject.get_view(paper), paper.key, package_id, same_day)
         if text:
-            yield Doubt(SPLIT, text, (paper.name,))
+            is_repeat = any(paper.name in doubt.papers for doubt in find_paid_invoices(subject))  # which asks already
+            yield Doubt(SPLIT, text, (paper.name,), level=Level.NOTE if is_repeat else Level.ASK)
 
 
 def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:

@@ -53,7 +53,7 @@ def find_unapproved_texts(subject: Subject) -> Iterator[Doubt]:
 def _doubt_request(paper: Candidate, request: Change) -> Doubt:
     day = tanggal_panjang(request.when.date())
     text = f"Naskah ini masih menunggu tinjauan hukum yang diminta {request.who} tanggal {day}"
-    return Doubt(REVIEWED, text, (paper.name,), key=name_question(REVIEWED, "diminta", request.revision))
+    return Doubt(REVIEWED, text, (paper.name,), key=name_question(REVIEWED, text, request.revision))
 
 
 def _doubt_verdict(
@@ -74,7 +74,7 @@ def _doubt_verdict(
     else:
         text, doubted = f"Paket ini berubah sejak disetujui {who}", list_changes(position)
     if doubted or not latest.agreed:
-        yield Doubt(REVIEWED, text, (paper.name,), key=name_question(REVIEWED, len(verdicts) - position, *doubted))
+        yield Doubt(REVIEWED, text, (paper.name,), key=name_question(REVIEWED, who, len(verdicts) - position, *doubted))
 
 
 def _covers(verdict: SignOff, paper: str) -> bool:
