@@ -1,7 +1,7 @@
 """Reaches what the public classes hold, for tests of the steps behind them."""
 
 from pbj_rules import Office
-from pbj_rules.office.hosting.papers import issue_papers
+from pbj_rules.office.hosting.papers import issue_case
 from pbj_rules.office.parts import OfficeParts
 
 # An entry holds its profile and engine, so that their ids in the key are not reused.
@@ -32,4 +32,4 @@ def give_no_number(_letter, _new):
 
 def issue_in_transaction(prepared, numbers, only=None):
     """Return final papers numbered by an open `Store.numbering`, as the command and the page issue them."""
-    return issue_papers(prepared._registered, only, numbers)
+    return issue_case(prepared._registered, only, numbers)
