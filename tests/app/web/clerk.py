@@ -10,6 +10,9 @@ from playwright.sync_api import expect
 
 from tests.app.web.places import KIND
 
+TICK = ".pertanyaan input[type=checkbox]"
+DATE_TICK = f"{TICK}[name^='alasan:tanggal-k']"
+_CHANGE_TICK = f"{TICK}[name^='alasan:nilai-berubah-k']"
 _ASKED = """#utama :is(
     select:invalid, input[name=nilai][value='']:not([placeholder^='Bila dikosongkan'], [placeholder='Isi bila berubah'])
 )"""
@@ -105,9 +108,9 @@ class Clerk:
         button = self.page.locator("form.tindakan [data-terbit]")
         assert button.count(), f"{self.page.url}: {self.page.locator('#samping').inner_text()}"
         name = self.page.url.rpartition("/")[2]
-        for box in self.page.locator("[data-tanggal-jauh]").all():  # a test does months of work in a minute
+        for box in self.page.locator(DATE_TICK).all():  # a test does months of work in a minute
             box.check()
-        for box in self.page.locator("[data-nilai-berubah-ragu]").all():
+        for box in self.page.locator(_CHANGE_TICK).all():
             box.check()
         self.follow(button)
         expect(self.page.locator("#samping")).to_contain_text("Langkah berikut")

@@ -3,7 +3,7 @@
 A whole package is the work of the clerk in `days/clerks.py`.
 """
 
-from tests.app.web.clerk import Clerk
+from tests.app.web.clerk import TICK, Clerk
 from tests.app.web.places import find_value
 
 _BLANKS = "#kosong :is(input, select, textarea):not([name^='pihak:'], [name='tanpa_butir'])"
@@ -92,8 +92,8 @@ class StageClerk(Clerk):
     def _confirm(self):
         page = self.page
         papers = page.locator('[name="naskah"]').evaluate_all("fields => fields.map(field => field.value)")
-        if (box := page.locator('[name="pasti"]:not(:checked)')).count():
-            self.enter(box, "pasti", True)
+        for box in page.locator(TICK).all():
+            self.enter(box, box.get_attribute("name"), True)
         self.follow(page.get_by_role("button", name="Terbitkan bersama"))
         assert page.locator("#terbit").count(), page.locator("main").inner_text()
         self.issued += papers

@@ -8,6 +8,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Locator, Page, expect
 
+from tests.app.web.clerk import DATE_TICK
 from tests.app.web.viewports import DESK, PHONE, TABLET
 from tests.support.trials import subset
 
@@ -167,7 +168,7 @@ def choose_beside_paper(screen: Page) -> None:
 
 def issue(screen: Page) -> None:
     """Issues the complete paper on the screen, whose button has the focus, and goes where the page leads then."""
-    for box in screen.locator("[data-tanggal-jauh]").all():
+    for box in screen.locator(DATE_TICK).all():
         screen.keyboard.press("Shift+Tab")
         screen.keyboard.press("Space")
         expect(box).to_be_checked()

@@ -10,7 +10,7 @@ from pbj_rules import Desk
 from pbj_rules.app.stage_forms.stage_screen import StageScreen
 from pbj_rules.values.formatting import tanggal_panjang
 from tests.app.web.application import KEY
-from tests.app.web.clerk import KIND, Clerk
+from tests.app.web.clerk import DATE_TICK, KIND, Clerk
 from tests.app.web.clock import NOW, fix_clock
 from tests.app.web.controls import PASTE
 from tests.app.web.places import find_value
@@ -156,7 +156,7 @@ def copy_for_snacks(page, tmp_path, original, today):
     copier.issue_paper()
     copier.open(SET[1])
     copier.fill_paper()
-    expect(page.locator("form.tindakan [data-tanggal-jauh]").first).not_to_be_checked()
+    expect(page.locator(f"form.tindakan {DATE_TICK}").first).not_to_be_checked()
     copier.issue_paper()
     with fix_clock(NOW + timedelta(weeks=6, days=2)):  # a receipt of today would precede that handover
         copier.issue_papers()

@@ -22,7 +22,7 @@ def read_words(element):
 _FINDING = f"*[{has_class('temuan')}][not(@role='alert')][not({has_class('dijawab')})]"
 _NOTICES = {
     "doubt": "*[@id='ragu']//li",
-    "box": "label[input[@name='pasti']]",
+    "box": f"label[ancestor-or-self::*[{has_class('pertanyaan')}]][ancestor::*[@id='ragu']]",
     "overdue": f"time[{has_class('tanda-temuan')}]",
     "status": f"div[{has_class('kabar')}]/p",
 }

@@ -1,7 +1,7 @@
 """A clerk who does the top task of a package's page, leaves the ticked papers alone and tells the truth.
 
 A fault is a dead end, a server error, a refused value or top task, a forced correction or a written excuse.
-Where it can, the clerk then goes on, so that one fault does not hide the next. Ticking "Memang benar" is no fault.
+Where it can, the clerk then goes on, so that one fault does not hide the next. Ticking a question is no fault.
 """
 
 from __future__ import annotations
@@ -201,8 +201,7 @@ class Clerk:
         doubts = self.tab.read("*[@id='ragu']")
         findings = self.tab.read("*[@id='temuan']")
         self.notebook.note_detail(f"checked up to {self.notebook.day}; doubts: {doubts}; findings: {findings}")
-        ticks = {box.name: box.get("value") for box in self.tab.find_visible("input[@name='pasti']")}
-        self.tab.press("Terbitkan", ticks | self._write_excuses(doubts))
+        self.tab.press("Terbitkan", self.tab.ticks | self._write_excuses(doubts))
         if not self.tab.has_element("terbit"):
             raise StuckError(f"the check page passes {papers}, but issuing is refused: {self.tab.read(ALERT)}")
         self.notebook.steps[-1] = f"issued {papers}"

@@ -5,6 +5,7 @@ from urllib.parse import urljoin
 from lxml import html
 
 _FOLDED = "ancestor-or-self::*[@hidden or parent::details[not(@open)] and not(self::summary)]"
+_TICK = "input[@type='checkbox'][starts-with(@name, 'alasan:')]"
 _INPUTS = "*[self::input[not(@type='hidden')] or self::select or self::textarea][@name]"
 
 
@@ -34,6 +35,11 @@ class Reader:
     def fields(self):
         """What each input says that is neither hidden nor folded away, by name."""
         return {field.name: field.value or "" for field in self.find_visible(_INPUTS)}
+
+    @property
+    def ticks(self):
+        """What to send for ticking every question that takes a tick."""
+        return {box.name: box.get("value") for box in self.find_visible(_TICK)}
 
     def find_button(self, words):
         buttons = [button for button in self.find_visible("button") if button.text_content().strip().startswith(words)]

@@ -82,8 +82,7 @@ class Walker:
     def issue(self):
         page = self.reader.page
         self.rounds.append(page.xpath("//input[@name='naskah']/@value"))
-        is_asked = "pasti" in self.reader.fields
-        self.press("Terbitkan", {"pasti": page.xpath("//input[@name='pasti']/@value")[0]} if is_asked else {})
+        self.press("Terbitkan", self.reader.ticks)
         assert self.reader.page.xpath("//*[@id='terbit']"), self.reader.text
 
     def fill_form(self):
