@@ -42,27 +42,35 @@ class Screen:
 
     def check(self, typed=()):
         """Press the form's main button."""
-        return self.post("terbitkan", typed, "periksa")
+        return self.post("terbitkan", typed, "periksa", tick=False)
 
-    def send(self, button="terbitkan", typed=(), value=""):
-        """Press a button. By default issue, through the check page."""
+    def send(self, button="terbitkan", typed=(), value="", *, tick=True, reason=""):
+        """Press a button. By default issue, through the check page, whose questions are answered as by `post`."""
         if button != "terbitkan" or self.has("periksa"):
-            return self.post(button, typed, value)
+            return self.post(button, typed, value, tick=tick, reason=reason)
         answer = self.check(typed)
         if answer.status != 200 or not answer.has("periksa"):
             return answer
-        consent = {name: text for name, text in dict(typed).items() if name in ("pasti", "alasan_terbit")}
-        return answer.post(button, consent)
+        return answer.post(button, tick=tick, reason=reason)
 
-    def post(self, button, typed=(), value=""):
+    def post(self, button, typed=(), value="", *, tick=True, reason=""):
+        """``tick``: confirm the light questions. ``reason``: write it under each of the others."""
         form, fields = self.page.get_element_by_id("tahap"), {}
         for name, text in form.form_values():
             fields.setdefault(name, []).append(text)
-        doubts = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
+        for control in self.list_questions():
+            if control.tag == "textarea" and reason:
+                fields[control.name] = [reason]
+            elif control.tag == "input" and tick:
+                fields[control.name] = [control.get("value")]
         if fields.get(KIND) == [""]:  # a person always chooses it
             fields[KIND] = ["barang biasa"]
-        sent = fields | doubts | dict(typed) | {button: value}
+        sent = fields | dict(typed) | {button: value}
         return Screen(self.client, self.client.post(form.action, data=sent))
+
+    def list_questions(self):
+        """Return the checkbox or text box of each question that issuing asks."""
+        return self.page.xpath("//*[contains(@class, 'pertanyaan')]//*[starts-with(@name, 'alasan:')]")
 
     def fill(self, pasted):
         typed = {one.name: "Memang demikian" for one in self.page.xpath("//*[@id='temuan']//textarea")}

@@ -8,6 +8,7 @@ from types import SimpleNamespace
 
 from pbj_rules import with_values
 from tests.documents.reading_word import W, body_of, text_of, whole_text
+from tests.support.answering import issue_stored
 
 WHO = "Staf"
 FIRM = {
@@ -189,10 +190,11 @@ class Story:
         return self.add(paper, day, nomor=f"{self.id}/{paper}/{day}", **values)
 
     def issue(self, paper, reason=None):
-        """Issue a paper, and return its Word file."""
+        """Issue a paper, and return its Word file. ``reason``: the answer to whatever issuing it asks."""
         self.save()
-        desk = self.desk.despite_return(reason) if reason else self.desk
-        return desk.issue(self.id, WHO, paper).content
+        if reason:
+            return issue_stored(self.desk, self.id, WHO, [paper], reason)[0].content
+        return self.desk.issue(self.id, WHO, paper).content
 
     def issue_payment(self, paper):
         return read_amounts(self.issue(paper))
