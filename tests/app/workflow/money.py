@@ -25,6 +25,8 @@ ACCOUNTS = {
     "konsultansi": "5.1.02.02.01.0047",
 }
 BUILDING_RENT = "5.1.02.02.05.0009"
+STATIONERY = "5.1.02.01.01.0024"
+ORDINARY_KINDS = {"barang": "barang biasa", "konstruksi": "pekerjaan konstruksi", "jasa-lainnya": "jasa biasa"}
 
 # What a paper needs that has no bearing on money.
 CLERICAL = {
@@ -74,8 +76,11 @@ def describe_package(name, kind, value, day, account):
     }
 
 
-def purchase(name, rows, changes=None, *, kind="barang", day="2026-11-17", account="5.1.02.01.01.0024"):
-    """Return a purchase on a receipt. ``rows`` is a price, or rows of description, quantity and unit price."""
+def purchase(name, rows, changes=None, *, kind="barang", day="2026-11-17", account=STATIONERY):
+    """Return a purchase on a receipt. ``rows`` is a price, or rows of description, quantity and unit price.
+
+    Only goods from the account for stationery come with their kind of purchase.
+    """
     if isinstance(rows, int):
         rows = [(name, 1, rows)]
     items = [{"uraian": what, "volume": f"{count} unit", "harga_satuan": price} for what, count, price in rows]
@@ -94,6 +99,8 @@ def purchase(name, rows, changes=None, *, kind="barang", day="2026-11-17", accou
             "kuitansi": {"tanggal": day},
         },
     }
+    if kind == "barang" and account == STATIONERY:
+        case["isian"]["belanja"] = {"jenis": ORDINARY_KINDS[kind]}
     return with_values(case, changes or {})
 
 
@@ -124,6 +131,8 @@ def contract(name, rows, changes=None, *, kind="barang", start="2026-07-06", end
         "fakta": {"anggaran_tersedia": "ya", "hasil_disetujui": "ya"},
         "isian": {"kontrak": signed | {"rekening": {"bank": "Bank Rekaan", "nomor": "0007"}} | terms},
     }
+    if kind in ORDINARY_KINDS:
+        case["isian"]["belanja"] = {"jenis": ORDINARY_KINDS[kind]}
     return with_values(case, changes or {})
 
 
