@@ -1,14 +1,16 @@
 """From an application's own data to a final paper, for each of the four decisions.
 
 Run `python four_decisions.py`. It makes an office in `kantor-kecil/`, and writes the papers to `terbit/`.
+If you put a slip into a case, it asks you for the right value or a reason.
 All names and numbers are made up. docs/integration/guide.md explains the calls.
 """
 
+from collections.abc import Iterable
 from datetime import UTC, date, datetime
 from decimal import Decimal
 from pathlib import Path
 
-from pbj_rules import Office
+from pbj_rules import InputError, Office, Problem, with_values
 from pbj_rules.documents import write_papers
 
 # An office is a folder with this text as its profil.yaml.
@@ -229,12 +231,35 @@ def create_office(folder: Path) -> Office:
     return Office.open(folder)
 
 
+def ask_user(problems: Iterable[Problem]) -> dict[str, str]:
+    """Show the problems, and return the user's answers by their places in the case. Exit if there is none."""
+    answers = {}
+    for problem in problems:
+        print(problem)
+        wanted = "Reason" if problem.kode == "belum-dipastikan" else "Right value"
+        if problem.path and (answer := input(f"{wanted} for {problem.path} (Enter skips): ")):
+            answers[problem.path] = answer
+    if not answers:
+        raise SystemExit("Not issued. Change the case, and run again.")
+    return answers
+
+
+def issue(office: Office, case, decision_id: str):
+    """Return a decision and its final papers, once every problem is answered."""
+    while True:
+        prepared = office.prepare(case)
+        decision = prepared.result.get_decision(decision_id)
+        try:
+            return decision, prepared.render(decision, final=True)
+        except InputError as error:  # no number was used
+            answers = ask_user(error.problems)
+            case = with_values(case, answers)  # your application stores this case
+
+
 def main() -> None:
     office = create_office(Path("kantor-kecil"))
     for decision_id, case in CASES.items():
-        prepared = office.prepare(case)
-        decision = prepared.result.get_decision(decision_id)
-        papers = prepared.render(decision, final=True)
+        decision, papers = issue(office, case, decision_id)
         write_papers(papers, Path("terbit", decision_id))
         print(decision_id, decision.nilai)
         for paper in papers:

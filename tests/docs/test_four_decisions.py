@@ -16,7 +16,7 @@ FILE = ROOT / "docs/contoh/four_decisions.py"
 EXAMPLE = runpy.run_path(str(FILE))
 QUORUM, AWARD, BLACKLIST, AUDIT = EXAMPLE["CASES"]
 GUIDE_BLOCKS = find_blocks("docs/integration/guide.md")
-PROFILE, FIRST_PAPER, CORRECTION = (
+PROFILE, FIRST_PAPER, REFUSAL, CORRECTION = (
     block.code for block in GUIDE_BLOCKS if block.tested_by.endswith(Path(__file__).name)
 )
 
@@ -34,6 +34,7 @@ NO_FAILURE = {"fakta.sebab_gagal": "tidak-ada"}
 AT_THRESHOLD = {"paket.pagu": 100_000_000_000}
 OTHER_FIRM = {"penyedia[1].nama": "PT Lain Sekali", "penyedia[1].npwp": "00.987.654.3-731.000"}
 STATED_END = {"fakta.masa_audit_selesai": "2026-05-15"}
+SLIPS = {"isian.surat-info-akun.user_id": "None", "isian.surat-tugas-audit.tanggal": "2025-02-25"}
 BY_PA = "pemenang ditetapkan oleh Pengguna Anggaran"
 BY_POKJA = "pemenang ditetapkan oleh Kelompok Kerja Pemilihan"
 LISTED = "perusahaan Saudara masuk dalam daftar hitam"
@@ -114,6 +115,24 @@ def test_example_writes_its_papers():
     assert len(list(Path("terbit").rglob("*.docx"))) == 5
 
 
+def test_example_asks_until_the_paper_is_issued(monkeypatch):
+    office = EXAMPLE["create_office"](Path("kantor"))
+    case = with_values(EXAMPLE["AUDIT"], SLIPS)
+    typed = iter(["AUD-0413", "", "Surat tugas berlaku dua tahun"])
+    monkeypatch.setattr("builtins.input", lambda _prompt: next(typed))
+    _decision, (letter,) = EXAMPLE["issue"](office, case, AUDIT)
+    assert letter.nomor == "027/1/SURAT-INFO-AKUN/2026"
+    assert "AUD-0413" in every_text(letter.content)
+    assert list(typed) == []
+
+
+def test_example_ends_when_nothing_is_answered(monkeypatch):
+    office = EXAMPLE["create_office"](Path("kantor"))
+    monkeypatch.setattr("builtins.input", lambda _prompt: "")
+    with pytest.raises(SystemExit, match="Not issued"):
+        EXAMPLE["issue"](office, with_values(EXAMPLE["AUDIT"], SLIPS), AUDIT)
+
+
 def test_guide_quotes_the_example():
     _imports, official, case, _calls = FIRST_PAPER.split("\n\n")
     source = FILE.read_text(encoding="utf-8")
@@ -125,7 +144,7 @@ def test_guide_quotes_the_example():
 def test_guide_issues_and_corrects_the_letter(capsys):
     Path("kantor-kecil").mkdir()
     Path("kantor-kecil/profil.yaml").write_text(PROFILE, encoding="utf-8")
-    code = FIRST_PAPER + CORRECTION
+    code = FIRST_PAPER + REFUSAL + CORRECTION
     exec(code, {})
     assert capsys.readouterr().out.splitlines() == re.findall(r"^# -> (.*)", code, re.MULTILINE)
 
