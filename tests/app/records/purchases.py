@@ -1,5 +1,7 @@
 """Stored purchases and their payments."""
 
+from zlib import crc32
+
 from sqlalchemy import delete
 
 from pbj_rules.inputs.places import with_values
@@ -8,8 +10,9 @@ from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 
 
 def buy(desk, name="kursi", changes=None, *, issue=True):
-    """Store the sample purchase and issue its receipt."""
+    """Store the sample purchase and issue its receipt. Each name has an invoice of its own."""
     cited = {f"isian.{paper}.nomor": f"{paper}/{name}" for paper in ("nota-pesanan", "bast-pembelian")}
+    cited["isian.kuitansi.bukti_pembelian"] = f"N-{crc32(name.encode())}"
     own = {"kasus": name, "paket.kode_rup": None, **cited, **(changes or {})}
     number = desk.begin(with_values(load_unnumbered(PURCHASE), own), WHO).id
     if issue:

@@ -7,6 +7,7 @@ from decimal import Decimal
 from types import SimpleNamespace
 
 from pbj_rules import with_values
+from tests.app.questions import issue_asked
 from tests.documents.reading_word import W, body_of, text_of, whole_text
 from tests.support.answering import issue_stored
 
@@ -59,6 +60,16 @@ THIRDS = [
     {"tahapan": "Kemajuan 70%", "persen": 40},
     {"tahapan": "Kemajuan 100%", "persen": 30},
 ]
+
+
+def number_invoice(paper, position, package):
+    """Return a paper's `CLERICAL` values. A payment gets an invoice that no other has."""
+    clerical = CLERICAL.get(paper, {})
+    if paper == "ba-pembayaran":
+        return clerical | {"tagihan": f"{package}/T{position}/RJ"}
+    if paper == "ba-uang-muka":
+        return clerical | {"permohonan": f"{package}/U{position}/RJ"}
+    return clerical
 
 
 def describe_package(name, kind, value, day, account):
@@ -191,7 +202,7 @@ class Story:
         """Add the next draft of a kind, and return its name."""
         self.counts[paper] += 1
         position = self.counts[paper]
-        self.fill({f"isian.{paper}[{position}]": CLERICAL.get(paper, {}) | {"tanggal": day} | values})
+        self.fill({f"isian.{paper}[{position}]": number_invoice(paper, position, self.id) | {"tanggal": day} | values})
         return f"{paper}.{position}"
 
     def record(self, paper, day, **values):
@@ -205,7 +216,11 @@ class Story:
             return issue_stored(self.desk, self.id, WHO, [paper], reason)[0].content
         return self.desk.issue(self.id, WHO, paper).content
 
-    def issue_payment(self, paper):
+    def issue_payment(self, paper, *asked):
+        """``asked``: the kinds of question with which it must first be refused."""
+        if asked:
+            self.save()
+            return read_amounts(issue_asked(self.desk, self.id, [paper], *asked)[0].content)
         return read_amounts(self.issue(paper))
 
     def issue_purchase(self):
@@ -217,8 +232,8 @@ class Story:
     def pay_advance(self, day, value):
         return self.issue_payment(self.add("ba-uang-muka", day, rencana=[{"uraian": "Bahan", "jumlah": value}]))
 
-    def pay(self, day, **values):
-        return self.issue_payment(self.add("ba-pembayaran", day, **values))
+    def pay(self, day, *asked, **values):
+        return self.issue_payment(self.add("ba-pembayaran", day, **values), *asked)
 
     def fine(self, day, **values):
         """Issue a fine letter, and return its text."""
