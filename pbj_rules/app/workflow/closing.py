@@ -85,7 +85,8 @@ class Closing:
                 raise InputError.of(f"masih ada koreksi tertunda: {names}", remedy=remedy, kode="koreksi-tertunda")
             warnings = _describe_work_left(package, state)
             reason = require_reason(reason)
-            if was == CANCELLED and (overdraft := _describe_overdraft(access, package.stored)):
+            line = access.kept.purchases.lock_line(package.id) if was == CANCELLED else None
+            if overdraft := describe_reopening(access, package.stored, line):
                 reason = f"{reason} · {overdraft}"
                 warnings.append(overdraft)
             if state == CANCELLED and any(not one.closed for one in load_purchases(access.kept, package.id)):
@@ -141,10 +142,9 @@ def _read_answers(payments: Mapping[str, str], paid: bool | Mapping[str, bool] |
     return answers
 
 
-def _describe_overdraft(access: Access, purchase: StoredCase) -> str:
-    """Others may have spent a cancelled purchase's share of its plan line."""
+def describe_reopening(access: Access, purchase: StoredCase, line: int | None) -> str:
+    """Return by how much a cancelled purchase would overdraw its plan line, whose share others may have spent."""
     office, kept = access.office, access.kept
-    line = kept.purchases.lock_line(purchase.id)
     if line is None:
         return ""
     return describe_overdraft(office, kept, line, purchase.id, read_spent(office, kept, evolve(purchase, closed="")))

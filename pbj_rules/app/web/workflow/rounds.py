@@ -25,7 +25,7 @@ from pbj_rules.app.web.schema_parts import (
     describe_list,
     describe_object,
 )
-from pbj_rules.app.workflow.closing import REOPENED, list_payments
+from pbj_rules.app.workflow.closing import REOPENED, describe_reopening, list_payments
 from pbj_rules.documents.fields.conclusions import find_triggered
 from pbj_rules.errors import Refusal
 from pbj_rules.inputs import node_from_python
@@ -138,7 +138,10 @@ def submit_state(
 def _render_state(request: Request, package: Package, status: int, **values: Any) -> Response:
     tasks = () if package.faults else find_work(package).tasks
     values = {"dijawab": (), "pembayaran": list_payments(package), "hari_ini": desk_of(request).now().date(), **values}
-    return page(request, "keadaan.html", status, paket=package, sisa=tasks, **values)
+    with desk_of(request).open_access() as access:
+        line = access.kept.purchases.get_line(package.id) if package.stored.closed == CANCELLED else None
+        overdraft = describe_reopening(access, package.stored, line)
+    return page(request, "keadaan.html", status, paket=package, sisa=tasks, melebihi=overdraft, **values)
 
 
 @ROUTES.get("/api/kasus/{kasus}/putaran", responses=gives(_ROUNDS) | READING)

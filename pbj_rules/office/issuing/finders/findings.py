@@ -119,7 +119,7 @@ def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level
     is_error = any(
         other.tingkat == "salah" and other.question == finding.question for other in subject.get_view(paper).findings
     )
-    takes_tick = not is_error and (bool(finding.slip) or finding.id in terms.need_tick)
+    takes_tick = not is_error and (bool(finding.slip) or terms.takes_tick(finding.id))
     return evolve(doubt, key=finding.question, answer=finding.alasan or "", takes_tick=takes_tick)
 
 
