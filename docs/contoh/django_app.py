@@ -58,7 +58,7 @@ def describe(paper: Paper) -> dict[str, Any]:
 @require_http_methods(["PUT", "PATCH"])
 @transaction.atomic
 def save(request: HttpRequest, office: str, name: str) -> JsonResponse:
-    """PUT takes a case. PATCH sets values by their paths; `isian.ID.koreksi` begins a correction."""
+    """PUT takes a case. PATCH sets values and reasons by their paths; `isian.ID.koreksi` begins a correction."""
     if office not in OFFICES:
         raise Http404
     file = json.loads(request.body)
@@ -80,6 +80,13 @@ def papers(request: HttpRequest, office: str, name: str) -> JsonResponse:
     return JsonResponse([describe(paper) for paper in prepare(stored, stored.file).render()], safe=False)
 
 
+def download(_request: HttpRequest, office: str, name: str, paper: str) -> HttpResponse:
+    """An issued paper comes back as it was issued, whatever the case says now."""
+    stored = get_object_or_404(StoredCase, office=office, name=name)
+    content = prepare(stored, stored.file).render([paper])[0].content
+    return HttpResponse(content, content_type="application/octet-stream")
+
+
 def number(stored: StoredCase, letter: Letter, new: bool) -> int | None:
     """Return the number that a paper has; else the next of its series, if it may be new."""
     paper = f"{letter.paper}/{letter.production}/{letter.corrects}"
@@ -95,14 +102,28 @@ def number(stored: StoredCase, letter: Letter, new: bool) -> int | None:
 
 @shared_task
 def issue(office: str, name: str, only: list[str] | None) -> None:
-    with transaction.atomic():
-        stored = lock(office, name)
-        made = prepare(stored, stored.file).render(only, final=True)
-        Record.objects.bulk_create(Record(case=stored, text=paper.record) for paper in made if paper.record)
+    """A refusal goes to `kesalahan.json`. The client shows its problems, PATCHes each `tempat`, and posts again."""
     folder = DATA / office / name
+    folder.mkdir(parents=True, exist_ok=True)
+    (folder / "kesalahan.json").unlink(missing_ok=True)
+    try:
+        with transaction.atomic():
+            stored = lock(office, name)
+            made = prepare(stored, stored.file).render(only, final=True)
+            Record.objects.bulk_create(Record(case=stored, text=paper.record) for paper in made if paper.record)
+    except OfficeError:  # not the client's to mend
+        raise
+    except InputError as error:
+        (folder / "kesalahan.json").write_text(json.dumps(error.to_dict()), "utf-8")
+        return
     write_papers(made, folder)  # after the commit: if this fails, the next run gets the same files from the records
     (folder / "naskah.json").write_text(json.dumps([describe(paper) for paper in made]), "utf-8")
 
 
 CASE = "<office>/<name>"
-urlpatterns = [path(CASE, save), path(f"{CASE}/jawaban", answer), path(f"{CASE}/naskah", papers)]
+urlpatterns = [
+    path(CASE, save),
+    path(f"{CASE}/jawaban", answer),
+    path(f"{CASE}/naskah", papers),
+    path(f"{CASE}/naskah/<paper>", download),
+]

@@ -73,7 +73,7 @@ def answer(office: Opened, name: str, fakta: Annotated[str, Body()], nilai: Anno
 
 @app.patch("/{office}/{name}")
 def edit(office: Opened, name: str, values: dict[str, Any]) -> dict[str, Any]:
-    """Set values by their paths. `isian.ID.koreksi` begins the correction of an issued paper."""
+    """Set values and reasons by their paths. `isian.ID.koreksi` begins the correction of an issued paper."""
     with transaction() as database:
         file = with_values(load(database, office.name, name), values)
         return keep(database, office, name, {**file, "kasus": name})
@@ -86,8 +86,17 @@ def preview(office: Opened, name: str) -> list[dict[str, Any]]:
     return [describe(paper) for paper in prepared.render()]  # drafts ask for no number, so they need no lock
 
 
+@app.get("/{office}/{name}/naskah/{paper}")
+def download(office: Opened, name: str, paper: str) -> Response:
+    """An issued paper comes back as it was issued, whatever the case says now."""
+    with transaction() as database:
+        prepared = prepare(database, office, name, load(database, office.name, name))
+    return Response(prepared.render([paper])[0].content, media_type="application/octet-stream")
+
+
 @app.post("/{office}/{name}/naskah")
 def papers(office: Opened, name: str, hanya: Annotated[list[str] | None, Query()] = None) -> Response:
+    """A refusal is a 422 with all problems. The client shows them, PATCHes each `tempat`, and posts again."""
     return Response(WORKERS.submit(issue, office.name, name, hanya).result(), media_type="application/zip")
 
 

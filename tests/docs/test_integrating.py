@@ -118,6 +118,33 @@ def issue(client, name, data):
     return paper, (folder / paper["berkas"]).read_bytes()
 
 
+def refuse(client, name, data):
+    """Return the problems with which the application refuses to issue a case's papers."""
+    response = client.post(f"/kecamatan-misal/{name}/naskah")
+    if response.status_code == 202:
+        return json.loads((data / "kecamatan-misal" / name / "kesalahan.json").read_bytes())["kesalahan"]
+    assert response.status_code == 422
+    return response.json()["kesalahan"]
+
+
+@pytest.mark.parametrize("server", ["fastapi", "django"])
+def test_a_paper_is_issued_after_a_stop_and_an_ask(server, request, data):
+    client, address = request.getfixturevalue(server), "/kecamatan-misal/ditanya"
+    answered(client, "sebelum-ditanya")
+    before, _ = issue(client, "sebelum-ditanya", data)
+    answered(client, "ditanya")
+    slips = {"isian.surat-izin-cuti.alamat": "None", "isian.surat-izin-cuti.selesai": "2022-06-16"}
+    send(client, "patch", address, slips)
+    stop, ask = refuse(client, "ditanya", data)
+    assert (stop["kode"], ask["kode"]) == ("pemeriksaan-salah", "belum-dipastikan")
+
+    send(client, "patch", address, {stop["tempat"]: "Desa Lain", ask["tempat"]: "Cutinya diambil bertahap"})
+    paper, content = issue(client, "ditanya", data)
+    assert "Desa Lain" in every_text(content)
+    assert int(paper["nomor"].split("/")[1]) == int(before["nomor"].split("/")[1]) + 1
+    assert not (data / "kecamatan-misal/ditanya/kesalahan.json").exists()
+
+
 def list_codes(paper):
     return [warning["kode"] for warning in paper["peringatan"]]
 
@@ -130,9 +157,8 @@ def test_an_issued_paper_stands_until_it_is_corrected(server, request, data):
     edited = send(client, "patch", address, {"isian.surat-izin-cuti.alamat": "Desa Lain"}).json()
     assert old["nomor"] in edited["peringatan"][0]
     assert "kasus-berubah" in list_codes(client.get(f"{address}/naskah").json()[0])
-    same, again = issue(client, "koreksi", data)
-    assert again == content
-    assert "kasus-berubah" in list_codes(same)
+    assert [problem["kode"] for problem in refuse(client, "koreksi", data)] == ["kasus-berubah"]
+    assert client.get(f"{address}/naskah/surat-izin-cuti").content == content
 
     send(client, "patch", address, {"isian.surat-izin-cuti.koreksi": {"nomor": old["nomor"], "sebab": "Salah alamat"}})
     new, corrected = issue(client, "koreksi", data)

@@ -1,6 +1,8 @@
-"""The manual lists every code that `Paper.peringatan` can hold, and no other."""
+"""The manual lists every code that `Paper.peringatan` can hold, and no other, with its level."""
 
 import re
+
+import yaml
 
 from tests.docs.harness import PAGES, ROOT
 
@@ -9,12 +11,14 @@ CODE = re.compile(r'(?:\bPeringatan|\bNotice|\bDoubt|\btrouble=)\(\s*(?:"([\w.-]
 WARNS = re.compile(r"Peringatan\(|\bNotice\(|trouble=")
 CONSTANT = re.compile(r'^([A-Z_]+): Final = "([\w.-]+)"', re.MULTILINE)
 FROM_REFUSALS = {"koreksi-tertunda"}
+TABLES = PAGES["docs/reference/codes.md"].partition("### Values and checks")[2].partition("\n## ")[0]
+LEVELS = {"tahan": "stop", "tanya": "ask", "catat": "note", None: "varies"}
 
 
 def test_the_manual_lists_every_code():
     shared = dict(CONSTANT.findall((ROOT / "pbj_rules/engine/case/notices.py").read_text("utf-8")))
     papers = ROOT / "pbj_rules/documents/papers"
-    for file in (papers / "paper.py", papers / "issuing.py", *(ROOT / "pbj_rules/office/issuing").rglob("*.py")):
+    for file in (papers / "paper.py", papers / "kept_papers.py", *(ROOT / "pbj_rules/office/issuing").rglob("*.py")):
         shared.update(CONSTANT.findall(file.read_text("utf-8")))
     codes = set(FROM_REFUSALS)
     for file in (ROOT / "pbj_rules").rglob("*.py"):
@@ -24,5 +28,10 @@ def test_the_manual_lists_every_code():
         constants = shared | dict(CONSTANT.findall(source))
         for literal, name in CODE.findall(source):
             codes.add(literal or constants[name])
-    tables = PAGES["docs/reference/codes.md"].partition("### Values and checks")[2].partition("\n## ")[0]
-    assert set(re.findall(r"^\| `(\S+)` \|", tables, re.MULTILINE)) == codes
+    assert set(re.findall(r"^\| `(\S+)` \|", TABLES, re.MULTILINE)) == codes
+
+
+def test_the_manual_gives_the_shipped_levels():
+    shipped = yaml.safe_load((ROOT / "doc_templates/definisi.yaml").read_bytes())["temuan"]["tingkat"]
+    listed = dict(re.findall(r"^\| `(\S+)` \| (.+?) \|", TABLES, re.MULTILINE))
+    assert listed == {code: LEVELS[shipped.get(code)] for code in listed}
