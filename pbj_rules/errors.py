@@ -77,7 +77,8 @@ class Problem:
         if self.expected:
             sentence += f" (seharusnya {self.expected})"
         if self.remedy:
-            sentence += f". {self.remedy[0].upper()}{self.remedy[1:]}"
+            stop = "" if sentence.endswith(("?", ".)")) else "."
+            sentence += f"{stop} {self.remedy[0].upper()}{self.remedy[1:]}"
         return sentence + "."
 
 

@@ -12,10 +12,11 @@ from pbj_rules.documents.fields.levels import Level
 from pbj_rules.engine.result import Pemeriksaan
 from pbj_rules.errors import InputError, Problem
 from pbj_rules.inputs.paper_keys import PaperKey
-from pbj_rules.office.issuing.doubts import Doubt, drop_advice
+from pbj_rules.office.issuing.doubts import UNCHOSEN, Doubt, drop_advice
 
 UNCONFIRMED: Final = "belum-dipastikan"
 BEFORE_ANSWER: Final = ". Alasan: "
+_MOST_NAMED: Final = 4
 _NO_REASON: Final = "`alasan` tidak membebaskannya"
 
 
@@ -27,8 +28,10 @@ def require_settled(doubts: Sequence[Doubt]) -> None:
 
 def list_problems(doubts: Sequence[Doubt]) -> list[Problem]:
     """Return a problem for each stop, then one for each open question."""
-    stops = [_describe_stop(doubt) for doubt in doubts if doubt.level is Level.STOP]
-    return [*dict.fromkeys(stops), *map(_describe_question, list_questions(doubts))]
+    stops = [doubt for doubt in doubts if doubt.level is Level.STOP]
+    found = {doubt.places[:1] for doubt in stops if doubt.finding is not None}
+    stops = [doubt for doubt in stops if doubt.kind != UNCHOSEN or doubt.places not in found]  # the finding says more
+    return [*dict.fromkeys(map(_describe_stop, stops)), *map(_describe_question, list_questions(doubts))]
 
 
 def list_questions(doubts: Sequence[Doubt]) -> list[Doubt]:
@@ -42,11 +45,19 @@ def list_questions(doubts: Sequence[Doubt]) -> list[Doubt]:
 
 
 def _join_doubts(doubts: Sequence[Doubt]) -> Doubt:
-    """A finding says what is odd about a date, so the papers that merely bear that date add no words."""
-    telling = [doubt for doubt in doubts if not doubt.day] or doubts[:1]
-    text = ". ".join(dict.fromkeys(doubt.text for doubt in telling))
+    """Many papers may bear or follow one odd date, so only the first of those adds its words."""
+    dated = [doubt for doubt in doubts if doubt.day]
+    first, *others = [doubt for doubt in doubts if not doubt.day] + dated[:1]
+    text = first.text
+    for sentence in dict.fromkeys(other.describe("Naskahnya") for other in others):
+        text = text if sentence in text else f"{end_sentence(text)} {sentence}"
     papers = tuple(dict.fromkeys(name for doubt in doubts for name in doubt.papers))
-    return evolve(telling[0], text=text, papers=papers, takes_tick=all(doubt.takes_tick for doubt in doubts))
+    return evolve(first, text=text, papers=papers, takes_tick=all(doubt.takes_tick for doubt in doubts))
+
+
+def end_sentence(text: str) -> str:
+    """Return a doubt's text with its full stop, unless it ends in a question or a bracketed sentence."""
+    return text if text.endswith((".", "?", ".)")) else f"{text}."
 
 
 def describe_answers(doubts: Iterable[Doubt]) -> str:
@@ -65,7 +76,8 @@ def select_questions(problems: Iterable[Problem]) -> dict[str, str]:
 
 
 def _describe_question(doubt: Doubt) -> Problem:
-    remedy = f"perbaiki bila keliru; bila memang benar, tulis sebabnya: `alasan: {{{doubt.key}: …}}`"
+    places = f" ({', '.join(f'`{place}`' for place in doubt.places[:_MOST_NAMED])})" if doubt.places else ""
+    remedy = f"bereskan dahulu{places}; bila tetap diterbitkan, tulis sebabnya: `alasan: {{{doubt.key}: …}}`"
     return Problem(_describe(doubt), path=doubt.path, remedy=remedy, kode=UNCONFIRMED)
 
 
@@ -74,8 +86,7 @@ def _describe_stop(doubt: Doubt) -> Problem:
     if doubt.finding is None:
         return Problem(_describe(doubt, doubt.warning), path=path, remedy=doubt.remedy, kode=doubt.kind)
     kinds = dict.fromkeys(f"`{PaperKey.from_name(name).id}`" for name in doubt.papers)
-    stop = "" if doubt.text.endswith("?") else "."
-    message = f"{doubt.text}{stop} Karena itu belum menjadi naskah final: {', '.join(kinds)}"
+    message = f"{end_sentence(doubt.text)} Karena itu belum menjadi naskah final: {', '.join(kinds)}"
     return Problem(message, path=path, remedy=doubt.remedy or _advise(doubt.finding), kode="pemeriksaan-salah")
 
 

@@ -106,7 +106,10 @@ def find_changed_values(subject: Subject) -> Iterator[Doubt]:
         if changes:
             level = Level.ASK if any(change.is_money for change in changes) else Level.NOTE
             text = f"Koreksi ini mengubah {'; '.join(change.text for change in changes)}"
-            yield Doubt(CHANGED, text, (paper.name,), level=level)
+            # One mended price changes several papers, and is one question.
+            typed = subject.binding.pending[paper.key].differences
+            key = name_question(CHANGED, *sorted(map(str, typed.items()))) if typed else ""
+            yield Doubt(CHANGED, text, (paper.name,), level=level, key=key)
 
 
 def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:

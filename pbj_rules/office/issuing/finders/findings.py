@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from functools import partial
+from collections.abc import Iterator
 from typing import Literal
 
 from attrs import evolve
@@ -12,7 +11,7 @@ from pbj_rules.documents.fields.declared import Fields
 from pbj_rules.documents.fields.definitions import FindingTerms
 from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.contradicting import match_printed
-from pbj_rules.documents.papers.homes import select_findings
+from pbj_rules.documents.papers.homes import Prints, select_findings
 from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.printed_values import index_place, read_place
@@ -60,39 +59,50 @@ def _weigh_findings(view: CaseView, paper: Candidate, terms: FindingTerms) -> It
     production = paper.made.production
     signers = find_signers(view.case, view.profile, production, paper.made.context["tanggal"])
     prints = match_printed(production, paper.made.compiled, view.profile.templates, signers)
-    select = partial(select_findings, paper=production, prints=prints, papers=view.papers, weigh=view.weigh_finding)
     for finding in view.findings:
-        listed = _find_listed_level(finding, view, paper, terms)
-        as_error = evolve(finding, tingkat="salah", alasan=None)
-        if listed is Level.STOP and (_has_error(select([as_error])) or _computes_from(paper, finding)):
+        listed = _find_listed_level(finding, paper, terms)
+        is_impossible = (
+            listed is Level.ASK and finding.id in terms.impossible and _has_proposed_day(view, paper, finding)
+        )
+        if is_impossible or (listed is Level.STOP and _is_stopped(view, paper, finding, prints)):
             yield finding, Level.STOP
             continue
-        for shown in select([finding]):
+        for shown in select_findings([finding], production, prints, view.papers, view.weigh_finding):
             has_slip = bool(finding.slip) and (finding.slip == EVERY_PAPER or prints(finding.slip))
             is_own_matter = listed is Level.ASK and not view.is_later_matter(finding, production, prints)
             yield shown, _weigh_shown(shown, has_slip=has_slip, asks=is_own_matter)
 
 
-def _has_error(findings: Sequence[Pemeriksaan]) -> bool:
-    return any(finding.tingkat == "salah" for finding in findings)
+def _is_stopped(view: CaseView, paper: Candidate, finding: Pemeriksaan, prints: Prints) -> bool:
+    """Return whether a warning that stops reaches a paper.
+
+    One about a paper's own entry stops that paper, and those that print or read the entry, as a receipt reads what
+    arrived. Any other reaches as far as an error.
+    """
+    place = next(iter(finding.tempat), "")
+    owner = find_paper(place)
+    if owner is None or owner.id in view.profile.templates.fields.shared or not finding.takes_reason:
+        error = evolve(finding, tingkat="salah", alasan=None)
+        selected = select_findings([error], paper.made.production, prints, view.papers, view.weigh_finding)
+        return any(shown.tingkat == "salah" for shown in selected)
+    if owner == paper.key:
+        return True
+    entry = index_place(place)
+    read = (index_place(source.place) for source in paper.sources)
+    return any(entry == source or entry.startswith(f"{source}[") for source in read)
 
 
-def _computes_from(paper: Candidate, finding: Pemeriksaan) -> bool:
-    """Return whether a paper reads the entry to mend, as a receipt reads what arrived without printing it."""
-    place = index_place(finding.tempat[0]) if finding.tempat and finding.takes_reason else ""
-    read = (index_place(source.place) for source in paper.sources if find_paper(source.place))
-    return any(place == entry or place.startswith(f"{entry}[") for entry in read)
-
-
-def _find_listed_level(finding: Pemeriksaan, view: CaseView, paper: Candidate, terms: FindingTerms) -> Level:
+def _find_listed_level(finding: Pemeriksaan, paper: Candidate, terms: FindingTerms) -> Level:
     """Return the level that the definitions give a warning on one paper. An error has none there."""
     if finding.tingkat != "periksa" or paper.key.id in terms.noted_on.get(finding.id, ()):
         return Level.NOTE
-    if finding.id in terms.impossible:
-        own_days = [place for place in finding.tempat if find_paper(place, "tanggal") == paper.key]
-        if own_days and read_place(view.entered, own_days[0]) is None:
-            return Level.STOP
     return terms.get_level(finding.id)
+
+
+def _has_proposed_day(view: CaseView, paper: Candidate, finding: Pemeriksaan) -> bool:
+    """Return whether a finding compares a paper's own date, which nobody typed."""
+    own_days = [place for place in finding.tempat if find_paper(place, "tanggal") == paper.key]
+    return bool(own_days) and read_place(view.entered, own_days[0]) is None
 
 
 def _weigh_shown(finding: Pemeriksaan, *, has_slip: bool, asks: bool) -> Level:
@@ -140,10 +150,16 @@ def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:
             continue
         produced = [paper for paper in subject.new if paper.key in productions]
         later = [paper.name for paper in produced if _follows(productions[paper.key], blocked, fields)]
-        if later:
+        if later and not _stops_any(subject, finding):  # else the refusal names it already
             text = f"Naskah sebelumnya, {blocked.title}, masih tertahan: {subject.quote(finding)}"
             warning = f"{text}. Minta penanda tangannya membereskan itu sebelum Anda menandatangani naskah ini"
             yield Doubt(BLOCKED_STEP, text, tuple(later), warning=warning)
+
+
+def _stops_any(subject: Subject, error: Pemeriksaan) -> bool:
+    terms = subject.templates.definitions.findings
+    weighed = (pair for paper in subject.new for pair in _weigh_findings(subject.get_view(paper), paper, terms))
+    return any(finding.question == error.question and level is Level.STOP for finding, level in weighed)
 
 
 def _find_blocked_paper(finding: Pemeriksaan) -> PaperKey | None:
