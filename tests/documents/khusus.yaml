@@ -361,6 +361,7 @@ kontrak-dibayar: # termin, uang muka, denda, dan pencairan jaminan; nilai, poton
     selesai: 2020-11-10
     masa_hari: 180
     denda: 1‰ (satu permil) dari nilai kontrak
+    denda_dari: nilai seluruh kontrak
     jenis: harga satuan
     pph_persen: 3
     uang_muka_persen: 20
@@ -372,6 +373,7 @@ kontrak-dibayar: # termin, uang muka, denda, dan pencairan jaminan; nilai, poton
     termin:
       - {tahapan: Struktur selesai, persen: "62,5"}
       - {tahapan: Seluruh pekerjaan selesai, persen: "37,5"}
+    termin_terakhir: prestasi pekerjaan
     jaminan:
       - {jenis: pelaksanaan, penerbit: PT Penjaminan Contoh, nomor: JP-1, nilai: 550000000, mulai: 2020-05-11, selesai: 2020-12-10}
       - {jenis: uang muka, penerbit: PT Penjaminan Contoh, nomor: JUM-1, nilai: 2200000000, mulai: 2020-05-18, selesai: 2020-12-10}

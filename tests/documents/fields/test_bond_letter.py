@@ -12,6 +12,7 @@ from pbj_rules.cli.init import write_office
 from tests.app.offices import borrow_office
 from tests.app.workflow.money import WHO, Story, bond, contract
 from tests.documents.reading_word import whole_text
+from tests.support.answering import refuse
 from tests.support.covering_samples import SAMPLES
 from tests.support.office_fixtures import example_as_office  # noqa: F401
 
@@ -30,11 +31,22 @@ def prepare_letter(office, entries, changes=None):
 
 
 def issue_letter(office, entries, changes=None):
-    """Return the letter's text, and the fields that it asks for together with its findings about the bond."""
-    (letter,) = prepare_letter(office, entries, changes).render(["surat-jaminan"], final=True)
+    """Return the letter's text, and the fields and findings that it waits for. While it waits, that is its draft's."""
+    prepared = prepare_letter(office, entries, changes)
+    (letter,) = prepared.render(["surat-jaminan"])
     asked = {warning.tempat[0].rpartition(".")[2] for warning in letter.peringatan if warning.kode == "belum-dipilih"}
     findings = {warning.pemeriksaan for warning in letter.peringatan} & {CONFLICT, DOUBT}
+    if asked or findings:
+        problems = refuse(lambda: prepared.render(["surat-jaminan"], final=True))
+        assert {name_cause(problem) for problem in problems} == asked | findings
+    else:
+        (letter,) = prepared.render(["surat-jaminan"], final=True)
     return whole_text(letter.content), asked | findings
+
+
+def name_cause(problem):
+    """Return the field that a problem waits for, or the check that asks."""
+    return re.sub(r"-k[0-9a-f]{8}$", "", problem.path.rpartition(".")[2])
 
 
 def read_claim(text):
@@ -123,7 +135,7 @@ def test_a_number_that_two_bonds_share_asks_which_is_meant(office):
 
 def test_a_bond_that_is_not_recorded_borrows_nothing_from_another(office):
     with pytest.raises(InputError, match=r"surat-jaminan\[1\].nomor_jaminan"):
-        issue_letter(office, {"jenis": "pemeliharaan"})
+        prepare_letter(office, {"jenis": "pemeliharaan"}).render(["surat-jaminan"], final=True)
     typed = {"penerbit": "Bank Rekaan", "nomor_jaminan": "JPM-1", "mulai": "2020-07-01", "selesai": "2020-12-01"}
     text, warnings = issue_letter(office, CASHING | typed | {"jenis": "pemeliharaan", "nilai": 5_000_000})
     assert (read_claim(text), warnings) == (5_000_000, set())
@@ -175,6 +187,8 @@ def test_a_correction_that_names_the_other_bond_takes_all_its_data(tmp_path_fact
         assert read_claim(whole_text(story.issue(letter))) == 5_000_000
         desk.fill(story.id, WHO, {"isian.surat-jaminan[1].jenis": "uang muka"})
         desk.corrections.begin(story.id, WHO, letter, "Salah jaminan")
-        text = whole_text(story.issue(letter))
+        assert read_claim(whole_text(desk.download(story.id, letter, draft=True))) == 30_000_000
+        story.fill({"isian.surat-jaminan[1].nilai_pencairan": 30_000_000})
+        text = whole_text(story.issue(letter, "Uang mukanya dibayar di luar aplikasi"))
     assert all(words in text for words in ("Bank Dua", "J-uang muka", "15 Desember 2026"))
     assert read_claim(text) == 30_000_000

@@ -11,14 +11,17 @@ import docx
 import pytest
 
 from pbj_rules import InputError
+from tests.documents.checks.packages import OFFICE
 from tests.documents.fields.bond_histories import draw_history
-from tests.documents.fields.payments import PAYMENTS, list_findings, prepare, read
+from tests.documents.fields.payments import PAYMENTS, list_findings, prepare, prepare_stated, read
 from tests.documents.reading_word import whole_text
+from tests.support.answering import issue_answering
 from tests.support.internals import get_view
 from tests.support.trials import draw, sizes
 
 FIRST, SECOND, ONLY = "isian.ba-pembayaran[1].", "isian.ba-pembayaran[2].", "isian.ba-pembayaran."
 BOND = "isian.kontrak.jaminan[1]."
+BY_PROGRESS = {"isian.kontrak.termin_terakhir": "prestasi pekerjaan"}
 FENCES = ("jaminan-perlu-dipastikan", "pembayaran-perlu-dipastikan")
 
 
@@ -27,10 +30,10 @@ def issue(prepared, paper="ba-pembayaran"):
 
 
 def test_retention_is_held_during_maintenance():
-    prepared = prepare("02a")
+    prepared = prepare_stated("02a")
     assert read(prepared, "retensi_dibayarkan diterima", 1) == (0, 0)
     assert "Rp9.990.000,00" in issue(prepared, "ba-pembayaran.1")
-    for early in (prepared, prepare("02a", {f"{SECOND}retensi_dibayarkan": 9_990_000})):
+    for early in (prepared, prepare_stated("02a", {f"{SECOND}retensi_dibayarkan": 9_990_000})):
         with pytest.raises(InputError, match="masa pemeliharaan berakhir"):
             issue(early, "ba-pembayaran.2")
 
@@ -60,7 +63,7 @@ def test_a_guarantee_must_cover_the_retention_and_the_period(changes, held):
 
 @pytest.mark.parametrize("number", ["02c", "02d"])
 def test_a_later_guarantee_returns_what_was_withheld(number):
-    prepared = prepare(number)
+    prepared = prepare_stated(number, BY_PROGRESS)
     assert [read(prepared, "retensi retensi_dibayarkan", at) for at in (0, 1)] == [(4_995_000, 0), (0, 4_995_000)]
     assert "Jaminan Pemeliharaan Nomor J-1" in issue(prepared)
 
@@ -120,9 +123,9 @@ def test_one_delay_is_not_fined_twice():
 
 def test_a_fine_is_deducted_or_paid_in():
     with pytest.raises(InputError, match=r"Denda Rp2\.000\.000 belum dibayar"):
-        issue(prepare("04b"))
-    assert "Penyedia menyetor Rp2.000.000,00" in issue(prepare("04b", {f"{ONLY}denda_disetor": 2_000_000}))
-    large = prepare("04c")
+        issue(prepare_stated("04b"))
+    assert "Penyedia menyetor Rp2.000.000,00" in issue(prepare_stated("04b", {f"{ONLY}denda_disetor": 2_000_000}))
+    large = prepare_stated("04c", BY_PROGRESS)
     assert read(large, "denda diterima harus_disetor", 1) == (4_925_000, 0, 6_275_000)
     assert "Penyedia menyetor Rp6.275.000,00" in issue(large)
 
@@ -156,7 +159,7 @@ def test_paying_after_the_budget_year():
 
 
 def test_termination_settles_the_advance():
-    prepared = prepare("07a")
+    prepared = prepare_stated("07a")
     assert read(prepared, "bruto potongan_uang_muka diterima harus_disetor") == (59_940_000, 59_940_000, 0, 39_960_000)
     assert "KUITANSI" not in issue(prepared)
     assert "Jaminan pelaksanaan" not in issue(prepared, "pemutusan-kontrak")
@@ -166,15 +169,17 @@ def test_termination_settles_the_advance():
 
 
 def test_a_settlement_of_nothing_requests_no_payment():
-    text = issue(prepare("07a"))
+    text = issue(prepare_stated("07a"))
     assert "PERHITUNGAN TANPA PEMBAYARAN" in text
     for words in ("sebagai dasar pembayaran", "PERMINTAAN PEMBAYARAN", "sebelum pembayaran dilakukan", "PPh dihitung"):
         assert words not in text
-        assert words in issue(prepare("04c"), "ba-pembayaran.1")
+        assert words in issue(prepare_stated("04c", BY_PROGRESS), "ba-pembayaran.1")
 
 
 def test_a_changed_unit_price_reaches_addendum_and_payment():
-    text = issue(prepare("09"), "adendum-kontrak")
+    with pytest.raises(InputError, match=r"Rp1\.200\.000, berbeda dari kontrak"):
+        issue(prepare_stated("09"), "adendum-kontrak")
+    text = issue(prepare_stated("09", {"alasan.adendum-belum-selaras": "Harga baru disepakati"}), "adendum-kontrak")
     assert "semula Rp1.110.000,00, menjadi Rp1.200.000,00" in text
     assert "Rp9.000.000,00" in text
     row = {"uraian": "kursi", "satuan": "unit", "semula": 100, "menjadi": 100, "harga_satuan": 1_200_000}
@@ -229,13 +234,15 @@ def test_a_late_advance_cannot_exceed_what_remains():
 @pytest.mark.parametrize(
     ("number", "changes", "words"),
     [
-        ("02c", {}, "mengembalikan jaminan pemeliharaan kepada Penyedia sebesar Rp9.990.000,00"),
+        ("02c", BY_PROGRESS, "mengembalikan jaminan pemeliharaan kepada Penyedia sebesar Rp9.990.000,00"),
         ("02a", {f"{SECOND}tanggal": "2027-04-19"}, "membayarkan retensi kepada Penyedia sebesar Rp9.990.000,00"),
     ],
 )
 def test_the_final_handover_returns_what_is_held(number, changes, words):
     final = {"nomor": "FHO", "tanggal": "2027-04-19", "tempat": "Lokasi", "permohonan": "1/P", "perbaikan": []}
-    assert words in issue(prepare(number, changes | {"isian.bast-akhir": final}), "bast-akhir")
+    case = prepare_stated(number, changes | {"isian.bast-akhir": final}).typed.to_dict()
+    # The day of the handover may still lie ahead, which is asked about.
+    assert words in issue_answering(case, lambda answered: issue(OFFICE.prepare(answered), "bast-akhir"))
 
 
 def test_an_addendum_must_start_from_the_contracts_volume():

@@ -7,19 +7,28 @@ import pytest
 from pbj_rules import with_values
 from tests.app.workflow.money import bond
 from tests.documents.reading_word import whole_text
+from tests.support.answering import refuse
 from tests.support.covering_samples import SAMPLES
 from tests.support.office_fixtures import example_as_office  # noqa: F401
 
+LETTER = "pemutusan-kontrak.2"
 CASHED = "Jaminan pelaksanaan dicairkan"
 UNRECORDED = "pemutusan-tanpa-pencairan-jaminan"
 AMOUNT = "isian.pemutusan-kontrak[2].pencairan"
 
 
 def issue_letter(office, changes):
+    """Return the letter's text, and what it waits for. While it waits, that is its draft's."""
     file = office.engine.read(SAMPLES["kontrak-diputus"]).to_dict()
-    (letter,) = office.prepare(with_values(file, changes)).render(["pemutusan-kontrak.2"], final=True)
-    warnings = {warning.pemeriksaan or warning.kode for warning in letter.peringatan}
-    return whole_text(letter.content), warnings & {"belum-dipilih", UNRECORDED}
+    prepared = office.prepare(with_values(file, changes))
+    (letter,) = prepared.render([LETTER])
+    awaited = {warning.pemeriksaan or warning.kode for warning in letter.peringatan} & {"belum-dipilih", UNRECORDED}
+    if awaited:
+        problems = refuse(lambda: prepared.render([LETTER], final=True))
+        assert {UNRECORDED if UNRECORDED in problem.path else problem.kode for problem in problems} == awaited
+    else:
+        (letter,) = prepared.render([LETTER], final=True)
+    return whole_text(letter.content), awaited
 
 
 @pytest.mark.parametrize(
@@ -53,7 +62,7 @@ def test_the_bond_has_ended_once_maintenance_begins(office, changes):
     notice = {"tanggal": "2020-12-01", "sebab": "lalai", "uraian": "Cacat tidak diperbaiki"}
     terminated = {"isian.bast-akhir": None, "isian.pemutusan-kontrak": [notice, {"tanggal": "2020-12-21"}]}
     prepared = office.prepare(with_values(file, terminated | changes))
-    (letter,) = prepared.render(["pemutusan-kontrak.2"])
+    (letter,) = prepared.render([LETTER])
     text = whole_text(letter.content)
     assert CASHED not in text
     assert "Retensi tidak dibayarkan, atau jaminan pemeliharaan dicairkan" in text
@@ -65,5 +74,5 @@ def test_retention_that_is_still_held_does_not_pass_for_paid(office, days, reten
     file = office.engine.read(SAMPLES["kontrak-sampai-pembayaran"]).to_dict()
     notice = {"tanggal": "2020-07-23", "sebab": "lalai", "uraian": "Pekerjaan berhenti"}
     changes = {"isian.kontrak.pemeliharaan_hari": days, "isian.pemutusan-kontrak": [notice, {"tanggal": "2020-08-07"}]}
-    (letter,) = office.prepare(with_values(file, changes)).render(["pemutusan-kontrak.2"])
+    (letter,) = office.prepare(with_values(file, changes)).render([LETTER])
     assert re.findall(r"termasuk retensi Rp([\d.]+),00 yang masih ditahan", whole_text(letter.content)) == retention

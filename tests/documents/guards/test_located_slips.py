@@ -8,9 +8,16 @@ from pbj_rules.cli.init import write_office
 from pbj_rules.documents.papers.profile_guards import list_profile_doubts
 from pbj_rules.engine.result import EMPTY_TEXT, ODD_AMOUNT, ODD_DATE, REPEATED_ROW
 from tests.documents.checks.packages import package
-from tests.documents.guards.cases import QUORUM, issue_paper, list_findings, list_warned
+from tests.documents.guards.cases import (
+    QUORUM,
+    draft_paper,
+    list_findings,
+    list_stops,
+    list_warned,
+)
 from tests.documents.guards.slips import SAMPLES
 from tests.office.hosting.cases import EXAMPLE, prepare_hosted
+from tests.support.answering import answer_case
 from tests.support.yaml_files import load_yaml
 
 TENDER = SAMPLES["pemenang-oleh-pokja"]
@@ -59,7 +66,7 @@ def test_a_paper_before_all_bids_is_doubted_and_not_the_bids():
 
 def test_a_bid_before_the_announcement_warns_the_paper_that_prints_it():
     case = with_values(TENDER, {"penyedia[1].penawaran.tanggal": "2020-05-25"})
-    assert list_warned(issue_all(case)["bahp"]) == [("penawaran-sebelum-pengumuman", "periksa")]
+    assert list_warned(issue_all(answer_case(case, issue_all))["bahp"]) == [("penawaran-sebelum-pengumuman", "periksa")]
 
 
 def test_the_only_paper_of_a_case_is_doubted_months_after_its_day():
@@ -71,16 +78,18 @@ def test_the_only_paper_of_a_case_is_doubted_months_after_its_day():
 def test_a_sanction_that_was_revoked_before_it_began_is_doubted(revoked_on, is_doubted):
     firm = {key: TENDER["penyedia"][0][key] for key in ("nama", "npwp")}
     entry = firm | {"mulai": "2020-01-06", "selesai": "2021-01-05", "status": "dicabut", "tanggal_status": revoked_on}
-    paper = issue_all(with_values(TENDER, {"daftar_hitam": [entry]}))["ba-penetapan-pemenang"]
+    case = with_values(TENDER, {"daftar_hitam": [entry]})
+    paper = issue_all(answer_case(case, issue_all) if is_doubted else case)["ba-penetapan-pemenang"]
     assert ((ODD_DATE, "periksa") in list_warned(paper)) == is_doubted
 
 
-def test_a_doubted_letterhead_warns_the_signer(tmp_path):
+def test_a_doubted_letterhead_holds_the_paper_back(tmp_path):
     write_office(tmp_path / "kantor")
     profile = load_yaml((tmp_path / "kantor" / "profil.yaml").read_text("utf-8"))
     values = {"kantor.tempat": "None", "tembusan.bahp": ["Inspektur", "Inspektur"]}
     (tmp_path / "kantor" / "profil.yaml").write_text(yaml.safe_dump(with_values(profile, values)), "utf-8")
     office = Office.open(tmp_path / "kantor")
     assert list_findings(QUORUM, office) == [(EMPTY_TEXT, "periksa", "kantor.tempat")]
-    assert list_warned(issue_paper(QUORUM, "ba-tender-gagal", office)) == [(EMPTY_TEXT, "periksa")]
+    assert list_warned(draft_paper(QUORUM, "ba-tender-gagal", office)) == [(EMPTY_TEXT, "salah")]
+    assert list_stops(QUORUM, "ba-tender-gagal", office) == ["kantor.tempat"]
     assert [doubt.kode for doubt in list_profile_doubts(office.profile)] == [EMPTY_TEXT, REPEATED_ROW]

@@ -1,4 +1,4 @@
-"""One slip gives one warning, at the place to correct, and its case still issues. Lawful values give none."""
+"""One slip gives one finding, at the place to correct, and one question or stop. Lawful values give none."""
 
 import pytest
 
@@ -12,12 +12,16 @@ from tests.documents.guards.cases import (
     CHAIR,
     MEMBER,
     QUORUM,
+    draft_paper,
+    issue_doubted,
     issue_paper,
     list_findings,
+    list_stops,
     list_warned,
 )
 from tests.documents.guards.slips import SAMPLES
 from tests.office.hosting.cases import EXAMPLE
+from tests.support.answering import refuse
 
 TENDER = SAMPLES["pemenang-oleh-pokja"]
 DIRECT = package("spk-lengkap-barang")
@@ -28,8 +32,9 @@ LOW_BID = "harga-tidak-wajar-belum-diklarifikasi"
 PRICE, BID_DAY = "penyedia[1].penawaran.harga", "penyedia[1].penawaran.tanggal"
 CHECKED_ON = f"isian.{CLEARANCE}.tanggal"
 
-LATER_APPLICANT = with_values(BLACKLIST, {"tanggal": "2026-03-09"})
-SEPTEMBER_APPLICANT = with_values(BLACKLIST, {"tanggal": "2026-09-01", CHECKED_ON: "2026-09-02"})
+APPLICANT = with_values(BLACKLIST, {f"isian.{CLEARANCE}.jam": "09.30"})  # the guide's time names its day too
+LATER_APPLICANT = with_values(APPLICANT, {"tanggal": "2026-03-09"})
+SEPTEMBER_APPLICANT = with_values(APPLICANT, {"tanggal": "2026-09-01", CHECKED_ON: "2026-09-02"})
 OTHER_FIRM = {"nama": "PT Lain", "npwp": "77.181.292.3-735.000", "mulai": "2020-01-06", "selesai": "2021-01-05"}
 SCREENED = with_values(AWARD, {"daftar_hitam": [OTHER_FIRM]})
 WINNER_AGAIN = with_values(AWARD["penyedia"][1], {"nama": "PT. Contoh Meratus", "npwp": "00.000.000.0-000.000"})
@@ -43,10 +48,10 @@ INSPECTION = INSPECTED["isian"][PROGRESS][0]
 SLIPS = {
     "zero": (QUORUM, "paket.hps", 0, ODD_AMOUNT, FAILURE),
     "zero price of a loser": (AWARD, "penyedia[2].penawaran.harga", 0, ODD_AMOUNT, "bahp"),
-    "zero price of the winner": (AWARD, PRICE, 0, LOW_BID, NAMING),
+    "zero price of the winner": (AWARD, PRICE, 0, ODD_AMOUNT, NAMING),
     "digit more": (QUORUM, "paket.pagu", 9_000_000_000, ODD_AMOUNT, FAILURE),
     "digit less": (AWARD, "penyedia[3].penawaran.harga", 9_800_000_000, ODD_AMOUNT, "bahp"),
-    "digit less in the winner's price": (AWARD, PRICE, 9_500_000_000, LOW_BID, NAMING),
+    "digit less in the winner's price": (AWARD, PRICE, 9_500_000_000, ODD_AMOUNT, NAMING),
     "too small": (QUORUM, "paket.hps", 880, ODD_AMOUNT, FAILURE),
     "unit price": (DIRECT, "isian.survei-harga.harga[2].harga", 13_100_000, ODD_AMOUNT, "survei-harga"),
     "far act": (AWARD, f"isian.{NAMING}.tanggal", "2026-10-16", ODD_DATE, NAMING),
@@ -68,6 +73,8 @@ SLIPS = {
     "repeated copy without a number": (INSPECTED, f"isian.{PROGRESS}[2]", INSPECTION, REPEATED_ROW, f"{PROGRESS}.2"),
     "empty text": (AWARD, "penyedia[1].nama", "None", EMPTY_TEXT, NAMING),
 }
+# These cannot be right, so no answer helps.
+CERTAIN = ("zero", "zero price of a loser", "zero price of the winner", "repeated person", "empty text")
 LAWFUL = {
     "no fine": (CONTRACT, {"isian.ba-pembayaran[1].denda": 0}),
     "rows that answer by position": (DIRECT, {"isian.ba-reviu-dpp.butir_reviu": [{"sesuai": True}] * 3}),
@@ -92,7 +99,11 @@ def test_a_slip_gives_one_warning_at_its_place(name):
     added = [finding for finding in list_findings(slipped) if finding not in known]
 
     assert added == [(check, "periksa", place)]
-    assert list_warned(issue_paper(slipped, paper)).count((check, "periksa")) == 1
+    if name in CERTAIN:
+        assert list_warned(draft_paper(slipped, paper)).count((check, "salah")) == 1
+        assert list_stops(with_values(slipped, {f"alasan.{check}": "Memang demikian"}), paper) == [place]
+    else:
+        assert list_warned(issue_doubted(slipped, paper)).count((check, "periksa")) == 1
 
 
 @pytest.mark.parametrize("name", LAWFUL)
@@ -109,12 +120,15 @@ def test_the_cases_of_the_guide_have_no_finding(case):
 def test_a_budget_and_an_estimate_of_zero_are_two_slips():
     case = with_values(QUORUM, {"paket.pagu": 0, "paket.hps": 0})
     assert list_findings(case) == [(ODD_AMOUNT, "periksa", "paket.pagu"), (ODD_AMOUNT, "periksa", "paket.hps")]
-    assert list_warned(issue_paper(case, FAILURE)) == [(ODD_AMOUNT, "periksa")] * 2
+    assert sorted(list_warned(draft_paper(case, FAILURE))) == [(ODD_AMOUNT, "periksa"), (ODD_AMOUNT, "salah")]
+    estimate, budget = refuse(lambda: issue_paper(case, FAILURE))
+    assert (estimate.kode, estimate.path) == ("pemeriksaan-salah", "paket.hps")
+    assert budget.kode == "belum-dipastikan"
 
 
 def test_a_low_bid_is_doubted_once_beside_an_unrelated_clarification():
     clarification = [{"hal": "jadwal", "penjelasan": "sesuai"}]
-    case = with_values(AWARD, {PRICE: 9_500_000_000, "isian.ba-klarifikasi-negosiasi.klarifikasi": clarification})
+    case = with_values(AWARD, {PRICE: 70_000_000_000, "isian.ba-klarifikasi-negosiasi.klarifikasi": clarification})
     assert list_findings(case) == [(LOW_BID, "periksa", PRICE)]
 
 

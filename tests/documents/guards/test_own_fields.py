@@ -4,7 +4,7 @@ import pytest
 
 from pbj_rules import InputError, Office, with_values
 from pbj_rules.engine.result import EMPTY_TEXT, ODD_AMOUNT, ODD_DATE, ODD_ID, REPEATED_ROW
-from tests.documents.guards.cases import issue_paper, list_findings, list_warned
+from tests.documents.guards.cases import draft_paper, issue_doubted, issue_paper, list_findings, list_stops, list_warned
 from tests.journeys.own_material.offices import write_folder
 from tests.office.hosting.cases import PROFILE
 
@@ -144,7 +144,11 @@ def lenient_office(tmp_path_factory):
 def test_an_own_field_is_guarded_by_its_type(own_office, place, value, check):
     case = with_values(LEASE, {place: value})
     assert list_findings(case, own_office) == [(check, "periksa", place)]
-    assert list_warned(issue_paper(case, LETTER, own_office)) == [(check, "periksa")]
+    if check == EMPTY_TEXT or value == WITNESS:  # these cannot be right
+        assert list_warned(draft_paper(case, LETTER, own_office)) == [(check, "salah")]
+        assert list_stops(case, LETTER, own_office) == [place]
+    else:
+        assert list_warned(issue_doubted(case, LETTER, own_office)) == [(check, "periksa")]
 
 
 @pytest.mark.parametrize(

@@ -12,6 +12,7 @@ from pbj_rules.documents.fields.blanks import Blank
 from pbj_rules.documents.fields.places import find_entry
 from pbj_rules.documents.papers.sources import Assumption, load_assumptions
 from pbj_rules.inputs.places import strip_indexes, values_at_places
+from tests.support.answering import refuse
 from tests.support.covering_samples import COVERING, SAMPLES
 from tests.support.internals import get_view
 from tests.support.office_fixtures import example_as_office  # noqa: F401
@@ -174,9 +175,9 @@ def test_the_standard_special_terms_are_proposals_until_they_are_typed(office):
 def test_an_account_of_which_only_the_holder_is_typed_is_asked_for(office):
     file = office.engine.read(SAMPLES["pengadaan-lengkap-jalan"]).to_dict()
     prepared = office.prepare(with_values(file, {"isian.kontrak.rekening": {"atas_nama": "PT Rekaan"}}))
-    (contract,) = prepared.render(["kontrak"], final=True)
-    asked = {warning.tempat[0] for warning in contract.peringatan if warning.kode == "belum-dipilih"}
-    assert asked == {"isian.kontrak.rekening.bank", "isian.kontrak.rekening.nomor"}
+    problems = refuse(lambda: prepared.render(["kontrak"], final=True))
+    assert {problem.kode for problem in problems} == {"belum-dipilih"}
+    assert {problem.path for problem in problems} == {"isian.kontrak.rekening.bank", "isian.kontrak.rekening.nomor"}
 
 
 def test_only_the_prices_that_rank_or_are_printed_are_assumed(office):

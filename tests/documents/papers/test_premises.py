@@ -13,6 +13,7 @@ from tests.documents.conftest import paper, text_of_paper
 from tests.documents.papers.premises import OFFICE, assert_kept_back, change, list_false, load, read
 from tests.documents.reading_word import every_text
 from tests.releases.fixtures import read_archive
+from tests.support.answering import refuse
 from tests.support.office_fixtures import folder_from_command  # noqa: F401
 
 
@@ -171,9 +172,14 @@ def test_no_order_goes_out_without_an_agreement():
     assert "tidak disepakati" in read(case, "catatan-katalog")
 
 
-def test_a_decision_that_the_case_lacks_blocks_nothing():
+def test_a_paper_waits_for_a_decision_that_is_still_open():
     case = load("katalog-lengkap-tanpa-hps") | {"fakta": {"katalog_elektronik": "tersedia"}}
-    assert [one.id for one in OFFICE.render(case, only=["surat-pesanan"], final=True)] == ["surat-pesanan"]
+    assert [draft.id for draft in OFFICE.render(case, only=["surat-pesanan"])] == ["surat-pesanan"]
+    (problem,) = refuse(lambda: OFFICE.render(case, only=["surat-pesanan"], final=True))
+    assert (problem.kode, problem.path) == ("pemeriksaan-salah", "isian.surat-pesanan")
+    assert "`katalog_disepakati`" in problem.message
+    case["fakta"]["katalog_disepakati"] = True
+    assert [paper.id for paper in OFFICE.render(case, only=["surat-pesanan"], final=True)] == ["surat-pesanan"]
 
 
 def test_no_procurement_that_ended_badly_gets_a_contract_or_a_payment():

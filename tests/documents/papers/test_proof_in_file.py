@@ -66,7 +66,8 @@ def test_a_proof_that_is_never_issued_holds_back_no_report():
 
 @pytest.mark.parametrize("has_bids", [True, False], ids=["bids typed before", "bids typed after"])
 def test_the_minutes_of_a_prequalification_settle_nothing_about_bids(has_bids):
-    case = load("seleksi-yang-diketik") | {"daftar_hitam": []}
+    unstated = {f"penyedia[{number}].penawaran.memenuhi": None for number in (1, 2, 3)}
+    case = with_values(load("seleksi-yang-diketik"), unstated) | {"daftar_hitam": []}
     typed = case if has_bids else with_values(case, {f"penyedia[{number}].penawaran": None for number in (1, 2, 3)})
     names = list_names(case)
     last = next(at for at, name in enumerate(names) if name.startswith(PROOF))

@@ -6,6 +6,7 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from tests.documents.reading_word import highlighted, whole_text
+from tests.support.answering import answer_case, plan_answers, refuse
 from tests.support.covering_samples import SAMPLES
 from tests.support.yaml_files import load_yaml
 
@@ -73,6 +74,13 @@ def issue(case, name):
 
 def join_warnings(case, name):
     return " ".join(warning.pesan for warning in issue(case, name).peringatan)
+
+
+def read_question(case, name):
+    """Return the one question that a paper asks, which is still a warning of the paper after its answer."""
+    (question,) = refuse(lambda: issue(case, name))
+    assert question.message in join_warnings(answer_case(case, lambda given: issue(given, name)), name)
+    return question.message
 
 
 def list_outcomes():
@@ -155,10 +163,10 @@ def test_an_issued_refusal_is_corrected_before_it_is_cited_as_an_approval(office
     assert approval.nomor in whole_text(addendum.content)
 
 
-def test_a_reply_that_leaves_out_an_ordered_repair_warns():
+def test_a_reply_that_leaves_out_an_ordered_repair_asks():
     case = load_sample(CONTRACT)
     case["isian"]["perbaikan-administrasi"]["perbaikan"].pop()
-    assert "Ada 2 dokumen yang harus diperbaiki" in join_warnings(case, "perbaikan-administrasi")
+    assert "Ada 2 dokumen yang harus diperbaiki" in read_question(case, "perbaikan-administrasi")
 
 
 def test_an_order_to_its_own_signer_warns():
@@ -179,11 +187,12 @@ def test_a_sufficient_budget_that_is_not_available_needs_its_explanation():
     assert issue(case, "cek-anggaran").kosong == ()
 
 
-@pytest.mark.parametrize(("day", "warns"), [("2020-04-22", True), ("2020-04-28", False)])
-def test_the_estimate_warns_if_the_only_typed_letter_is_the_refusal(day, warns):
+@pytest.mark.parametrize(("day", "asks"), [("2020-04-22", True), ("2020-04-28", False)])
+def test_the_estimate_asks_if_the_only_typed_letter_is_the_refusal(day, asks):
     case = load_sample(PREPARATION)
     case["isian"]["persetujuan-spek-rab"] = {"nomor": "440/1/2020", "tanggal": day}
-    assert ("Tambahkan surat persetujuannya" in join_warnings(case, "hps")) is warns
+    told = read_question(case, "hps") if asks else join_warnings(case, "hps")
+    assert ("Tambahkan surat persetujuannya" in told) is asks
 
 
 @pytest.mark.parametrize(
@@ -217,7 +226,10 @@ def test_the_contract_follows_its_issued_draft_and_names_what_it_leaves_out(offi
     case = load_sample(CONTRACT)
     office.prepare(case).render(["rancangan-kontrak"], final=True)
     changes = {"isian.kontrak.masa_hari": 88, "isian.kontrak.ketentuan_tambahan": ["Kode sumber milik Penyedia."]}
-    (contract,) = office.prepare(with_values(case, changes)).render(["kontrak"], final=True)
+    changed = with_values(case, changes)
+    (question,) = refuse(lambda: office.render(changed, ["kontrak"], final=True))
+    assert question.path.startswith("alasan.mengikuti-yang-terbit-")
+    (contract,) = office.render(with_values(changed, plan_answers([question])), ["kontrak"], final=True)
     assert "Kode sumber" not in whole_text(contract.content)
     for words in ("ketentuan tambahan", "(tetap 90, bukan 88)", "terbitkan koreksinya dahulu"):
         assert words in contract.catatan

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from tests.documents.conftest import Render, text_of_paper
+from tests.support.answering import answer_case
 from tests.support.yaml_files import load_yaml
 
 ROAD = Path("samples/proses-utama/pengadaan-lengkap-jalan.yaml")
@@ -84,7 +85,8 @@ def test_a_contract_is_ended_after_a_notice_that_names_its_warnings(road: dict[s
         {"nomor": "P-2", "tanggal": date(2020, 9, 4)},
     ]
     road["alasan"] = {**road.get("alasan", {}), "diterima-sesudah-gagal": "Berkas uji ini juga memuat serah terimanya"}
-    papers = render(road, final=True)
+    # Its payments and its final handover contradict the termination too.
+    papers = render(answer_case(road, lambda case: render(case, final=True)), final=True)
     assert "peringatan ketiga" in text_of_paper(papers, "surat-peringatan", 3)
     notice, end = (text_of_paper(papers, "pemutusan-kontrak", number) for number in (1, 2))
     assert "yaitu tanggal 3 September 2020" in notice

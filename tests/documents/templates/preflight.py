@@ -12,7 +12,12 @@ CASE = {
     "kasus": "uji",
     "sop": "prakualifikasi",
     "tanggal": "2020-04-01",
-    "paket": {"nama": "Gedung {{ A }}", "pagu": 1000, "jenis": "konstruksi", "perangkat_daerah": "Dinas Kesehatan"},
+    "paket": {
+        "nama": "Gedung {{ A }}",
+        "pagu": 900_000_000,
+        "jenis": "konstruksi",
+        "perangkat_daerah": "Dinas Kesehatan",
+    },
     "isian": {"uji": {"tanggal": "2020-04-02"}},
 }
 HEAD = line("{{ nomor }} {{ kode_verifikasi }}")

@@ -11,6 +11,7 @@ import yaml
 from pbj_rules import InputError, Office, with_values
 from tests.documents.reading_word import highlighted, whole_text
 from tests.samples.first.edits import FOLDER, SAMPLES, expect, list_edits, list_values, load_sample, spell
+from tests.support.answering import plan_answers, refuse
 from tests.support.trials import scale, sizes
 
 OFFICE = Office.open()
@@ -156,6 +157,10 @@ def test_a_hint_is_true(name, hint, edits, promised):
         text, count = re.subn(old, new, text)
         assert count
     case = yaml.safe_load(text)
+    if name == "pemenang-oleh-pokja":  # its budget is then twelve times its estimate
+        (question,) = refuse(lambda: OFFICE.render(case, final=True))
+        assert "jauh di atas HPS" in question.message
+        case = with_values(case, plan_answers([question]))
     prepared = OFFICE.prepare(case)
     texts = read_papers(prepared)
     assert read_decisions(prepared) == expect(case)[0]

@@ -49,6 +49,11 @@ def load_award(values=None):
     return with_values(case, values or {})
 
 
+def pass_bids(*numbers):
+    """Return the values that state that those bids passed."""
+    return {f"penyedia[{number}].penawaran.memenuhi": True for number in numbers}
+
+
 def list_rows(paper):
     rows = (row for table in docx.Document(BytesIO(paper.content)).tables for row in table.rows)
     return [[cell.text.strip() for cell in row.cells] for row in rows]

@@ -8,8 +8,9 @@ from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import samples_directory
 from tests.documents.fields.bidders.ranked_bids import FAILED, price, tender
-from tests.documents.fields.bidders.tender import INPUTS, list_rows
+from tests.documents.fields.bidders.tender import INPUTS, list_rows, pass_bids
 from tests.documents.reading_word import highlighted, whole_text
+from tests.support.answering import refuse
 from tests.support.internals import get_view
 from tests.support.trials import subset
 from tests.support.yaml_files import load_yaml
@@ -52,7 +53,7 @@ def issue(case, only=None):
 
 @pytest.mark.parametrize("values", [{}, {METHOD: None}], ids=["typed", "profile"])
 def test_the_dearer_bid_cannot_win_on_lowest_price(values):
-    case = load_input("dearer-wins", values)
+    case = load_input("dearer-wins", values | pass_bids(1, 2, 3))
     assert find(case)["peringkat-bukan-urutan-harga"].tingkat == "salah"
     with pytest.raises(InputError, match="peringkat-bukan-urutan-harga"):
         issue(case)
@@ -151,7 +152,7 @@ def test_other_procedures_evaluate_every_bid(values):
     ],
 )
 def test_a_bid_that_was_not_evaluated_neither_passes_nor_fails(values, is_proposed):
-    papers = issue(load_input("lowest-three", values))
+    papers = issue(load_input("lowest-three", values | pass_bids(1, 2)))
     for kind in LISTING:
         cells = {cell for row in list_rows(papers[kind]) if "CV Contoh Empat" in row for cell in row}
         assert SKIPPED in cells, kind
@@ -183,8 +184,7 @@ def test_when_the_rest_fail_the_refusal_names_the_bid_that_was_not_evaluated():
         [
             ({"pembuktian.sesuai": True}, False),
             ({"kualifikasi.lulus": True}, False),
-            ({"penawaran.memenuhi": True}, False),
-            ({"penawaran.gugur": "Alat kurang", "penawaran.tahap_gugur": "teknis"}, True),
+            ({"penawaran.memenuhi": False, "penawaran.gugur": "Alat kurang", "penawaran.tahap_gugur": "teknis"}, True),
         ],
         slice(1),
     ),
@@ -192,7 +192,7 @@ def test_when_the_rest_fail_the_refusal_names_the_bid_that_was_not_evaluated():
 def test_recording_a_pass_later_corrects_no_issued_paper(tmp_path, later, contradicts):
     write_office(tmp_path / "kantor")
     desk = Desk.open(tmp_path / "kantor")
-    package = desk.begin(tender([{}, {}, {}], {"penyedia[2].penawaran.memenuhi": True}), "Ani")
+    package = desk.begin(tender([{}, {}, {}], pass_bids(1, 2, 3)), "Ani")
     for paper in package.produced:
         desk.issue(package.id, "Ani", paper)
     values = {f"penyedia[{number}].{place}": value for number in (1, 3) for place, value in later.items()}
@@ -202,14 +202,16 @@ def test_recording_a_pass_later_corrects_no_issued_paper(tmp_path, later, contra
 
 def test_no_stage_is_passed_unless_a_stated_result_implies_it():
     failure = {"penyedia[4].kualifikasi": {"lulus": False, "alasan": "Izin habis"}}
-    paper = issue(tender([{"memenuhi": True}, {}, FAILED, {}], failure))["ba-evaluasi"]
+    case = tender([{"memenuhi": True}, {}, FAILED, {}], failure)
+    (paper,) = OFFICE.render(case, only=["ba-evaluasi"])
     assert [row[2:] for row in list_rows(paper) if {"Memenuhi", "Tidak dicatat"} & set(row)] == [
         ["Memenuhi"] * 4,
         ["Tidak dicatat"] * 4,
         ["Memenuhi", "Tidak memenuhi", "-", "-"],
         ["Tidak dicatat"] * 3 + ["Tidak memenuhi"],
     ]
-    assert highlighted(paper.content) == []
+    assert [problem.path for problem in refuse(lambda: issue(case, ["ba-evaluasi"]))] == list(pass_bids(2))
+    assert highlighted(issue(with_values(case, pass_bids(2)))["ba-evaluasi"].content) == []
 
 
 @pytest.mark.parametrize("law", [{}, {"regulasi": "berlaku", "fakta.sebab_gagal": "tidak-ada"}])

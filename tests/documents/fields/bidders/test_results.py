@@ -1,6 +1,7 @@
 """A bidder has one result, which follows from every record, and a bidder who failed never wins."""
 
 import re
+from functools import partial
 from random import Random
 
 import pytest
@@ -9,8 +10,17 @@ from pbj_rules import InputError, Office
 from pbj_rules.inputs.places import with_values
 from tests.documents.cases import full_case
 from tests.documents.checks.packages import changed
-from tests.documents.fields.bidders.tender import AWARD, NAMES, list_rows, load_award, load_tender, open_office
+from tests.documents.fields.bidders.tender import (
+    AWARD,
+    NAMES,
+    list_rows,
+    load_award,
+    load_tender,
+    open_office,
+    pass_bids,
+)
 from tests.documents.reading_word import whole_text
+from tests.support.answering import refuse
 from tests.support.trials import scale, sizes
 
 OFFICE = open_office()
@@ -43,7 +53,7 @@ def list_findings(case, office=OFFICE):
 @pytest.mark.parametrize("record", FAILURES)
 def test_any_failing_record_moves_the_award_to_the_next_bidder(record):
     assert read_winner(load_award()) == "CV Bina Jalan"
-    case = load_award(fail(2, record))
+    case = load_award(fail(2, record) | pass_bids(1, 4, 5))
     assert read_winner(case) == "PT Aspal Nusa"
     (row,) = (
         row for row in list_rows(render(case, "ba-evaluasi", final=True)) if "Tidak memenuhi" in row and NAMES[1] in row
@@ -53,7 +63,7 @@ def test_any_failing_record_moves_the_award_to_the_next_bidder(record):
 
 
 def test_the_cheapest_bidder_fails_for_its_sanction_on_the_first_paper():
-    rows = list_rows(render(load_award(), "ba-evaluasi", final=True))
+    rows = list_rows(render(load_award(pass_bids(1, 2, 4)), "ba-evaluasi", final=True))
     reason = "Sedang dikenai sanksi daftar hitam (Keputusan Nomor 800/12/2025)"
     assert ["1.", NAMES[2], "Evaluasi kualifikasi", reason] in rows
 
@@ -150,11 +160,14 @@ def test_no_method_appoints_its_one_supplier_after_a_failure(sample, kind, recor
         office.render(with_values(case, fail(1, record)), only=[kind], final=True)
 
 
-def test_an_unstated_pass_is_a_proposal_and_the_paper_is_still_issued():
+def test_an_unstated_pass_is_a_proposal_and_the_paper_waits_for_it():
     stated = {"penyedia[1].penawaran.memenuhi": True, "penyedia[4].kualifikasi.lulus": True}
     for kind in AWARD:
-        unstated = [place for place in render(load_award(stated), kind, final=True).usulan if "memenuhi" in place]
+        unstated = [place for place in render(load_award(stated), kind).usulan if "memenuhi" in place]
         assert unstated == ["penyedia[2].penawaran.memenuhi"], kind  # the fifth is not evaluated
+        (problem,) = refuse(partial(render, load_award(stated), kind, final=True))
+        assert (problem.kode, problem.path) == ("hasil-peserta", unstated[0])
+        assert render(load_award(stated | pass_bids(2)), kind, final=True)
 
 
 def test_the_proof_of_a_postqualification_has_its_stage_and_its_paper():
@@ -204,8 +217,8 @@ def draw_tender(random):
             case["daftar_hitam"].append(entry)
             if last > "2027":
                 failed.add(name)
-        if random.random() < 0.2:
-            values[f"{bidder}.penawaran.memenuhi"] = True
+        if random.random() < 0.2 or name not in failed:
+            values |= pass_bids(number)
         case = with_values(case, values)
     return case, failed
 

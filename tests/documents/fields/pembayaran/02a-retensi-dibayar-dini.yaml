@@ -25,7 +25,7 @@ isian:
   ba-pemeriksaan-hasil: {nomor: 1/BAPH, tanggal: 2026-10-20, permohonan_tanggal: 2026-10-20}
   ba-pembayaran:
   - {nomor: BAP/1021, tanggal: 2026-10-21, tagihan: 1/TAG}
-  - {nomor: BAP/1028, tanggal: 2026-10-28, tagihan: 1/TAG}
+  - {nomor: BAP/1028, tanggal: 2026-10-28, tagihan: 2/TAG}
   bast-pertama:
     nomor: PHO
     tanggal: 2026-10-20

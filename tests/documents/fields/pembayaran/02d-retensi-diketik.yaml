@@ -30,7 +30,7 @@ isian:
   ba-pemeriksaan-hasil: {nomor: 1/BAPH, tanggal: 2026-10-20, permohonan_tanggal: 2026-10-20}
   ba-pembayaran:
   - {nomor: BAP/0925, tanggal: 2026-09-25, tagihan: 1/TAG, kemajuan: 55, retensi: 4995000}
-  - {nomor: BAP/1021, tanggal: 2026-10-21, tagihan: 1/TAG, retensi_dibayarkan: 4995000}
+  - {nomor: BAP/1021, tanggal: 2026-10-21, tagihan: 2/TAG, retensi_dibayarkan: 4995000}
   bast-pertama:
     nomor: PHO
     tanggal: 2026-10-20

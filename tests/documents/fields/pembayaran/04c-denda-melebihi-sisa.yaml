@@ -26,5 +26,5 @@ isian:
   bast: {nomor: 1/BAST, tanggal: 2026-11-19}
   ba-pembayaran:
   - {nomor: BAP/0728, tanggal: 2026-07-28, tagihan: 1/TAG, kemajuan: 95}
-  - {nomor: BAP/1120, tanggal: 2026-11-20, tagihan: 1/TAG}
+  - {nomor: BAP/1120, tanggal: 2026-11-20, tagihan: 2/TAG}
   perhitungan-denda: {nomor: 1/DENDA, tanggal: 2026-11-19}

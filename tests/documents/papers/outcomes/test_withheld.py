@@ -78,7 +78,7 @@ def try_dependent(law, decision):
 
 
 def test_the_award_depends_on_the_answer_of_the_pa():
-    assert try_dependent("peraturan-lkpp-3-2026", "jawaban-pa")["jawaban_pa", "ba-penetapan-pemenang"] == "warned"
+    assert try_dependent("peraturan-lkpp-3-2026", "jawaban-pa")["jawaban_pa", "ba-penetapan-pemenang"] == "refused"
 
 
 @pytest.mark.lama

@@ -9,6 +9,7 @@ from pbj_rules.office.model import get_parts
 from tests.documents.reading_word import whole_text
 from tests.documents.schedule.deadlines.scenes import EXAMPLE, MISSED, PERBUP, REQUEST, date_case, write_own_office
 from tests.office.hosting.cases import TENDER, create_office
+from tests.support.answering import issue_stored, plan_answers, refuse
 from tests.support.trials import subset
 
 ANNOUNCEMENT, ANSWER = "pengumuman-pemenang", "jawaban-sanggah"
@@ -89,10 +90,15 @@ def test_a_late_objection_and_answer_still_issue_one_by_one_unless_the_end_was_t
     answer |= {"nomor_sanggah": "7/S/2026", "pokok_sanggah": [{"uraian": "Merek", "jawaban": "Sesuai", "benar": False}]}
     values = {"tanggal": "2026-10-05", "fakta.ada_sanggah": True, "fakta.sanggah_diterima": False}
     values |= {"isian.jadwal": {}, f"isian.{ANNOUNCEMENT}": {"tanggal": "2026-12-07"}, f"isian.{ANSWER}": answer}
+    values["isian.penetapan-metode.katalog"] = "tidak tersedia"
     desk = Desk.open(get_parts(create_office(tmp_path)).folder)
     package = desk.begin(with_values(TENDER, values), "Staf")
     names = [paper.id for paper in package.papers if paper.id != "laporan-hasil-pemilihan"]
-    issued = {name: desk.issue(1, "Staf", name) for name in names}
+    issued = {name: desk.issue(1, "Staf", name) for name in names if name != ANSWER}
+    (question,) = refuse(lambda: desk.issue(1, "Staf", ANSWER))
+    assert LATE_OBJECTION in question.path
+    desk.fill(1, "Staf", plan_answers([question]))
+    issued[ANSWER] = desk.issue(1, "Staf", ANSWER)
     assert "14 Desember 2026" in whole_text(issued[ANNOUNCEMENT].content)
     assert sorted(list_checks(issued[ANSWER])) == [LATE_ANSWER, LATE_OBJECTION]
     typed = with_values(TENDER, values | {f"isian.{ANNOUNCEMENT}.sanggah_akhir": "2026-12-14"})
@@ -111,7 +117,7 @@ def test_a_stored_letter_prints_its_deadline_and_warns_once(tmp_path, day, is_sc
     package = desk.begin(date_case(REQUEST, {"surat.tanggal": day}, is_scheduled=is_scheduled), "Staf")
     expected = [MISSED] if day == "2027-02-15" else []
     assert [finding.id for finding in package.result.pemeriksaan] == expected
-    letter = desk.issue(1, "Staf", "surat")
+    (letter,) = issue_stored(desk, 1, "Staf", ["surat"])  # a day that still lies ahead is asked about
     assert "paling lambat 7 Januari 2027" in whole_text(letter.content)
     assert list_checks(letter) == expected
     assert desk.package(1).pending == ()
