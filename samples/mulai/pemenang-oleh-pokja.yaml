@@ -1,5 +1,6 @@
 # Pagu Rp8 miliar tidak melebihi Rp100 miliar: pemenang ditetapkan oleh Pokja Pemilihan.
 # Coba: ubah `pagu` menjadi Rp100.000.000.001. Di atas ambang, pemenang ditetapkan oleh PA.
+# Naskah finalnya lalu menanyakan jarak pagu itu dari HPS; tulis jawabannya di bawah `alasan`.
 kasus: pemenang-oleh-pokja
 sop: tender-seleksi
 regulasi: perbup-balangan-21-2020 # Perbup saja; `berlaku` menambahkan hukum nasional

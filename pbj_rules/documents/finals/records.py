@@ -6,7 +6,7 @@ import hashlib
 import json
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, contextmanager, nullcontext
+from contextlib import contextmanager
 from datetime import date
 from itertools import count
 from typing import Any, Final
@@ -106,12 +106,18 @@ class RecordKeeper:
 
     numbers: NumberSource
     given: Sequence[Record]
+    _is_rehearsal: bool = field(default=False, kw_only=True)
+    _cited: dict[Letter, str] = field(factory=dict, kw_only=True)  # a function may count each time that it is asked
     unread: set[PaperKey] = field(factory=set, init=False)
     _new: dict[PaperKey, Record] = field(factory=dict, init=False)
     _reprinted: set[PaperKey] = field(factory=set, init=False)
 
     @contextmanager
     def issue(self) -> Iterator[Callable[[Letter], str | None]]:
+        if self._is_rehearsal:
+            serials = count(_FIRST_STAND_IN + len(self._new))
+            yield lambda _letter: str(next(serials))
+            return
         with self.numbers.issue() as give:
 
             def number(letter: Letter) -> str | None:
@@ -125,8 +131,9 @@ class RecordKeeper:
             yield number
 
     def given_before(self, letter: Letter, /) -> str | None:
-        number = self.numbers.given_before(letter)
+        number = self._cited.get(letter) or self.numbers.given_before(letter)
         if number:
+            self._cited[letter] = number
             self.unread.add(letter.key)
         return number
 
@@ -134,7 +141,7 @@ class RecordKeeper:
         return self.numbers.holder(office, paper, year, number)
 
     def note(self, letter: Letter, year: int, number: str, /) -> None:
-        if isinstance(self.numbers, NotingSource):
+        if isinstance(self.numbers, NotingSource) and not self._is_rehearsal:
             self.numbers.note(letter, year, number)
 
     def issued_of(self, _case: str, _package: Package, /) -> list[IssuedPaper]:
@@ -147,11 +154,11 @@ class RecordKeeper:
         self._new[paper.letter.key] = Record(len(self.given) + len(self._new), paper, content)
 
     def rehearse(self) -> RecordKeeper:
-        """Return a keeper of the same records that asks the host for no new number."""
-        return RecordKeeper(_StandIns(self.numbers), self.given)
+        """Return a keeper of the same records that makes up the numbers of its papers, and tells the host nothing."""
+        return RecordKeeper(self.numbers, self.given, is_rehearsal=True, cited=self._cited)
 
     def list_warnings(self, made: Rendered) -> Iterator[Peringatan]:
-        """Yield what a record that the host did not keep means for a paper that this call made."""
+        """Yield a warning if a new paper cites one of which the host kept the number, but not the values."""
         key = made.production.key
         in_force = {record.paper.letter.key: record.paper for record in self.given}
         unread = self.unread | {other for other, paper in in_force.items() if paper.values is None}
@@ -160,27 +167,13 @@ class RecordKeeper:
             names = ", ".join(f"`{paper}`" for paper, _ in sorted(cited))
             text = f"Naskah ini merujuk {names} tanpa dapat membaca isinya, jadi dapat bertentangan dengannya; {ADVICE}"
             yield Peringatan("rujukan-tak-terbaca", text)
-        if key in self._new and key in self._reprinted:
-            text = "Nomor naskah ini sudah pernah diberikan. Berkas ini dibuat dari data sekarang"
-            yield Peringatan("dicetak-ulang", f"{text}, dan dapat berbeda dari yang terbit; {ADVICE}")
 
     def attach_record(self, key: PaperKey, paper: Paper) -> Paper:
         """Return a paper with its record, if this call issued it."""
-        return evolve(paper, record=self._new[key].to_json()) if key in self._new else paper
-
-
-@frozen
-class _StandIns:
-    """A `NumberSource` that repeats a host's numbers, and makes up the new ones."""
-
-    numbers: NumberSource
-    _serials: Iterator[int] = field(factory=lambda: count(_FIRST_STAND_IN))
-
-    def issue(self) -> AbstractContextManager[Callable[[Letter], str | None]]:
-        return nullcontext(lambda letter: self.given_before(letter) or str(next(self._serials)))
-
-    def given_before(self, letter: Letter, /) -> str | None:
-        return self.numbers.given_before(letter)
-
-    def holder(self, office: str, paper: str, year: int, number: str, /) -> Letter | None:
-        return self.numbers.holder(office, paper, year, number)
+        if key not in self._new:
+            return paper
+        paper = evolve(paper, record=self._new[key].to_json())
+        if key not in self._reprinted:  # only the host's number shows this, so it is always a note
+            return paper
+        text = "Nomor naskah ini sudah pernah diberikan. Berkas ini dibuat dari data sekarang"
+        return paper.add_warnings(Peringatan("dicetak-ulang", f"{text}, dan dapat berbeda dari yang terbit; {ADVICE}"))

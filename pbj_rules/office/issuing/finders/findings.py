@@ -69,8 +69,16 @@ def _weigh_findings(view: CaseView, paper: Candidate, terms: FindingTerms) -> It
             continue
         for shown in select_findings([finding], production, prints, view.papers, view.weigh_finding):
             has_slip = bool(finding.slip) and (finding.slip == EVERY_PAPER or prints(finding.slip))
-            is_own_matter = listed is Level.ASK and not view.is_later_matter(finding, production, prints)
-            yield shown, _weigh_shown(shown, has_slip=has_slip, asks=is_own_matter)
+            asks = listed is Level.ASK and not view.is_later_matter(finding, production, prints)
+            yield shown, _weigh_shown(shown, has_slip=has_slip, asks=asks and not _is_about_absent(view, finding))
+
+
+def _is_about_absent(view: CaseView, finding: Pemeriksaan) -> bool:
+    """Return whether a finding is only about blanks of papers that the case does not make, as of an earlier stage."""
+    made = {production.id for production in view.productions} | view.profile.templates.fields.shared.keys()
+    entries = {place: key for place in finding.tempat if (key := find_paper(place))}
+    absent = [place for place, key in entries.items() if key.id not in made and read_place(view.entered, place) is None]
+    return bool(entries) and len(absent) == len(entries)
 
 
 def _is_stopped(view: CaseView, paper: Candidate, finding: Pemeriksaan, prints: Prints) -> bool:

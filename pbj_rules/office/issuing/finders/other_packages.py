@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from pbj_rules.documents.fields.levels import Level
+from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.office.issuing.doubts import (
     OVERDRAFT,
     SPLIT,
@@ -58,4 +59,8 @@ def find_renamed_suppliers(subject: Subject) -> Iterator[Doubt]:
 
     office, viewer = subject.binding.prepared.office, subject.viewer
     for place, question in find_mixed_suppliers(office, transaction, package, viewer.scope, viewer.hides).items():
-        yield Doubt(SUPPLIER, question, subject.new_names, places=(f"{place}.npwp",))
+        name = read_place(subject.binding.prepared.typed, f"{place}.nama")
+        # A paper that follows an issued one still prints the old name.
+        renamed = [paper for paper in subject.new if read_place(subject.get_view(paper).case, f"{place}.nama") == name]
+        if renamed:
+            yield Doubt(SUPPLIER, question, tuple(paper.name for paper in renamed), places=(f"{place}.npwp",))
