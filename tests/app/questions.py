@@ -4,6 +4,7 @@ from pbj_rules import InputError
 from tests.support.answering import plan_answers, refuse
 
 CHANGED, NEW_WINNER, FOLLOWS_ISSUED = "nilai-berubah", "pemenang-berganti", "mengikuti-yang-terbit"
+RENAMED = "penyedia"
 
 
 def name_cause(problem):

@@ -2,9 +2,11 @@
 
 import json
 import re
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 
 from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError, UnknownPackageError
@@ -12,6 +14,7 @@ from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.packages.policy import load_policy
 from pbj_rules.app.packages.refusals import NotAllowedError, ReasonRequiredError
 from pbj_rules.app.permissions.duties import Duties
+from tests.support.answering import plan_answers, refuse
 from tests.support.staff import GROUP, OTHER_GROUP, PASSWORD, UNIT, create_staffed_desk, load_tender
 
 TENDER, DISPUTE = 1, 2
@@ -23,6 +26,7 @@ NEW = {"kasus": "baru", "sop": "pelaksanaan-kontrak", "tanggal": "2020-07-06", "
 def prepared(tmp_path_factory):
     with pytest.MonkeyPatch.context() as patch:
         desk = create_staffed_desk(tmp_path_factory.mktemp("tugas") / "kantor", patch)
+        desk = evolve(desk, now=lambda: datetime(2020, 12, 21, 3, tzinfo=UTC))  # after the tender's last paper
         desk.begin(load_tender(), "Staf")
         about = {"perangkat_daerah": "DINAS  KESEHATAN", "kelompok_kerja": GROUP.upper()}
         facts = {"hasil_disetujui": False, "sepakat": False}
@@ -106,10 +110,13 @@ def test_the_pa_determines_the_winner_above_the_threshold(desk):
 
 def test_a_returned_package_is_issued_only_with_a_reason(desk):
     desk.sign(TENDER, "hukum", desk.review(TENDER).seal, agreed=False, note="Harga 512.000.000 terlalu tinggi")
-    with pytest.raises(ReasonRequiredError, match="dikembalikan oleh hukum"):
-        desk.issue(TENDER, "ppk", "hps")
-    desk.despite_return("Sudah disurvei ulang").issue(TENDER, "ppk", "hps")
-    assert desk.history(TENDER)[0].reason == "Terbit meski dikembalikan hukum: Sudah disurvei ulang"
+    (question,) = refuse(lambda: desk.issue(TENDER, "ppk", "hps"))
+    assert "dikembalikan hukum" in question.message
+    desk.fill(TENDER, "ppk", plan_answers([question], "Sudah disurvei ulang"))
+    desk.issue(TENDER, "ppk", "hps")
+    reason = desk.history(TENDER)[0].reason
+    assert "dikembalikan hukum" in reason
+    assert reason.endswith("Alasan: Sudah disurvei ulang")
 
 
 def test_secrets_stay_out_of_state_findings_history_and_errors(desk):

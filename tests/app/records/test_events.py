@@ -26,7 +26,7 @@ def list_kinds(desk, after=None):
     return [one.jenis for one in desk.events(after).peristiwa]
 
 
-def test_the_api_pages_the_acts_of_page_and_program(program):
+def test_the_api_pages_the_acts_of_page_and_program(desk, program):
     def poll(cursor, limit=50):
         return program.get("/api/peristiwa", params={"sesudah": cursor, "batas": limit}).json()
 
@@ -40,7 +40,7 @@ def test_the_api_pages_the_acts_of_page_and_program(program):
         program.post("/api/kasus/1/urung", headers={"Idempotency-Key": "a"})
     first = poll(start["berikut"], 1)
     key = {"jenis": "server", "dibuat_oleh": "Staf Contoh"}
-    told = {"jenis": "paket-dibuat", "waktu": NOW.isoformat(), "oleh": "Staf Contoh", "kasus": number}
+    told = {"jenis": "paket-dibuat", "waktu": desk.now().isoformat(), "oleh": "Staf Contoh", "kasus": number}
     assert (start["peristiwa"], first["peristiwa"]) == (
         [],
         [{"id": first["berikut"], **told, "rincian": {"revisi": 1}, "kunci": key}],

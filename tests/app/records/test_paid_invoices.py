@@ -1,8 +1,11 @@
 """An invoice that was paid before is noticed, in its own package and in any other."""
 
+import json
+import re
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from datetime import date
+from datetime import UTC, date, datetime
+from functools import partial
 from pathlib import Path
 from random import Random
 from threading import Barrier, BrokenBarrierError
@@ -13,7 +16,7 @@ from lxml import html
 from sqlalchemy import insert, select
 from starlette.testclient import TestClient
 
-from pbj_rules import Desk, Office
+from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.fields.payments import Payment
@@ -27,11 +30,13 @@ from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.records.purchases import buy, date_purchase
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen, row
+from tests.support.answering import ANSWER, plan_answers, refuse
 from tests.support.desk_fixtures import desk_for_purchases  # noqa: F401
 from tests.support.staff import staff_office
 from tests.support.yaml_files import load_yaml
 
 TWICE = Path(__file__).with_name("inputs") / "termin-dobel.yaml"
+PAID_BEFORE = "alasan.tagihan-sudah-dibayar-"
 NOTICED = "Yang terdahulu"
 CITED = "isian.kuitansi.bukti_pembelian"
 PRICE = "isian.nota-pesanan.rincian[1].harga_satuan"
@@ -55,9 +60,31 @@ def stored_desk(same_path, address):
     return Desk(lambda: office, lambda: NOW)
 
 
+def issue_payment(desk, package, name="kuitansi"):
+    """Return a payment. One that notices an earlier payment must first be refused, with that question."""
+    try:
+        paper = desk.issue(package, WHO, name)
+    except InputError as error:
+        problems = error.problems
+    else:
+        assert NOTICED not in paper.catatan
+        return paper
+    desk.fill(package, WHO, plan_answers(problems))
+    paper = desk.issue(package, WHO, name)
+    assert any(problem.path.startswith(PAID_BEFORE) for problem in problems) == (NOTICED in paper.catatan)
+    return paper
+
+
+def answer_repeat(case, issue):
+    """Return a case with the answer to its only problem, which is that an invoice was paid before."""
+    (question,) = refuse(lambda: issue(case))
+    assert question.path.startswith(PAID_BEFORE)
+    return with_values(case, {question.path: ANSWER})
+
+
 def pay(desk, name, changes):
     """Return the receipt of a new purchase."""
-    return desk.issue(buy(desk, name, changes, issue=False), WHO, "kuitansi")
+    return issue_payment(desk, buy(desk, name, {CITED: None} | changes, issue=False))
 
 
 def begin_contract(desk, changes):
@@ -91,7 +118,8 @@ def spell(random, supplier, number, year):
 
 @pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.lama) for seed in range(2, 6))])
 def test_every_repeat_is_noticed_and_nothing_else(stored_desk, seed):
-    desk, random = stored_desk, Random(seed)
+    desk = evolve(stored_desk, now=lambda: datetime(2027, 11, 1, tzinfo=UTC))
+    random = Random(seed)
     invoices, receipts, outcomes = {}, {}, set()  # by package, of the payments that count
     acts = ["pay"] * 9 + ["respell", "correct", "cancel", "cancel paid"]
     random.shuffle(acts)
@@ -118,7 +146,7 @@ def test_every_repeat_is_noticed_and_nothing_else(stored_desk, seed):
         is_new = invoices.get(package) != invoice
         earlier = {receipts[other] for other in invoices if is_new and invoices[other] == invoice}
 
-        paper = desk.issue(package, WHO, "kuitansi")
+        paper = issue_payment(desk, package)
 
         named = paper.catatan.partition(NOTICED)[2]
         assert named.count("Kuitansi nomor") == len(earlier), (act, values, paper.catatan)
@@ -341,7 +369,7 @@ def test_a_contracts_payments_are_compared_with_other_packages(desk, paper, cite
     if is_receipt_first:
         payments.reverse()
 
-    first, second = [desk.issue(package, WHO, name) for package, name in payments]
+    first, second = [issue_payment(desk, package, name) for package, name in payments]
 
     assert NOTICED not in first.catatan
     assert first.nomor in second.catatan.partition(NOTICED)[2]
@@ -352,7 +380,7 @@ def test_an_instalment_is_compared_with_its_own_package(desk, cited, is_repeat):
     contract = begin_contract(desk, {"isian.ba-pembayaran[2].tagihan": f"{cited} tanggal 8/9/2026"})
     for name in ("ba-uang-muka", "ba-pembayaran"):
         assert NOTICED not in desk.issue(contract, WHO, name).catatan
-    assert (NOTICED in desk.issue(contract, WHO, "ba-pembayaran.2").catatan) == is_repeat
+    assert (NOTICED in issue_payment(desk, contract, "ba-pembayaran.2").catatan) == is_repeat
 
 
 def test_payments_that_are_issued_together_are_each_calculated_once(desk, monkeypatch):
@@ -364,40 +392,53 @@ def test_payments_that_are_issued_together_are_each_calculated_once(desk, monkey
         return read(graph, terms, key)
 
     monkeypatch.setattr(invoices, "_read_payment", count_reading)
-    desk.paper_sets.issue(contract, WHO, ["ba-uang-muka", "ba-pembayaran", "ba-pembayaran.2"])
+    names = ["ba-uang-muka", "ba-pembayaran", "ba-pembayaran.2"]
+    desk.fill(contract, WHO, plan_answers(refuse(lambda: desk.paper_sets.issue(contract, WHO, names))))
+    keys.clear()
+    desk.paper_sets.issue(contract, WHO, names)
     assert len(keys) == len(set(keys)) == 3
 
 
 def test_funds_for_swakelola_are_compared_by_day_and_amount(desk):
     case = load_unnumbered("swakelola/swakelola-tipe-iii-lengkap")
-    receipts = []
-    for name, code in (("satu", "71000001"), ("dua", "71000002")):
-        papers = Office(desk.office()).render(with_values(case, {"kasus": name, "paket.kode_rup": code}), final=True)
-        receipts.append(next(paper for paper in papers if paper.id == "pembayaran-swakelola"))
 
-    first, second = receipts
+    def issue(case):
+        papers = Office(desk.office()).render(case, final=True)
+        return next(paper for paper in papers if paper.id == "pembayaran-swakelola")
+
+    first = issue(with_values(case, {"kasus": "satu", "paket.kode_rup": "71000001"}))
+    second = issue(answer_repeat(with_values(case, {"kasus": "dua", "paket.kode_rup": "71000002"}), issue))
+
     assert NOTICED not in first.catatan
     assert first.nomor in second.catatan.partition(NOTICED)[2]
 
 
 @pytest.mark.parametrize("has_store", [True, False])
-def test_the_library_warns_of_two_instalments_on_one_invoice(desk, has_store):
+def test_the_library_asks_about_two_instalments_on_one_invoice(desk, has_store):
     papers = ("kontrak", "ba-uang-muka", "ba-pemeriksaan-termin[1]", "ba-pembayaran[1]", "ba-pembayaran[2]")
     numbers = {f"isian.{paper}.nomor": f"{position}/PPK/2026" for position, paper in enumerate(papers, 1)}
     office = Office(desk.office()) if has_store else Office.open()
     case = with_values(load_yaml(TWICE.read_bytes()), numbers)
 
-    first, second = office.render(case, only=["ba-pembayaran"], final=True)
+    issue = partial(office.render, only=["ba-pembayaran"], final=True)
+
+    first, second = issue(answer_repeat(case, issue))
 
     assert NOTICED not in first.catatan
     assert "tagihan-sudah-dibayar" in [warning.kode for warning in second.peringatan]
 
 
-def test_the_command_warns_of_them_and_issues_both(desk, tmp_path, capsys):
-    status = main(["run", str(TWICE), "--kantor", str(desk.office().folder), "--final", "--out", str(tmp_path)])
+def test_the_command_asks_about_them_and_then_issues_both(desk, tmp_path, capsys):
+    options = ["--kantor", str(desk.office().folder), "--final", "--out", str(tmp_path)]
+    assert main(["run", str(TWICE), *options]) == 2
     said = " ".join(capsys.readouterr().err.split())
-    assert status == 0
     assert said.count("10/KU/2026 tanggal 8 September 2026 dari CV Karya Ulin tampaknya sudah pernah dibayar") == 1
+    assert not list(tmp_path.glob("*.docx"))
+
+    path = re.search(rf"{PAID_BEFORE}k\w+", said)[0]
+    answered = tmp_path / "dijawab.json"
+    answered.write_text(json.dumps(with_values(load_yaml(TWICE.read_bytes()), {path: ANSWER}), default=str))
+    assert main(["run", str(answered), *options]) == 0
     assert len(list(tmp_path.glob("*ba-pembayaran*.docx"))) == 2
 
 
@@ -429,11 +470,11 @@ def fill_purchase(client, changes=()):
 
 
 def fill_receipt_form(client, package):
-    """Return the address and the values of the form that issues a receipt, with its doubts ticked."""
+    """Return the address and the values of the form that issues a receipt, with each question answered."""
     page = html.fromstring(client.get(f"/paket/{package}/naskah/kuitansi").text)
     (form,) = page.xpath("//form[contains(@action, '/terbit')]")
-    ticks = {"pasti": form.xpath(".//input[@name='pasti']/@value")}
-    return form.action, dict(form.form_values()) | ticks
+    questions = form.xpath(".//*[contains(@class, 'pertanyaan')]//@name")
+    return form.action, dict(form.form_values()) | dict.fromkeys(questions, "Dibayar sebagian")
 
 
 @pytest.mark.parametrize("route", ["purchase", "paper page", "program"])
@@ -449,13 +490,16 @@ def test_the_history_does_not_keep_the_earlier_payment(desk, route):
         package = buy(desk, "kedua", {CITED: "F-19"}, issue=False)
     if route == "paper page":
         address, sent = fill_receipt_form(client, package)
-        client.post(f"{address}?beralasan=1", data=sent | {"alasan_terbit": "Dibayar sebagian"})
+        client.post(address, data=sent)
     if route == "program":
-        client.post(f"/api/kasus/{package}/naskah/kuitansi/terbit")
+        address = f"/api/kasus/{package}/naskah/kuitansi/terbit"
+        (question,) = client.post(address).json()["kesalahan"]
+        client.patch(f"/api/kasus/{package}", json={question["tempat"]: "Dibayar sebagian"})
+        client.post(address)
 
     history = repr(desk.history(package))
     assert len(desk.recap.read(2026).pembayaran) == 2
-    assert ("Dibayar sebagian" in history) == (route != "program")
+    assert "Dibayar sebagian" in history
     for kept in (history, repr(desk.package(package).stored.file), repr(desk.events())):
         assert NOTICED not in kept
     assert first.nomor not in history

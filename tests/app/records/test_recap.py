@@ -7,6 +7,7 @@ from decimal import Decimal
 from random import Random
 
 import pytest
+from attrs import evolve
 from openpyxl import load_workbook
 from sqlalchemy import select
 
@@ -17,11 +18,12 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.store.rounds import Round, RoundBook
 from pbj_rules.store.tables import ISSUED
 from tests.app.packages_in_work import WHO, issue_all, load_unnumbered
+from tests.app.questions import CHANGED, issue_confirming
 from tests.app.records.purchases import buy, forget_payments
-from tests.app.web.application import NOW
 from tests.documents.fields.payments import prepare
 from tests.documents.reading_word import whole_text
 from tests.releases.fixtures import unpack
+from tests.support.desk_fixtures import JANUARY, desk_in_january  # noqa: F401
 from tests.support.staff import load_tender, staff_office
 from tests.support.trials import subset
 
@@ -65,7 +67,7 @@ def test_totals_equal_the_files_through_corrections_and_cancellations(desk, seed
         elif act in ("correct", "archive"):
             desk.corrections.begin(number, WHO, "kuitansi", "salah hitung")
             desk.fill(number, WHO, draw())
-            files[number] = desk.issue(number, WHO, "kuitansi").content
+            files[number] = issue_confirming(desk, number, ["kuitansi"], CHANGED)[0].content
             states[number] = desk.closing.archive(number, WHO, "selesai").stored.closed if act == "archive" else ""
         elif act == "edit":  # it changes nothing until a correction is issued
             desk.fill(number, WHO, draw())
@@ -198,7 +200,7 @@ def test_a_released_office_and_its_backup(tmp_path, folder):
 
 def test_filters_and_search_on_both_databases(address):
     office = Office.open(register=address)
-    desk = Desk(lambda: office, lambda: NOW)
+    desk = Desk(lambda: office, lambda: JANUARY)
     first = buy(desk)
     other = {"penyedia[1].nama": "Toko 88", "penyedia[1].npwp": "01.234.567.4-735.000", "paket.kode_rekening": "5.1.02"}
     second = buy(desk, "meja", other | {"isian.kuitansi.jumlah_pembayaran": "22199999,50"})
@@ -224,7 +226,7 @@ def test_filters_and_search_on_both_databases(address):
 
 
 def test_callers_see_only_their_packages_and_no_secret_bidder(desk, monkeypatch):
-    desk = staff_office(Office(desk.office()), monkeypatch)
+    desk = evolve(staff_office(Office(desk.office()), monkeypatch), now=desk.now)
     buy(desk)
     tender = load_tender()
     desk.begin(tender, WHO)

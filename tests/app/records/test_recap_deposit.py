@@ -7,6 +7,7 @@ import pytest
 from attrs import evolve
 from openpyxl import load_workbook
 
+from tests.app.questions import CHANGED, issue_asked
 from tests.app.records.purchases import buy
 from tests.app.stage_forms.contract_stories import (
     RETENTION,
@@ -100,7 +101,7 @@ def test_a_correction_names_what_it_replaces_and_the_difference(desk):
         (before,) = desk.recap.read(2026).pembayaran
         desk.corrections.begin(number, WHO, "kuitansi", "Salah harga")
         desk.fill(number, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": price})
-        desk.issue(number, WHO, "kuitansi")
+        issue_asked(desk, number, ["kuitansi"], CHANGED)
 
         (entry,) = desk.recap.read(2026).to_dict()["pembayaran"]
         (row,) = read_sheet(desk, "Pembayaran")

@@ -6,6 +6,7 @@ from zipfile import ZipFile
 
 import docx
 import pytest
+from attrs import evolve
 from starlette.testclient import TestClient
 
 from pbj_rules import Desk
@@ -15,6 +16,7 @@ from pbj_rules.cli.main import main
 from tests.app.offices import borrow_office
 from tests.app.records.refusals import refuse
 from tests.app.web.application import ADDRESS, KEY, create_app
+from tests.support.desk_fixtures import JANUARY
 from tests.support.reviewer import Draft, load_short_case
 from tests.support.staff import staff_office
 
@@ -22,7 +24,7 @@ from tests.support.staff import staff_office
 @pytest.fixture
 def desk(tmp_path_factory, monkeypatch):
     with borrow_office(tmp_path_factory) as office:
-        desk = staff_office(office, monkeypatch)
+        desk = evolve(staff_office(office, monkeypatch), now=lambda: JANUARY)
         desk.begin(load_short_case(), "Staf")
         yield desk
 

@@ -1,13 +1,22 @@
 """A tender's issued award, and what changes its bidders' results."""
 
-from tests.documents.fields.bidders.tender import load_award
+from tests.app.questions import CHANGED, NEW_WINNER, issue_confirming
+from tests.documents.fields.bidders.tender import load_award, load_tender
 
 WHO = "Pokja"
 RESULTS = {f"penyedia[{number}].penawaran.memenuhi": "ya" for number in (1, 2, 4, 5)}
+WINNER_UNSTATED = {"penyedia[2].penawaran.memenuhi": None}  # so that a later failure contradicts no stated pass
+
+
+def load_stated_tender(values=None):
+    """Return the whole package, with what its final papers may not guess."""
+    stated = {f"penyedia[{number}].penawaran.memenuhi": True for number in (1, 4, 5)}
+    stated |= {f"penyedia[{number}].pkp": True for number in (1, 2)}
+    return load_tender(stated | (values or {}))
 
 
 def issue_award(desk):
-    names = [one.id for one in desk.begin(load_award(), WHO).papers]
+    names = [one.id for one in desk.begin(load_award(RESULTS), WHO).papers]
     desk.paper_sets.issue(1, WHO, names[: names.index("pengumuman-pemenang") + 1])
 
 
@@ -15,7 +24,13 @@ def correct_award(desk, changes):
     """Return the warnings of each correction."""
     desk.fill(1, WHO, changes)
     desk.corrections.begin(1, WHO, "ba-evaluasi", "Evaluasi keliru")
-    return {one.naskah: desk.issue(1, WHO, one.naskah).catatan or "" for one in desk.package(1).pending}
+    names = [pending.naskah for pending in desk.package(1).pending]
+    return {name: issue_corrections(desk, name)[0].catatan or "" for name in names}
+
+
+def issue_corrections(desk, *names):
+    """Return corrected papers, after confirming what they change and whom they still fail for a sanction."""
+    return issue_confirming(desk, 1, names, CHANGED, NEW_WINNER, "sanksi", who=WHO)
 
 
 def import_list(client, name, npwp, lost=0):

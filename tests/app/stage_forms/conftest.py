@@ -8,7 +8,7 @@ from attrs import evolve
 
 from pbj_rules import Desk
 from tests.documents.fields.bidders.tender import INPUTS
-from tests.support.desk_fixtures import key_as_client  # noqa: F401
+from tests.support.desk_fixtures import desk_in_december, key_as_client  # noqa: F401
 
 
 @pytest.fixture

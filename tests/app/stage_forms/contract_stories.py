@@ -2,11 +2,15 @@
 
 import re
 from collections import Counter
+from contextlib import contextmanager
 
-from pbj_rules import PbjError
+from pbj_rules import InputError, PbjError
+from pbj_rules.office.issuing.drafts import draft_view
 from tests.app.journeys import shared_journey
+from tests.app.questions import name_cause
 from tests.app.workflow.money import CLERICAL, WHO, read_amounts
 from tests.documents.reading_word import whole_text
+from tests.support.answering import plan_answers
 
 VALUE = 888_000_000
 RETENTION = 44_400_000
@@ -81,6 +85,7 @@ class Contract:
     Attributes:
         text: The words of the paper that was issued last.
         marks: That paper's warnings about money and bonds, by check or code.
+        expected: The causes for which a paper is yet to be refused.
     """
 
     def __init__(self, desk, value, kind="konstruksi", day="2024-02-26", **terms):
@@ -91,6 +96,7 @@ class Contract:
         self.desk = desk
         self.id = desk.begin(case, WHO).id
         self.kind = kind
+        self.expected = set()
         self.counts = Counter(jaminan=len(signed.get("jaminan", ())))
         self.issue("spk" if "spk" in case["isian"] else "kontrak")
         self.add("spp" if kind == "barang" else "spmk", signed["mulai"])
@@ -98,8 +104,31 @@ class Contract:
     def fill(self, values):
         self.desk.fill(self.id, WHO, values)
 
+    @contextmanager
+    def refused_for(self, causes):
+        """Require that one paper is refused for just these causes, if there are any.
+
+        It is issued once its questions are answered. One that waits for a choice stays a draft, which is read instead.
+        """
+        self.expected = set(causes)
+        yield
+        assert not self.expected, "nothing was refused"
+
+    def _issue_or_draft(self, name):
+        try:
+            return self.desk.issue(self.id, WHO, name)
+        except InputError as error:
+            problems = error.problems
+            if set(map(name_cause, problems)) != self.expected:
+                raise
+        is_stopped, self.expected = UNCHOSEN in self.expected, set()
+        if is_stopped:
+            return draft_view(self.desk.package(self.id).bound, [name])[0]
+        self.fill(plan_answers(problems))
+        return self.desk.issue(self.id, WHO, name)
+
     def issue(self, name):
-        paper = self.desk.issue(self.id, WHO, name)
+        paper = self._issue_or_draft(name)
         self.content = paper.content
         self.text = whole_text(paper.content)
         self.marks = set()

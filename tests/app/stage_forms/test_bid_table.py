@@ -7,7 +7,7 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.engine.result import FALSE_PREMISE
-from tests.app.stage_forms.awards import RESULTS, WHO, correct_award, issue_award
+from tests.app.stage_forms.awards import RESULTS, WHO, WINNER_UNSTATED, correct_award, issue_award, issue_corrections
 from tests.app.stage_forms.stages import Screen, open_stage
 from tests.documents.fields.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
@@ -70,14 +70,14 @@ def test_a_new_result_replaces_the_old_one(desk, client):
     ),
 )
 def test_a_winner_who_fails_after_the_evaluation_stops_new_papers_until_it_is_corrected(desk, late):
-    names = [one.id for one in desk.begin(load_award(), WHO).papers]
+    names = [one.id for one in desk.begin(load_award(RESULTS), WHO).papers]
     desk.paper_sets.issue(1, WHO, names[: names.index("ba-evaluasi") + 1])
-    desk.fill(1, WHO, late)
+    desk.fill(1, WHO, late | WINNER_UNSTATED)
     with pytest.raises(InputError, match=f"{NAMES[1]} gugur .* masih meluluskannya"):
         desk.issue(1, WHO, "ba-penetapan-pemenang")
     desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
     desk.fill(1, WHO, {"penyedia[2].penawaran.tahap_gugur": "kualifikasi"} if "penawaran" in str(late) else {})
-    desk.issue(1, WHO, "ba-evaluasi")
+    issue_corrections(desk, "ba-evaluasi")
     desk.issue(1, WHO, "ba-penetapan-pemenang")
     award = whole_text(desk.download(1, "ba-penetapan-pemenang"))
     assert NAMES[0] in award
@@ -94,7 +94,7 @@ LATE_FAILURES = [
 @pytest.mark.parametrize("late", subset(LATE_FAILURES, slice(1)))
 def test_a_correction_that_replaces_the_winner_warns_of_what_stays(desk, late):
     issue_award(desk)
-    notes = correct_award(desk, late)
+    notes = correct_award(desk, late | WINNER_UNSTATED)
     assert {"ba-evaluasi", "ba-penetapan-pemenang", "pengumuman-pemenang"} <= notes.keys()
     for note in notes.values():
         assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in note
@@ -109,8 +109,10 @@ def test_a_rival_in_the_winners_row_is_another_winner(desk):
     issue_award(desk)
     rival, winner, *others = desk.package(1).stored.file["penyedia"]
     desk.fill(1, WHO, {"penyedia": [winner | {"pembuktian": {"sesuai": False}}, rival, *others]})
+    desk.fill(1, WHO, {"penyedia[1].penawaran.memenuhi": None})
     desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
-    assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in desk.issue(1, WHO, "ba-evaluasi").catatan
+    with pytest.raises(InputError, match=f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}"):
+        desk.issue(1, WHO, "ba-evaluasi")
 
 
 def test_a_respelled_winner_is_no_other_winner(desk):
@@ -128,7 +130,7 @@ def test_the_page_asks_a_reason_to_replace_the_winner(desk, client):
     screen = Screen(client, client.get("/paket/1/tahap?hanya=ba-evaluasi")).send()
     assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in screen.text
     assert "ba-evaluasi" in [one.naskah for one in desk.package(1).pending]
-    screen.send(typed={"alasan_terbit": "Akta tidak terbukti"})
+    screen.send(reason="Akta tidak terbukti")
     assert "ba-evaluasi" not in [one.naskah for one in desk.package(1).pending]
 
 

@@ -135,7 +135,8 @@ def test_a_corrected_payment_goes_by_the_day_that_a_bond_was_received(desk, rece
     assert not works.list_pending()
     desk.corrections.begin(works.id, WHO, "ba-pembayaran", "Salah ketik")
     works.fill({"isian.ba-pembayaran[1].tagihan": "T-9"})
-    works.issue("ba-pembayaran")
+    with works.refused_for([] if received else ["nilai-berubah"]):
+        works.issue("ba-pembayaran")
     assert works.read("Retensi yang ditahan") == retained
     assert ("nilai-berubah" in works.marks) is (received is None)
 
@@ -159,7 +160,8 @@ def test_an_advance_bond_is_renewed_for_what_is_still_open(desk, is_renewed, mar
     if is_renewed:
         works.add_bond(bond("uang muka", "JU-2", 159_840_000, "2024-08-16", "2024-11-13"))
     works.inspect("2024-09-23", 75)
-    assert (works.pay("2024-09-25").total, works.marks) == (202_020_000, marks)
+    with works.refused_for(marks):
+        assert (works.pay("2024-09-25").total, works.marks) == (202_020_000, marks)
     assert (works.list_pending(), works.list_findings()) == ([], marks)
 
 
@@ -176,7 +178,8 @@ def test_a_renewed_bond_is_returned_once_or_asked_about(desk, relation, returned
     works = begin_bonded(desk)
     works.pay("2024-08-02")
     works.add_bond(bond("pemeliharaan", "JM-2", RETENTION, "2025-02-11", "2025-03-31", sifat=relation))
-    assert (works.hand_over_finally("2025-03-03"), works.marks) == (returned, marks)
+    with works.refused_for(marks):
+        assert (works.hand_over_finally("2025-03-03"), works.marks) == (returned, marks)
 
 
 @pytest.mark.parametrize("relation", ["pengganti", None])
@@ -184,7 +187,8 @@ def test_the_whole_of_a_replacement_certifies_the_maintenance(desk, relation):
     works = begin_bonded(desk)
     works.add_bond(bond("pemeliharaan", "JM-2", RETENTION, HANDOVER, "2025-03-10", sifat=relation))
     works.pay("2024-08-02")
-    works.hand_over_finally(nilai_dikembalikan=RETENTION)
+    with works.refused_for([] if relation else [UNCHOSEN]):
+        works.hand_over_finally(nilai_dikembalikan=RETENTION)
     assert (CERTIFIED in works.text, works.marks) == ((True, set()) if relation else (False, {UNCHOSEN}))
 
 
@@ -211,7 +215,8 @@ def test_a_top_up_adds_to_the_replacement(desk, relation, marks):
     works = begin_works(desk)
     works.add_bond(REPLACEMENT)
     works.add_bond(bond("pelaksanaan", "JP-3", 2_000_000, "2024-05-06", "2024-12-31", sifat=relation))
-    assert (works.terminate(prestasi=10), works.marks) == (52_000_000, marks)
+    with works.refused_for(marks):
+        assert (works.terminate(prestasi=10), works.marks) == (52_000_000, marks)
 
 
 # ======== a bond that was disowned, was cashed or has ended
@@ -238,7 +243,8 @@ def test_work_goes_on_once_a_disowned_bond_is_replaced(desk):
 def test_retention_is_not_silently_released_before_the_issuer_answers(desk, typed, marks):
     works = begin_bonded(desk)
     works.confirm("2024-07-31", "JM-1", "belum dijawab")
-    assert (works.pay("2024-08-02", **typed).total, works.marks) == (VALUE, marks)
+    with works.refused_for(marks):
+        assert (works.pay("2024-08-02", **typed).total, works.marks) == (VALUE, marks)
 
 
 @pytest.mark.parametrize(
@@ -246,13 +252,15 @@ def test_retention_is_not_silently_released_before_the_issuer_answers(desk, type
 )
 def test_a_termination_after_a_partial_claim_is_checked(desk, typed, cashed, marks):
     works = begin_claimed(desk)
-    assert (works.terminate(prestasi=10, pencairan=typed), works.marks) == (cashed, marks)
+    with works.refused_for(marks):
+        assert (works.terminate(prestasi=10, pencairan=typed), works.marks) == (cashed, marks)
 
 
 @pytest.mark.parametrize(("typed", "held", "marks"), [(None, RETENTION, {BOND_DOUBT}), (34_400_000, 34_400_000, set())])
 def test_an_addendum_after_a_partial_claim_is_checked(desk, typed, held, marks):
     works = begin_claimed(desk)
-    works.raise_value(jaminan_tersisa=typed)
+    with works.refused_for(marks):
+        works.raise_value(jaminan_tersisa=typed)
     assert (works.read("nilai jaminan pelaksanaan dari"), works.marks) == (held, marks)
 
 
@@ -260,9 +268,11 @@ def test_an_addendum_after_a_partial_claim_is_checked(desk, typed, held, marks):
 def test_a_claim_does_not_silently_rest_on_an_extension_that_was_only_demanded(desk, is_confirmed):
     works = begin_extended(desk)
     marks = set() if is_confirmed else {BOND_DOUBT}
-    works.terminate("2024-10-01", "2024-10-16", prestasi=30, pencairan=RETENTION if is_confirmed else None)
+    with works.refused_for(marks):
+        works.terminate("2024-10-01", "2024-10-16", prestasi=30, pencairan=RETENTION if is_confirmed else None)
     assert works.marks == marks
-    works.cash("2024-10-17", "pelaksanaan", selesai="2024-11-13" if is_confirmed else None)
+    with works.refused_for(marks):
+        works.cash("2024-10-17", "pelaksanaan", selesai="2024-11-13" if is_confirmed else None)
     assert works.marks == marks
 
 
@@ -282,7 +292,8 @@ def forfeit_part(desk, **terms):
 )
 def test_forfeited_retention_is_not_paid(desk, typed, paid, marks):
     works = forfeit_part(desk)
-    assert (works.pay("2025-02-05", retensi_dibayarkan=typed).total, works.marks) == (paid, marks)
+    with works.refused_for(marks):
+        assert (works.pay("2025-02-05", retensi_dibayarkan=typed).total, works.marks) == (paid, marks)
 
 
 @pytest.mark.parametrize(
@@ -316,7 +327,8 @@ def test_a_retention_instalment_that_was_paid_is_not_promised_again(desk):
 @pytest.mark.parametrize(("typed", "paid", "is_doubted"), [(None, RETENTION, True), (30_000_000, 30_000_000, False)])
 def test_a_retention_instalment_that_is_partly_forfeited_is_checked(desk, typed, paid, is_doubted):
     works = forfeit_part(desk, **retain_last(95))
-    payment = works.pay("2025-02-05", bruto=typed, tahun_beban=2025)
+    with works.refused_for([PAYMENT_DOUBT] if is_doubted else []):
+        payment = works.pay("2025-02-05", bruto=typed, tahun_beban=2025)
     assert (payment.total, PAYMENT_DOUBT in works.marks) == (paid, is_doubted)
 
 
@@ -330,7 +342,8 @@ def test_a_retention_instalment_that_is_partly_forfeited_is_checked(desk, typed,
 def test_a_final_account_that_pays_and_claims_is_checked(desk, typed, paid, marks):
     works, _ = begin_instalments(desk)
     works.terminate(prestasi=35)
-    payment = works.pay("2024-07-15", retensi_dibayarkan=typed)
+    with works.refused_for(marks):
+        payment = works.pay("2024-07-15", retensi_dibayarkan=typed)
     assert (payment.total, payment.owed, works.marks) == (paid, RETENTION, marks)
 
 
@@ -340,7 +353,8 @@ def test_a_termination_claims_what_is_left_of_the_advance(desk):
     assert (works.terminate(), works.marks) == (RETENTION, set())
     works.cash("2024-07-11", "pelaksanaan")
     assert (works.pay("2024-07-15").owed, works.marks) == (8_880_000, set())
-    works.cash("2024-07-22", "uang muka")
+    with works.refused_for([UNCHOSEN]):
+        works.cash("2024-07-22", "uang muka")
     assert (works.read("Dari nilainya, sebesar"), works.marks) == (8_880_000, {UNCHOSEN})
 
 
@@ -447,8 +461,12 @@ def test_every_history_and_ending_is_right_or_checked(desk, way, history, ending
         return
     typed = None if ending == "whole" else 30_000_000
     returned = typed or RETENTION
-    assert works.hand_over_finally(nilai_dikembalikan=typed) == returned
+    marks = {BOND_DOUBT} if "disowned" in history and not typed else set()
+    with works.refused_for(marks):
+        assert works.hand_over_finally(nilai_dikembalikan=typed) == returned
     assert (CERTIFIED in works.text) is (ending == "whole")
-    assert works.marks == ({BOND_DOUBT} if "disowned" in history and not typed else set())
+    assert works.marks == marks
     if not cover:
-        assert works.pay("2025-02-05").total == returned or (way == "instalment" and PAYMENT_DOUBT in works.marks)
+        is_doubted = way == "instalment" and ending == "part"
+        with works.refused_for([PAYMENT_DOUBT] if is_doubted else []):
+            assert works.pay("2025-02-05").total == returned or is_doubted

@@ -5,12 +5,14 @@ from datetime import UTC, date, datetime
 import docx
 import pytest
 
-from pbj_rules import Desk, Office, with_values
+from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.issuing.doubts import UNPAID
 from tests.app.offices import borrow_office
+from tests.app.questions import FOLLOWS_ISSUED, issue_confirming, name_cause
 from tests.app.workflow.money import WHO, Story, bond, contract, read_amounts
 from tests.documents.reading_word import whole_text
+from tests.support.answering import refuse
 from tests.support.covering_samples import SAMPLES
 
 DOUBT = "jaminan-perlu-dipastikan"
@@ -28,15 +30,24 @@ def story(tmp_path_factory):
         yield Story(Desk(lambda: office, lambda: datetime(2027, 4, 1, tzinfo=UTC)), case)
 
 
-def issue(story, name):
-    """Return a paper's file, and the doubts of this module for which the page would ask its signer."""
+def issue(story, name, *others):
+    """Return a paper's file, and the doubts of this module that its signer had to answer first.
+
+    ``others``: the other kinds of question that it may ask.
+    """
     story.save()
-    paper = story.desk.issue(story.id, WHO, name)
+    asked = set()
+    try:
+        paper = story.desk.issue(story.id, WHO, name)
+    except InputError as error:
+        asked = set(map(name_cause, error.problems))
+        (paper,) = issue_confirming(story.desk, story.id, [name], DOUBT, UNPAID, *others)
     doubts = []
     for warning in paper.peringatan:
         is_own_finding = warning.pemeriksaan == DOUBT and warning.tempat[0].startswith(f"isian.{paper.id}")
         if is_own_finding or warning.kode == UNPAID:
             doubts.append(warning.pemeriksaan or warning.kode)
+    assert asked - set(others) == set(doubts)
     return paper.content, doubts
 
 
@@ -124,10 +135,11 @@ def test_an_answer_after_the_payment_reopens_it_only_if_the_bond_is_disowned(sto
     assert [correction.naskah for correction in package.pending] == pending
     story.add("bast-akhir", "2027-03-02")
     story.save()
-    codes = {
-        warning.pemeriksaan or warning.kode for warning in story.desk.issue(story.id, WHO, "bast-akhir").peringatan
-    }
-    assert bool(codes & {DOUBT, "mengikuti-yang-terbit"}) is bool(pending)
+    if pending:
+        problems = refuse(lambda: story.issue("bast-akhir"))
+        assert set(map(name_cause, problems)) & {DOUBT, FOLLOWS_ISSUED}
+    else:
+        assert issue(story, "bast-akhir")[1] == []
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,6 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.app.desk import StaleError
 from pbj_rules.documents.papers import pdf
-from pbj_rules.office.issuing.doubts import DATE
 from tests.app.packages_in_work import PURCHASE, WHO, issue_all, load_unnumbered, read_words
 from tests.documents.reading_word import whole_text
 
@@ -46,15 +45,11 @@ def test_a_set_prints_what_single_issues_print(desk, names):
 def test_one_refusal_leaves_no_number_paper_or_event(desk, names, fault):
     if fault == "blank":
         desk.fill(1, WHO, {"penyedia[1].nama": None})
+    if fault == "date":  # refused only after all were numbered
+        desk.fill(1, WHO, {"isian.kuitansi.tanggal": "2026-12-23"})
     before = desk.register(), desk.events().to_dict(), desk.package(1).revision
     with pytest.raises(StaleError if fault == "stale" else InputError):
-        desk.paper_sets.issue(
-            1,
-            WHO,
-            [*names, "spk"] if fault == "unknown" else names,
-            0 if fault == "stale" else None,
-            confirmed_dates=() if fault == "date" else None,  # refused only after all were numbered
-        )
+        desk.paper_sets.issue(1, WHO, [*names, "spk"] if fault == "unknown" else names, 0 if fault == "stale" else None)
     assert (desk.register(), desk.events().to_dict(), desk.package(1).revision) == before
 
 
@@ -67,8 +62,7 @@ def test_the_preview_has_each_item_once(desk, names):
     (blank,) = desk.paper_sets.preview(1, names).blanks
     assert (blank.item, blank.papers) == ("penyedia[1].nama", tuple(names[2:]))
     desk.undo(1, WHO)
-    days = [doubt.day for doubt in shown.doubts if doubt.kind == DATE]
-    issued = desk.paper_sets.issue(1, WHO, names, confirmed_dates=days)
+    issued = desk.paper_sets.issue(1, WHO, names)
     confirmed = {at for one in issued for at in one.usulan} - {"isian.hps.batas_akhir"}  # which only says "none"
     assert confirmed == {at for one in shown.proposals for at in one.item.places}
 

@@ -48,8 +48,10 @@ def test_refusals_keep_what_was_typed_and_name_the_cause(desk, screen):
 def test_a_cited_paper_and_a_doubtful_date_are_asked_for(desk, screen):
     screen = screen.send("simpan")  # stores the kind of spending
     assert "Kuitansi menyebut nomor Nota pesanan" in screen.send(typed={"naskah": "kuitansi"}).text
-    assert "Pastikan tanggal" in screen.send(typed={"pasti": ""}).text
     assert "Centang sedikitnya satu" in screen.send(typed={"naskah": []}).text
+    asked = screen.send(typed={"isian.kuitansi.tanggal": "2026-12-23"}, tick=False)
+    assert "23 Desember 2026, sesudah hari ini" in asked.text
+    assert len(asked.list_questions()) == 1
     assert not desk.package(1).left
 
 

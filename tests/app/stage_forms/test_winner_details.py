@@ -1,14 +1,18 @@
 """What papers say about one firm never passes to another unasked."""
 
+from datetime import UTC, datetime
+
 import pytest
+from attrs import evolve
 
 from pbj_rules import Office, with_values
 from pbj_rules.inputs.places import strip_indexes
 from pbj_rules.office.issuing.winner_details import list_details
 from tests.app.packages_in_work import SPK, WHO, load_unnumbered, read_words
-from tests.app.stage_forms.awards import import_list
-from tests.documents.fields.bidders.tender import NAMES, load_tender
-from tests.support.desk_fixtures import desk_with_award  # noqa: F401
+from tests.app.questions import NEW_WINNER as REPLACED
+from tests.app.questions import RENAMED, issue_confirming
+from tests.app.stage_forms.awards import import_list, load_stated_tender
+from tests.documents.fields.bidders.tender import NAMES
 from tests.support.trials import subset
 
 ACCOUNT = {"bank": "Bank Lama", "nomor": "111"}
@@ -28,6 +32,12 @@ DETAILS = {
 }
 RECORD = {"penyedia[1].rekening": ACCOUNT, "penyedia[1].wakil": AGENT, "penyedia[1].alamat": "Jalan Lama"}
 NEW_WINNER = {"penyedia[2].penawaran.gugur": None, "penyedia[2].penawaran.tahap_gugur": None}
+
+
+@pytest.fixture
+def desk(award_desk):
+    """The tender's office, on a day after its last paper."""
+    return evolve(award_desk, now=lambda: datetime(2026, 10, 12, tzinfo=UTC))
 
 
 @pytest.fixture
@@ -78,7 +88,7 @@ def test_the_npwp_may_be_typed_before_the_name(desk):
 
 @pytest.mark.lama
 def test_picking_after_an_issued_addendum_asks_for_its_correction(desk, other):
-    package = desk.begin(load_tender({"isian.adendum-kontrak[1].rekening_baru": ACCOUNT}), WHO)
+    package = desk.begin(load_stated_tender({"isian.adendum-kontrak[1].rekening_baru": ACCOUNT}), WHO)
     names = [paper.id for paper in package.papers]
     desk.paper_sets.issue(2, WHO, [*names[: names.index("kontrak") + 1], "spmk", "adendum-kontrak"])
     addendum = desk.download(2, "adendum-kontrak")
@@ -98,7 +108,7 @@ def test_a_picked_firm_may_have_the_same_address(desk, other):
 
 @pytest.mark.lama
 def test_only_the_winner_owns_the_contracts_account(desk, other):
-    desk.begin(load_tender(), WHO)
+    desk.begin(load_stated_tender(), WHO)
     assert "rekening" not in rename(desk, row=4)
     desk.undo(2, WHO)
     assert "rekening" in rename(desk, row=1)
@@ -124,15 +134,16 @@ def test_a_firm_is_remembered_by_its_latest_addendum(desk):
         (NEW_WINNER, {"isian.kontrak.rekening.nomor": "999"}, {"rekening baru"}),
         ({"penyedia[6]": OTHER | {"penawaran": {"harga": 2_200_000_000}}}, {}, {"rekening", "rekening baru"}),
         ({"penyedia[1].nama": "PT Aspal Nusaa"}, {}, set()),
-        ({"penyedia": load_tender()["penyedia"][::-1]}, {}, set()),
+        ({"penyedia": load_stated_tender()["penyedia"][::-1]}, {}, set()),
     ],
     ids=["failed", "retyped", "removed", "respelled", "reordered"],
 )
 def test_a_winner_that_changed_among_drafts_is_asked_about(desk, before, after, asked):
-    desk.begin(load_tender(before | {"isian.adendum-kontrak[1].rekening_baru": ACCOUNT}), WHO)
-    package = desk.fill(1, WHO, {"penyedia": load_tender()["penyedia"], **after})
+    desk.begin(load_stated_tender(before | {"isian.adendum-kontrak[1].rekening_baru": ACCOUNT}), WHO)
+    package = desk.fill(1, WHO, {"penyedia": load_stated_tender()["penyedia"], **after})
     names = [paper.id for paper in package.papers]
-    papers = desk.paper_sets.issue(1, WHO, [*names[: names.index("kontrak") + 1], "spmk", "adendum-kontrak"])
+    wanted = [*names[: names.index("kontrak") + 1], "spmk", "adendum-kontrak"]
+    papers = issue_confirming(desk, 1, wanted, REPLACED, RENAMED)
     notes = " ".join(paper.catatan or "" for paper in papers)
     assert {name for name in ("rekening", "rekening baru") if f"Pastikan {name} yang diketik" in notes} == asked
     is_respelled = "penyedia[1].nama" in before  # one letter may tell two firms apart
@@ -145,10 +156,10 @@ def test_a_winner_that_the_offices_list_displaced_is_asked_about(desk, client, i
     passed = {f"penyedia[3].{name}": None for name in ("kualifikasi", "penawaran.gugur", "penawaran.tahap_gugur")}
     if not is_listed_later:
         import_list(client, NAMES[2], "03.333.333.3-733.000")
-    package = desk.begin(load_tender(passed | {"daftar_hitam": None, "sumber_daftar_hitam": None}), WHO)
+    package = desk.begin(load_stated_tender(passed | {"daftar_hitam": None, "sumber_daftar_hitam": None}), WHO)
     import_list(client, NAMES[2], "03.333.333.3-733.000")
     names = [paper.id for paper in package.papers]
-    contract = desk.paper_sets.issue(1, WHO, names[: names.index("kontrak") + 1])[-1]
+    contract = issue_confirming(desk, 1, names[: names.index("kontrak") + 1], REPLACED)[-1]
     assert ("Pastikan rekening" in (contract.catatan or "")) is is_listed_later
 
 

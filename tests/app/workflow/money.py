@@ -142,6 +142,8 @@ def contract(name, rows, changes=None, *, kind="barang", start="2026-07-06", end
         "fakta": {"anggaran_tersedia": "ya", "hasil_disetujui": "ya"},
         "isian": {"kontrak": signed | {"rekening": {"bank": "Bank Rekaan", "nomor": "0007"}} | terms},
     }
+    if terms.get("termin") == THIRDS:
+        case["isian"]["kontrak"].setdefault("termin_terakhir", "prestasi pekerjaan")
     if kind in ORDINARY_KINDS:
         case["isian"]["belanja"] = {"jenis": ORDINARY_KINDS[kind]}
     return with_values(case, changes or {})

@@ -1,15 +1,24 @@
 """A person is asked about guesses, once each, and not about what follows from them."""
 
+from datetime import UTC, datetime
 from types import SimpleNamespace
 
 import pytest
 
+from pbj_rules import Desk
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.documents.papers.sources import is_listed, load_defaults
+from tests.app.offices import borrow_office
 from tests.app.workflow.money import CLERICAL, THIRDS, WHO, Story, contract, half_in_advance
-from tests.support.desk_fixtures import desk_for_money_stories  # noqa: F401
+
+
+@pytest.fixture(scope="module")
+def desk(tmp_path_factory):
+    """A desk on a day after the retention is paid."""
+    with borrow_office(tmp_path_factory) as office:
+        yield Desk(lambda: office, lambda: datetime(2027, 3, 8, 9, tzinfo=UTC))
 
 
 class WatchedStory(Story):

@@ -10,7 +10,7 @@ import pytest
 
 from pbj_rules import InputError, with_values
 from pbj_rules.documents.papers.printed_values import index_place
-from tests.app.workflow.money import BUILDING_RENT, CLERICAL, bond, contract, purchase, read_amounts
+from tests.app.workflow.money import BUILDING_RENT, CLERICAL, ORDINARY_KINDS, bond, contract, purchase, read_amounts
 from tests.documents.checks.packages import OFFICE
 from tests.documents.reading_word import whole_text
 from tests.journeys.guesses.reading import UNCHOSEN, list_warned_places
@@ -52,7 +52,7 @@ def finish(name, value, changes=None, kind="jasa-lainnya", done="2026-09-03", **
 
 
 def rent(name, value):
-    return finish(name, value, {"paket.kode_rekening": BUILDING_RENT})
+    return finish(name, value, {"paket.kode_rekening": BUILDING_RENT, KIND: None})
 
 
 def issue(case, paper, answers=None):
@@ -90,14 +90,14 @@ SPECIAL = {
     "tower": (rent("Sewa Menara Telekomunikasi", 388_500_000), RENT, {}, 38_500_000, 35_000_000),
     "rooms": (rent("Sewa Ruangan Gedung", 359_640_000), RENT, {}, 35_640_000, 32_400_000),
     "ship": (
-        finish("Pengangkutan Barang dengan Kapal Laut", 444_000_000),
+        finish("Pengangkutan Barang dengan Kapal Laut", 444_000_000, {KIND: None}),
         CHARTER,
         {"isian.ba-pembayaran.pph_persen": "1,2"},
         44_000_000,
         4_800_000,
     ),
     "aircraft": (
-        finish("Sewa Pesawat Carter", 1_110_000_000),
+        finish("Sewa Pesawat Carter", 1_110_000_000, {KIND: None}),
         CHARTER,
         {"isian.ba-pembayaran.pph_persen": "1,8"},
         110_000_000,
@@ -111,7 +111,7 @@ SPECIAL = {
         66_600,
     ),
     "freight-forwarding": (
-        finish("Jasa Pengurusan Transportasi (Freight Forwarding) termasuk Ongkos Angkut", 505_500_000),
+        finish("Jasa Pengurusan Transportasi (Freight Forwarding) termasuk Ongkos Angkut", 505_500_000, {KIND: None}),
         "jasa pengiriman",
         {"isian.kontrak.ppn": 5_500_000},
         5_500_000,
@@ -140,7 +140,7 @@ SPECIAL = {
         200_000,
     ),
     "tour-package": (
-        finish("Paket Perjalanan Wisata dari Biro Perjalanan", 50_550_000),
+        finish("Paket Perjalanan Wisata dari Biro Perjalanan", 50_550_000, {KIND: None}),
         "jasa biro perjalanan",
         {"isian.kontrak.ppn": 550_000, "isian.belanja.imbalan_jasa": 50_000_000},
         550_000,
@@ -201,16 +201,16 @@ def test_a_hotel_asks_for_the_regional_tax():
 
 
 def test_too_much_typed_ppn_needs_a_reason():
-    case = receipt("Jasa Perawatan Genset", 22_200_000)
+    case = receipt("Jasa Perawatan Genset", 22_200_000, {KIND: "jasa biasa"})
     with pytest.raises(InputError, match="alasan pajak berbeda dari tabel"):
         pay(case, {"isian.kuitansi.ppn": 2_500_000})
     assert pay(case).ppn == 2_200_000
 
 
 def test_forwarding_without_freight_is_an_ordinary_service():
-    case = finish("Jasa Penyimpanan dan Pengurusan Dokumen", 244_200_000)
+    case = finish("Jasa Penyimpanan dan Pengurusan Dokumen", 244_200_000, {KIND: None})
     assert read_finding(case, UNSURE) == ""
-    assert pay(case).ppn == 24_200_000
+    assert pay(case, {KIND: "jasa biasa"}).ppn == 24_200_000
 
 
 def test_a_consultancy_is_asked_whether_it_concerns_construction():
@@ -238,7 +238,7 @@ def test_rows_of_different_kinds_ask_for_separate_receipts():
     assert "Pisahkan" in read_finding(
         receipt(name, [stationery, meals, hall], kind="barang"), "belanja-berlainan-jenis"
     )
-    payments = [pay(receipt(name, [stationery], kind="barang"))]
+    payments = [pay(receipt(name, [stationery], {KIND: "barang biasa"}, kind="barang"))]
     for row, kind in ((meals, "jasa boga"), (hall, RENT)):
         case = receipt(name, [row])
         assert is_kind_asked(case)
@@ -265,7 +265,7 @@ def test_only_the_days_used_of_a_chance_to_finish_are_fined():
 
 def test_a_contract_that_fines_the_late_part_asks_for_its_value():
     letter = write("perhitungan-denda", "2026-09-14")
-    terms = {"denda": "1/1000 per hari dari nilai bagian kontrak"}
+    terms = {"denda": "1/1000 per hari dari nilai bagian kontrak", "denda_dari": "nilai bagian yang terlambat"}
     case = finish("Pembangunan Tiga Gudang", 166_500_000, letter, "konstruksi", "2026-09-14", **terms)
     assert "Ketik nilai bagian yang terlambat" in read_finding(case, "denda-salah-hitung")
     one_of_three = {"isian.perhitungan-denda.nilai_bagian": 50_000_000}
@@ -290,7 +290,8 @@ def test_a_first_instalment_holds_retention_unless_the_last_one_does(value, perc
     stages[-1]["tahapan"] = last_stage
     papers = write("ba-pemeriksaan-termin", "2026-08-03", pekerjaan=[{"kini": percents[0]}])
     papers |= write("ba-pembayaran", "2026-08-04")
-    payment = pay(sign("Pembangunan Gedung", value, papers, termin=stages))
+    last = "prestasi pekerjaan" if retention else "retensi sesudah masa pemeliharaan"
+    payment = pay(sign("Pembangunan Gedung", value, papers, termin=stages, termin_terakhir=last))
     assert (payment.gross, payment.retention) == (gross, retention)
 
 
@@ -385,8 +386,9 @@ def test_repairing_a_roof_may_be_construction():
 def test_an_ordinary_name_raises_no_finding(name, package_kind, account, pph):
     case = receipt(name, 11_100_000, kind=package_kind, account=account)
     assert read_finding(case, UNSURE) == ""
-    payment = pay(case)
-    assert (payment.ppn, payment.pph) == (1_100_000, pph)
+    (draft,) = OFFICE.prepare(case).render(only=["kuitansi"])
+    for payment in (read_amounts(draft.content), pay(case, {KIND: ORDINARY_KINDS[package_kind]})):
+        assert (payment.ppn, payment.pph) == (1_100_000, pph)
 
 
 @pytest.mark.parametrize(

@@ -1,12 +1,13 @@
 """Payments follow what happened to a stored package. The expected amounts are model-labelled."""
 
 import random
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from pbj_rules import InputError, ReasonRequiredError
+from pbj_rules import Desk, InputError
 from pbj_rules.app.packages.awaiting import list_due_findings
+from tests.app.offices import borrow_office
 from tests.app.workflow.money import (
     CLERICAL,
     THIRDS,
@@ -16,15 +17,24 @@ from tests.app.workflow.money import (
     contract,
     half_in_advance,
     purchase,
+    read_amounts,
     read_rows,
 )
 from tests.documents.reading_word import whole_text
-from tests.support.desk_fixtures import desk_for_money_stories  # noqa: F401
 from tests.support.trials import draw, sizes
 
 SHORT = {"alasan.volume-kurang-tetapi-sesuai": "Sisanya tidak dikirim dan tidak dibayar"}
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
+PARTIAL = "pembayaran-sebagian-pada-kontrak-sekaligus"
+CORRECTED = "Nilai yang baru sudah dicocokkan"
 REASON = "Disepakati pada tanggal itu, tetapi terlambat diketik"
+
+
+@pytest.fixture(scope="module")
+def desk(tmp_path_factory):
+    """A desk on a day after the last of these papers."""
+    with borrow_office(tmp_path_factory) as office:
+        yield Desk(lambda: office, lambda: datetime(2028, 3, 6, 9, tzinfo=UTC))
 
 
 def find_row(content, description):
@@ -204,8 +214,8 @@ def test_works_that_run_into_january_are_fined_until_they_are_offered(desk):
     story = Story(desk, contract("Rehabilitasi Ruang Rawat", 177_600_000, kind="konstruksi", **days))
     story.give_chance("2026-12-18", "2027-02-05")
     story.progress("2026-12-21", 80)
-    assert story.pay("2026-12-22").gross == 142_080_000
-    assert "Rp142.080.000" in story.list_findings()["pembayaran-sebagian-pada-kontrak-sekaligus"]
+    assert story.pay("2026-12-22", PARTIAL).gross == 142_080_000
+    assert "Rp142.080.000" in story.list_findings()[PARTIAL]
     story.hand_over("2027-01-20", 1, permohonan_tanggal="2027-01-18")
     story.fine("2027-01-21")
     last = story.pay("2027-01-25")
@@ -218,13 +228,13 @@ def test_days_after_an_interim_fine_are_fined_once(desk):
     story.give_chance("2026-12-03", "2027-01-22")
     story.progress("2026-12-21", 60)
     story.fine("2026-12-21", diserahkan="2026-12-21")
-    assert story.pay("2026-12-22").fine == 1_800_000
+    assert story.pay("2026-12-22", PARTIAL).fine == 1_800_000
     story.hand_over("2027-01-12", 50)
     with pytest.raises(InputError, match="terlambat 22 hari yang belum didenda"):
         story.pay("2027-01-14")
     assert "Rp2.200.000,00" in story.fine("2027-01-13")
     assert story.issue_payment("ba-pembayaran.2").fine == 2_200_000
-    assert "pembayaran-sebagian-pada-kontrak-sekaligus" in story.list_findings()
+    assert PARTIAL in story.list_findings()
     counted, _ = story.read_recap(2027)
     assert [one.denda for one in counted] == [2_200_000]
 
@@ -265,7 +275,7 @@ def test_a_reduction_dated_before_two_payments_needs_a_reason(desk):
     story.progress("2026-08-18", 72)
     second = story.pay("2026-08-19")
     addendum = story.change_volume("2026-07-20", "Pagar", 100, 80, 1_776_000)
-    with pytest.raises(ReasonRequiredError, match=BACKDATED):
+    with pytest.raises(InputError, match=BACKDATED):
         story.issue(addendum)
     story.issue(addendum, REASON)
     story.hand_over("2026-09-02", 80)
@@ -279,7 +289,7 @@ def test_an_extension_dated_before_an_issued_fine_needs_a_reason(desk):
     story.fine("2026-09-24")
     story.pay("2026-09-25")
     addendum = story.add("adendum-kontrak", "2026-09-01", sebab="perubahan jadwal", selesai_baru="2026-09-30")
-    with pytest.raises(ReasonRequiredError, match=f"{BACKDATED}: .*perhitungan-denda"):
+    with pytest.raises(InputError, match=f"{BACKDATED}: .*perhitungan-denda"):
         story.issue(addendum)
     assert "30 September 2026" in whole_text(story.issue(addendum, REASON))
     counted, _ = story.read_recap()
@@ -296,7 +306,7 @@ def pay_for_forty_cupboards(desk, name):
 def test_a_backdated_increase_pays_for_nothing_that_never_came(desk):
     story = pay_for_forty_cupboards(desk, "Pengadaan Lemari Besi")
     addendum = story.change_volume("2026-07-20", "Lemari", 40, 44, 2_220_000)
-    with pytest.raises(ReasonRequiredError, match=BACKDATED):
+    with pytest.raises(InputError, match=BACKDATED):
         story.issue(addendum)
     assert "Rp97.680.000,00" in whole_text(story.issue(addendum, REASON))
     assert "Pembayaran sisa kontrak" not in story.list_tasks()
@@ -306,7 +316,7 @@ def test_a_backdated_increase_pays_for_nothing_that_never_came(desk):
 def test_a_backdated_reduction_names_what_was_overpaid(desk):
     story = pay_for_forty_cupboards(desk, "Pengadaan Lemari Kaca")
     addendum = story.change_volume("2026-07-20", "Lemari", 40, 30, 2_220_000)
-    with pytest.raises(ReasonRequiredError, match=BACKDATED):
+    with pytest.raises(InputError, match=BACKDATED):
         story.issue(addendum)
     story.issue(addendum, REASON)
     assert "Tagih kelebihannya" in story.list_findings()["pembayaran-sudah-ditutup"]
@@ -424,7 +434,8 @@ def test_an_empty_or_self_contradictory_addendum_is_refused(desk):
 
 def test_a_last_instalment_after_maintenance_is_the_only_retention(desk):
     stages = [{"tahapan": "Serah terima pertama", "persen": 95}, {"tahapan": "Masa pemeliharaan selesai", "persen": 5}]
-    story = Story(desk, contract("Rehabilitasi Toilet Puskesmas", 111_000_000, kind="konstruksi", termin=stages))
+    terms = {"termin": stages, "termin_terakhir": "retensi sesudah masa pemeliharaan"}
+    story = Story(desk, contract("Rehabilitasi Toilet Puskesmas", 111_000_000, kind="konstruksi", **terms))
     story.issue(story.hand_over("2026-09-02", 1))
     payment = story.pay("2026-09-04")
     assert (payment.retention, payment.total) == (0, 105_450_000)
@@ -439,7 +450,9 @@ def test_a_corrected_price_reaches_the_receipt_and_the_recap(desk):
     story.issue_purchase()
     desk.fill(story.id, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 2_220_000})
     desk.corrections.begin(story.id, WHO, "nota-pesanan", "Salah ketik harga")
-    assert story.issue_purchase().ppn == 660_000
+    story.issue("nota-pesanan", CORRECTED)
+    story.issue("bast-pembelian")
+    assert read_amounts(story.issue("kuitansi", CORRECTED)).ppn == 660_000
     counted, _ = story.read_recap()
     assert [one.bruto for one in counted] == [6_660_000]
 
@@ -455,7 +468,7 @@ def test_a_program_may_still_correct_the_later_payment_too(desk):
     affected = [one.id for one in desk.corrections.list_affected(story.id, "ba-pembayaran")]
     assert "ba-pembayaran.2" not in affected
     desk.corrections.begin(story.id, WHO, "ba-pembayaran", "Salah ketik nilai", others=[])
-    first = story.issue_payment("ba-pembayaran")
+    first = read_amounts(story.issue("ba-pembayaran", CORRECTED))
     story.hand_over("2026-09-02", 1)
     desk.corrections.begin(story.id, WHO, "ba-pembayaran.2", "Mengikuti pembayaran pertama")
     second = story.issue_payment("ba-pembayaran.2")
@@ -579,11 +592,11 @@ def live_randomly(desk, seed):
     if terms:
         payments["ba-uang-muka.1"] = story.pay_advance("2026-07-09", 44_400_000)
     story.progress("2026-08-03", rng.randrange(10, 90))
-    payments["ba-pembayaran.1"] = story.pay("2026-08-04")
+    payments["ba-pembayaran.1"] = story.pay("2026-08-04", PARTIAL)
     ordered = rng.choice([30, 36, 44])
     before = story.read_recap()
     addendum = story.change_volume("2026-07-20", "Lemari", 40, ordered, PRICE)
-    with pytest.raises(ReasonRequiredError, match=BACKDATED):
+    with pytest.raises(InputError, match=BACKDATED):
         story.issue(addendum)
     story.issue(addendum, REASON)
     assert story.read_recap() == before, seed

@@ -8,6 +8,7 @@ import pytest
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.cli.init import write_office
 from tests.app.offices import borrow_office
+from tests.app.questions import CHANGED
 from tests.app.workflow.money import WHO, Story, contract, purchase, read_amounts
 from tests.documents.checks.packages import OFFICE, changed
 from tests.documents.fields.payments import list_findings, read
@@ -201,7 +202,7 @@ def test_correcting_the_month_corrects_the_amount(desk):
     story.pay("2026-03-02")
     desk.corrections.begin(story.id, WHO, "ba-pembayaran", "Tagihannya dua bulan")
     story.fill({"isian.ba-pembayaran[1].bulan_ke": 2})
-    assert story.issue_payment("ba-pembayaran").gross == 2 * MONTH
+    assert story.issue_payment("ba-pembayaran", CHANGED).gross == 2 * MONTH
 
 
 @pytest.mark.parametrize(("count", "unit"), [(1, "paket"), (60, "OB"), (60, "bulan")])
@@ -233,6 +234,7 @@ def test_a_payment_that_does_not_fit_its_months_is_reported(payments, check):
 def test_part_of_an_instalment_is_paid_at_the_end_of_the_year(desk, typed):
     halves = [{"tahapan": "Separuh", "persen": 50}, {"tahapan": "Selesai", "persen": 50}]
     terms = {"kind": "konstruksi", "start": "2026-10-05", "end": "2026-12-30", "termin": halves}
+    terms["termin_terakhir"] = "prestasi pekerjaan"
     story = Story(desk, contract(f"Drainase {typed}", 177_600_000, **terms))
     assert "tahapan: Separuh" in story.pay("2026-11-17", kemajuan=52).text
     part = story.pay("2026-12-22", kemajuan=87, **typed)

@@ -12,8 +12,9 @@ import yaml
 from pbj_rules import Desk, InputError
 from pbj_rules.cli.main import main
 from pbj_rules.values.formatting import tanggal_panjang
-from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending, load_unnumbered, try_issue
+from tests.app.packages_in_work import PURCHASE, SPK, TENDER, WHO, list_pending, load_unnumbered
 from tests.documents.reading_word import whole_text
+from tests.support.answering import issue_stored
 from tests.support.trials import subset
 
 NUMBER = r"\b\d{3}/\d+/[A-Za-z0-9/-]+/\d{4}"
@@ -83,9 +84,17 @@ class Walk:
         self.spellings[kind].append(spelling)
         self.desk.fill(self.id, WHO, values)
 
+    def try_issue(self, paper):
+        """Return whether a paper is issued once its questions are answered."""
+        try:
+            issue_stored(self.desk, self.id, WHO, [paper])
+        except InputError:
+            return False
+        return True
+
     def issue(self):
         if paper := self.choose_draft():
-            try_issue(self.desk, self.id, paper)
+            self.try_issue(paper)
 
     def issue_by_command(self):
         if paper := self.choose_draft():
@@ -129,7 +138,7 @@ class Walk:
             begun = self.desk.corrections.begin(self.id, WHO, paper, "salah ketik", others)
             for one in begun.pending:
                 if one.dimulai:
-                    self.is_partly_corrected |= try_issue(self.desk, self.id, one.naskah) is not None
+                    self.is_partly_corrected |= self.try_issue(one.naskah)
 
     def correct_alone(self):
         self.correct(others=())

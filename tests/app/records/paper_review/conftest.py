@@ -11,12 +11,14 @@ from tests.support.desk_fixtures import key_as_client  # noqa: F401
 from tests.support.reviewer import load_short_case
 from tests.support.staff import load_tender, staff_office
 
+NOW = datetime(2026, 12, 1, tzinfo=UTC)
+
 
 @pytest.fixture
 def desk(tmp_path_factory, monkeypatch):
     """An account for each role, and no package."""
     with borrow_office(tmp_path_factory) as office:
-        yield evolve(staff_office(office, monkeypatch), now=lambda: datetime(2026, 12, 1, tzinfo=UTC))
+        yield evolve(staff_office(office, monkeypatch), now=lambda: NOW)
 
 
 @pytest.fixture
@@ -28,7 +30,7 @@ def hps(desk):
 @pytest.fixture(scope="session")
 def appointed_store(tmp_path_factory):
     with borrow_office(tmp_path_factory) as office, pytest.MonkeyPatch.context() as patch:
-        desk, case = staff_office(office, patch), load_tender()
+        desk, case = evolve(staff_office(office, patch), now=lambda: NOW), load_tender()
         del case["fakta"]["administrasi_sesuai"]
         desk.begin(case, "Staf")
         issue_until(desk, "sppbj")

@@ -5,6 +5,7 @@ from pathlib import Path
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import BODY, pack, unpack
 from tests.documents.reading_word import whole_text
+from tests.support.answering import plan_answers, refuse
 from tests.support.reviewer import Draft
 from tests.support.yaml_files import load_yaml
 
@@ -36,6 +37,14 @@ def reword(desk, paper="hps", words=HEADING["semula"], new=HEADING["menjadi"]):
 def issue_until(desk, last):
     names = list(desk.package(1).produced)
     return desk.paper_sets.issue(1, "Staf", names[: names.index(last) + 1])
+
+
+def answer_review(desk, *papers, number=1):
+    """Answer the one question, about their review, with which issuing papers must be refused. Return its words."""
+    (question,) = refuse(lambda: desk.paper_sets.issue(number, "Staf", papers))
+    assert question.path.startswith("alasan.tinjauan-")
+    desk.fill(number, "Staf", plan_answers([question]))
+    return question.message
 
 
 def list_warnings(paper, code):

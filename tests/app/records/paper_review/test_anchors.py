@@ -12,6 +12,7 @@ import pytest
 from pbj_rules import Desk, NotAllowedError, Office
 from pbj_rules.app.admin.upgrade_notes import list_draft_notes
 from pbj_rules.documents.ooxml.markup import w
+from tests.app.questions import issue_asked
 from tests.app.web.forms import load_sample
 from tests.journeys.customised_office.observations import read_lines
 from tests.journeys.customised_office.office import choose_docxtpl, read_profile, write_profile
@@ -239,10 +240,10 @@ def test_the_upgrade_names_a_draft_with_a_counted_edit(desk, is_anchored):
     assert "konsep hps (kasus lama)." in note
 
 
-def test_a_counted_edit_issues_with_its_warning(desk):
+def test_a_counted_edit_is_asked_about_and_issues_with_its_warning(desk):
     begin_with_counted_edit(desk)
     desk.fill(2, "Staf", ACTIVITY)
-    paper = desk.issue(2, "Staf", "hps")
+    (paper,) = issue_asked(desk, 2, ["hps"], COUNTED)
     assert any("dapat bergeser" in warning.pesan for warning in paper.peringatan)
 
 

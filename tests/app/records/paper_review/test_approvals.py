@@ -8,7 +8,7 @@ from lxml import html
 from pbj_rules import InputError, StaleError
 from pbj_rules.cli.main import main
 from pbj_rules.documents import read_sheet, verify_paper
-from tests.app.records.paper_review.steps import DAYS, REWORDED, list_warnings, propose, read, sign
+from tests.app.records.paper_review.steps import DAYS, REWORDED, answer_review, list_warnings, propose, read, sign
 from tests.app.records.refusals import refuse
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
@@ -252,5 +252,6 @@ def test_a_value_that_the_sppbj_holds_names_its_correction(desk, client):
     desk.corrections.begin(1, "Staf", "sppbj", "jangka waktu")
     desk.issue(1, "Staf", "sppbj")
     assert desk.review(1, ["kontrak"]).arrivals == {1: True}
+    assert "berubah sejak disetujui" in answer_review(desk, "kontrak")
     assert list_warnings(desk.issue(1, "Staf", "kontrak"), "tinjauan")
     assert "selama 120 (seratus dua puluh) hari" in read(desk, "kontrak")

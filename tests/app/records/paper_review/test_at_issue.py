@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.app.records.paper_review.steps import list_warnings, propose, read, sign
+from tests.app.records.paper_review.steps import answer_review, list_warnings, propose, read, sign
 from tests.app.web.forms import open_form
 from tests.app.web.pages import words_of
 from tests.support.staff import load_tender
@@ -11,10 +11,11 @@ OPEN = "catatan peninjau masih terbuka"
 
 
 def issue_with_correction(desk):
-    """Return the contract, issued in one batch with the SPPBJ's correction."""
+    """Return the contract, issued in one batch with the SPPBJ's correction after the question about its review."""
     desk.corrections.begin(1, "Staf", "sppbj", "salah ketik")
     corrections = [correction.naskah for correction in desk.package(1).pending]
     assert "sppbj" in corrections
+    answer_review(desk, *corrections, "kontrak")
     issued = desk.paper_sets.issue(1, "Staf", [*corrections, "kontrak"])
     return next(paper for paper in issued if paper.id == "kontrak")
 
@@ -50,6 +51,7 @@ def test_open_remarks_are_counted_where_staff_issue(desk, client):
     propose(desk, "hps", "Sumber Data", "Sumber Harga")
     assert f"2 {OPEN}" in open_form(client, "hps").check().text
     assert f"2 {OPEN}" in words_of(client.get("/paket/1/naskah/hps").text, "main")
+    assert f"2 {OPEN}" in answer_review(desk, "hps")
     (warning,) = list_warnings(desk.issue(1, "Staf", "hps"), "tinjauan")
     assert f"2 {OPEN}" in warning
 

@@ -4,6 +4,7 @@ import pytest
 from lxml import html
 
 from pbj_rules import InputError
+from tests.app.questions import issue_asked
 from tests.app.records.paper_review.steps import list_warnings, propose, read, reword
 from tests.app.records.paper_review.wordings import LETTER, SPK, UNTIL, find_refusal, load_late_spk
 from tests.app.web.forms import load_sample, open_form
@@ -145,7 +146,7 @@ def test_the_signer_of_a_penalty_reads_the_reworded_clause(desk, client):
     names = list(desk.package(1).produced)
     desk.paper_sets.issue(1, "Staf", names[: names.index("bast") + 1])
     assert "sampai dengan tanggal berita acara serah terima" in open_form(client, LETTER).check().text
-    (warning,) = list_warnings(desk.issue(1, "Staf", LETTER), "temuan")
+    (warning,) = list_warnings(issue_asked(desk, 1, [LETTER], "ketentuan-kontrak-diubah")[0], "temuan")
     assert "sampai dengan tanggal berita acara serah terima" in warning
     assert "Periksa apakah jumlah" in warning
     assert f"isian.{LETTER}" not in list_changed_clauses(desk)

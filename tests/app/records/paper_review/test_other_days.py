@@ -10,7 +10,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.review_queue import list_waiting
 from pbj_rules.app.stage_forms.form_day import FormDay
 from pbj_rules.app.stage_forms.preview import SetPreview
-from pbj_rules.app.stage_forms.submitting import issue_preview
+from pbj_rules.app.stage_forms.submitting import submit_preview
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents.ooxml.packing import unpack
@@ -73,7 +73,7 @@ class Approved:
     def issue(self, name):
         """Issue a paper from its form, and return whether that called it changed."""
         preview = self.open_form(name)
-        issue_preview(preview, "Staf", None, [doubt.key for doubt in preview.doubts])
+        submit_preview(preview, "Staf", None)
         return is_doubted(preview)
 
     def is_sheet_void(self, name):

@@ -6,7 +6,7 @@ from lxml import html
 
 from pbj_rules import InputError
 from pbj_rules.app.packages.refusals import NotAllowedError
-from tests.app.records.paper_review.steps import list_warnings, log_in, propose, read, reword, sign
+from tests.app.records.paper_review.steps import answer_review, list_warnings, log_in, propose, read, reword, sign
 from tests.app.web.pages import words_of
 from tests.support.reviewer import load_short_case
 
@@ -34,6 +34,7 @@ def test_a_paper_goes_through_every_state_of_the_queue(desk):
     assert list_queue(desk) == []
     reword(desk)
     assert list_queue(desk) == ["Berubah sejak disetujui"]
+    answer_review(desk, "hps")
     desk.issue(1, "Staf", "hps")
     assert list_queue(desk) == []
 
@@ -146,5 +147,7 @@ def test_a_verdict_of_an_early_release_counts_when_issuing(desk, agreed, values,
     number = sign_as_an_early_release(desk, agreed)
     if values:
         desk.fill(number, "Staf", values)
+    if said:
+        assert said[0] in answer_review(desk, "hps", number=number)
     warnings = list_warnings(desk.issue(number, "Staf", "hps"), "tinjauan")
     assert [word for word in ("dikembalikan", "berubah") for warning in warnings if word in warning] == said

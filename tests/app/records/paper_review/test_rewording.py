@@ -7,7 +7,18 @@ from pbj_rules import Desk, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.documents import clean_copy
-from tests.app.records.paper_review.steps import COPIES, HEADING, REWORDED, list_warnings, propose, read, reword, sign
+from tests.app.questions import issue_asked
+from tests.app.records.paper_review.steps import (
+    COPIES,
+    HEADING,
+    REWORDED,
+    answer_review,
+    list_warnings,
+    propose,
+    read,
+    reword,
+    sign,
+)
 from tests.app.records.refusals import refuse
 from tests.app.web.forms import load_sample
 from tests.app.web.pages import words_of
@@ -82,6 +93,7 @@ def test_a_reviewers_text_stays_text(desk, client):
         assert "<script>z" not in page
     assert "<script>z" not in client.get("/paket/1/riwayat").text
     assert typed in whole_text(desk.review(1, ["hps"]).sheet().content)
+    answer_review(desk, "hps")
     assert typed in whole_text(desk.issue(1, "Staf", "hps").content)
 
 
@@ -143,7 +155,7 @@ def test_a_finding_says_that_the_template_lost_the_words(tmp_path):
     (message,) = list_lost(desk.package(1))
     assert "tidak ada lagi" in message
     assert desk.review(1).arrivals == {1: False}
-    issued = desk.issue(1, "Staf", "hps")
+    (issued,) = issue_asked(desk, 1, ["hps"], "perubahan-kata-tidak-tercetak")
     assert "tidak tercetak" in issued.catatan
     assert list_warnings(issued, "kata-diubah") == []
 

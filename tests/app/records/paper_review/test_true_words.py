@@ -17,8 +17,10 @@ from pbj_rules.inputs.places import value_at
 from pbj_rules.review.remarks.originals import render_original
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.packages_in_work import load_unnumbered
+from tests.app.questions import issue_asked
 from tests.app.records.paper_review.steps import GENSET, edit_template, issue_until, list_warnings, propose, read, sign
 from tests.documents.reading_word import whole_text
+from tests.support.answering import plan_answers, refuse
 from tests.support.reviewer import Draft
 from tests.support.trials import subset
 
@@ -49,16 +51,16 @@ def test_a_contract_quotes_the_words_that_differ_from_its_issued_draft(tmp_path,
     assert list_departures(Office(desk.office()).prepare(desk.package(1).stored.file).render([contract])) == []
     edit_template(tmp_path, "syarat_umum", *IDLE)
     (doubt,) = (doubt for doubt in SetPreview(desk, desk.package(1), (contract,)).doubts if "Kata-kata" in doubt.text)
-    assert doubt.field == "pasti.syarat-kontrak"
+    assert doubt.path.startswith("alasan.syarat-kontrak-")
     assert re.search(r"“[^”]*28 \(dua puluh delapan\) hari[^”]*” menjadi “[^”]*7 \(tujuh\) hari", doubt.text)
     drafted = Office(desk.office()).prepare(desk.package(1).stored.file).render([contract])
     names = [name for name in desk.package(1).produced if name != DRAFT]
-    issued = desk.paper_sets.issue(1, "Staf", names[: names.index(contract) + 1])
+    issued = issue_asked(desk, 1, names[: names.index(contract) + 1], "syarat-kontrak")
     for (warning,) in (list_departures(drafted), list_departures(issued)):
         assert doubt.text in warning
 
 
-def test_a_host_that_keeps_the_records_is_warned_too(tmp_path):
+def test_a_host_that_keeps_the_records_is_asked_too(tmp_path):
     write_office(tmp_path)
 
     def numbers(*_):
@@ -66,9 +68,14 @@ def test_a_host_that_keeps_the_records_is_warned_too(tmp_path):
 
     (draft,) = Office.open(tmp_path).prepare(GENSET, numbers=numbers).render([f"{DRAFT}.1"], final=True)
     edit_template(tmp_path, "syarat_umum", *IDLE)
-    prepared = Office.open(tmp_path).prepare(GENSET, issued=[draft.record], numbers=numbers)
-    for is_final in (False, True):
-        (warning,) = list_departures(prepared.render(["sppbj", "kontrak"], final=is_final))
+    office = Office.open(tmp_path)
+
+    def render(case, final=True):
+        return office.prepare(case, issued=[draft.record], numbers=numbers).render(["sppbj", "kontrak"], final=final)
+
+    (question,) = refuse(lambda: render(GENSET))
+    for papers in (render(GENSET, final=False), render(with_values(GENSET, plan_answers([question])))):
+        (warning,) = list_departures(papers)
         assert IDLE[1] in warning
 
 

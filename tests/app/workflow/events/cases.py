@@ -45,6 +45,7 @@ def tender(changes=None):
     """Three bids pass. The award is on 23 September 2026, and the appointment on 1 October."""
     values = {f"isian.{paper}.nomor": f"1/{paper}" for paper in NUMBERED_ELSEWHERE}
     values |= {"isian.sppbj": {"tanggal": "2026-10-01"}}
+    values |= {f"penyedia[{number}].pkp": True for number in (2, 3)}
     values |= {"isian.pakta-integritas": None, "isian.ba-pembukaan-penawaran": None}
     return with_values(load_sample("proses-utama/tender-jadwal-spse", values), changes or {})
 

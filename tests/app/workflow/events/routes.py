@@ -1,11 +1,14 @@
 """The same acts on a stored package and on a plain case, which only takes its numbers from the office."""
 
+from functools import partial
+
 import pytest
 
 from pbj_rules import Office, with_values
 from pbj_rules.office.model import get_parts
 from pbj_rules.office.registers import prepare_case
 from tests.app.journeys import shared_journey
+from tests.app.questions import CHANGED, answer, confirm
 from tests.app.workflow.money import CLERICAL, WHO, read_amounts
 from tests.documents.reading_word import whole_text
 
@@ -44,6 +47,19 @@ class Route:
         """Issue papers together, and return the last."""
         return self.issue_all(names)[-1]
 
+    def issue_asked(self, name, *kinds):
+        """Issue a paper that must first be refused with questions of these kinds."""
+        answer(partial(self.issue, name), self.fill, *kinds)
+        return self.issue(name)
+
+    def issue_confirming(self, names, *kinds):
+        """Issue papers together, after answering any question of these kinds."""
+        return confirm(partial(self.issue_all, names), self.fill, *kinds)
+
+    def issue_corrected(self, *names):
+        """Issue corrections together, confirming the amounts that they change. Return the last."""
+        return self.issue_confirming(names, CHANGED)[-1]
+
     def issue_text(self, name):
         return whole_text(self.issue(name).content)
 
@@ -70,7 +86,7 @@ class Route:
 
     def correct(self, *names):
         self.begin_corrections(*names)
-        return self.issue(*names)
+        return self.issue_corrected(*names)
 
 
 class StoredPackage(Route):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from pbj_rules import with_values
+from pbj_rules import InputError, with_values
 from tests.app.workflow.events.cases import AWARD, MONTH, monthly, tender, two_deliveries
 from tests.app.workflow.events.routes import StoredPackage, plain_in_trials
 from tests.app.workflow.money import CLERICAL, contract, purchase, read_amounts
@@ -88,10 +88,13 @@ def test_equal_months_draw_no_warning(office, rows):
 
 
 @plain_in_trials
-def test_a_program_pays_an_uneven_month_with_a_warning(begin):
+def test_a_program_must_type_an_uneven_month(begin):
     package = begin(billed(OVERHAUL, [2]))
-    assert "hanya usulan" in package.issue("spk", "ba-pembayaran").catatan
-    package.pay("2026-03-03")
+    with pytest.raises(InputError, match="hanya usulan"):
+        package.issue("spk", "ba-pembayaran")
+    package.fill({"isian.ba-pembayaran[1].bruto": MONTH})
+    package.issue("spk", "ba-pembayaran")
+    package.pay("2026-03-03", bruto=MONTH)
     assert (package.list_gross(), package.pending) == ([MONTH, MONTH], [])
 
 
@@ -147,7 +150,7 @@ def test_an_addendum_without_a_price_list_warns_until_its_value_is_typed(office,
 
 
 @pytest.mark.parametrize("is_person", [True, False], ids=["page", "program"])
-def test_only_a_person_must_settle_the_ppn_of_an_addendum(desk, is_person):
+def test_every_caller_must_settle_the_ppn_of_an_addendum(desk, is_person):
     package, page = StoredPackage.begin(desk, amended(None, CONCRETE | {"menjadi": 510})), Page(desk)
     package.issue(*AWARD, "sppbj", "kontrak", "spmk")
     if is_person:
@@ -155,7 +158,10 @@ def test_only_a_person_must_settle_the_ppn_of_an_addendum(desk, is_person):
         assert not page.issue("adendum-kontrak")
         assert page.issue("adendum-kontrak", **{"isian.adendum-kontrak.nilai_baru": "840.100.000"})
     else:
-        assert "Rp840.936.000" in package.issue("adendum-kontrak").catatan
+        with pytest.raises(InputError, match=r"Rp840\.936\.000"):
+            package.issue("adendum-kontrak")
+        package.fill({"isian.adendum-kontrak.nilai_baru": 840_100_000})
+        assert "Rp840.100.000" in package.issue_text("adendum-kontrak")
 
 
 @plain_in_trials

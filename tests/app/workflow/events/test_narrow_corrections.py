@@ -1,14 +1,17 @@
 """A correction reaches only the papers that are wrong."""
 
+from datetime import UTC, datetime
 from functools import partial
 
 import pytest
+from attrs import evolve
 from starlette.testclient import TestClient
 
-from pbj_rules import Office
+from pbj_rules import InputError, Office
 from pbj_rules.app.workflow.corrections import OF_ALL
 from tests.app.journeys import shared_journey
 from tests.app.packages_in_work import PURCHASE, load_unnumbered
+from tests.app.questions import CHANGED, RENAMED
 from tests.app.stage_forms.stages import Screen
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.events.cases import (
@@ -25,6 +28,7 @@ from tests.app.workflow.events.cases import (
 )
 from tests.app.workflow.events.routes import REASON, StoredPackage, begin_issued, plain_in_trials
 from tests.app.workflow.money import CLERICAL, WHO, bond, contract, read_amounts
+from tests.support.answering import refuse
 from tests.support.internals import get_view
 from tests.support.trials import subset
 
@@ -75,8 +79,11 @@ def test_the_next_payment_settles_a_corrected_amount(package):
     package.correct("ba-pembayaran")
     assert package.pending == []
     assert "Rp555.000" in package.findings[UNSETTLED]
-    package.pay("2026-05-04")
+    with pytest.raises(InputError, match="hanya memakai usulan"):
+        package.pay("2026-05-04")
     assert package.list_gross() == [7_770_000, MONTH, MONTH, 8_880_000]
+    package.fill({"isian.ba-pembayaran[4].bruto": 8_880_000})
+    package.issue("ba-pembayaran.4")
     assert UNSETTLED not in package.findings
 
 
@@ -87,7 +94,7 @@ def test_a_program_may_still_correct_the_later_payments(package, change, first):
     package.fill(change)
     package.begin_corrections(*PAYMENTS)
     for name in PAYMENTS:
-        package.issue(name)
+        package.issue_corrected(name)
     assert package.pending == []
     assert package.list_gross() == [first, MONTH, MONTH]
 
@@ -105,7 +112,7 @@ def test_amounts_do_not_depend_on_batches(begin, is_issued_together, is_correcte
     package.fill({"penyedia[1].penawaran.harga": 101_898_000, PRICE: 8_491_500})
     package.begin_corrections(*papers)
     for batch in [papers] if is_corrected_together else zip(papers):
-        package.issue(*batch)
+        package.issue_corrected(*batch)
     assert package.list_gross() == [8_491_500] * 3
     assert package.pending == []
     assert UNSETTLED not in package.findings
@@ -145,7 +152,7 @@ def build_fence(begin):
         "uang_muka_persen": 50,
         "jaminan": [bond("uang muka", 88_800_000)],
         "lingkup": "Pagar",
-        "pemeliharaan_hari": 90,
+        "pemeliharaan_hari": 180,
     }
     case = contract(
         "Pagar",
@@ -163,8 +170,8 @@ def build_fence(begin):
 
 
 @plain_in_trials
-def test_advance_and_retention_add_up_after_a_correction(begin):
-    package = build_fence(begin)
+def test_advance_and_retention_add_up_after_a_correction(begin, desk):
+    package = build_fence(partial(begin.func, evolve(desk, now=lambda: datetime(2027, 3, 8, tzinfo=UTC))))
     package.fill({"isian.ba-pembayaran[1].kemajuan": 25})
     assert package.pending == ["ba-pembayaran"]
     package.correct("ba-pembayaran")
@@ -180,8 +187,8 @@ def test_advance_and_retention_add_up_after_a_correction(begin):
     assert [payment.gross for payment in paid] == [44_400_000, 53_280_000, 79_920_000]
     assert sum(payment.advance for payment in paid) == 88_800_000
     assert sum(payment.retention for payment in paid) == 8_880_000
-    package.add("bast-akhir", "2026-12-02", nomor="9/BAST")
-    last = read_amounts(package.pay("2026-12-04").content)
+    package.add("bast-akhir", "2027-03-02", nomor="9/BAST")
+    last = read_amounts(package.pay("2027-03-04", tahun_beban=2027).content)
     assert last.released == 8_880_000
     assert NEW_ACCOUNT in last.text
     assert package.pending == []
@@ -194,7 +201,7 @@ def test_a_blank_binds_nothing(begin):
         "isian.kontrak.pemeliharaan_hari": 180,
     }
     package = begin(tender({"paket.jenis": "konstruksi", "isian.keputusan-reviu-hasil.butir_reviu[4]": None} | terms))
-    package.issue(*AWARD, "sppbj", "kontrak", "spmk")
+    package.issue_confirming([*AWARD, "sppbj", "kontrak", "spmk"], "salah-ketik")  # the HPS prices another item
     row = {"uraian": "Bak penampung", "satuan": "unit", "harga_satuan": 7_500_000, "semula": 100, "menjadi": 105}
     package.issue(package.add("adendum-kontrak", "2026-10-26", sebab="kondisi lapangan", volume=[row]))
     package.fill(
@@ -243,8 +250,11 @@ def test_only_a_correction_of_all_affected_papers_takes_in_a_later_one(desk, is_
     package.begin_corrections("nota-pesanan")
     package.fill({"paket.nama": "Belanja Lain"})
     package.issue("nota-pesanan")
-    assert (package.issue("bast-pembelian").nomor == handover.nomor) == is_left_out
-    if not is_left_out:  # those that cite only the handover must be able to join in turn
+    if is_left_out:
+        assert [problem.kode for problem in refuse(lambda: package.issue("bast-pembelian"))] == ["kasus-berubah"]
+        assert package.download("bast-pembelian") == handover.content
+    else:  # those that cite only the handover must be able to join in turn
+        assert package.issue("bast-pembelian").nomor != handover.nomor
         assert sum(OF_ALL in change.details for change in desk.history(package.id)) == 2
 
 
@@ -276,10 +286,10 @@ def test_a_correction_that_begins_before_its_edit_leaves_no_paper_wrong(desk, ed
     wrong = set(package.pending)
     assert "kuitansi" in wrong
     if route == "together":
-        desk.paper_sets.issue(package.id, WHO, ["nota-pesanan", *listed])
+        package.issue_confirming(["nota-pesanan", *listed], CHANGED, RENAMED)
     else:
         for name in ("nota-pesanan", *listed):
-            desk.issue(package.id, WHO, name)
+            package.issue_confirming([name], CHANGED, RENAMED)
     assert package.pending == []
     assert {paper.id for paper in package.now.papers if paper.nomor != numbers[paper.id]} == wrong
 
@@ -291,7 +301,7 @@ def test_a_correction_cites_the_new_numbers_or_warns(desk, is_together):
     listed = [paper.id for paper in desk.corrections.list_affected(package.id, "kuitansi")]
     desk.corrections.begin(package.id, WHO, "kuitansi", REASON)
     package.fill({"penyedia[1].nama": "Toko Ejaan Benar"})
-    papers = desk.paper_sets.issue(package.id, WHO, ["kuitansi", *listed] if is_together else ["kuitansi"])
+    papers = package.issue_confirming(["kuitansi", *listed] if is_together else ["kuitansi"], RENAMED)
     (receipt,) = (paper for paper in papers if paper.id == "kuitansi")
     cites_old_order = old_order in read_amounts(receipt.content).text
     warns = "rujukan-belum-dikoreksi" in [warning.kode for warning in receipt.peringatan]
@@ -311,4 +321,5 @@ def test_a_later_edit_does_not_join_an_earlier_correction(desk):
     desk.corrections.begin(package.id, WHO, "nota-pesanan", REASON)
     package.issue("nota-pesanan")
     package.fill({"paket.nama": "Belanja Lain"})
-    assert package.issue("hps").nomor == number
+    assert [problem.kode for problem in refuse(lambda: package.issue("hps"))] == ["kasus-berubah"]
+    assert package.binding.in_force["hps", 1].number == number

@@ -1,12 +1,12 @@
 """A winner leaves on a date. The papers before it stand, and those after it name the reserve."""
 
-from contextlib import suppress
 from functools import partial
 
 import pytest
 
 from pbj_rules import InputError, Office, ReasonRequiredError
 from pbj_rules.app.packages.winners import find_package_ending
+from tests.app.questions import NEW_WINNER
 from tests.app.workflow.events.cases import (
     AGENDA,
     AWARD,
@@ -183,8 +183,8 @@ def test_an_exit_dated_before_the_issued_appointment_asks_for_its_correction(beg
 def test_no_paper_goes_silently_to_a_firm_that_has_left(begin):
     package = award(begin, "sppbj")
     package.fill(leave(1, "2026-09-30"))
-    with suppress(InputError):
-        assert "sppbj" in package.issue("kontrak").catatan
+    with pytest.raises(InputError, match=r"(?i)sppbj"):
+        package.issue("kontrak")
 
 
 def test_a_later_sanction_leads_to_the_reserve(begin):
@@ -236,9 +236,10 @@ def test_the_prices_of_the_firm_that_left_do_not_reach_the_contract(begin):
 def test_the_account_of_the_firm_that_left_is_questioned(begin):
     package = award(begin, changes={"isian.kontrak.rekening": {"bank": "Bank Meranti", "nomor": OLD_ACCOUNT}})
     package.fill(leave(1, "2026-09-30") | {PRICE: UNIT_PRICES[RESERVE], "isian.belanja.jenis": "barang biasa"})
-    papers = [*package.issue_all(["sppbj", "kontrak", "spp"]), package.pay("2026-11-02", kemajuan=50, bruto=10**8)]
-    first = next(paper for paper in papers if OLD_ACCOUNT in whole_text(paper.content))
-    assert "rekening" in first.catatan.lower()
+    package.issue("sppbj")
+    contract = package.issue_asked("kontrak", NEW_WINNER)
+    assert OLD_ACCOUNT in whole_text(contract.content)
+    assert "rekening" in contract.catatan.lower()
 
 
 @plain_in_trials
@@ -247,7 +248,7 @@ def test_the_bond_of_the_firm_that_left_is_questioned(begin):
     package = award(begin, "sppbj", changes={"isian.kontrak.jaminan": bonds})
     package.fill(leave(1, "2026-10-02"))
     appoint(package, 2, "2026-10-05", RESERVE)
-    assert "jaminan" in package.issue("kontrak").catatan.lower()
+    assert "jaminan" in package.issue_asked("kontrak", NEW_WINNER).catatan.lower()
 
 
 @plain_in_trials
@@ -307,7 +308,7 @@ def test_the_reserves_appointment_is_not_proposed_before_the_exit(desk):
     package.issue(package.add(MEETING, "2026-10-02", **AGENDA, rencana_tanda_tangan="2026-10-08"))
     package.fill(leave(1, "2026-10-06") | {PRICE: UNIT_PRICES[RESERVE], "isian.kontrak.akta": "Akta Nomor 1"})
     assert str(package.issue("sppbj.2").tanggal) >= "2026-10-06"
-    assert "akta" in package.issue("kontrak").catatan
+    assert "akta" in package.issue_asked("kontrak", NEW_WINNER).catatan
 
 
 def test_a_review_after_the_exit_does_not_promise_the_appointment(desk):

@@ -3,9 +3,10 @@
 import docx
 import pytest
 
-from pbj_rules import Desk, InputError, ReasonRequiredError
+from pbj_rules import Desk, InputError
 from pbj_rules.cli.init import write_office
 from pbj_rules.runtime.resources import templates_directory
+from tests.app.questions import FOLLOWS_ISSUED
 from tests.app.workflow.events.cases import NEW_ACCOUNT, NEW_BANK, OLD_ACCOUNT, amend, monthly, two_deliveries
 from tests.app.workflow.events.routes import PlainCase, StoredPackage, plain_in_trials
 from tests.app.workflow.money import CLERICAL, bond, contract
@@ -22,6 +23,11 @@ def package(begin):
     package = begin(monthly(1))
     package.issue("spk", "ba-pembayaran")
     return package
+
+
+def pay_asked(package, kind):
+    """Return March's payment, which must first be asked about."""
+    return package.issue_asked(package.add("ba-pembayaran", "2026-03-03", tagihan="T/3"), kind)
 
 
 def list_accounts(paper):
@@ -75,7 +81,7 @@ def test_an_account_typed_into_an_issued_addendum_waits_for_its_correction(packa
     package.issue(amend(package, "2026-02-19", alamat_baru="Jalan Pindah 9"))
     package.fill({"isian.adendum-kontrak[1].rekening_baru": NEW_BANK})
     assert package.pending == ["adendum-kontrak"]
-    assert list_accounts(package.pay("2026-03-03")) == [OLD_ACCOUNT]
+    assert list_accounts(pay_asked(package, FOLLOWS_ISSUED)) == [OLD_ACCOUNT]
 
 
 @plain_in_trials
@@ -101,7 +107,7 @@ def test_an_account_first_typed_for_a_payment_needs_no_correction_of_the_contrac
 def test_an_addendum_dated_before_an_issued_payment_needs_a_reason(desk):
     package = StoredPackage.begin(desk, monthly(1))
     package.issue("spk", "ba-pembayaran")
-    with pytest.raises(ReasonRequiredError, match="ba-pembayaran"):
+    with pytest.raises(InputError, match=r"alasan\.tanggal-mundur.*ba-pembayaran"):
         package.issue(amend(package, "2026-01-20", rekening_baru=NEW_BANK))
 
 
@@ -111,19 +117,30 @@ def test_a_new_number_does_not_keep_the_old_bank(package):
         package.issue(amend(package, "2026-02-19", rekening_baru={"nomor": NEW_ACCOUNT}))
 
 
-@pytest.mark.parametrize("subject", ["Nomor rekening", "Nama direktur", "Alamat penyedia"])
-def test_a_change_in_free_text_warns_on_the_next_payment(package, subject):
-    change = {"hal": subject, "semula": OLD_ACCOUNT, "menjadi": NEW_ACCOUNT}
+@pytest.mark.parametrize(
+    ("subject", "kind"),
+    [
+        ("Nomor rekening", "rekening penyedia"),
+        ("Nama direktur", "wakil penyedia"),
+        ("Alamat penyedia", "alamat penyedia"),
+    ],
+)
+def test_a_change_in_free_text_is_asked_about_on_the_next_payment(package, subject, kind):
+    change = {"hal": subject, "semula": OLD_ACCOUNT, "menjadi": NEW_ACCOUNT, "mengubah": kind}
     package.issue(amend(package, "2026-02-19", justifikasi="Rekening lama ditutup", perubahan=[change]))
     assert UNFOLLOWED not in package.findings
-    assert "hanya sebagai teks" in package.pay("2026-03-03").catatan
+    assert "hanya sebagai teks" in pay_asked(package, UNFOLLOWED).catatan
 
 
 @plain_in_trials
-def test_free_text_that_names_only_the_clause_and_the_bank_warns_too(package):
+def test_free_text_that_names_only_the_clause_and_the_bank_asks_too(package):
     change = {"hal": "Pasal 5", "semula": f"Bank Rekaan {OLD_ACCOUNT}", "menjadi": f"Bank Pengganti {NEW_ACCOUNT}"}
-    package.issue(amend(package, "2026-02-19", justifikasi="Permohonan penyedia", perubahan=[change]))
-    assert "hanya sebagai teks" in package.pay("2026-03-03").catatan
+    addendum = amend(package, "2026-02-19", justifikasi="Permohonan penyedia", perubahan=[change])
+    with pytest.raises(InputError, match="apa yang diubah baris ini"):
+        package.issue(addendum)
+    package.fill({"isian.adendum-kontrak[1].perubahan[1].mengubah": "rekening penyedia"})
+    package.issue(addendum)
+    assert "hanya sebagai teks" in pay_asked(package, UNFOLLOWED).catatan
 
 
 @plain_in_trials
@@ -158,7 +175,7 @@ def is_warned_of_template(paper):
 
 
 @pytest.mark.parametrize("route", subset([StoredPackage, PlainCase], slice(1)))
-def test_an_account_that_the_offices_template_leaves_out_warns(route, tmp_path):
+def test_an_account_that_the_offices_template_leaves_out_is_asked_about(route, tmp_path):
     write_office(tmp_path / "kantor")
     template = docx.Document(templates_directory() / "adendum-kontrak.docx")
     (clause,) = (paragraph for paragraph in template.paragraphs if "rekening_baru" in paragraph.text)
@@ -167,9 +184,9 @@ def test_an_account_that_the_offices_template_leaves_out_warns(route, tmp_path):
     package = route.begin(Desk.open(tmp_path / "kantor"), monthly(1))
     package.issue("spk")
     assert not is_warned_of_template(package.issue(amend(package, "2026-01-20", alamat_baru="Jalan Pindah 9")))
-    assert is_warned_of_template(package.issue(amend(package, "2026-02-19", rekening_baru=NEW_BANK)))
+    assert is_warned_of_template(package.issue_asked(amend(package, "2026-02-19", rekening_baru=NEW_BANK), UNPRINTED))
     assert not is_warned_of_template(package.issue("ba-pembayaran"))
-    assert is_warned_of_template(package.pay("2026-03-03"))
+    assert is_warned_of_template(package.issue_confirming([package.add("ba-pembayaran", "2026-03-03")], UNPRINTED)[0])
 
 
 def test_a_receipt_names_the_account_holder(desk):

@@ -96,7 +96,7 @@ def check_ledger(walk, in_force):
     assert [row.bruto for row in rows] == package.list_gross()
     if difference := abs(len(rows) * month - sum(package.list_gross())):
         assert rupiah(difference).removesuffix(",00") in package.findings["selisih-sesudah-koreksi"]
-    package.pay("2026-05-04")
+    package.add("ba-pembayaran", "2026-05-04", tagihan="5/TAG")  # its draft proposes what settles them
     assert sum(package.list_gross()) == 4 * month
 
 

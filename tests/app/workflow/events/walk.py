@@ -11,6 +11,7 @@ from tests.app.workflow.events.cases import PRICE, amend, leave, load_sample, mo
 from tests.app.workflow.events.routes import REASON, StoredPackage, name_paper, split_name, with_position
 from tests.app.workflow.money import WHO
 from tests.documents.reading_word import whole_text
+from tests.support.answering import issue_stored
 from tests.support.internals import get_view
 
 REFUSED = (InputError, ReasonRequiredError)
@@ -103,7 +104,7 @@ class Walk:
         shown = None
         if len(names) == 1:
             shown = self.desk.download(self.package.id, with_position(names[0]), draft=True)
-        for paper in self.package.issue_all(names):
+        for paper in issue_stored(self.desk, self.package.id, WHO, list(map(with_position, names))):
             self.issued[paper.kode] = paper.content
             if shown:
                 assert count_marks(shown, self.package.file) == count_marks(paper.content, self.package.file)

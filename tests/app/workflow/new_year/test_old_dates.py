@@ -18,9 +18,8 @@ def issue_order(desk, day):
     return " ".join(warning.pesan for warning in paper.peringatan)
 
 
-def submit_purchase(program, day):
-    screen = Screen(program).fill(FIRST | {"tempelan": "", "tanggal": day} | row("Kertas", "1 dus", "250.000"))
-    return screen.send("terbit")
+def fill_purchase(program, day):
+    return Screen(program).fill(FIRST | {"tempelan": "", "tanggal": day} | row("Kertas", "1 dus", "250.000"))
 
 
 def test_a_program_is_warned_and_not_stopped(desk):
@@ -61,15 +60,13 @@ def test_each_paper_of_a_set_is_held_against_its_own_series(own_folder, request,
     assert is_warned == [True, is_one_book]
 
 
-def test_a_clerk_confirms_it_first(desk, program):
+def test_a_clerk_is_told_and_not_stopped(desk, program):
     issue_order(desk, "2026-12-28")
-    screen = submit_purchase(program, "6/1/2026")
+    screen = fill_purchase(program, "6/1/2026")
     assert DOUBT in screen.text
-    assert len(desk.packages()) == 1
-    number = screen.issue({"pasti.2026-01-06": "Memang belanja tahun lalu"})
-    assert len(list_issued(desk, number)) == 3
+    assert len(list_issued(desk, screen.issue())) == 3
 
 
 def test_a_clerk_is_not_asked_about_late_december(desk, program):
     issue_order(desk, "2027-01-05")
-    assert "naskah terbit" in submit_purchase(program, "29/12/2026").text
+    assert "naskah terbit" in fill_purchase(program, "29/12/2026").send("terbit").text

@@ -8,6 +8,7 @@ from pbj_rules import Office, with_values
 from pbj_rules.values.budget_years import list_source_years
 from tests.app.direct_contracts import build_contract, build_purchase
 from tests.app.packages_in_work import WHO
+from tests.app.questions import issue_asked
 from tests.app.web.workflow.purchases import Screen
 from tests.support.staff import UNIT
 
@@ -106,9 +107,9 @@ def test_a_typed_source_of_another_year_is_found(source, findings):
     assert list_findings(build_contract(JANUARY, source)) == findings
 
 
-def test_the_work_order_that_prints_it_is_warned_and_issued(desk):
+def test_it_is_asked_about_once_and_the_work_order_is_warned(desk):
     desk.begin(build_contract(JANUARY, "APBD 2026"), WHO)
-    desk.issue(1, WHO, "sppbj")
+    issue_asked(desk, 1, ["sppbj"], OTHER_YEAR)
     desk.fill(1, WHO, {"isian.spk.undangan": "1/UND tanggal 4 Januari 2027"})
     paper = desk.issue(1, WHO, "spk")
     assert OTHER_YEAR in [warning.pemeriksaan for warning in paper.peringatan]

@@ -25,7 +25,7 @@ def load_preparation():
     case = load_sample("persiapan-pengadaan/naskah-spek-dan-rancangan-kontrak")
     del case["isian"][APPROVAL][0]["diminta"]
     del case["isian"]["laporan-pendampingan"]
-    case["isian"][DRAFT] = {"tanggal": "2020-05-06"}
+    case["isian"][DRAFT] = {"tanggal": "2020-05-05"}
     return case
 
 

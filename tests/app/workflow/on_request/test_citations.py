@@ -45,7 +45,7 @@ def test_the_bundle_cites_the_issued_draft_contract(desk):
     office = Office(desk.office())
     (draft,) = office.prepare(load_preparation()).render([DRAFT], final=True)
     (bundle,) = office.prepare(load_preparation()).render([BUNDLE], final=True)
-    assert f"Rancangan kontrak {draft.nomor} 6 Mei 2020" in read(bundle.content)
+    assert f"Rancangan kontrak {draft.nomor} 5 Mei 2020" in read(bundle.content)
 
 
 def test_a_scheduled_day_that_is_not_the_drafts_is_found():

@@ -10,6 +10,7 @@ from pbj_rules import InputError, Office, with_values
 from pbj_rules.documents.fields.template_folder import SHIPPED
 from pbj_rules.documents.lint.linting import check_templates
 from pbj_rules.inputs.places import value_at
+from tests.app.questions import issue_asked
 from tests.app.web.forms import load_sample
 from tests.app.workflow.on_request.cases import DRAFT, WHO, load_preparation, load_tender, read
 from tests.documents.reading_word import W, body_of, text_of
@@ -188,13 +189,14 @@ def test_rewording_the_contract_after_its_draft_points_to_the_correction(desk):
     assert ARBITRATION in read(desk.download(1, "kontrak"))
 
 
-def test_correcting_terms_that_later_papers_followed_warns(desk):
+def test_correcting_terms_that_later_papers_followed_asks(desk):
     desk.begin(load_contract(values={f"isian.{DRAFT}.tanggal": "2020-05-04"}), WHO)
     desk.issue(1, WHO, DRAFT)
     desk.issue(1, WHO, "kontrak")
     desk.fill(1, WHO, {"isian.kontrak.sskk.perselisihan": ARBITRATION})
     desk.corrections.begin(1, WHO, DRAFT, "Forum perselisihan diganti")
-    assert "mungkin sudah dibaca peserta: penyelesaian perselisihan" in find_warnings(desk.issue(1, WHO, DRAFT))
+    (corrected,) = issue_asked(desk, 1, [DRAFT], "syarat-kontrak")
+    assert "mungkin sudah dibaca peserta: penyelesaian perselisihan" in find_warnings(corrected)
 
 
 def test_a_warning_about_a_term_is_on_the_draft_also_when_the_contract_is_in_the_case(desk):
