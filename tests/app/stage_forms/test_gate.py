@@ -4,6 +4,7 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, date, datetime, timedelta
+from functools import partial
 from itertools import product
 from threading import Barrier, BrokenBarrierError
 
@@ -11,15 +12,14 @@ import pytest
 from lxml import html
 from starlette.testclient import TestClient
 
-from pbj_rules import Desk, InputError, Office, ReasonRequiredError
+from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.app.stage_forms.paper_day import preview_paper
 from pbj_rules.app.stage_forms.preview import join_marks
 from pbj_rules.cli.init import write_office
 from pbj_rules.cli.main import main
 from pbj_rules.office.issuing import doubts, plan_lines
-from pbj_rules.office.issuing.consent import DEMANDS, Caller
-from pbj_rules.office.issuing.doubts import Doubt, Level
+from pbj_rules.office.issuing.doubts import Doubt
 from pbj_rules.office.issuing.finders import listing
 from pbj_rules.office.model import get_parts
 from pbj_rules.store.number_doubts import record_restore
@@ -33,6 +33,7 @@ from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, plan, row
 from tests.documents.fields.bidders.tender import INPUTS, load_award
 from tests.documents.fields.payments import prepare
+from tests.support.answering import UNCONFIRMED, plan_answers, refuse
 from tests.support.trials import subset
 
 # The command and the library read the real clock.
@@ -43,22 +44,23 @@ INVOICE = {"diterima": "ya", "isian.kuitansi.bukti_pembelian": "F-19"}
 REASON = "Sudah dibahas dengan PPK"
 BACKDATED = "mendahului naskah terbit yang nilainya ikut berubah"
 ROUTES = ["paper_page", "stage_page", "api", "api_set", "desk", "command", "library"]
-# kind: the words that name it, what a person needs, and what a program needs
+# kind: the words that name it, and how the page asks
 KINDS = {
-    "date": ("sesudah hari ini", "tick", None),
-    "number": ("mungkin sudah pernah terbit", "tick", None),
-    "supplier": ("milik “Toko Contoh”", "reason", None),
-    "overdraft": ("melebihi sisa rencana", "reason", "reason"),
-    "returned": ("dikembalikan Sari dalam tinjauan hukum", "tick", None),
-    "changed since approval": ("berubah sejak disetujui Sari", "tick", None),
-    "lost wording": ("tidak tercetak", "tick", None),
-    "paid before": ("sudah pernah dibayar", "reason", None),
-    "added tick": ("Keraguan percobaan", "tick", None),
-    "added reason": ("Keraguan percobaan", "reason", "reason"),
+    "date": ("sesudah hari ini", "tick"),
+    "number": ("mungkin sudah pernah terbit", "tick"),
+    "supplier": ("milik “Toko Contoh”", "reason"),
+    "overdraft": ("melebihi sisa rencana", "reason"),
+    "returned": ("dikembalikan Sari dalam tinjauan hukum", "reason"),
+    "requested": ("masih menunggu tinjauan hukum", "reason"),
+    "changed since approval": ("berubah sejak disetujui Sari", "reason"),
+    "lost wording": ("tidak tercetak", "reason"),
+    "paid before": ("sudah pernah dibayar", "reason"),
+    "added": ("Keraguan percobaan", "reason"),
 }
-AFTER_REVIEW = ("returned", "changed since approval", "lost wording")  # a new purchase cannot have these
-# Every route with each demand, and every kind for a person. The trials run all pairs.
-COVERING = {*product(("added tick", "added reason"), ROUTES), *product(KINDS, ["stage_page"])}
+AFTER_REVIEW = ("returned", "requested", "changed since approval", "lost wording")  # a new purchase cannot have these
+# Every route, and every kind on the page. The trials run all pairs.
+COVERING = {*product(("date", "returned"), ROUTES), *product(KINDS, ["stage_page"])}
+QUESTIONS = "//*[contains(@class, 'pertanyaan')]//*[@name]"
 
 
 class Work:
@@ -101,50 +103,61 @@ class Work:
         sent = {"usulan": join_marks(preview.marks)}
         return self.client.post(f"/paket/{number}/naskah/{self.paper}/terbit", data=sent).text
 
-    def by_paper_page(self, number, consents):
+    def list_answers(self, number, answers):
+        """Return an answer for each open question, if they are to be answered."""
+        questions = self.desk.paper_sets.preview(number, [self.paper]).questions if answers else ()
+        return {question.path: REASON for question in questions}
+
+    def by_paper_page(self, number, answers):
         form = self.open_paper_form(number)
         sent = dict(form.form_values())
-        if consents:
-            sent |= {box.name: box.get("value") for box in form.xpath(".//input[@type='checkbox']")}
-        answer = self.client.post(form.action, data=sent)
-        if consents and answer.status_code == 403:
-            (form,) = html.fromstring(answer.text).xpath("//main//form")
-            answer = self.client.post(form.action, data=dict(form.form_values()) | {"alasan_terbit": REASON})
-        return html.fromstring(answer.text).text_content()
+        if answers:
+            sent |= {box.name: box.get("value") or REASON for box in form.xpath(f".{QUESTIONS}")}
+        return html.fromstring(self.client.post(form.action, data=sent).text).text_content()
 
-    def by_stage_page(self, number, consents):
-        screen = Stage(self.client, self.client.get(f"/paket/{number}/tahap?hanya={self.paper}"))
-        checked = screen.check()
-        typed = {"alasan_terbit": REASON} if consents and checked.has("alasan_terbit") else {}
-        return checked.send(typed=typed if consents else {"pasti": ""}).text
+    def by_stage_page(self, number, answers):
+        checked = Stage(self.client, self.client.get(f"/paket/{number}/tahap?hanya={self.paper}")).check()
+        form = checked.page.get_element_by_id("tahap")
+        sent = dict(form.form_values()) | {"terbitkan": ""}
+        if answers:
+            sent |= {box.name: box.get("value") or REASON for box in form.xpath(f".{QUESTIONS}")}
+        return html.fromstring(self.client.post(form.action, data=sent).text).text_content()
 
-    def by_api(self, number, consents):
-        query = {"alasan_terbit": REASON} if consents else {}
-        answer = self.client.post(f"/api/kasus/{number}/naskah/{self.paper}/terbit", params=query).json()
+    def post_to_api(self, number, answers, path, body=None):
+        if answers:
+            self.client.patch(f"/api/kasus/{number}", json=self.list_answers(number, answers))
+        answer = self.client.post(f"/api/kasus/{number}/{path}", json=body).json()
         return json.dumps(answer.get("peringatan") or answer.get("kesalahan"), ensure_ascii=False)
 
-    def by_api_set(self, number, consents):
-        query = {"alasan_terbit": REASON} if consents else {}
-        answer = self.client.post(f"/api/kasus/{number}/terbit", json={"naskah": [self.paper]}, params=query).json()
-        return json.dumps(answer.get("peringatan") or answer.get("kesalahan"), ensure_ascii=False)
+    def by_api(self, number, answers):
+        return self.post_to_api(number, answers, f"naskah/{self.paper}/terbit")
 
-    def by_desk(self, number, consents):
+    def by_api_set(self, number, answers):
+        return self.post_to_api(number, answers, "terbit", {"naskah": [self.paper]})
+
+    def by_desk(self, number, answers):
+        self.desk.fill(number, WHO, self.list_answers(number, answers))
         try:
-            return (self.desk.despite_return(REASON) if consents else self.desk).issue(number, WHO, self.paper).catatan
-        except ReasonRequiredError as error:
+            return self.desk.issue(number, WHO, self.paper).catatan
+        except InputError as error:
             return str(error)
 
-    def by_command(self, number, consents, capsys):
-        file = self.folder.parent / "kasus.yaml"
-        file.write_bytes(self.client.get(f"/paket/{number}/berkas").content)
+    def build_file(self, number, answers):
+        return with_values(self.desk.package(number).stored.file, self.list_answers(number, answers))
+
+    def by_command(self, number, answers, capsys):
+        file = self.folder.parent / "kasus.json"
+        file.write_text(json.dumps(self.build_file(number, answers)), encoding="utf-8")
         options = ["--kantor", str(self.folder), "--final", "--only", self.paper, "--out", str(file.parent / "keluar")]
-        status = main(["run", str(file), *options, *(["--alasan-terbit", REASON] if consents else [])])
+        status = main(["run", str(file), *options])
         assert status == (0 if self.has_issued(number) else 2)
         return " ".join(capsys.readouterr().err.split())
 
-    def by_library(self, number, _consents):
-        (paper,) = self.office.render(self.desk.package(number).stored.file, only=[self.paper], final=True)
-        return paper.catatan
+    def by_library(self, number, answers):
+        try:
+            return self.office.render(self.build_file(number, answers), only=[self.paper], final=True)[0].catatan
+        except InputError as error:
+            return str(error)
 
 
 @pytest.fixture
@@ -181,18 +194,17 @@ def raise_everywhere(kind, work, monkeypatch):
         with work.office.store.writing() as kept:
             # A restore puts no later year's series in doubt, and LATER may fall in the next year.
             record_restore(kept.connection, "sidik", datetime(LATER.year, LATER.month, LATER.day, tzinfo=UTC))
-    if kind.startswith("added"):
-        level = Level.CONFIRM if kind == "added tick" else Level.JUSTIFY
+    if kind == "added":
 
         def find(subject):
-            yield Doubt("percobaan", level, "Keraguan percobaan", subject.new_names)
+            yield Doubt("tinjauan", "Keraguan percobaan", subject.new_names)
 
         monkeypatch.setattr(listing, "FINDERS", [*listing.FINDERS, find])
 
 
 @pytest.mark.parametrize(("kind", "route"), subset(product(KINDS, ROUTES), COVERING))
-def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monkeypatch, capsys):
-    words, of_person, of_program = KINDS[kind]
+def test_each_route_asks_about_each_doubt(kind, route, work, monkeypatch, capsys):
+    words, control = KINDS[kind]
     if kind == "paid before":
         number, work.paper = draft_second_receipt(work.desk), "kuitansi"
     else:
@@ -207,19 +219,20 @@ def test_each_route_treats_each_doubt_as_the_table_says(kind, route, work, monke
     if kind in ("returned", "changed since approval"):
         seal = work.desk.review(number, [work.paper]).seal
         work.desk.sign(number, "Sari", seal, agreed=kind != "returned", note="Dibaca", only=[work.paper])
+    if kind == "requested":
+        work.desk.request_review(number, WHO, only=[work.paper])
     work.desk.fill(number, WHO, changes.get(kind, {}))
     raise_everywhere(kind, work, monkeypatch)
     extra = (capsys,) if route == "command" else ()
-    needs = None if route == "library" else of_person if route.endswith("page") else of_program
     taken = len(work.office.store.numbers())
 
     assert words in getattr(work, f"by_{route}")(number, False, *extra)
-    assert work.has_issued(number) == (needs is None)
-    if needs is not None:
-        assert len(work.office.store.numbers()) == taken
-        getattr(work, f"by_{route}")(number, True, *extra)
-        assert work.has_issued(number)
-        assert (REASON in work.desk.history(number)[0].reason) == (needs == "reason")
+    assert (work.has_issued(number), len(work.office.store.numbers())) == (False, taken)
+
+    getattr(work, f"by_{route}")(number, True, *extra)
+    assert work.has_issued(number)
+    answer = "Sudah diperiksa" if control == "tick" and route.endswith("page") else REASON
+    assert f"Alasan: {answer}" in work.desk.history(number)[0].reason
 
 
 @pytest.mark.parametrize("kind", subset([kind for kind in KINDS if kind not in AFTER_REVIEW], slice(None, None, 3)))
@@ -241,27 +254,25 @@ def test_the_purchase_screen_asks_a_reason_for_each_doubt(kind, work, monkeypatc
     assert KINDS[kind][0] in screen.text
     assert (screen.send("terbit").answer.status_code, len(work.desk.packages())) == (422, count)
     number = screen.issue(dict.fromkeys(screen.tree.xpath("//*[@id='temuan']//input/@name"), REASON))
-    assert REASON in work.desk.history(number)[-1].reason
+    assert any(REASON in change.reason for change in work.desk.history(number))
 
 
 @pytest.mark.parametrize("route", ["page", "api", "desk", "library"])
-def test_only_a_person_must_state_each_bidders_result(route, same_path):
+def test_every_caller_must_state_each_bidders_result(route, same_path):
     (same_path / "profil.yaml").write_bytes((INPUTS / "profil.yaml").read_bytes())
     work = Work(Office.open(same_path))
     work.paper = "ba-evaluasi"
-    case = work.desk.begin(load_award(), WHO).stored.file
-    issue = {
-        "page": lambda: work.post_unoffered_form(1),
-        "api": lambda: work.client.post("/api/kasus/1/naskah/ba-evaluasi/terbit").json()["peringatan"][0],
-        "desk": lambda: work.desk.issue(1, WHO, "ba-evaluasi").catatan,
-        "library": lambda: work.office.render(case, only=["ba-evaluasi"], final=True)[0].catatan,
-    }
-    assert "belum ada yang menyatakan hasilnya" in issue[route]()
-    assert work.has_issued(1) == (route != "page")
+    case = load_award()
+    for bidder in case["penyedia"]:
+        bidder["penawaran"].pop("memenuhi", None)
+    number = work.desk.begin(case, WHO).id
+    said = work.post_unoffered_form(number) if route == "page" else getattr(work, f"by_{route}")(number, False)
+    assert "belum ada yang menyatakan hasilnya" in said
+    assert not work.has_issued(number)
 
 
 @pytest.mark.parametrize("route", ROUTES)
-def test_only_a_person_must_choose_the_kind_of_spending(route, work, capsys):
+def test_every_caller_must_choose_the_kind_of_spending(route, work, capsys):
     number, work.paper = buy(work.desk, changes={KIND: None}, issue=False), "kuitansi"
     if route == "paper_page":  # it offers no form to issue with
         said = work.post_unoffered_form(number)
@@ -271,11 +282,8 @@ def test_only_a_person_must_choose_the_kind_of_spending(route, work, capsys):
         )
     else:
         said = getattr(work, f"by_{route}")(number, False, *([capsys] if route == "command" else []))
-    is_person = route.endswith("page")
-    request = "apa yang dibeli: Pilih dahulu" if route == "stage_page" else "Pilih dahulu apa yang dibeli"
-    assert (request in said) == is_person
-    assert work.has_issued(number) != is_person
-    assert bool(work.office.store.numbers()) != is_person
+    assert "apa yang dibeli" in said
+    assert (work.has_issued(number), work.office.store.numbers()) == (False, ())
 
 
 @shared_journey
@@ -296,18 +304,16 @@ def amend_after_handover(work, changes):
 
 
 @pytest.mark.parametrize("route", ROUTES)
-def test_a_backdated_addendum_needs_a_reason_from_all_but_the_library(route, work, capsys):
+def test_a_backdated_addendum_needs_a_reason(route, work, capsys):
     number = amend_after_handover(work, {"nilai_baru": 115_000_000})
     issue, extra = getattr(work, f"by_{route}"), (capsys,) if route == "command" else ()
     said = issue(number, False, *extra)
     assert BACKDATED in said
     assert "1/BAST" in said
-    assert work.has_issued(number) == (route == "library")
-    if route != "library":
-        assert not work.office.store.numbers()
-        issue(number, True, *extra)
-        assert work.has_issued(number)
-        assert REASON in work.desk.history(number)[0].reason
+    assert not work.office.store.numbers()
+    issue(number, True, *extra)
+    assert work.has_issued(number)
+    assert REASON in work.desk.history(number)[0].reason
 
 
 @pytest.mark.parametrize(
@@ -324,33 +330,27 @@ def test_another_addendum_is_not_called_backdated(changes, work):
     assert doubts.BACKDATED not in [one.kind for one in shown.doubts]
 
 
-def test_the_table_has_every_caller_at_every_level():
-    assert {level: set(row) for level, row in DEMANDS.items()} == {level: set(Caller) for level in Level}
-
-
 def test_a_doubt_that_only_numbering_shows_can_still_be_confirmed(work, monkeypatch):
     number = draft_order(work.desk, has_bought=False)
     raise_everywhere("number", work, monkeypatch)
     monkeypatch.setattr("pbj_rules.app.packages.repeats.NumberForecast.question_number", lambda *_: "")
     form = work.open_paper_form(number)
     refused = work.client.post(form.action, data=dict(form.form_values()))
-    assert html.fromstring(refused.text).xpath("//input[@name='pasti']/@value") == ["nomor"]
-    screen = Stage(work.client, work.client.get(f"/paket/{number}/tahap?hanya={PAPERS[0]}")).send()
-    assert "mungkin sudah pernah terbit" in screen.text
-    assert screen.send().has("terbit")
+    (question,) = html.fromstring(refused.text).xpath(QUESTIONS)
+    assert "mungkin sudah pernah terbit" in refused.text
+    assert "mungkin sudah pernah terbit" in work.by_stage_page(number, False)
+    work.client.post(form.action, data=dict(form.form_values()) | {question.name: REASON})
+    assert work.has_issued(number)
 
 
-def test_confirmed_dates_ask_a_program_about_dates_but_not_about_numbers(work, monkeypatch):
+def test_the_answer_about_a_date_does_not_answer_for_a_number(work, monkeypatch):
     number = draft_order(work.desk, has_bought=False)
     work.desk.fill(number, WHO, {f"{ORDER}.tanggal": LATER.isoformat()})
     raise_everywhere("number", work, monkeypatch)
-    with pytest.raises(InputError, match="sesudah hari ini"):
-        work.desk.paper_sets.issue(number, WHO, PAPERS[:1], confirmed_dates=[])
-    shown = work.desk.paper_sets.preview(number, PAPERS[:1])
-    days = [doubt.day for doubt in shown.doubts if doubt.kind == doubts.DATE]
-    number_warnings = [doubt.text for doubt in shown.doubts if doubt.kind == doubts.NUMBER]
-    (paper,) = work.desk.paper_sets.issue(number, WHO, PAPERS[:1], confirmed_dates=days)
-    assert number_warnings[0] in paper.catatan
+    about_number, about_date = refuse(lambda: work.desk.issue(number, WHO, PAPERS[0]))
+    assert (about_date.kode, "sesudah hari ini" in about_date.message) == (UNCONFIRMED, True)
+    work.desk.fill(number, WHO, {about_date.path: REASON})
+    assert refuse(lambda: work.desk.issue(number, WHO, PAPERS[0])) == (about_number,)
 
 
 def test_the_command_does_not_overdraw_a_line_by_a_correction(work, capsys):
@@ -363,7 +363,7 @@ def test_the_command_does_not_overdraw_a_line_by_a_correction(work, capsys):
     said = " ".join(capsys.readouterr().err.split())
     assert (status, len(work.desk.list_issued(number))) == (2, 3)
     assert "melebihi sisa rencana" in said
-    assert "--alasan-terbit" in said
+    assert "alasan.rencana-melebihi-k" in said
 
 
 def test_reopening_a_cancelled_purchase_checks_its_line(work):
@@ -372,11 +372,10 @@ def test_reopening_a_cancelled_purchase_checks_its_line(work):
     work.desk.closing.cancel(first, WHO, "Toko tutup")
     work.fill(line, "6 juta").issue()
     form = {"keadaan": "dibuka", "alasan": "Toko buka lagi"}
-    asked = work.client.post(f"/paket/{first}/keadaan", data=form)
-    assert (asked.status_code, work.desk.package(first).stored.closed) == (403, "dibatalkan")
-    assert "Rp6.000.000,00 melebihi sisa rencana, Rp4.000.000,00" in asked.text
-    work.client.post(f"/paket/{first}/keadaan?beralasan=1", data=form | {"alasan_terbit": REASON})
-    assert REASON in work.desk.history(first)[0].reason
+    overdraft = "Rp6.000.000,00 melebihi sisa rencana, Rp4.000.000,00"
+    assert overdraft in work.client.get(f"/paket/{first}/keadaan").text
+    work.client.post(f"/paket/{first}/keadaan", data=form)
+    assert overdraft in work.desk.history(first)[0].reason
     work.desk.closing.cancel(first, WHO, "Tutup lagi")
     answer = work.client.post(f"/api/kasus/{first}/keadaan", json=form)
     assert (answer.status_code, "melebihi sisa rencana" in answer.json()["peringatan"][0]) == (200, True)
@@ -414,7 +413,9 @@ class TestRaces:
             work.desk.corrections.begin(number, WHO, PAPERS[0], "Salah harga", PAPERS[1:])
             work.desk.fill(number, WHO, {f"{ORDER}.rincian[1].harga_satuan": 5_500_000, "paket.pagu": 5_500_000})
         acts = [lambda n=n: work.client.post(f"/api/kasus/{n}/terbit", json={"naskah": PAPERS}) for n in numbers]
-        assert self.race(monkeypatch, *acts) == [200, 403]
+        for number in numbers:  # the corrections change money
+            work.desk.fill(number, WHO, plan_answers(refuse(partial(work.desk.paper_sets.issue, number, WHO, PAPERS))))
+        assert self.race(monkeypatch, *acts) == [200, 422]
 
     @pytest.mark.parametrize(("spelling", "act"), [("{}", "terbit"), ("{}", "konsep"), ("0{}", "konsep")])
     def test_two_new_purchases(self, work, monkeypatch, spelling, act):
@@ -431,4 +432,6 @@ class TestRaces:
             work.desk.closing.cancel(numbers[-1], WHO, "Toko tutup")
         form = {"keadaan": "dibuka", "alasan": "Toko buka lagi"}
         acts = [lambda n=n: work.client.post(f"/paket/{n}/keadaan", data=form) for n in numbers]
-        assert self.race(monkeypatch, *acts) == [200, 403]
+        assert self.race(monkeypatch, *acts) == [200, 200]
+        told = ["melebihi sisa rencana" in work.desk.history(number)[0].reason for number in numbers]
+        assert sorted(told) == [False, True]
