@@ -11,6 +11,7 @@ from pbj_rules.documents.fields.levels import Level
 from pbj_rules.documents.papers.kept_papers import CASE_CHANGED, REVERSED
 from pbj_rules.documents.papers.paper import Peringatan
 from pbj_rules.documents.papers.printed_values import index_place
+from pbj_rules.engine.case.notices import AMBIGUOUS_VALUE
 from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.issuing.case_warnings import list_case_warnings
@@ -32,7 +33,16 @@ def find_case_warnings(subject: Subject) -> Iterator[Doubt]:
             yield from (Doubt.of(warning, paper.name) for warning in _warn_uncorrected_citations(paper, subject))
         for warning in list_case_warnings(subject.get_view(paper), paper.made, paper.sources):
             doubt = Doubt.of(evolve(warning, is_noted=False), paper.name)
-            yield doubt if paper in new else evolve(doubt, level=Level.NOTE)
+            is_judged = paper in new and not _is_lost_in_saving(subject, warning)
+            yield doubt if is_judged else evolve(doubt, level=Level.NOTE)
+
+
+def _is_lost_in_saving(subject: Subject, warning: Peringatan) -> bool:
+    """Return whether a warning is about a spelling that a stored package no longer has, so only some routes see it."""
+    if warning.kode != AMBIGUOUS_VALUE:
+        return False
+    view = subject.binding.given
+    return warning.pesan not in view.office.engine.read(view.typed.to_dict()).doubts
 
 
 def find_paper_warnings(subject: Subject) -> Iterator[Doubt]:
