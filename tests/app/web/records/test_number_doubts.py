@@ -9,6 +9,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.repeats import NumberForecast
 from tests.app.web.records.cases import CASE
 from tests.office.series import HEALTH, LETTERHEAD, NAME, edit_profile
+from tests.support.answering import ANSWER, plan_answers, refuse
 
 
 @pytest.fixture
@@ -18,7 +19,7 @@ def desk(desk):
 
 
 def issue(desk, package, number=None, corrects=None):
-    """Issue a new or corrected HPS. Return its running number and warning, which the page asks beforehand."""
+    """Issue a new or corrected HPS. Return its running number, and the question that had to be answered first."""
     if corrects is None:
         assert desk.begin(CASE | {"kasus": f"k{package}"}, "Ani").id == package
     correction = corrects and {"nomor": f"027/{corrects}/HPS/2020", "sebab": "salah ketik"}
@@ -26,6 +27,10 @@ def issue(desk, package, number=None, corrects=None):
     ready = desk.fill(package, "Ani", values)
     with ready.home.store.reading() as kept:
         question = NumberForecast(ready.get_prepared(("hps", 1)), kept).question_number(ready.drafts["hps"])
+    if question:
+        (problem,) = refuse(lambda: desk.issue(package, "Ani", "hps"))
+        assert problem.message == question
+        desk.fill(package, "Ani", plan_answers([problem]))
     paper = desk.issue(package, "Ani", "hps")
     assert paper.catatan == question
     return int(paper.nomor.split("/")[1]), question
@@ -35,10 +40,14 @@ def get_position(desk):
     return next((one.terakhir, one.berikut) for one in desk.series().deret if one.unit == HEALTH)
 
 
-def test_mistyped_number_warns_and_its_correction_brings_the_series_back(desk, program):
+def test_mistyped_number_is_asked_about_and_its_correction_brings_the_series_back(desk, program):
     issue(desk, 1)
     desk.fill(desk.begin(CASE, "Ani").id, "Ani", {"isian.hps.nomor": "027/2026/HPS/2020"})
-    assert "data-nomor-ragu" in program.get("/paket/2/naskah/hps").text
+    (problem,) = program.post("/api/kasus/2/naskah/hps/terbit").json()["kesalahan"]
+    key = problem["tempat"].removeprefix("alasan.")
+    assert key.startswith("nomor-k")
+    assert f'type="checkbox" name="alasan:{key}"' in program.get("/paket/2/naskah/hps").text
+    program.patch("/api/kasus/2", json={problem["tempat"]: ANSWER}).raise_for_status()
     (warning,) = program.post("/api/kasus/2/naskah/hps/terbit").json()["peringatan"]
     assert "2026 jauh melampaui nomor berikutnya, 2," in warning
     start = {"berikut": 3, "tahun": 2020, "unit": HEALTH, "naskah": "hps"}

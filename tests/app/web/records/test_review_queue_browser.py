@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from pbj_rules import Desk
 from tests.app.records.paper_review.steps import read
 from tests.app.records.paper_review.wordings import LETTER, UNTIL, load_late_spk
+from tests.app.web.clerk import TICK
 from tests.app.web.inspections import inspect
 from tests.app.web.records.remark_forms import upload
 from tests.app.web.servers import serving
@@ -31,7 +32,7 @@ def open_check_page(page, paper):
 
 
 def issue_checked(page):
-    for box in page.locator("#pasti").all():
+    for box in page.locator(TICK).all():
         box.check()
     page.get_by_role("button", name="Terbitkan").click()
     page.locator("#periksa").wait_for(state="detached")

@@ -47,6 +47,11 @@ class Screen:
     def text(self):
         return " ".join(self.tree.xpath("//main")[0].text_content().split())
 
+    def find_question(self, kind):
+        """Return the name of the box for the reason that the only question of a kind asks."""
+        (name,) = self.tree.xpath("//*[@id='temuan']//input/@name[starts-with(., $start)]", start=f"alasan.{kind}-k")
+        return name
+
     def read_fallback(self, place):
         """Return where the value of an empty input comes from, and that value."""
         tree = self.tree

@@ -5,10 +5,13 @@ from lxml import html
 
 from pbj_rules.app.packages.work import find_work
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
+from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, row
 from tests.documents.fields.payments import prepare
+from tests.support.answering import plan_answers, refuse
 from tests.support.desk_fixtures import desk_in_december  # noqa: F401
 
+TAX = {KIND: "barang biasa", "penyedia[1].pkp": "ya"}
 REPAID = "isian.kontrak.disetor"
 PRICE = "isian.nota-pesanan.rincian[1].harga_satuan"
 OVER_BUDGET = "pesanan-melebihi-anggaran"
@@ -20,7 +23,7 @@ def list_debts(desk):
 
 def test_a_debt_after_termination_is_settled_where_its_task_leads(desk, program):
     # Half of Rp199.800.000 was advanced, and 30% of the work was done.
-    desk.begin(prepare("07b", {"isian.ba-pembayaran[1].kemajuan": None}).typed.to_dict(), WHO)
+    desk.begin(prepare("07b", {"isian.ba-pembayaran[1].kemajuan": None} | TAX).typed.to_dict(), WHO)
     for paper in ("ba-uang-muka", "pemutusan-kontrak.1", "pemutusan-kontrak.2", "ba-pembayaran"):
         desk.issue(1, WHO, paper)
     assert list_debts(desk) == [("isian", REPAID, 39_960_000)]
@@ -71,6 +74,9 @@ def test_a_guessed_pagu_grows_with_a_corrected_order(desk, program):
     buy(desk, program)
     assert correct_price(desk, 5_000_000) == (5_000_000, False)
     assert correct_price(desk, 6_000_000) == (6_000_000, False)
+    (question,) = refuse(lambda: desk.paper_sets.issue(1, WHO, PAPERS))
+    assert question.path.startswith("alasan.nilai-berubah-k")
+    desk.fill(1, WHO, plan_answers([question]))
     assert len(desk.paper_sets.issue(1, WHO, PAPERS)) == len(PAPERS)
 
 

@@ -12,6 +12,7 @@ from tests.app.web.editor.forms import compute_digest, send_issue_form
 from tests.app.web.places import KIND
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.documents.fields.payments import prepare
+from tests.support.answering import plan_answers, refuse
 from tests.support.desk_fixtures import desk_in_december  # noqa: F401
 
 RECEIPT = "/paket/1/naskah/kuitansi"
@@ -51,7 +52,7 @@ def test_the_paper_page_issues_nothing_until_the_kind_is_chosen(desk, program):
     (choice,) = page.xpath("//form[@id='utama']//select[@required]")
     assert not choice.value
     assert not page.xpath("//form[contains(@action, '/terbit')]")
-    sent = {"usulan": compute_digest(desk, "kuitansi"), "pasti": "belum-dipilih", "alasan_terbit": "Sudah jelas"}
+    sent = {"usulan": compute_digest(desk, "kuitansi"), "alasan:belum-dipilih": "Sudah jelas"}
     refused = program.post(f"{RECEIPT}/terbit", data=sent)
     assert "berubah sejak terakhir ditampilkan" not in refused.text
     assert "Pilih dahulu apa yang dibeli" in refused.text
@@ -115,6 +116,9 @@ def test_an_addendum_asks_first_for_its_value_and_its_end(desk, program):
 
     shown = html.fromstring(program.get(ADDENDUM).text).xpath("//form[@id='utama']//input[@name='nilai']/@value")
     send_first_form(program, ADDENDUM, "115 juta", shown[1])
+    (question,) = refuse(lambda: desk.issue(1, WHO, "adendum-kontrak"))
+    assert "menurut volume yang berubah" in question.message
+    desk.fill(1, WHO, plan_answers([question]))
     desk.issue(1, WHO, "adendum-kontrak")
     words = read_words(desk, 1, "adendum-kontrak")
     assert "Rp115.000.000,00" in words

@@ -1,4 +1,4 @@
-"""A doubted value needs a tick on the page, and only warns a program."""
+"""On every route, a doubted value waits for an answer, and a certain slip waits until it is mended."""
 
 from datetime import UTC, datetime
 
@@ -6,62 +6,96 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import with_values
-from pbj_rules.engine.result import EMPTY_TEXT
+from pbj_rules.engine.result import EMPTY_TEXT, ODD_ID
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.stage_forms.stages import open_stage
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued
+from tests.support.answering import ANSWER, UNCONFIRMED
 
-PAPER = "penilaian-katalog"
-DOUBT = "hanya berisi “None”"
+ORDER, SHORT_NPWP = "nota-pesanan", {"penyedia[1].npwp": "3456789141300"}
+DOUBT = "dibaca 00.345.678.9-141.300"
+ASSESSMENT, KEYWORD = "penilaian-katalog", "isian.penilaian-katalog.kata_kunci"
+SLIP = "hanya berisi “None”"
 
 
 @pytest.fixture
 def desk(desk):
-    return evolve(desk, now=lambda: datetime(2026, 10, 5, 3, tzinfo=UTC))
+    return evolve(desk, now=lambda: datetime(2026, 10, 6, 3, tzinfo=UTC))
 
 
-def begin(desk, values=None):
-    desk.begin(with_values(load_unnumbered(PURCHASE), {f"isian.{PAPER}.kata_kunci": "None", **(values or {})}), WHO)
+def begin(desk, values):
+    desk.begin(with_values(load_unnumbered(PURCHASE), values), WHO)
 
 
 def test_the_page_issues_only_with_a_tick(desk, client):
-    begin(desk)
-    asked = open_stage(client, f"?hanya={PAPER}").check()
+    begin(desk, SHORT_NPWP)
+    asked = open_stage(client, f"?hanya={ORDER}").check()
     assert asked.text.count(DOUBT) == 1
 
-    assert "Belum diterbitkan" in asked.send(typed={"pasti": []}).text
+    assert "Belum diterbitkan" in asked.send(tick=False).text
     assert list_issued(desk, 1) == []
 
     asked.send()
-    assert list_issued(desk, 1) == [PAPER]
+    assert list_issued(desk, 1) == [ORDER]
 
 
 def test_a_reason_in_the_case_takes_the_place_of_the_tick(desk, client):
-    begin(desk, {"alasan": {EMPTY_TEXT: "Mereknya memang None"}})
-    open_stage(client, f"?hanya={PAPER}").send(typed={"pasti": []})
-    assert list_issued(desk, 1) == [PAPER]
+    begin(desk, SHORT_NPWP | {"alasan": {ODD_ID: "Yang hilang memang nol di depannya"}})
+    open_stage(client, f"?hanya={ORDER}").send(tick=False)
+    assert list_issued(desk, 1) == [ORDER]
 
 
-def test_the_api_issues_and_warns(desk, program):
-    begin(desk)
-    answer = program.post(f"/api/kasus/1/naskah/{PAPER}/terbit")
-    assert list_issued(desk, 1) == [PAPER]
-    assert [DOUBT in warning for warning in answer.json()["peringatan"]].count(True) == 1
+def test_the_api_issues_after_the_answer(desk, program):
+    begin(desk, SHORT_NPWP)
+    route = f"/api/kasus/1/naskah/{ORDER}/terbit"
+    (problem,) = program.post(route).json()["kesalahan"]
+    assert (problem["kode"], problem["pesan"].count(DOUBT)) == (UNCONFIRMED, 1)
+    assert list_issued(desk, 1) == []
+
+    program.patch("/api/kasus/1", json={problem["tempat"]: ANSWER}).raise_for_status()
+    program.post(route).raise_for_status()
+    assert list_issued(desk, 1) == [ORDER]
 
 
-def test_the_screen_of_a_purchase_asks_once(desk, client):
+def test_no_reason_lifts_an_empty_value_on_the_page(desk, client):
+    begin(desk, {KEYWORD: "None", "alasan": {EMPTY_TEXT: "Mereknya memang None"}})
+    refused = open_stage(client, f"?hanya={ASSESSMENT}").send(reason=ANSWER)
+    assert SLIP in refused.text
+    assert (refused.list_questions(), list_issued(desk, 1)) == ([], [])
+
+    open_stage(client, f"?hanya={ASSESSMENT}&p={KEYWORD}").send(typed={KEYWORD: "kursi tunggu"}, tick=False)
+    assert list_issued(desk, 1) == [ASSESSMENT]
+
+
+def test_the_api_refuses_an_empty_value_until_it_is_mended(desk, program):
+    begin(desk, {KEYWORD: "None"})
+    route = f"/api/kasus/1/naskah/{ASSESSMENT}/terbit"
+    (problem,) = program.post(route).json()["kesalahan"]
+    assert (problem["tempat"], problem["pesan"].count(SLIP)) == (KEYWORD, 1)
+    assert list_issued(desk, 1) == []
+
+    program.patch("/api/kasus/1", json={KEYWORD: "kursi tunggu"}).raise_for_status()
+    program.post(route).raise_for_status()
+    assert list_issued(desk, 1) == [ASSESSMENT]
+
+
+def test_the_screen_of_a_purchase_tells_an_empty_value_once_and_takes_no_reason(desk, client):
     screen = Screen(client).fill(FIRST | {"paket.nama": "None"})
-    assert screen.text.count(DOUBT) == 1
-    assert screen.send("terbit").answer.status_code == 422
+    assert screen.text.count(SLIP) == 1
+    assert screen.tree.xpath("//*[@id='temuan']//input") == []
+    assert (screen.send("terbit").answer.status_code, desk.packages()) == (422, ())
 
-    number = screen.issue({"pasti.temuan": "Namanya memang demikian"})
+    number = screen.fill({"paket.nama": "Alat tulis"}).issue()
     assert list_issued(desk, number) == PAPERS
 
 
-def test_a_short_npwp_that_is_typed_is_asked_about(client):
-    screen = Screen(client).fill(FIRST | {"penyedia[1].npwp": "3456789141300"})
-    assert screen.text.count("dibaca 00.345.678.9-141.300") == 1
+def test_a_short_npwp_that_is_typed_is_asked_about(desk, client):
+    screen = Screen(client).fill(FIRST | SHORT_NPWP)
+    assert screen.text.count(DOUBT) == 1
     assert screen.send("terbit").answer.status_code == 422
+
+    number = screen.issue({screen.find_question("salah-ketik"): "Yang hilang memang nol di depannya"})
+    assert list_issued(desk, number) == PAPERS
 
 
 def test_an_npwp_that_cannot_be_read_is_not_called_empty(client):

@@ -12,6 +12,7 @@ from pbj_rules.office.checking.repeated_findings import merge_findings
 from tests.app.packages_in_work import WHO, load_unnumbered
 from tests.app.web.outcomes.tab import Tab
 
+MESSAGES = "//*[@id='temuan' or @id='ragu']//*[self::li or contains(@class, 'pertanyaan')]"
 LATE = "2026-11-19"
 DATED = ("ba-pemeriksaan-hasil.permohonan_tanggal", "ba-pemeriksaan-hasil.tanggal", "bast.tanggal")
 
@@ -78,7 +79,7 @@ def test_the_form_asks_once_about_a_contract_in_the_next_year(client, desk):
     case = with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), {"isian.spk.tanggal": "2027-10-16"})
     package = desk.begin(case, WHO)
     form = f"/paket/{package.id}/tahap?hanya=spk&periksa=1"
-    (message,) = html.fromstring(client.get(form).text).xpath("//*[@id='temuan' or @id='ragu']//li")
+    (message,) = html.fromstring(client.get(form).text).xpath(MESSAGES)
     assert "Apakah maksudnya 16 Oktober 2026?" in message.text_content()
     desk.fill(package.id, WHO, {"alasan.kontrak-melewati-tahun-anggaran": "Kontrak tahun jamak"})
     assert "sebelum kontrak ditandatangani" in read_page(client, form)
@@ -97,19 +98,18 @@ def test_the_form_asks_once_about_a_contract_in_the_next_year(client, desk):
 def test_a_warning_about_a_wrong_year_is_said_once_and_still_needs_its_tick(client, desk, sample, paper, day):
     package = desk.begin(with_values(load_unnumbered(sample), {f"isian.{paper}.tanggal": day}), WHO)
     page = html.fromstring(client.get(f"/paket/{package.id}/tahap?hanya={paper}&periksa=1").text)
-    messages = [item.text_content() for item in page.xpath("//*[@id='temuan' or @id='ragu']//li")]
-    assert len([message for message in messages if day[:4] in message]) == 1
-    assert day in page.get_element_by_id("pasti").get("value").split()
+    (message,) = [item for item in page.xpath(MESSAGES) if day[:4] in item.text_content()]
+    assert message.xpath(".//input[@type='checkbox'][@required][starts-with(@name, 'alasan:')]")
 
 
 @pytest.mark.parametrize(("day", "is_day_off"), [("5/10/2025", True), ("2/10/2025", False)])
-def test_a_doubted_year_does_not_hide_the_day_off_that_its_tick_confirms(client, desk, day, is_day_off):
+def test_a_doubted_year_does_not_hide_the_day_off(client, desk, day, is_day_off):
     case = load_unnumbered("pengadaan-langsung/spk-lengkap-barang")
     case["isian"]["hps"].pop("tanggal", None)
     package = desk.begin(case, WHO)
     tab = Tab(client)
     tab.open(f"/paket/{package.id}/tahap?hanya=hps").press("Periksa", {"tanggal_naskah": day})
-    assert "Apakah maksudnya" in tab.read("*[@id='temuan']")
+    assert "Apakah maksudnya" in tab.read("*[contains(@class, 'pertanyaan')]")
     assert ("bukan hari kerja" in tab.read("*[@id='ragu']")) == is_day_off
     assert "Tahun Anggaran" not in tab.read("*[@id='ragu']")
 

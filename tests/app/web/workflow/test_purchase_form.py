@@ -200,7 +200,8 @@ def test_a_payment_before_the_handover_is_said_once(client, desk):
 )
 def test_a_wrong_year_is_one_question(client, desk, dates):
     screen = fill_ink(client, "21/12/2026", "4200000", dates)
-    assert len(screen.tree.xpath("//*[@id='temuan']/div[not(contains(., 'tabel pajak'))]")) == 1
+    messages = screen.tree.xpath("//*[@id='temuan']/div[not(contains(., 'tabel pajak'))]")
+    assert len(messages) == 1, [(message.get("id"), message.text_content()) for message in messages]
     (reason,) = list_reasons(screen)
     package = screen.issue({reason: "Tanggalnya memang begitu"})
     assert "Tanggalnya memang begitu" in repr(desk.history(package))
@@ -327,11 +328,12 @@ def test_an_item_keeps_its_quantity_when_others_are_pasted_before_it(client):
     assert [screen.fields[place] for place in arrivals] == ["", "1", "7", "2"]
 
 
-def test_more_than_was_ordered_is_pointed_out_and_not_paid(client, desk):
+def test_more_than_was_ordered_is_asked_about_and_not_paid(client, desk):
     screen = fill_furniture(client, {"diterima": "tidak"}).fill({CHAIRS: "11", CABINETS: "2"})
     assert screen.text.count("Kursi diterima 11, lebih dari yang dipesan") == 1
     assert "potongan harga" not in screen.text
-    screen.issue()
+    (reason,) = list_reasons(screen)
+    screen.issue({reason: "Kelebihannya hadiah dari toko"})
     assert read_last_payment(desk).bruto == 19_300_000
 
 

@@ -13,6 +13,7 @@ from tests.app.web.application import KEY
 from tests.app.web.forms import open_form, save
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.office.issuing.cases import purchase
+from tests.support.answering import plan_answers, refuse
 from tests.support.staff import UNIT
 from tests.support.trials import subset
 
@@ -53,7 +54,7 @@ def hand_over(client, role, person):
 
 def list_ticks(screen):
     assert screen.has("periksa"), screen.text
-    return screen.page.xpath("//input[@name='pasti']/@value[contains(., $code)]", code=CODE)
+    return [control for control in screen.list_questions() if CODE in control.name]
 
 
 @pytest.fixture
@@ -75,9 +76,12 @@ def test_papers_within_the_copied_terms_draw_no_warning(desk):
 
 
 @pytest.mark.usefixtures("copied_terms")
-def test_only_papers_that_name_the_former_ppk_warn_a_program(desk):
+def test_only_papers_that_name_the_former_ppk_ask_a_program(desk):
     dates = {f"isian.{paper}.tanggal": "2026-12-21" for paper in PAPERS}
     desk.fill(1, WHO, dates | {"isian.nota-pesanan.batas_penyerahan": "2026-12-22"})
+    (question,) = refuse(lambda: desk.paper_sets.issue(1, WHO, PAPERS))
+    assert question.path.startswith(f"alasan.{CODE}-k")
+    desk.fill(1, WHO, plan_answers([question]))
     order, handover, _ = desk.paper_sets.issue(1, WHO, PAPERS)
     (warning,) = list_warnings(handover, CODE)
     assert BUDI["nama"] in warning
@@ -92,7 +96,7 @@ def test_the_officials_page_replaces_the_former_ppk(desk, program):
     checked = open_form(program, "kuitansi").check()
     assert "ganti di halaman pejabat paket" in checked.text
     assert list_ticks(checked)
-    assert not checked.send(typed={"pasti": []}).has("terbit")
+    assert not checked.send(tick=False).has("terbit")
     hand_over(program, "ppk", CITRA)
     checked = open_form(program, "kuitansi").check()
     assert not list_ticks(checked)
@@ -128,7 +132,10 @@ def second_visit(desk):
 
 
 @pytest.mark.usefixtures("second_visit")
-def test_an_inherited_rank_warns_and_leaves_the_earlier_papers_alone(desk):
+def test_an_inherited_rank_is_asked_about_and_leaves_the_earlier_papers_alone(desk):
+    (question,) = refuse(lambda: desk.paper_sets.issue(1, WHO, SECOND_VISIT))
+    assert CITRA["nama"] in question.message
+    desk.fill(1, WHO, plan_answers([question]))
     for paper in desk.paper_sets.issue(1, WHO, SECOND_VISIT):
         (warning,) = list_warnings(paper, CODE)
         assert CITRA["nama"] in warning
