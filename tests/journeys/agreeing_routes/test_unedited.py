@@ -26,6 +26,7 @@ from tests.office.hosting.cases import (
 )
 from tests.releases.fixtures import RELEASES, unpack
 from tests.releases.full_office import LATER, open_desk
+from tests.support.answering import refuse
 from tests.support.trials import subset
 
 CHANGED = "kasus-berubah"
@@ -83,11 +84,20 @@ def issued(office):
 
 
 def list_changed(office, case, papers, release):
-    """Return the ids of the issued papers that say, when fetched again, that their case has changed."""
+    """Return the ids of the issued papers that say, when fetched again, that their case has changed.
+
+    Issuing them again must be refused if there is any, and else return them.
+    """
     prepared = office.prepare(case, issued=list_records(papers, release), numbers=Numbers())
-    again = prepared.render([paper.id for paper in papers], final=True)
+    names = [paper.id for paper in papers]
+    again = prepared.render(names)
     assert [paper.content for paper in again] == [paper.content for paper in papers]
-    return [paper.id for paper in again if CHANGED in list_codes(paper)]
+    changed = [paper.id for paper in again if CHANGED in list_codes(paper)]
+    if changed:
+        assert CHANGED in [problem.kode for problem in refuse(lambda: prepared.render(names, final=True))]
+    else:
+        assert [paper.content for paper in prepared.render(names, final=True)] == [paper.content for paper in papers]
+    return changed
 
 
 @pytest.mark.parametrize("release", subset(LACKED_KEYS, slice(1)))
@@ -131,15 +141,15 @@ def test_the_papers_of_a_release_come_back_without_the_warning(release, only, tm
     assert (changed, fetched > 0) == ([], True)
 
 
-def test_an_award_warns_of_the_failure_minutes_that_still_stand(office):
+def test_an_award_is_refused_for_the_failure_minutes_that_still_stand(office):
     numbers = Numbers()
     failed = CASES["failed"][0]
     (minutes,) = office.prepare(failed, issued=(), numbers=numbers).render([FAILURE], final=True)
     awarded = with_values(TENDER, {"kasus": failed["kasus"]})
     prepared = office.prepare(awarded, issued=list_records([minutes], "today"), numbers=numbers)
-    award = prepared.render(CASES["awarded"][1], final=True)[-1]
-    (warning,) = [warning for warning in award.peringatan if warning.kode == "keputusan-berbalik"]
-    assert minutes.nomor in warning.pesan
+    problems = refuse(lambda: prepared.render(CASES["awarded"][1], final=True))
+    (problem,) = [problem for problem in problems if problem.kode == "keputusan-berbalik"]
+    assert minutes.nomor in problem.message
 
 
 def test_a_correction_takes_the_edited_end_of_a_sanction(office, issued):

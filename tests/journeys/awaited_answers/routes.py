@@ -15,7 +15,6 @@ WHO = "Staf"
 AWARD, PAYMENT = "ba-penetapan-pemenang", "ba-pembayaran"
 BEFORE_AWARD = ["pengumuman-tender", "bapp", "ba-evaluasi", "ba-klarifikasi-negosiasi", "bahp"]
 CHOSEN = {"isian.belanja.jenis": "barang biasa"}
-CONSENT = ("pasti", "alasan_terbit")
 
 
 def load(name, values=None):
@@ -48,13 +47,19 @@ class Page:
         doubts = words_of(page, "ragu")
         return f"{doubts} {words_of(page, 'temuan')}" if "Periksa lagi yang diragukan" in doubts else doubts
 
-    def issue(self, paper, **typed):
-        """Send a paper's form and its check page as a browser would, and return whether it was issued."""
-        consent = {name: typed.pop(name) for name in CONSENT if name in typed}
+    def issue(self, paper, answer=None, **typed):
+        """Send a paper's form and its check page as a browser would, and return whether it was issued.
+
+        ``answer``: for the only question of the check page.
+        """
         checked = fromstring(self._check(paper, typed).text)
         if not checked.xpath("//*[@id='periksa']"):
             return False
-        return bool(fromstring(self._send(checked, "", consent).text).xpath("//*[@id='terbit']"))
+        answers = {}
+        if answer is not None:
+            (question,) = checked.xpath("//*[contains(@class, 'pertanyaan')]//@name")
+            answers[question] = answer
+        return bool(fromstring(self._send(checked, "", answers).text).xpath("//*[@id='terbit']"))
 
     def _check(self, paper, typed):
         """Type in a paper's form, and press its main button."""

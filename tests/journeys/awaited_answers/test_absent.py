@@ -8,9 +8,11 @@ from pbj_rules.engine.case.writer import case_text
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
 from tests.journeys.awaited_answers.routes import AWARD, BEFORE_AWARD, CHOSEN, PAYMENT, WHO, load
+from tests.support.answering import plan_answers, refuse
 
 ACCOUNT = "surat-info-akun"
 LISTED = "pemenang-dalam-daftar-hitam"
+DECREE = "Dicabut dengan Keputusan PA Nomor 800/7/2020 tanggal 23 Juni 2020"
 BLOCKED = load("mulai/audit-30-hari", {"isian.checklist-berkas-auditor.formulir.ada": "tidak"})
 SECOND_FIRM = load(
     "pengadaan-langsung/spk-lengkap-barang",
@@ -33,11 +35,19 @@ def blacklist_winner(reason):
     return load("mulai/pemenang-oleh-pokja", {"daftar_hitam": [entry], "alasan": {LISTED: reason}})
 
 
+def issue_asked(issue, case, name, words):
+    """Return a paper that is issued only after the answer to one question. Both must have these words."""
+    (question,) = refuse(lambda: issue(case, [name]))
+    assert words in question.message
+    paper = issue(case, [name], plan_answers([question]))[name]
+    assert words in paper.catatan
+    return paper
+
+
 @pytest.mark.parametrize("values", [{}, {"bruto": 111_000_000}])
-def test_a_last_payment_without_a_handover_warns_a_program(issue, values):
-    paper = issue(prepay(**values), [PAYMENT])[PAYMENT]
+def test_a_last_payment_without_a_handover_asks_a_program(issue, values):
+    paper = issue_asked(issue, prepay(**values), PAYMENT, "belum ada serah terima")
     assert read_amounts(paper.content).total == 111_000_000
-    assert "belum ada serah terima" in paper.catatan
 
 
 @pytest.mark.parametrize("schedule", [{}, {"isian.jadwal": {}}], ids=["typed", "scheduled"])
@@ -47,7 +57,7 @@ def test_a_person_gives_a_reason_and_the_true_handover_follows(desk, page, sched
     story.save()
     assert "belum ada serah terima" in page.read_doubts(PAYMENT)
     assert not page.issue(PAYMENT)
-    assert page.issue(PAYMENT, alasan_terbit="Dijamin bank garansi akhir tahun")
+    assert page.issue(PAYMENT, answer="Dijamin bank garansi akhir tahun")
     handover = story.hand_over("2027-01-12", 1)
     story.issue("ba-pemeriksaan-hasil")
     assert "12 Januari 2027" in whole_text(story.issue(handover))
@@ -55,34 +65,36 @@ def test_a_person_gives_a_reason_and_the_true_handover_follows(desk, page, sched
     assert not desk.package(1).pending
 
 
-def test_a_termination_without_notice_warns(issue):
+def test_a_termination_without_notice_asks(issue):
     letter = {"tanggal": "2026-08-24", "tahap": "pemutusan", "sebab": "tidak mampu menyelesaikan", "uraian": "Berhenti"}
     case = contract("Lemari", 111_000_000, {"isian.pemutusan-kontrak": letter | {"prestasi": 0}})
-    assert "memberitahukan rencananya" in issue(case, ["pemutusan-kontrak"])["pemutusan-kontrak"].catatan
+    issue_asked(issue, case, "pemutusan-kontrak", "memberitahukan rencananya")
 
 
 def test_a_letter_issued_alone_names_its_blocked_checklist(office, issue):
     with pytest.raises(InputError):
         office.render(BLOCKED, final=True)
-    assert "masih tertahan" in issue(BLOCKED, [ACCOUNT])[ACCOUNT].catatan
+    issue_asked(issue, BLOCKED, ACCOUNT, "masih tertahan")
 
 
 def test_the_command_names_the_blocked_checklist(tmp_path, capsys):
     (tmp_path / "kasus.yaml").write_text(case_text(BLOCKED), "utf-8")
-    assert main(["run", str(tmp_path / "kasus.yaml"), "--final", "--only", ACCOUNT, "--out", str(tmp_path)]) == 0
-    assert "masih tertahan" in capsys.readouterr().err
+    assert main(["run", str(tmp_path / "kasus.yaml"), "--final", "--only", ACCOUNT, "--out", str(tmp_path)]) == 2
+    assert "masih tertahan" in " ".join(capsys.readouterr().err.split())
+    assert not list(tmp_path.rglob("*.docx"))
 
 
 def test_the_page_asks_why_a_blocked_checklist_is_passed(desk, page):
     desk.begin(BLOCKED, WHO)
     assert "masih tertahan" in page.read_doubts(ACCOUNT)
     assert not page.issue(ACCOUNT)
-    assert page.issue(ACCOUNT, alasan_terbit="Formulir sudah diterima lewat surel")
+    assert page.issue(ACCOUNT, answer="Formulir sudah diterima lewat surel")
 
 
-def test_appointing_the_firm_whose_negotiation_failed_warns(issue):
-    paper = issue(SECOND_FIRM, ["sppbj"])["sppbj"]
-    assert "CV Contoh Mebel, padahal pemilihan dengannya gagal" in paper.catatan
+def test_appointing_the_firm_whose_negotiation_failed_is_refused(issue):
+    (problem,) = refuse(lambda: issue(SECOND_FIRM, ["sppbj"]))
+    assert problem.kode == "pemeriksaan-salah"
+    assert "CV Contoh Mebel, padahal pemilihan dengannya gagal" in problem.message
 
 
 def test_the_page_asks_about_the_firm_whose_negotiation_failed(desk, page):
@@ -91,10 +103,13 @@ def test_the_page_asks_about_the_firm_whose_negotiation_failed(desk, page):
     assert not page.issue("sppbj")
 
 
-def test_urgency_leaves_a_warning_on_the_award(issue):
-    notes = issue(blacklist_winner("mendesak"))[AWARD].catatan
-    assert "alasan tidak mencabut sanksi" in notes
-    assert "“mendesak”" in notes
+def test_urgency_does_not_lift_a_sanction_but_a_decree_does(issue):
+    case = blacklist_winner("mendesak")
+    (problem,) = refuse(lambda: issue(case))
+    assert (problem.kode, problem.path) == ("sanksi", f"alasan.{LISTED}")
+    assert "alasan tidak mencabut sanksi" in problem.message
+    assert "“mendesak”" in problem.message
+    assert DECREE in issue(case, None, {problem.path: DECREE})[AWARD].catatan
 
 
 def test_urgency_leaves_a_warning_on_the_review_sheet(tmp_path):
@@ -110,5 +125,5 @@ def test_the_page_asks_for_the_decision_that_lifted_the_sanction(desk, page, rea
     desk.paper_sets.issue(1, WHO, BEFORE_AWARD)
     assert "Keputusan mana yang mencabut" in page.read(f"/tahap?hanya={AWARD}")
     assert not page.issue(AWARD)
-    decree = {f"alasan:{LISTED}": "Dicabut dengan Keputusan PA Nomor 800/7/2020 tanggal 23 Juni 2020"}
+    decree = {f"alasan:{LISTED}": DECREE}
     assert page.issue(AWARD, **decree) or page.issue(AWARD)  # the page may first show the changed warning

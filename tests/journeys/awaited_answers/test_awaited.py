@@ -1,7 +1,9 @@
-"""A paper that presupposes an answer: the page asks first, and a program is warned."""
+"""A paper that presupposes an answer: it waits for that answer, unless its office has lowered this to a note."""
 
 import pytest
 
+from pbj_rules import Desk, Office
+from pbj_rules.cli.init import write_office
 from pbj_rules.engine.result import AWAITED_ANSWER, FALSE_PREMISE
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
@@ -11,21 +13,39 @@ from tests.journeys.awaited_answers.routes import (
     CHOSEN,
     PAYMENT,
     WHO,
+    Page,
     list_levels,
     list_tasks,
     load,
 )
+from tests.support.answering import refuse
 
 AFTER_HANDOVER = [PAYMENT, "penyerahan-ke-pa"]
 
 
+@pytest.fixture
+def lenient(same_path):
+    """The folder of an office that issues a paper before its answer, as earlier releases did."""
+    folder = same_path / "kantor"
+    write_office(folder)
+    (folder / "naskah").mkdir(exist_ok=True)
+    (folder / "naskah/definisi.yaml").write_text(f"temuan: {{tingkat: {{{AWAITED_ANSWER}: catat}}}}", "utf-8")
+    return folder
+
+
 @pytest.mark.parametrize(
-    ("name", "papers", "fact"), [("award", [AWARD], "jawaban_pa"), ("payment", AFTER_HANDOVER, "hasil_sesuai")]
+    ("name", "papers", "fact", "answer"),
+    [("award", [AWARD], "jawaban_pa", "menetapkan"), ("payment", AFTER_HANDOVER, "hasil_sesuai", True)],
 )
-def test_a_program_issues_and_hears_the_question(office, issue, name, papers, fact):
+def test_a_program_is_refused_until_it_answers(office, issue, name, papers, fact, answer):
     found = [(one.tingkat, one.tempat[1]) for one in office.check(load(name)) if one.id == AWAITED_ANSWER]
     assert found == [("periksa", f"fakta.{fact}")] * len(papers)
-    assert [one.id for one in issue(load(name)).values() if fact in one.catatan] == papers
+    problems = refuse(lambda: issue(load(name)))
+    assert [problem.kode for problem in problems] == ["pemeriksaan-salah"] * len(papers)
+    for problem, paper in zip(problems, papers, strict=True):
+        assert f"`{fact}`" in problem.message
+        assert f"`{paper}`" in problem.message
+    assert set(papers) <= issue(load(name), None, {f"fakta.{fact}": answer}).keys()
 
 
 def test_the_page_issues_the_award_only_after_the_answer(desk, page):
@@ -44,14 +64,15 @@ def test_the_page_asks_before_paying_for_goods_that_nobody_accepted(desk, page):
     assert not page.issue(PAYMENT)
 
 
-def test_a_refusal_is_a_task_and_a_finding_until_the_award_is_corrected(desk, page):
+def test_a_refusal_is_a_task_and_a_finding_until_the_award_is_corrected(lenient):
+    desk = Desk.open(lenient)
     desk.begin(load("award"), WHO)
     desk.paper_sets.issue(1, WHO, [*BEFORE_AWARD, AWARD])
     package = desk.answer(1, WHO, "jawaban_pa", "menolak")
     assert [one.naskah for one in package.pending] == [AWARD]
     assert list_levels(package.result, FALSE_PREMISE) == ["salah"]
     assert "koreksi" in list_tasks(desk, 1)
-    assert "terbit sebelum ada jawabannya" in page.read()
+    assert "terbit sebelum ada jawabannya" in Page(desk).read()
 
     desk.corrections.begin(1, WHO, AWARD, "PA menolak")
     assert "menolak" in whole_text(desk.issue(1, WHO, AWARD).content).lower()
@@ -59,9 +80,12 @@ def test_a_refusal_is_a_task_and_a_finding_until_the_award_is_corrected(desk, pa
     assert "koreksi" not in list_tasks(desk, 1)
 
 
-def test_a_file_that_gains_the_refusal_gets_its_old_award_with_a_note(office):
+def test_a_file_that_gains_the_refusal_can_only_fetch_its_old_award(lenient):
+    office, refused = Office.open(lenient), load("award", {"fakta.jawaban_pa": "menolak"})
     old = office.render(load("award"), only=[*BEFORE_AWARD, AWARD], final=True)[-1]
-    (again,) = office.render(load("award", {"fakta.jawaban_pa": "menolak"}), only=[AWARD], final=True)
+    (problem,) = refuse(lambda: office.render(refused, only=[AWARD], final=True))
+    assert problem.kode == "kasus-berubah"
+    (again,) = office.render(refused, only=[AWARD])
     assert again.content == old.content
     assert "koreksi" in again.catatan.lower()
 
@@ -74,7 +98,8 @@ def test_a_file_that_gains_the_refusal_gets_its_old_award_with_a_note(office):
         ("payment", "hasil_sesuai", False, AFTER_HANDOVER),
     ],
 )
-def test_only_a_contradicting_answer_calls_for_a_correction(desk, name, fact, answer, refuted):
+def test_only_a_contradicting_answer_calls_for_a_correction(lenient, name, fact, answer, refuted):
+    desk = Desk.open(lenient)
     package = desk.begin(load(name), WHO)
     desk.paper_sets.issue(1, WHO, [one.id for one in package.papers if one.id != "ba-pemeriksaan-hasil"])
     package = desk.answer(1, WHO, fact, answer)

@@ -3,9 +3,11 @@
 import pytest
 
 from pbj_rules import with_values
+from tests.app.questions import CHANGED, issue_confirming
 from tests.app.workflow.money import Story, contract, read_amounts
 from tests.documents.reading_word import whole_text
 from tests.journeys.awaited_answers.routes import CHOSEN, PAYMENT, WHO, load
+from tests.support.answering import ANSWER, plan_answers, refuse
 
 INVOICE = f"isian.{PAYMENT}[1].tagihan"
 BOTH = ["adendum-kontrak", "ba-pemeriksaan-hasil"]
@@ -51,8 +53,11 @@ def test_correcting_the_invoice_number_in_a_file_keeps_the_amount(office, desk, 
     assert read_amounts(new.content).total == 31_080_000
 
 
-def test_a_changed_amount_warns_a_program(desk, story):
+def test_a_changed_amount_asks_a_program(desk, story):
     desk.fill(story.id, WHO, {f"isian.{PAYMENT}[1].kemajuan": 60})
+    (question,) = refuse(lambda: desk.issue(1, WHO, PAYMENT))
+    assert MORE_PAID in question.message
+    desk.fill(story.id, WHO, plan_answers([question]))
     paper = desk.issue(1, WHO, PAYMENT)
     assert read_amounts(paper.content).total == 53_280_000
     assert MORE_PAID in paper.catatan
@@ -62,7 +67,7 @@ def test_a_person_confirms_a_changed_amount(desk, page, story):
     desk.fill(story.id, WHO, {f"isian.{PAYMENT}[1].kemajuan": 60})
     assert MORE_PAID in page.read_doubts(PAYMENT)
     assert not page.issue(PAYMENT)
-    assert page.issue(PAYMENT, pasti="nilai-berubah")
+    assert page.issue(PAYMENT, answer=ANSWER)
 
 
 def test_two_corrections_issue_singly_the_older_first(desk):
@@ -73,8 +78,9 @@ def test_two_corrections_issue_singly_the_older_first(desk):
     desk.corrections.begin(1, WHO, BOTH[0], "Salah ketik")
     story.fill({"isian.adendum-kontrak[1].volume[1].menjadi": 53})
     story.fill({"isian.ba-pemeriksaan-hasil[1].hasil_periksa[1].volume_diterima": "53 unit"})
-    assert "Rp117.660.000" in whole_text(story.issue(BOTH[0]))
-    inspection = whole_text(story.issue(BOTH[1]))
+    story.save()
+    addendum, inspection = (whole_text(issue_confirming(desk, 1, [name], CHANGED)[0].content) for name in BOTH)
+    assert "Rp117.660.000" in addendum
     assert "53 unit" in inspection
     assert "54 unit" not in inspection
     assert not desk.package(1).pending
@@ -87,12 +93,14 @@ def test_two_corrections_issue_singly_the_older_first(desk):
         ("mulai/daftar-hitam-ditolak", "hasil-daftar-hitam", {"daftar_hitam": []}),
     ],
 )
-def test_an_old_paper_for_a_changed_case_is_logged_and_can_be_corrected(office, caplog, sample, paper, before):
+def test_an_old_paper_for_a_changed_case_is_refused_but_can_be_fetched_and_corrected(office, sample, paper, before):
     (old,) = office.render(load(sample, before), only=[paper], final=True)
-    (again,) = office.render(load(sample), only=[paper], final=True)
+    problems = refuse(lambda: office.render(load(sample), only=[paper], final=True))
+    assert {problem.kode for problem in problems} <= {"kasus-berubah", "keputusan-berbalik"}
+    (again,) = office.render(load(sample), only=[paper])
     assert again.content == old.content
     assert "koreksi" in again.catatan
-    assert again.catatan in caplog.text
+    assert all(problem.message in again.catatan for problem in problems)
     correction = {f"isian.{paper}.koreksi": {"nomor": old.nomor, "sebab": "Data keliru"}}
     (new,) = office.render(load(sample, correction), only=[paper], final=True)
     assert new.nomor != old.nomor

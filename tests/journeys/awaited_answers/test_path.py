@@ -3,7 +3,6 @@
 import pytest
 
 from pbj_rules import InputError
-from pbj_rules.office.issuing import doubts
 from tests.documents.reading_word import whole_text
 from tests.journeys.awaited_answers.routes import AWARD, BEFORE_AWARD, WHO, list_levels, load
 from tests.support.internals import get_view
@@ -13,7 +12,6 @@ FAILURE = "ba-tender-gagal"
 REFUTED = "hasil-pemilihan-dibantah-naskah-lain"
 UPHELD = {"fakta.jawaban_pa": "menetapkan", "fakta.ada_sanggah": "ya", "fakta.sanggah_diterima": "ya"}
 MINUTES = {"tanggal": "2026-12-08", "tempat": "Paringin", "tindak_lanjut": [{"uraian": "tender ulang"}]}
-QUESTIONS = {doubts.UNANSWERED, doubts.FINDING, doubts.BLOCKED_STEP, doubts.SANCTION, doubts.CHANGED, doubts.NEW_TERMS}
 # An approved addendum changes its draft contract, so the signer of the contract is rightly asked about that.
 AMENDED_DRAFT = "proses-utama/seleksi-yang-diketik"
 LONG = [
@@ -71,7 +69,7 @@ def test_a_person_who_issues_each_step_before_the_next_answer_is_asked_nothing(o
             preview = desk.paper_sets.preview(1, [paper.id])
             if preview.blanks or preview.awaited:
                 continue
-            asked = [one.text for one in preview.list_demanding("TICK", "REASON", "CHANGE") if one.kind in QUESTIONS]
+            asked = [doubt.text for doubt in (*preview.stops, *preview.questions)]
             if (sample, paper.id) == (AMENDED_DRAFT, "kontrak"):
                 assert asked.pop().startswith("Dokumen pemilihan diubah dengan adendum yang disetujui")
             assert not asked, paper.id

@@ -1,5 +1,7 @@
 """`pbj check` finds where an office calculates otherwise than it seems to."""
 
+from functools import partial
+
 import pytest
 
 from pbj_rules import Office
@@ -19,6 +21,7 @@ from tests.journeys.calculating.offices import (
     write_low_bid_office,
 )
 from tests.journeys.case_views.hosts import Host
+from tests.support.answering import answer_case
 
 FAULTY_FACTS = """fakta:
   - {id: paket.satu, judul: Satu, tipe: rupiah, dari: [isian.tagihan.ongkso], bawaan: 0}
@@ -83,9 +86,10 @@ def test_a_formula_over_weekdays_keeps_its_result(faulty):
     assert "1 Januari 2027" in read_paper(faulty, load_case("fee"), BILL)
 
 
-def test_a_dotted_number_warns_on_issue(faulty):
+def test_a_dotted_number_asks_on_issue(faulty):
     for paper, own, other in ((BILL, "`150.000`", "`10.000`"), (RECEIPT, "`10.000`", "`150.000`")):
-        (made,) = Host(faulty).issue(load_case("fee"), [paper])
+        issue = partial(Host(faulty).issue, only=[paper])
+        (made,) = issue(answer_case(load_case("fee"), issue))
         warnings = " ".join(warning.pesan for warning in made.peringatan)
         assert own in warnings
         assert other not in warnings

@@ -9,10 +9,11 @@ from pbj_rules import Desk, InputError, Office
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.app.stage_forms.form_day import FormDay
 from pbj_rules.app.stage_forms.preview import SetPreview
-from pbj_rules.app.stage_forms.submitting import issue_preview
+from pbj_rules.app.stage_forms.submitting import submit_preview
 from pbj_rules.audit.proofs.author_warnings import list_author_warnings
 from pbj_rules.cli.main import main
 from pbj_rules.inputs.paper_keys import PaperKey
+from tests.app.questions import CHANGED, issue_asked
 from tests.app.records.paper_review.steps import sign
 from tests.app.web.days.diary import Diary
 from tests.documents.reading_word import whole_text
@@ -91,7 +92,7 @@ def begin(folder, values=None):
 def issue_from_form(desk, name):
     """Return the kinds of doubt that the form had."""
     preview = SetPreview.on_day(desk, FormDay.open(desk, desk.package(1), [PaperKey(name)]), (name,))
-    issue_preview(preview, WHO, None, [doubt.key for doubt in preview.doubts])
+    submit_preview(preview, WHO, None)
     return {doubt.kind for doubt in preview.doubts}
 
 
@@ -182,7 +183,8 @@ def test_a_holiday_that_moves_an_issued_deadline_is_told(folder):
     write_profile(folder, read_profile(folder) | {"kalender": {"libur": {"2026-11-20": "Hari jadi"}}})
     desk = Desk.open(folder)
     assert any(MOVED in finding.pesan for finding in desk.package(1).result.pemeriksaan)
-    assert "keputusan-berbalik" in list_codes(desk.issue(1, WHO, NOTE))
+    (note,) = issue_asked(desk, 1, [NOTE], "keputusan-berbalik")
+    assert "keputusan-berbalik" in list_codes(note)
     desk.corrections.begin(1, WHO, LETTER, "Hari libur baru")
     corrected = desk.issue(1, WHO, LETTER)
     assert any(MOVED in told.pesan for told in corrected.peringatan)
@@ -217,7 +219,7 @@ def test_other_rules_begin_the_correction_of_the_papers_that_print_what_they_cha
     desk.paper_sets.issue(1, WHO, [LETTER, NOTE])
     desk = amend(folder, "persen_wajar", 81)
     assert [paper.naskah for paper in desk.move_rules(1, WHO, "Perwali baru").pending] == [LETTER]
-    corrected = desk.issue(1, WHO, LETTER)
+    (corrected,) = issue_asked(desk, 1, [LETTER], CHANGED)
     assert any("ambang dari Rp704.000.000 menjadi Rp712.800.000" in told.pesan for told in corrected.peringatan)
 
 

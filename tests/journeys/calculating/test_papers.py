@@ -1,5 +1,7 @@
 """A calculated value reaches its paper, and an issued paper binds it."""
 
+from functools import partial
+
 import pytest
 
 from pbj_rules import Desk, InputError, Office
@@ -20,6 +22,7 @@ from tests.journeys.calculating.offices import (
     write_fee_office,
 )
 from tests.journeys.case_views.hosts import Host, ask_correction, catch_code, list_codes
+from tests.support.answering import refuse
 from tests.support.trials import subset
 
 OWN_NAMES = """
@@ -43,6 +46,14 @@ FORMULAS = {
     "kali: [fakta.lembar, peminta.tarif]": "Rp36.000,00",
     "tambah: [hasil.tagihan, parameter.ongkos]": "Rp67.000,00",
 }
+
+
+def require_standing(host, edited, paper):
+    """An edited case cannot issue a paper again, and fetches it unchanged."""
+    assert [problem.kode for problem in refuse(lambda: host.issue(edited, [paper.id]))] == ["kasus-berubah"]
+    (again,) = host.prepare(edited).render([paper.id])
+    assert again.content == paper.content
+    assert "kasus-berubah" in list_codes(again)
 
 
 @pytest.mark.lama
@@ -91,8 +102,7 @@ def test_a_decision_names_the_list_or_cell_that_it_lacks(fee):
 def test_a_later_paper_keeps_the_issued_amount_until_the_correction(fee, edit, amount):
     host, edited = Host(fee), load_case("fee", edit)
     (bill,) = host.issue(load_case("fee"), [BILL])
-    (again,) = host.issue(edited, [BILL])
-    assert (again.content, list_codes(again)) == (bill.content, ["kasus-berubah"])
+    require_standing(host, edited, bill)
     (draft,) = host.prepare(edited).render([RECEIPT])
     assert "Diterima Rp60.000,00, 120 lembar" in whole_text(draft.content)
     assert catch_code(host.issue, edited, [RECEIPT]) == "koreksi-tertunda"
@@ -111,8 +121,7 @@ def test_a_later_paper_keeps_the_issued_amount_until_the_correction(fee, edit, a
 def test_an_issued_letter_stands_when_a_price_or_the_estimate_changes(low_bid, edit, words):
     host, edited = Host(low_bid), load_case("low-bid", edit)
     (letter,) = host.issue(load_case("low-bid"), [LETTER])
-    (again,) = host.issue(edited, [LETTER])
-    assert (again.content, list_codes(again)) == (letter.content, ["kasus-berubah"])
+    require_standing(host, edited, letter)
     (corrected,) = host.issue(ask_correction(edited, letter), [LETTER])
     assert words in whole_text(corrected.content)
 
@@ -246,7 +255,7 @@ def test_an_issued_amount_binds_every_kind_of_input(tmp_path, source):
     host, edited = Host(Office.open(folder)), load_case("fee", edit)
     (bill,) = host.issue(load_case("fee", values), [BILL])
     assert list_codes(host.issue(load_case("fee", values), [BILL])[0]) == []
-    assert list_codes(host.issue(edited, [BILL])[0]) == ["kasus-berubah"]
+    require_standing(host, edited, bill)
     (draft,) = host.prepare(edited).render([RECEIPT])
     assert "Diterima Rp62.000,00" in whole_text(draft.content)
     assert catch_code(host.issue, edited, [RECEIPT]) == "koreksi-tertunda"
@@ -263,8 +272,9 @@ def test_in_a_loop_each_issued_amount_binds_the_answer_of_its_own_visit(tmp_path
     answers[f"isian.{BILL}"] = [{"tanggal": "2026-12-18"}, {"tanggal": "2026-12-21"}]
     bills = host.issue(load_case("fee", answers), [BILL])
     assert ["Rp62.000,00" in whole_text(bill.content) for bill in bills] == [True, False]
-    for rates, codes in (([1000, 3000], [[], ["kasus-berubah"]]), ([3000, 2000], [["kasus-berubah"], []])):
+    for rates, changed in (([1000, 3000], 2), ([3000, 2000], 1)):
         edited = load_case("fee", answers | {"fakta.ongkos": rates})
-        assert [list_codes(bill) for bill in host.issue(edited, [BILL])] == codes
+        (problem,) = refuse(partial(host.issue, edited, [BILL]))
+        assert (problem.kode, problem.path) == ("kasus-berubah", f"isian.{BILL}[{changed}]")
         (draft,) = host.prepare(edited).render([RECEIPT])
         assert "Diterima Rp64.000,00" in whole_text(draft.content)

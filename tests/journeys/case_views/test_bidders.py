@@ -16,6 +16,7 @@ from tests.journeys.case_views.hosts import (
     THIRD,
     UNLISTED,
     WHO,
+    catch_code,
     load_sample,
 )
 from tests.support.staff import staff_office
@@ -42,11 +43,13 @@ def test_outcomes_are_proposals_before_the_evaluation(case):
     assert [bidder.usulan for bidder in EXAMPLE.evaluate(case).peserta] == [True] * 3
 
 
-def test_issuing_the_evaluation_confirms_them(keeper):
+def test_the_evaluation_is_issued_only_once_they_are_stated(keeper):
     keeper.issue(UNLISTED, EARLIER[:2])
+    assert catch_code(keeper.issue, UNLISTED, EARLIER[:3]) == "hasil-peserta"
     assert keeper.prepare(UNLISTED).result.pemenang.usulan
-    keeper.issue(UNLISTED, EARLIER[:3])
-    assert not keeper.prepare(UNLISTED).result.pemenang.usulan
+    stated = with_values(UNLISTED, {"penyedia[1].penawaran.memenuhi": True})
+    keeper.issue(stated, EARLIER[:3])
+    assert not keeper.prepare(stated).result.pemenang.usulan
 
 
 def test_a_failed_tender_and_an_unchecked_result_have_no_winner():

@@ -1,13 +1,13 @@
 """A host that numbers papers itself keeps one record of each."""
 
 import json
-from contextlib import contextmanager
 from itertools import count
 
 import pytest
+from attrs import evolve
 
 from pbj_rules import with_values
-from pbj_rules.documents.papers.letters import IssuedPaper
+from pbj_rules.documents.finals.records import read_records
 from tests.journeys.case_views.hosts import (
     AWARD,
     CHEAPER,
@@ -20,7 +20,6 @@ from tests.journeys.case_views.hosts import (
     list_codes,
     load_sample,
 )
-from tests.support.internals import issue_in_transaction
 
 
 @pytest.fixture(scope="module")
@@ -94,7 +93,10 @@ def test_records_do_not_go_with_the_offices_numbers(records, office):
 def test_a_typed_number_is_recorded_too():
     host, case = Host(), with_values(TENDER, {"isian.pengumuman-tender.nomor": "12/UMUM/2026"})
     first = host.issue(case, EARLIER[:1])
-    assert host.issue(with_values(case, {"paket.hps": 990_000_000}), EARLIER[:1]) == first
+    changed = with_values(case, {"paket.hps": 990_000_000})
+    assert catch_code(host.issue, changed, EARLIER[:1]) == "kasus-berubah"
+    assert host.prepare(changed).render(EARLIER[:1])[0].content == first[0].content
+    assert host.issue(case, EARLIER[:1]) == first
 
 
 def test_a_bare_function_warns_when_it_reprints_or_cites_what_it_cannot_read():
@@ -115,36 +117,9 @@ def test_a_function_that_ignores_new_skips_no_number():
     assert next(counter) == len(EARLIER) + 1
 
 
-class KeeperWithoutValues:
-    """A `KeepingSource` that stores only the required fields of an issued paper."""
-
-    def __init__(self):
-        self.number = Host().number
-        self.rows = {}
-
-    @contextmanager
-    def issue(self):
-        yield lambda letter: str(self.number(letter, True))
-
-    def given_before(self, letter):
-        number = self.number(letter, False)
-        return number and str(number)
-
-    def holder(self, *_):
-        return None
-
-    def issued_of(self, *_):
-        return [paper for paper, _ in self.rows.values()]
-
-    def content_of(self, paper):
-        return self.rows[paper.number][1]
-
-    def keep_paper(self, paper, content):
-        self.rows[paper.number] = IssuedPaper(paper.letter, paper.number, paper.code, paper.reasons), content
-
-
-def test_a_keeping_source_without_values_warns():
-    numbers = KeeperWithoutValues()
-    issue_in_transaction(EXAMPLE.prepare(TENDER), numbers, EARLIER)
-    (award,) = issue_in_transaction(EXAMPLE.prepare(CHEAPER), numbers, [AWARD])
+def test_a_record_without_values_warns():
+    host, bare = Host(), []
+    for record in read_records([paper.record for paper in host.issue(TENDER, EARLIER)], EXAMPLE.engine.read(TENDER)):
+        bare.append(evolve(record, paper=evolve(record.paper, values=None)).to_json())
+    (award,) = EXAMPLE.prepare(CHEAPER, issued=bare, numbers=host.number).render([AWARD], final=True)
     assert "rujukan-tak-terbaca" in list_codes(award)

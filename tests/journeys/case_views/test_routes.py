@@ -29,6 +29,7 @@ from tests.journeys.case_views.hosts import (
     list_codes,
     load_sample,
 )
+from tests.support.answering import ANSWER
 from tests.support.trials import subset
 
 BLANK = re.compile(r"\[nomor[^\]]*\.{4,}\]", re.IGNORECASE)
@@ -99,21 +100,34 @@ class Walk:
         return draft
 
     def issue(self, name):
-        """Return the final paper, or None if all routes refuse it, as its draft must have said."""
-        print("issue", name)
+        """Return the final paper, or None if all routes refuse it, as its draft must have said.
+
+        The questions that the draft names are answered, once all routes have refused it for them.
+        """
         draft = self.draft(name)
+        places = [place for warning in draft.peringatan if warning.tingkat != "salah" for place in warning.tempat]
+        if questions := [place for place in places if place.startswith("alasan.")]:
+            assert self.try_routes(name)[0] is None
+            self.edit(dict.fromkeys(questions, ANSWER))
+            draft = self.draft(name)
         errors = [warning for warning in draft.peringatan if warning.tingkat == "salah" or warning.kode == "kosong"]
-        final, outcome = attempt(lambda: self.store.issue(self.case, [name])[0])
-        assert attempt(lambda: self.host.issue(self.case, [name])[0])[1] == outcome
-        assert attempt(lambda: self.desk.issue(self.package, WHO, name))[1] == outcome
-        assert self.run_command(name, "--final") == outcome
-        if "sudah-terbit" in list_codes(draft):  # it comes back whatever was found since
-            errors = []
+        final, outcome = self.try_routes(name)
+        if "sudah-terbit" in list_codes(draft):  # it comes back whatever was found since, if its case still agrees
+            errors = [code for code in list_codes(draft) if code in ("kasus-berubah", "keputusan-berbalik")]
         assert bool(errors) == (final is None), str(errors)
         if final is not None:
             assert fill_number(whole_text(draft.content), final.nomor) == outcome
             self.issued[name] = final
         return final
+
+    def try_routes(self, name):
+        """Issue a paper by every route. Return it and its text, or None and the code of the refusal."""
+        print("issue", name)
+        final, outcome = attempt(lambda: self.store.issue(self.case, [name])[0])
+        assert attempt(lambda: self.host.issue(self.case, [name])[0])[1] == outcome
+        assert attempt(lambda: self.desk.issue(self.package, WHO, name))[1] == outcome
+        assert self.run_command(name, "--final") == outcome
+        return final, outcome
 
     def correct(self, name):
         paper, _, copy = name.partition(".")

@@ -20,6 +20,7 @@ from tests.journeys.case_views.hosts import (
     list_codes,
     read_winner,
 )
+from tests.support.answering import issue_answering, refuse
 from tests.support.trials import subset
 
 
@@ -33,7 +34,7 @@ def test_draft_and_final_name_the_winner_of_the_issued_minutes(keeper, issued, c
     assert draft.kosong == (f"isian.{AWARD}.nomor",)
     assert prepared.result.pemenang.nama == winner
     assert prepared.context(AWARD)["pemenang"]["nama"] == winner
-    for paper in draft, *keeper.issue(changed, [AWARD]):
+    for paper in draft, *issue_answering(changed, lambda case: keeper.issue(case, [AWARD])):
         assert read_winner(paper) == winner
         assert "mengikuti-yang-terbit" in list_codes(paper)
 
@@ -87,7 +88,8 @@ def test_a_prepared_case_sees_what_was_issued_since(office):
 def test_an_issued_paper_never_changes(keeper, change):
     first = keeper.issue(TENDER)
     case = with_values(TENDER, change)
-    again, drafts = keeper.issue(case), keeper.prepare(case).render()
+    assert "kasus-berubah" in [problem.kode for problem in refuse(lambda: keeper.issue(case))]
+    again, drafts = keeper.issue(TENDER), keeper.prepare(case).render()
     assert again == first
     assert not any(paper.record for paper in again)
     for draft, paper in zip(drafts, first, strict=True):

@@ -8,6 +8,7 @@ import pytest
 from pbj_rules import Desk, with_values
 from pbj_rules.office.model import get_parts
 from tests.journeys.case_views.hosts import AWARD, EARLIER, EXAMPLE, TENDER, UNLISTED, WHO, Host
+from tests.support.answering import plan_answers, refuse
 
 GUARDS = {
     "uraian": "Jasa Keamanan",
@@ -56,7 +57,7 @@ FEBRUARY = {"tanggal": "2026-03-02", "tagihan": "2/TAG"}
 
 @pytest.mark.parametrize(
     "bills",
-    [[JANUARY, JANUARY], [JANUARY | {"bruto": 7_770_000}, FEBRUARY]],
+    [[JANUARY, JANUARY], [JANUARY | {"bruto": 7_770_000}, FEBRUARY | {"bruto": 8_325_000}]],
     ids=["paid-twice", "after-a-smaller-bill"],
 )
 def test_a_payment_carries_its_own_findings(office, bills):
@@ -67,7 +68,11 @@ def test_a_payment_carries_its_own_findings(office, bills):
     host.issue(case, ["spk", "ba-pembayaran.1"])
     name = "ba-pembayaran.2"
     findings = [finding for finding in desk.package(number).result.pemeriksaan if "[2]" in str(finding.tempat)]
-    papers = *host.prepare(case).render([name]), *host.issue(case, [name]), desk.issue(number, WHO, name)
+    (draft,) = host.prepare(case).render([name])
+    answers = plan_answers(refuse(lambda: host.issue(case, [name])))
+    assert plan_answers(refuse(lambda: desk.issue(number, WHO, name))) == answers
+    desk.fill(number, WHO, answers)
+    papers = draft, *host.issue(with_values(case, answers), [name]), desk.issue(number, WHO, name)
     assert findings
     for finding in findings:
         for paper in papers:
@@ -75,14 +80,19 @@ def test_a_payment_carries_its_own_findings(office, bills):
         assert finding.pesan.removesuffix(".") in papers[-1].catatan
 
 
-def test_a_draft_foresees_the_warnings_of_its_final_paper():
+def test_a_draft_foresees_the_refusal_and_the_warnings_of_its_final_paper():
     host = Host()
     host.issue(UNLISTED, EARLIER[:2])
     (draft,) = host.prepare(UNLISTED).render(["ba-evaluasi"])
-    (final,) = host.issue(UNLISTED, ["ba-evaluasi"])
+    (stop,) = (warning for warning in draft.peringatan if warning.tingkat == "salah")
+    (problem,) = refuse(lambda: host.issue(UNLISTED, ["ba-evaluasi"]))
+    assert (problem.kode, problem.message) == ("hasil-peserta", stop.pesan)
+
+    stated = with_values(UNLISTED, {problem.path: True})
+    (draft,) = host.prepare(stated).render(["ba-evaluasi"])
+    (final,) = host.issue(stated, ["ba-evaluasi"])
     assert draft.peringatan == final.peringatan
     warnings = {warning.kode: warning for warning in final.peringatan}
-    assert warnings["hasil-peserta"].pesan in final.catatan
     assert warnings["usulan"].tempat == final.usulan
     assert final.nilai_contoh[0] in warnings["nilai-contoh"].pesan
 

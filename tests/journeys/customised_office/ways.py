@@ -7,11 +7,13 @@ from operator import attrgetter
 
 from starlette.testclient import TestClient
 
-from pbj_rules import Desk, InputError, Office, back_up, create_app, restore
+from pbj_rules import Desk, InputError, Office, back_up, create_app, restore, with_values
 from pbj_rules.cli.main import main
+from tests.app.questions import confirm, issue_confirming
 from tests.journeys.customised_office.observations import name_papers, observe, observe_files
 
 CLERK = "Staf"
+RESTORED = "nomor"  # the question of a restored office about its next numbers
 KEY = "kunci-rekaan-" * 4
 
 
@@ -82,7 +84,7 @@ def issue_singly_by_desk(folder, case):
     desk.sign(number, "Hukum", desk.review(number).seal, agreed=True)
 
     def issue(current, name):
-        return Desk.open(current).issue(number, CLERK, name)
+        return issue_confirming(Desk.open(current), number, [name], RESTORED)[0]
 
     restored, papers = _issue_across_restore(folder, order, issue)
     desk = Desk.open(restored)
@@ -94,8 +96,13 @@ def issue_singly_by_desk(folder, case):
 
 
 def issue_singly_by_library(folder, case):
+    answers = {}
+
     def issue(current, name):
-        return Office.open(current).prepare(case).render([name], final=True)[0]
+        office = Office.open(current)
+        return confirm(
+            lambda: office.render(with_values(case, answers), [name], final=True)[0], answers.update, RESTORED
+        )
 
     restored, papers = _issue_across_restore(folder, _order_by_date(folder, case), issue)
     return _observe_afterwards(Office.open(restored).prepare(case), papers)

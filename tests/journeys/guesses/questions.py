@@ -59,7 +59,7 @@ class Question:
 
     Attributes:
         read: Takes the paper's Word file, and returns what the guess decides.
-        guessed: What ``read`` gives for a program that does not answer.
+        guessed: What ``read`` gives for the draft, before the answer.
         right: What it gives after the ``answer``.
         further: The values that go with the answer, by place.
         warned_on: The paper that carries the warning, if that is another.

@@ -2,11 +2,13 @@
 
 import re
 
+from pbj_rules import Office
 from pbj_rules.documents.papers.printed_values import index_place
 from pbj_rules.inputs.paper_keys import PaperKey
 from tests.app.workflow.money import read_amounts
 from tests.documents.reading_word import whole_text
 from tests.journeys.guesses.cases import WHO
+from tests.support.answering import refuse
 
 UNCHOSEN = "belum-dipilih"
 COPIED = "disalin"
@@ -27,6 +29,24 @@ def list_papers_up_to(package, last):
 def issue_up_to(desk, package, last):
     """Issue the papers up to one, and return them."""
     return desk.paper_sets.issue(package.id, WHO, list_papers_up_to(package, last))
+
+
+def draft_up_to(desk, package, last):
+    """Return the drafts of the papers up to one."""
+    return Office(desk.office()).render(package.stored.file, only=list_papers_up_to(package, last))
+
+
+def refuse_up_to(desk, package, last):
+    """Return the problems with which the papers up to one are refused. None of them may be issued."""
+    before = desk.list_issued(package.id)
+    problems = refuse(lambda: issue_up_to(desk, package, last))
+    assert desk.list_issued(package.id) == before
+    return problems
+
+
+def list_causes(problems):
+    """Return the code and the place of each problem."""
+    return [(problem.kode, index_place(problem.path)) for problem in problems]
 
 
 def issue_case(desk, case, last):

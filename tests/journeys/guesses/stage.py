@@ -50,6 +50,11 @@ class Stage:
     def refused(self):
         return self._list_inputs("aria-invalid")
 
+    @property
+    def questions(self):
+        """The names of the controls that take the answers to the gate's questions."""
+        return self.page.xpath("//*[contains(@class, 'pertanyaan')]//@name")
+
     def _list_inputs(self, mark):
         names = dict.fromkeys(self.page.xpath(f"//*[@{mark}='true']/@name"))  # radio buttons share theirs
         return [index_place(name) for name in names]
@@ -59,13 +64,12 @@ class Stage:
         return self.page.xpath("//datalist[@id=$name]/option/@value", name=name)
 
     def press(self, button, typed=None, value=""):
-        """Type in inputs that the form has, tick what it wants confirmed, and press a button."""
+        """Type in inputs that the form has, and press a button."""
         form = self.page.get_element_by_id("tahap")
         names = {index_place(name): name for name in form.xpath(".//@name")}
         sent = {}
         for name, text in form.form_values():
             sent.setdefault(name, []).append((text or "").removeprefix("\n"))
-        sent["pasti"] = form.xpath(".//input[@name='pasti']/@value")
         for place, text in (typed or {}).items():
             sent[names[index_place(place)]] = text
         self._show(self.client.post(form.action, data=sent | {button: value}))

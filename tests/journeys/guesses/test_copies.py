@@ -10,10 +10,13 @@ from tests.journeys.guesses.cases import ACCOUNT, KIND, OTHER_SHOP, STATIONERY, 
 from tests.journeys.guesses.reading import (
     COPIED,
     UNCHOSEN,
+    draft_up_to,
     issue_up_to,
+    list_causes,
     list_warned_places,
     read_taxes,
     read_words,
+    refuse_up_to,
 )
 from tests.journeys.guesses.stage import Stage
 
@@ -54,15 +57,25 @@ def list_copied_cells(package):
     return [place.removeprefix(ITEMS) for place in list_copied(package.typed) if place.startswith(ITEMS)]
 
 
-def test_a_program_is_told_of_the_old_shops_exemption_and_signer(desk):
-    receipt = issue_up_to(desk, copy_purchase(desk, OLD_SHOP, PAPER), "kuitansi")[-1]
+def draft_refused(desk, package, last):
+    """Return the draft of a paper that is refused for its copied values alone. The refusal names each of them."""
+    problems = refuse_up_to(desk, package, last)
+    assert {problem.kode for problem in problems} == {COPIED}
+    draft = draft_up_to(desk, package, last)[-1]
+    (warning,) = (warning for warning in draft.peringatan if warning.kode == COPIED)
+    assert warning.pesan in [problem.message for problem in problems]
+    return draft
+
+
+def test_a_program_is_refused_for_the_old_shops_exemption_and_signer(desk):
+    receipt = draft_refused(desk, copy_purchase(desk, OLD_SHOP, PAPER), "kuitansi")
     assert read_taxes(receipt.content) == (660_000, 0)
     assert "Kasir Toko Lama" in read_words(receipt.content)
     assert {index_place(EXEMPTION), index_place(SIGNER)} <= set(list_warned_places(receipt, COPIED))
 
 
-def test_a_program_is_told_of_the_copied_kind_of_purchase(desk):
-    receipt = issue_up_to(desk, copy_purchase(desk, RICE, PAPER), "kuitansi")[-1]
+def test_a_program_is_refused_for_the_copied_kind_of_purchase(desk):
+    receipt = draft_refused(desk, copy_purchase(desk, RICE, PAPER), "kuitansi")
     assert read_taxes(receipt.content) == (0, 0)
     assert index_place(KIND) in list_warned_places(receipt, COPIED)
 
@@ -111,10 +124,10 @@ def test_saving_the_form_unchanged_confirms_only_what_it_showed(desk, client):
     assert SIGNER in list_copied(saved.typed)
 
 
-def test_a_program_is_told_of_each_copied_cell(desk):
+def test_a_program_is_refused_for_each_copied_cell(desk):
     prices = {f"{ITEMS}[{row}].harga_satuan": 111_000 for row in (1, 2, 3)}
     package = copy_purchase(desk, FURNITURE, prices | {f"{ITEMS}[2].volume": "3 buah"})
-    paper = issue_up_to(desk, package, "nota-pesanan")[-1]
+    paper = draft_refused(desk, package, "nota-pesanan")
     cells = [place.rpartition("rincian")[2] for place in list_warned_places(paper, COPIED) if "rincian" in place]
     assert cells == ["[1].uraian", "[1].volume", "[2].uraian", "[3].uraian", "[3].volume"]
 
@@ -152,7 +165,7 @@ def test_pasting_over_a_copied_table_leaves_nothing_of_it(desk, client):
 def test_undoing_a_save_makes_the_value_copied_again(desk, signer):
     package = copy_purchase(desk, OLD_SHOP, PAPER)
     assert SIGNER not in list_copied(desk.fill(package.id, WHO, {SIGNER: signer}).typed)
-    receipt = issue_up_to(desk, desk.undo(package.id, WHO), "kuitansi")[-1]
+    receipt = draft_refused(desk, desk.undo(package.id, WHO), "kuitansi")
     assert "Kasir Toko Lama" in read_words(receipt.content)
     assert index_place(SIGNER) in list_warned_places(receipt, COPIED)
 
@@ -194,8 +207,8 @@ def second_school(desk, client):
     return desk.fill(second.id, WHO, prepare("61234581", roof) | budget)
 
 
-def test_a_program_is_told_of_the_copied_site(desk, second_school):
-    paper = desk.issue(second_school.id, WHO, "hps")
+def test_a_program_is_refused_for_the_copied_site(desk, second_school):
+    paper = draft_refused(desk, second_school, "hps")
     assert "Desa Uji Satu" in read_words(paper.content)
     assert {SITE, index_place(SOURCE)} <= set(list_warned_places(paper, COPIED))
 
@@ -223,8 +236,9 @@ def select_charged_to_toner(papers):
     return [paper for paper in papers if STATIONERY in read_words(paper.content)]
 
 
-def test_a_program_is_told_of_the_inherited_budget_code(desk, laptops):
-    papers = select_charged_to_toner(issue_up_to(desk, laptops, "permohonan-pemilihan"))
+def test_a_program_is_refused_for_the_inherited_budget_code(desk, laptops):
+    assert list_causes(refuse_up_to(desk, laptops, "permohonan-pemilihan")) == [(UNCHOSEN, ACCOUNT)]
+    papers = select_charged_to_toner(draft_up_to(desk, laptops, "permohonan-pemilihan"))
     assert papers
     for paper in papers:
         assert list_warned_places(paper, UNCHOSEN) == [ACCOUNT]

@@ -19,8 +19,10 @@ from tests.journeys.guesses.cases import (
 )
 from tests.journeys.guesses.reading import (
     UNCHOSEN,
+    draft_up_to,
     issue_case,
     issue_up_to,
+    list_causes,
     list_findings,
     list_papers_up_to,
     list_warned_places,
@@ -28,8 +30,10 @@ from tests.journeys.guesses.reading import (
     read_money,
     read_taxes,
     read_words,
+    refuse_up_to,
 )
 from tests.journeys.guesses.stage import Stage
+from tests.support.answering import issue_stored
 
 PAYMENT = "ba-pembayaran"
 SCHOOL_FUNDS = "isian.belanja.dana_bos"
@@ -106,7 +110,10 @@ def test_the_name_of_a_tender_does_not_waive_its_bond_unnoticed(office):
 
 def test_a_payment_names_the_row_of_an_addendum_that_it_does_not_follow(desk):
     case = amended_goods("Pasal 3 Harga Kontrak", "Rp111.000.000", "Rp99.900.000")
-    paper = issue_case(desk, case, PAYMENT)
+    package = desk.begin(case, WHO)
+    (problem,) = refuse_up_to(desk, package, PAYMENT)
+    assert problem.path.endswith(".mengubah")
+    paper = draft_up_to(desk, package, PAYMENT)[-1]
     (warning,) = (warning for warning in paper.peringatan if "Pasal 3 Harga Kontrak" in warning.pesan)
     assert any(place.endswith(".mengubah") for place in warning.tempat)
 
@@ -137,24 +144,30 @@ def test_a_bill_after_an_added_item_asks_for_its_amount_and_not_for_a_percentage
     assert read_gross(desk.download(package.id, f"{PAYMENT}.3")) == MONTH
 
 
+def state_guessed_bill(desk, number, day):
+    """Add a bill, which is refused until its amount is stated. State what its draft guessed, and return that."""
+    name, entry = f"{PAYMENT}.{number}", f"isian.{PAYMENT}[{number}]"
+    package = desk.fill(1, WHO, {entry: {"tanggal": day, "tagihan": f"{number}/T"}})
+    assert list_causes(refuse_up_to(desk, package, name)) == [(UNCHOSEN, f"{entry}.bruto")]
+    draft = draft_up_to(desk, package, name)[-1]
+    assert list_warned_places(draft, UNCHOSEN) == [f"{entry}.bruto"]
+    guessed = read_gross(draft.content)
+    desk.fill(1, WHO, {f"{entry}.bruto": int(guessed)})
+    assert read_gross(desk.issue(1, WHO, name).content) == guessed
+    return guessed
+
+
 def test_only_a_corrected_payment_is_made_up_later(desk):
     package = desk.begin(monthly([{}, {}]), WHO)
     issue_up_to(desk, package, f"{PAYMENT}.2")
     desk.corrections.begin(package.id, WHO, f"{PAYMENT}.2", "Salah ketik")
     desk.fill(package.id, WHO, {"isian.ba-pembayaran[2].bruto": 10_545_000})
-    desk.issue(package.id, WHO, f"{PAYMENT}.2")
-
-    desk.fill(package.id, WHO, {"isian.ba-pembayaran[3]": {"tanggal": "2026-04-06", "tagihan": "3/T"}})
-    paper = desk.issue(package.id, WHO, f"{PAYMENT}.3")
-    assert read_gross(paper.content) == 11_655_000
-    assert list_warned_places(paper, UNCHOSEN) == ["isian.ba-pembayaran[3].bruto"]
+    issue_stored(desk, package.id, WHO, [f"{PAYMENT}.2"])
+    assert state_guessed_bill(desk, 3, "2026-04-06") == 11_655_000
 
 
 def test_a_smaller_bill_that_was_issued_earlier_is_no_debt(desk):
     package = desk.begin(monthly([{}, {"bruto": 10_545_000}]), WHO)
     issue_up_to(desk, package, f"{PAYMENT}.2")
     for number, day in (3, "2026-04-06"), (4, "2026-05-06"):
-        desk.fill(package.id, WHO, {f"isian.ba-pembayaran[{number}]": {"tanggal": day, "tagihan": f"{number}/T"}})
-        paper = desk.issue(package.id, WHO, f"{PAYMENT}.{number}")
-        assert read_gross(paper.content) == MONTH
-        assert list_warned_places(paper, UNCHOSEN) == [f"isian.ba-pembayaran[{number}].bruto"]
+        assert state_guessed_bill(desk, number, day) == MONTH

@@ -1,4 +1,4 @@
-"""A meaning that changes money has its own field. The page asks for it, and a program is warned while it is empty."""
+"""A meaning that changes money has its own field. The page asks for it, and a program is refused while it is empty."""
 
 import pytest
 
@@ -10,9 +10,12 @@ from tests.journeys.guesses.cases import (
 from tests.journeys.guesses.questions import PLAIN, QUESTIONS
 from tests.journeys.guesses.reading import (
     UNCHOSEN,
+    draft_up_to,
     issue_up_to,
+    list_causes,
     list_papers_up_to,
     list_warned_places,
+    refuse_up_to,
 )
 from tests.journeys.guesses.stage import Stage
 from tests.support.trials import subset
@@ -21,12 +24,14 @@ each_question = pytest.mark.parametrize("question", QUESTIONS.values(), ids=QUES
 
 
 @each_question
-def test_a_program_gets_the_guess_and_a_warning_that_names_the_field(desk, question):
-    papers = issue_up_to(desk, desk.begin(question.case, WHO), question.paper)
+def test_only_a_draft_has_the_guess_and_the_refusal_names_the_field(desk, question):
+    package, place = desk.begin(question.case, WHO), index_place(question.place)
+    papers = draft_up_to(desk, package, question.paper)
     assert question.read(papers[-1].content) == question.guessed
     latest = {paper.id: paper for paper in papers}
     warned = latest[question.warned_on or papers[-1].id]
-    assert list_warned_places(warned, UNCHOSEN) == [index_place(question.place)]
+    assert list_warned_places(warned, UNCHOSEN) == [place]
+    assert list_causes(refuse_up_to(desk, package, question.paper)) == [(UNCHOSEN, place)]
 
 
 @each_question

@@ -2,10 +2,10 @@
 
 import pytest
 
-from pbj_rules.app.packages.refusals import ReasonRequiredError
 from tests.journeys.guesses.cases import WHO, purchase
 from tests.journeys.guesses.reading import read_words
 from tests.journeys.guesses.stage import Stage
+from tests.support.answering import ANSWER, plan_answers, refuse
 
 NAME = "penyedia[1].nama"
 NPWP = "penyedia[1].npwp"
@@ -25,22 +25,26 @@ def list_rename_warnings(paper):
     return [warning for warning in paper.peringatan if warning.kode == "penyedia"]
 
 
-@pytest.mark.parametrize("confirmed_dates", [None, ["2026-10-06", "2026-10-12", "2026-10-13"]])
-@pytest.mark.parametrize(("old", "new"), ALIKE)
-def test_a_program_issues_and_hears_whose_details_remain(desk, old, new, confirmed_dates):
+@pytest.mark.parametrize(("old", "new"), [*ALIKE, ("CV Karya Mandiri", "Warung Lain")])
+def test_a_program_is_asked_whose_details_remain(desk, old, new):
     number = rename(desk, old, new)
-    receipt = desk.paper_sets.issue(number, WHO, PAPERS, confirmed_dates=confirmed_dates)[-1]
+    (question,) = refuse(lambda: desk.paper_sets.issue(number, WHO, PAPERS))
+    desk.fill(number, WHO, plan_answers([question]))
+    receipt = desk.paper_sets.issue(number, WHO, PAPERS)[-1]
     assert OLD_NPWP in read_words(receipt.content)
     (warning,) = list_rename_warnings(receipt)
     assert warning.tempat == (NPWP,)
     for words in (old, new, OLD_NPWP, "rekening"):
+        assert words in question.message
         assert words in warning.pesan
 
 
-def test_a_program_that_confirms_dates_still_needs_a_reason_for_an_unlike_name(desk):
-    number = rename(desk, "CV Karya Mandiri", "Warung Lain")
-    with pytest.raises(ReasonRequiredError, match="Warung Lain"):
-        desk.paper_sets.issue(number, WHO, PAPERS, confirmed_dates=["2026-10-06", "2026-10-12", "2026-10-13"])
+def test_an_answer_about_one_name_does_not_serve_for_another(desk):
+    number = rename(desk, *ALIKE[0])
+    desk.fill(number, WHO, plan_answers(refuse(lambda: desk.paper_sets.issue(number, WHO, PAPERS))))
+    desk.fill(number, WHO, {NAME: "Warung Lain"})
+    (question,) = refuse(lambda: desk.paper_sets.issue(number, WHO, PAPERS))
+    assert "Warung Lain" in question.message
 
 
 @pytest.mark.parametrize(("old", "new"), ALIKE)
@@ -49,9 +53,10 @@ def test_the_page_wants_the_rename_confirmed(desk, client, old, new):
     stage = Stage(client, number, PAPERS)
     stage.press("terbitkan", value="periksa")
     assert f"diganti dari “{old}” menjadi “{new}”" in stage.text
-    stage.press("terbitkan", {"pasti": ""})
-    assert desk.list_issued(number) == ()
+    (question,) = stage.questions
     stage.press("terbitkan")
+    assert desk.list_issued(number) == ()
+    stage.press("terbitkan", {question: ANSWER})
     assert len(desk.list_issued(number)) == len(PAPERS)
 
 

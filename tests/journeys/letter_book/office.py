@@ -28,8 +28,10 @@ def load_case(name, **changes):
 
 
 def make_purchase(name, day="2026-12-01"):
+    """Return a purchase from a shop of its own, so that it repeats no other one's payment."""
     case = yaml.safe_load((INPUTS / "first.yaml").read_text("utf-8").replace("2026-12-01", day))
     case["paket"] |= {"nama": f"Belanja {name}", "tahun_anggaran": int(day[:4])}
+    case["penyedia"][0] |= {"nama": f"CV Uji Pena {name.upper()}", "npwp": f"00.101.{ord(name[0]):03}.3-735.000"}
     return case | {"kasus": name}
 
 

@@ -2,6 +2,7 @@
 
 import json
 import shutil
+from functools import partial
 
 import pytest
 
@@ -10,6 +11,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.office import location
 from pbj_rules.office.backup import back_up, restore
 from tests.journeys.letter_book.office import WHO, list_codes, make_purchase, open_client, open_desk
+from tests.support.answering import answer_case
 from tests.support.trials import subset
 
 MISSING = "buku register nomor tidak ditemukan"
@@ -82,7 +84,9 @@ def test_the_refusals_two_ways_out_work(folder):
     back_up(Office.open(folder), folder.parent / "cadangan.sqlite")
     lose_store(folder)
     restore(folder.parent / "cadangan.sqlite", folder)
-    assert Office.open(folder).render(make_purchase("b"), final=True)[0].nomor == "000.3/004/DISDIK/2026"
+    issue = partial(Office.open(folder).render, final=True)
+    checked = answer_case(make_purchase("b"), issue)  # a restored office doubts its next number
+    assert issue(checked)[0].nomor == "000.3/004/DISDIK/2026"
     lose_store(folder)
     (folder / "simpanan.json").unlink()
     assert Office.open(folder).render(make_purchase("c"), final=True)[0].nomor == "000.3/001/DISDIK/2026"

@@ -10,6 +10,7 @@ from pbj_rules.app.admin.upkeep import list_upkeep
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.model import get_parts
 from tests.app.packages_in_work import load_unnumbered
+from tests.app.web.days.diary import Diary
 from tests.app.web.forms import open_form
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen
 from tests.journeys.customised_office.office import read_profile, write_profile
@@ -24,10 +25,18 @@ from tests.journeys.letter_book.office import (
     open_desk,
     read_text,
 )
+from tests.support.answering import refuse
 
 CODE = "jabatan-kosong"
 VACANT = "Tidak ada Bendahara Pengeluaran yang menjabat pada 4 Februari 2027"
 SUCCESSOR = {"nama": "Bendahara Baru", "nip": "198601012010011003"}
+
+
+@pytest.fixture
+def in_february():
+    """Today is the day of ``after-stand-in``, so no paper lies in the future."""
+    with Diary(date(2027, 2, 4)).run_clock():
+        yield
 
 
 def edit_posts(folder, **posts):
@@ -41,11 +50,15 @@ def get_post(folder, role):
     return read_profile(folder)["perangkat_daerah"][0]["pejabat"][role]
 
 
-@pytest.mark.parametrize("final", [False, True])
-def test_a_program_is_warned_and_the_predecessor_stays_away(folder, final):
-    *others, receipt = Office.open(folder).render(load_case("after-stand-in"), final=final)
+@pytest.mark.usefixtures("in_february")
+def test_a_program_is_refused_and_the_predecessor_stays_away(folder):
+    office, case = Office.open(folder), load_case("after-stand-in")
+    (problem,) = refuse(lambda: office.render(case, final=True))
+    assert (problem.kode, problem.path) == (CODE, "pejabat.bendahara")
+    assert VACANT in problem.message
+    *others, receipt = office.render(case)
     (warning,) = [warning for warning in receipt.peringatan if warning.kode == CODE]
-    assert (warning.tingkat, warning.tempat) == ("periksa", ("pejabat.bendahara",))
+    assert (warning.tingkat, warning.tempat) == ("salah", ("pejabat.bendahara",))
     assert VACANT in warning.pesan
     assert "Bendahara Lama" not in read_text(receipt)
     assert all(CODE not in list_codes(paper) for paper in others)
@@ -56,9 +69,14 @@ def test_a_pptk_is_missed_only_where_one_signs(folder, signers, is_told):
     office = edit_posts(folder, pptk=get_post(folder, "pptk") | {"selesai": "2026-11-30"})
     case = make_purchase("a")
     case["isian"]["belanja"]["penanda_tangan"] = signers
-    assert (CODE in list_codes(office.render(case, final=True)[-1])) == is_told
+    assert (CODE in list_codes(office.render(case)[-1])) == is_told
+    if is_told:
+        assert [problem.kode for problem in refuse(lambda: office.render(case, final=True))] == [CODE]
+    else:
+        assert office.render(case, final=True)[-1].nomor
 
 
+@pytest.mark.usefixtures("in_february")
 def test_a_post_that_the_office_never_named_is_written_by_hand(folder):
     profile = read_profile(folder)
     del profile["perangkat_daerah"][0]["pejabat"]["bendahara"]
@@ -68,6 +86,7 @@ def test_a_post_that_the_office_never_named_is_written_by_hand(folder):
     assert "Bendahara Pengeluaran," in read_text(receipt)
 
 
+@pytest.mark.usefixtures("in_february")
 def test_a_stand_in_signs_with_their_own_title(folder):
     office = edit_posts(folder, pptk=get_post(folder, "pptk") | {"jabatan": "Plt. Kepala Seksi Sarana"})
     receipt = office.render(make_purchase("a", "2027-01-20"), final=True)[-1]

@@ -19,6 +19,7 @@ from tests.journeys.own_material.offices import (
     issue,
     write_folder,
 )
+from tests.support.answering import answer_case
 from tests.support.trials import subset
 
 SERVES = "melayani: {daftar-hitam: [tidak-masuk]}\n"
@@ -35,8 +36,13 @@ def open_office(home, *paper):
     return Office.open(write_folder(home, describe_paper(*paper)))
 
 
+def issue_asked(office, case, paper):
+    """Return a paper that is issued only after an answer."""
+    return issue(office, answer_case(case, lambda asked: issue(office, asked, paper)), paper)
+
+
 @pytest.mark.parametrize("fields", subset(FIELDS, ["trimmed"]))
-def test_an_undeclared_clearance_warns_and_never_reaches_a_listed_firm(tmp_path, fields):
+def test_an_undeclared_clearance_asks_and_never_reaches_a_listed_firm(tmp_path, fields):
     office = open_office(tmp_path, CHECK, CLEARANCE, FIELDS[fields])
     excused = LISTED | {"alasan": {"naskah-bertentangan-dengan-keputusan": "sudah biasa"}}
     for case in (LISTED, LISTED | {"isian": {}}, LISTED | {"regulasi": "berlaku"}):
@@ -49,7 +55,7 @@ def test_an_undeclared_clearance_warns_and_never_reaches_a_listed_firm(tmp_path,
     with pytest.raises(InputError, match="semua hasil"):
         desk.issue(package.id, "Sari", CHECK)
     assert office.numbers() == ()
-    assert "semua hasil" in issue(office, CLEAN, CHECK).catatan
+    assert "semua hasil" in issue_asked(office, CLEAN, CHECK).catatan
 
 
 @pytest.mark.parametrize("fields", subset(["none", "trimmed"], ["none"]))
@@ -90,19 +96,20 @@ def test_other_tags_do_not_count_as_reading_the_decision(tmp_path, tag):
         issue(open_office(tmp_path, CHECK, CLEARANCE + tag), LISTED, CHECK)
 
 
-def test_other_decisions_only_warn(tmp_path):
+def test_other_decisions_only_ask(tmp_path):
     office = open_office(tmp_path, ACCOUNT, "Akun {{ user_id }} berlaku 30 hari.")
-    assert (
-        "semua hasil" in issue(office, with_values(AUDIT, {"fakta.masa_audit_selesai": "2020-12-01"}), ACCOUNT).catatan
-    )
+    case = with_values(AUDIT, {"fakta.masa_audit_selesai": "2020-12-01"})
+    assert "semua hasil" in issue_asked(office, case, ACCOUNT).catatan
 
 
 @pytest.mark.parametrize("declared", subset(["", "tahap: bebas", "tahap: pemenang", "tahap: kontrak"], [""]))
 def test_an_award_letter_in_a_failed_tender(tmp_path, declared):
     office = open_office(tmp_path, "selamat", "Saudara pemenang {{ nama_paket }}.", EXTRA + declared)
     case = FAILED | {"isian": {"selamat": {"tanggal": "2020-10-05"}}}
-    if declared in ("", "tahap: bebas"):
-        assert ("tahapnya" in issue(office, case, "selamat").catatan) == (not declared)
+    if not declared:
+        assert "tahapnya" in issue_asked(office, case, "selamat").catatan
+    elif declared == "tahap: bebas":
+        assert "tahapnya" not in issue(office, case, "selamat").catatan
     else:
         with pytest.raises(InputError, match="gagal"):
             issue(office, case, "selamat")

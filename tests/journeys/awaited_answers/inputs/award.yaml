@@ -33,15 +33,18 @@ penyedia:
     npwp: "00.131.242.6-735.000"
     alamat: Jalan Contoh Nomor 23, Banjarmasin
     wakil: {nama: Nama Wakil Tiga Belas, jabatan: Direktur}
-    penawaran: {nomor: 130/CTB/VI/2026, tanggal: 2026-11-16, harga: Rp113.800.000.000, peringkat: 1}
+    penawaran: {nomor: 130/CTB/VI/2026, tanggal: 2026-11-16, harga: Rp113.800.000.000, peringkat: 1, memenuhi: ya}
+    pembuktian: {sesuai: ya}
   - nama: PT Contoh Empat Belas
     npwp: "00.141.252.7-735.000"
     wakil: {nama: Nama Wakil Empat Belas, jabatan: Direktur}
-    penawaran: {nomor: 44/PEN/2026, tanggal: 2026-11-16, harga: Rp115.200.000.000, peringkat: 2}
+    penawaran: {nomor: 44/PEN/2026, tanggal: 2026-11-16, harga: Rp115.200.000.000, peringkat: 2, memenuhi: ya}
+    pembuktian: {sesuai: ya}
   - nama: PT Contoh Lima Belas
     npwp: "00.151.262.8-735.000"
     wakil: {nama: Nama Wakil Lima Belas, jabatan: Direktur}
-    penawaran: {nomor: 215/CLB/2026, tanggal: 2026-11-16, harga: Rp116.900.000.000, peringkat: 3}
+    penawaran: {nomor: 215/CLB/2026, tanggal: 2026-11-16, harga: Rp116.900.000.000, peringkat: 3, memenuhi: ya}
+    pembuktian: {sesuai: ya}
 
 daftar_hitam: []
 

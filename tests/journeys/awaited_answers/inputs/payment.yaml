@@ -22,6 +22,7 @@ penyedia:
     wakil: {nama: Nama Direktur Contoh, jabatan: Direktur}
 fakta: {katalog_elektronik: tersedia, katalog_disepakati: ya, anggaran_tersedia: ya}
 isian:
+  belanja: {jenis: barang biasa}
   penilaian-katalog:
     nomor: 027/42/KATALOG/2026
     tanggal: 2026-10-05
