@@ -31,7 +31,10 @@ TEXT = "\n".join(PAGES.values())
 
 
 def test_named_commands_and_flags_exist():
-    for command, rest in set(re.findall(r"`pbj ([a-z][a-z-]+)([^`]*)`", TEXT)):
+    changelog = PAGES["CHANGELOG.md"]
+    without_removed = re.sub(r"(?m)^\|[^|]*\|", "", changelog)  # its tables name what is gone in their first column
+    text = TEXT.replace(changelog, without_removed)
+    for command, rest in set(re.findall(r"`pbj ([a-z][a-z-]+)([^`]*)`", text)):
         help_text = load_parser(command).format_help()
         assert set(re.findall(r"--[a-z-]+", rest)) <= set(re.findall(r"--[a-z-]+", help_text)), command
 
