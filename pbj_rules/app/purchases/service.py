@@ -26,9 +26,10 @@ from pbj_rules.app.stage_forms.sent_day import SHOWN_ON
 from pbj_rules.app.stage_forms.submitting import submit_opened
 from pbj_rules.app.workflow.beginning import store_package
 from pbj_rules.app.workflow.changes import fill_package
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.engine.case.model import written_value
 from pbj_rules.engine.case.reasons import is_tied
-from pbj_rules.errors import InputError, Refusal
+from pbj_rules.errors import InputError, Problem, Refusal
 from pbj_rules.office.issuing.doubts import weigh_doubt
 from pbj_rules.office.issuing.refusal import describe_answers, require_settled
 from pbj_rules.values.parse import parse_value
@@ -143,6 +144,10 @@ def _validate(screen: Screen, act: Act) -> None:
         if screen.missing or draft.preview is None:
             message = draft.detour.rstrip(".") or "masih ada yang belum diisi"
             raise InputError.of(message, kode="kunci-wajib-tidak-ada")
+        if stops := [doubt for doubt in screen.doubts if doubt.level is Level.STOP]:
+            raise InputError(
+                Problem(screen.describe(doubt).removesuffix("."), kode="pemeriksaan-salah") for doubt in stops
+            )
         require_shown(screen.marks, form.get_text(_SHOWN))
     elif not draft.values.get("paket.nama"):
         raise InputError.of("nama paket belum ditulis", path="paket.nama", kode="kunci-wajib-tidak-ada")
@@ -155,7 +160,7 @@ def _read_reasons(screen: Screen, act: Act) -> dict[str, str]:
     """
     reasons, is_issuing = {}, act in ("terbit", "wakili")
     for doubt in screen.questions:
-        text = screen.draft.form.get_text(doubt.path)
+        text = screen.get_reason(doubt)
         if text or is_issuing or doubt.kind == RENAMED or doubt.kind.startswith(f"{LINE}."):
             with Refusal() as refusal:
                 reasons[doubt.key] = require_reason(text)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Hashable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from datetime import date
 from functools import cached_property
 from hashlib import sha256
@@ -246,7 +246,12 @@ class SetPreview:
 
     @cached_property
     def doubts(self) -> tuple[Doubt, ...]:
-        """The doubts that the gate would raise if the papers were issued now, and `day_doubts`."""
+        """The gate's doubts and `day_doubts`. A page has its own places for errors and for the case's notes."""
+        return (*filter(_needs_telling, self._gate_doubts), *self.day_doubts)
+
+    @cached_property
+    def _gate_doubts(self) -> tuple[Doubt, ...]:
+        """The doubts that the gate would raise if the papers were issued now."""
         if not self.sheets:
             return ()
         stored, today = self.package.stored, self.session.now().date()
@@ -261,9 +266,7 @@ class SetPreview:
             subject = Subject(
                 self.package.binding, papers, today, kept, stored, line, viewer, load_content=load_content
             )
-            doubts = list_doubts(subject)
-        # A page has its own places for errors, and for the notes of findings and of the case.
-        return (*(doubt for doubt in doubts if _needs_telling(doubt)), *self.day_doubts)
+            return list_doubts(subject)
 
     @property
     def stops(self) -> list[Doubt]:
@@ -273,8 +276,9 @@ class SetPreview:
     @cached_property
     def questions(self) -> list[Doubt]:
         """One doubt for each question that has no answer yet."""
-        asked_by_errors = {error.question for error in self.errors}
-        return [doubt for doubt in list_questions(self.doubts) if doubt.key not in asked_by_errors]
+        worded = dict(zip(self.package.doubts, self.package.shown_doubts, strict=True))  # without raw places
+        questions = list_questions(self._gate_doubts)
+        return [_reword(doubt, worded) for doubt in questions]
 
     @property
     def notes(self) -> list[Doubt]:
@@ -312,6 +316,11 @@ def build_viewer(access: Access, package: Package) -> Viewer:
     if not visible.withheld:
         return viewer
     return evolve(viewer, shows=lambda finding: any(seen.pesan == finding.pesan for seen in visible.findings))
+
+
+def _reword(doubt: Doubt, worded: Mapping[str, str]) -> Doubt:
+    shown = worded.get(doubt.source.pesan) if doubt.source else None
+    return doubt if shown is None else evolve(doubt, text=shown.removesuffix("."))
 
 
 def _needs_telling(doubt: Doubt) -> bool:

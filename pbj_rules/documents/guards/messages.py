@@ -30,7 +30,7 @@ def add_slips(
     kept = list(findings)
     untold = []
     for slip in slips:
-        if case.find_reason(slip.id) is None:
+        if slip.is_certain or case.find_reason(slip.id) is None:
             kept = [finding for finding in kept if not (_yields(finding, terms) and _names(finding, slip.places[0]))]
         if any(_tells(finding, slip, terms) for finding in kept):
             kept = _let_checks_tell(kept, slip, terms)

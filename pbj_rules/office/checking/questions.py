@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 from typing import Final
@@ -13,8 +13,8 @@ from attrs import evolve
 from pbj_rules.documents.papers.printed_values import index_place, read_place
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.reasons import name_question
-from pbj_rules.engine.result import Pemeriksaan
-from pbj_rules.inputs.paper_keys import parse_place
+from pbj_rules.engine.result import EVERY_PAPER, Pemeriksaan
+from pbj_rules.inputs.paper_keys import find_paper, parse_place
 from pbj_rules.inputs.places import values_at_places
 
 _SLIP: Final = "salah-ketik"
@@ -25,28 +25,50 @@ def attach_answers(findings: Sequence[Pemeriksaan], entered: Case) -> list[Pemer
 
     Findings that say the same are one question, and so are the warnings about one slip.
     """
-    problems: dict[tuple[str, str], list[Pemeriksaan]] = defaultdict(list)
-    for finding in findings:
-        problems[_identify_problem(finding)].append(finding)
-    questions = {problem: _name_problem(*problem, alike, entered) for problem, alike in problems.items()}
-    answered = [_attach(finding, questions[_identify_problem(finding)], entered) for finding in findings]
+    slipped_days = list_slipped_days(findings, entered)
+    problems = [_identify_problem(finding, slipped_days, entered) for finding in findings]
+    alike: dict[tuple[str, str], list[Pemeriksaan]] = defaultdict(list)
+    for problem, finding in zip(problems, findings, strict=True):
+        alike[problem].append(finding)
+    questions = {problem: _name_problem(*problem, group, entered) for problem, group in alike.items()}
+    answered = [
+        _attach(finding, questions[problem], entered) for problem, finding in zip(problems, findings, strict=True)
+    ]
     explained = _collect_explained(answered)
-    for position, finding in enumerate(answered):
-        if finding.tingkat == "periksa" and finding.alasan is None and finding.slip in explained:
-            answered[position] = evolve(finding, alasan=explained[finding.slip])
+    for position, (kind, place) in enumerate(problems):
+        if kind == _SLIP and answered[position].alasan is None and place in explained:
+            answered[position] = evolve(answered[position], alasan=explained[place])
     return answered
 
 
-def _identify_problem(finding: Pemeriksaan) -> tuple[str, str]:
-    if finding.slip and finding.tingkat == "periksa":
+def list_slipped_days(findings: Iterable[Pemeriksaan], entered: Case) -> dict[str, date]:
+    """Return the typed dates that a guard doubts, by place."""
+    places = (finding.tempat[0] if finding.slip == EVERY_PAPER else finding.slip for finding in findings)
+    typed = {place: read_place(entered, place) for place in places if place}
+    return {place: day for place, day in typed.items() if isinstance(day, date)}
+
+
+def name_slipped_day(place: str, day: date) -> str:
+    """Return the key of the one question about a mistyped date. Each later paper may say more about it."""
+    return name_question(_SLIP, index_place(place), day)
+
+
+def _identify_problem(finding: Pemeriksaan, slipped_days: Mapping[str, date], entered: Case) -> tuple[str, str]:
+    if finding.tingkat != "periksa":
+        return finding.id, finding.pesan
+    if finding.slip:
         return _SLIP, finding.slip
+    # The dates that nobody typed follow a mistyped one, and so does what is odd about them.
+    is_about_days = all(find_paper(place, "tanggal") for place in finding.tempat)
+    if slipped_days and is_about_days and any(read_place(entered, place) is None for place in finding.tempat):
+        return _SLIP, next(iter(slipped_days))
     return finding.id, finding.pesan
 
 
 def _name_problem(kind: str, subject: str, findings: Sequence[Pemeriksaan], entered: Case) -> str:
     day = read_place(entered, subject) if kind == _SLIP else None
-    if isinstance(day, date):  # each later paper may say more about it
-        return name_question(kind, index_place(subject), day)
+    if isinstance(day, date):
+        return name_slipped_day(subject, day)
     messages = {finding.pesan for finding in findings}
     values = {value for finding in findings for place in finding.tempat for value in _list_typed(entered, place)}
     return name_question(kind, *sorted(messages), *sorted(values))

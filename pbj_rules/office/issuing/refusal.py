@@ -36,11 +36,11 @@ def list_problems(doubts: Sequence[Doubt]) -> list[Problem]:
 
 def list_questions(doubts: Sequence[Doubt]) -> list[Doubt]:
     """Return one doubt for each question that is open, with the words and papers of all that ask it."""
-    stopped = {doubt.key for doubt in doubts if doubt.level is Level.STOP}
+    stopped = {key for doubt in doubts if doubt.level is Level.STOP for key in (doubt.key, doubt.covers)}
     guessed = {doubt.places[0] for doubt in doubts if doubt.level is Level.STOP and doubt.kind == UNCHOSEN}
     by_key: dict[str, list[Doubt]] = defaultdict(list)
     for doubt in doubts:
-        is_moot = doubt.key in stopped or not guessed.isdisjoint(doubt.places[:1])
+        is_moot = doubt.key in stopped or not guessed.isdisjoint(doubt.places)
         if doubt.is_open_question and not is_moot:
             by_key[doubt.key].append(doubt)
     return list(map(_join_doubts, by_key.values()))

@@ -14,9 +14,9 @@ from pbj_rules.documents.papers.printed_values import read_place
 from pbj_rules.engine.case.model import Case
 from pbj_rules.engine.case.parts import PROPOSED
 from pbj_rules.engine.case.reasons import name_question
-from pbj_rules.engine.result import EVERY_PAPER
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.checking.questions import list_slipped_days, name_slipped_day
 from pbj_rules.office.issuing.backdating import list_overtaken
 from pbj_rules.office.issuing.doubts import (
     BACKDATED,
@@ -59,8 +59,10 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
         needs_budget = is_purchase or paper.key.id in payments
         last_year = partial(_find_contract_year, subject, paper)
         oddities = ["sesudah hari ini"] if paper.day > subject.today else []
+        odd_years = []
         if paper.day not in questioned_days:
-            oddities += _list_odd_years(paper.day, view.typed, last_year, needs_budget=needs_budget)
+            odd_years = _list_odd_years(paper.day, view.typed, last_year, needs_budget=needs_budget)
+        oddities += odd_years
         level = Level.ASK if oddities and paper in subject.new else Level.NOTE  # what follows is true as recorded
         places: tuple[str, ...] = ()
         if _is_backdated_by_default(subject, paper):
@@ -70,19 +72,21 @@ def find_odd_dates(subject: Subject) -> Iterator[Doubt]:
             oddities.append(f"jauh sebelum naskah terakhir dalam deretnya ({tanggal_panjang(latest)})")
         if oddities:
             text, day = f"bertanggal {tanggal_panjang(paper.day)}, {' dan '.join(oddities)}", paper.day.isoformat()
-            doubt = Doubt(DATE, text, (paper.name,), day=day, places=places, level=level, key=name_question(DATE, day))
+            key = name_question(
+                DATE, *odd_years, paper.day.year if odd_years else day
+            )  # one wrong year is one question
+            doubt = Doubt(DATE, text, (paper.name,), day=day, places=places, level=level, key=key)
             yield _join_slip(doubt, subject.get_view(paper), paper)
 
 
 def _join_slip(doubt: Doubt, view: CaseView, paper: Candidate) -> Doubt:
     """Return a doubt about a date as part of the question about the mistyped date that it is, or that it follows."""
     is_typed = read_place(view.entered, f"{paper.key.place}.tanggal") is not None
-    for finding in sorted(view.findings, key=lambda finding: finding.tingkat == "salah"):
-        place = finding.tempat[0] if finding.slip == EVERY_PAPER else finding.slip
-        slipped = read_place(view.case, place) if place else None
-        is_cause = isinstance(slipped, date) and (slipped == paper.day or not is_typed)
-        if is_cause and (finding.tingkat == "periksa" or finding.takes_reason):
-            return evolve(doubt, key=finding.question, answer=finding.alasan or "")
+    for place, slipped in list_slipped_days(view.findings, view.entered).items():
+        if slipped == paper.day or not is_typed:
+            # A reason for the slip, or for an error that tells it, is an answer.
+            reasons = (finding.alasan for finding in view.findings if finding.slip and place in finding.tempat)
+            return evolve(doubt, key=name_slipped_day(place, slipped), answer=next(filter(None, reasons), ""))
     return doubt
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import starmap
 from typing import Literal
 
 from attrs import evolve
@@ -23,6 +24,7 @@ from pbj_rules.engine.result import (
 from pbj_rules.engine.sanctions.revocations import cites_decree
 from pbj_rules.inputs.paper_keys import PaperKey, find_paper
 from pbj_rules.office.case_view import CaseView
+from pbj_rules.office.checking.questions import list_slipped_days, name_slipped_day
 from pbj_rules.office.issuing.doubts import (
     BLOCKED_STEP,
     FINDING,
@@ -42,11 +44,11 @@ def find_findings(subject: Subject) -> Iterator[Doubt]:
         merged = view.merge_findings(finding for finding, _ in weighed)
         told = {(finding.id, finding.pesan): finding for finding in merged}
         for finding, level in weighed:
-            # A repeat is left out, unless it is a stop: mending the finding that tells it need not mend that.
+            # A repeat is left out, unless it is an error: a reason for the finding that tells it does not lift that.
             shown = told.get((finding.id, finding.pesan))
             if paper not in new:
                 level = Level.NOTE
-            if shown is not None or level is Level.STOP:
+            if shown is not None or (level is Level.STOP and (finding.tingkat == "salah" or finding.is_certain)):
                 yield _build_doubt(subject, paper, shown or finding, level, is_shown=shown is not None)
             if paper in new and finding.id in terms.sanctions and finding.tingkat == "salah" and finding.alasan:
                 yield _doubt_lifted_sanction(subject, paper, finding, finding.alasan)
@@ -60,7 +62,7 @@ def _weigh_findings(view: CaseView, paper: Candidate, terms: FindingTerms) -> It
     signers = find_signers(view.case, view.profile, production, paper.made.context["tanggal"])
     prints = match_printed(production, paper.made.compiled, view.profile.templates, signers)
     for finding in view.findings:
-        listed = _find_listed_level(finding, paper, terms)
+        listed = _find_listed_level(finding, view, paper, terms)
         is_impossible = (
             listed is Level.ASK and finding.id in terms.impossible and _has_proposed_day(view, paper, finding)
         )
@@ -100,10 +102,13 @@ def _is_stopped(view: CaseView, paper: Candidate, finding: Pemeriksaan, prints: 
     return any(entry == source or entry.startswith(f"{source}[") for source in read)
 
 
-def _find_listed_level(finding: Pemeriksaan, paper: Candidate, terms: FindingTerms) -> Level:
+def _find_listed_level(finding: Pemeriksaan, view: CaseView, paper: Candidate, terms: FindingTerms) -> Level:
     """Return the level that the definitions give a warning on one paper. An error has none there."""
     if finding.tingkat != "periksa" or paper.key.id in terms.noted_on.get(finding.id, ()):
         return Level.NOTE
+    charged = f"{paper.key.place}.{view.profile.templates.definitions.payments.charged}"
+    if finding.id in terms.about_year and read_place(view.entered, charged) is not None:
+        return Level.NOTE  # typing the year that is charged was the answer
     return terms.get_level(finding.id)
 
 
@@ -134,11 +139,11 @@ def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level
     is_open = level is Level.STOP or finding.alasan is None
     if is_open and subject.is_secret(finding):  # its key would give the value away
         return evolve(doubt, level=Level.STOP, remedy="minta pejabat yang dapat melihat nilai itu menyelesaikannya")
-    is_error = any(
-        other.tingkat == "salah" and other.question == finding.question for other in subject.get_view(paper).findings
-    )
+    view = subject.get_view(paper)
+    is_error = any(other.tingkat == "salah" and other.question == finding.question for other in view.findings)
     takes_tick = not is_error and (bool(finding.slip) or terms.takes_tick(finding.id))
-    return evolve(doubt, key=finding.question, answer=finding.alasan or "", takes_tick=takes_tick)
+    covers = "".join(starmap(name_slipped_day, list_slipped_days([finding], view.entered).items()))
+    return evolve(doubt, key=finding.question, covers=covers, answer=finding.alasan or "", takes_tick=takes_tick)
 
 
 def find_blocked_steps(subject: Subject) -> Iterator[Doubt]:

@@ -11,6 +11,7 @@ from typing import Final
 
 from attrs import evolve
 
+from pbj_rules.documents.fields.levels import Level
 from pbj_rules.office.issuing.doubts import Doubt, Subject, weigh_doubt
 from pbj_rules.office.issuing.finders import (
     corrections,
@@ -66,9 +67,12 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
 def list_doubts(subject: Subject) -> tuple[Doubt, ...]:
     """Return all doubts with their levels and answers. One that several papers share stands once."""
     names_by_doubt: dict[Doubt, tuple[str, ...]] = {}
+    adopted = {paper.name for paper in subject.papers if paper.is_adopted}
     for find in FINDERS:
         for doubt in find(subject):
             shared = evolve(doubt, papers=())
+            if adopted and adopted.issuperset(doubt.papers):  # it left long ago, and is not judged again
+                shared = evolve(shared, level=Level.NOTE)
             names_by_doubt[shared] = names_by_doubt.get(shared, ()) + doubt.papers
     terms, case = subject.templates.definitions.findings, subject.binding.prepared.typed
     doubts = (evolve(doubt, papers=tuple(dict.fromkeys(names))) for doubt, names in names_by_doubt.items())

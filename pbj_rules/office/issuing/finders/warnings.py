@@ -49,11 +49,12 @@ def find_paper_warnings(subject: Subject) -> Iterator[Doubt]:
     """Yield a doubt for each warning that making a paper gave. An issued one need only still agree with its case."""
     new = subject.new
     for paper in subject.papers:
+        issued = subject.binding.in_force.get(paper.key)
         for warning in paper.warnings:
             doubt = Doubt.of(warning, paper.name)
             if paper in new:
                 yield doubt
-            elif warning.kode in (CASE_CHANGED, REVERSED) and subject.binding.in_force[paper.key].values is not None:
+            elif warning.kode in (CASE_CHANGED, REVERSED) and issued is not None and issued.values is not None:
                 yield evolve(doubt, places=(paper.key.place,), remedy=_FETCH)
             else:  # the first releases kept no values, so a new template may be all that differs
                 yield evolve(doubt, level=Level.NOTE)
