@@ -1,9 +1,11 @@
 """From an office's letter to an issued paper."""
 
 import json
+from datetime import UTC, datetime
 from xml.sax.saxutils import quoteattr
 
 import pytest
+from attrs import evolve
 from lxml import html
 
 from pbj_rules.app.packages.refusals import NotAllowedError
@@ -60,7 +62,8 @@ PRINTED = {
 @pytest.fixture
 def desk(tmp_path, monkeypatch):
     create_staffed_desk(tmp_path / "kantor", monkeypatch)
-    desk, case = open_desk(tmp_path / "kantor"), load_tender()
+    desk = evolve(open_desk(tmp_path / "kantor"), now=lambda: datetime(2020, 7, 6, 3, tzinfo=UTC))
+    case = load_tender()
     case["paket"] |= {"nama": NAME, "pagu": 3_000_000_000}
     desk.begin(case, WHO)
     return desk

@@ -1,8 +1,10 @@
 """Uploading or converting a letter asks when its words are true."""
 
 import json
+from datetime import UTC, datetime
 
 import pytest
+from attrs import evolve
 from lxml import html
 
 from pbj_rules import InputError
@@ -18,7 +20,7 @@ ONLY_CLEAN = {"hasil.daftar-hitam": "tidak-masuk"}
 
 @pytest.fixture
 def desk(own_folder):
-    return open_desk(own_folder)
+    return evolve(open_desk(own_folder), now=lambda: datetime(2020, 10, 5, 3, tzinfo=UTC))
 
 
 def upload(program):

@@ -7,6 +7,7 @@ from datetime import timedelta
 from io import BytesIO
 
 import pytest
+from attrs import evolve
 from icalendar import Calendar
 from jsonschema import validate
 from lxml.html import fromstring
@@ -119,7 +120,7 @@ def test_a_lawyer_signs_what_they_read(program, desk):
 @pytest.mark.usefixtures("own_folder")
 def test_register_equals_the_command(program, desk, capsys):
     ready = [one.id for one in desk.begin(SAMPLE, "Staf").papers if one.keadaan == "siap"]
-    paper = desk.issue(1, "Staf", ready[-1])
+    paper = evolve(desk, now=lambda: NOW + timedelta(days=30)).issue(1, "Staf", ready[-1])
     register = program.get("/api/register").json()
     validate(register, record_schemas.REGISTER)
     capsys.readouterr()

@@ -17,6 +17,7 @@ from pbj_rules.documents.ooxml.packing import pack
 from pbj_rules.office.backup import restore
 from pbj_rules.runtime.resources import samples_directory
 from tests.app.web.pages import words_of
+from tests.app.web.records.cases import desk_in_july  # noqa: F401
 from tests.support.staff import load_tender, staff_office
 
 PDF, PNG, WHO = b"%PDF-1.4\n\xff\x00\n%%EOF", b"\x89PNG\r\n\x1a\n0", "Staf"

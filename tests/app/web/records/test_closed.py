@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 
 from pbj_rules import InputError, Office
 from pbj_rules.cli.main import main
-from tests.app.web.records.cases import CASE
+from tests.app.web.records.cases import CASE, desk_in_july  # noqa: F401
 
 
 def test_papers_are_marked_while_their_package_is_cancelled(desk, program, tmp_path, capsys):

@@ -14,7 +14,7 @@ from pbj_rules.inputs.places import with_values
 from pbj_rules.office.verification import Verifier
 from pbj_rules.review.verification.codes import read_code
 from pbj_rules.store.tables import FILES
-from tests.app.web.records.cases import CASE
+from tests.app.web.records.cases import CASE, desk_in_july  # noqa: F401
 from tests.documents.papers.officials import NEW
 
 PAGE = "/paket/1/naskah/hps"

@@ -1,21 +1,12 @@
 """A mistyped number and a guessed rename are questioned, and neither moves a series for good."""
 
-from datetime import UTC, datetime
-
 import pytest
-from attrs import evolve
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.packages.repeats import NumberForecast
-from tests.app.web.records.cases import CASE
+from tests.app.web.records.cases import CASE, desk_in_july  # noqa: F401
 from tests.office.series import HEALTH, LETTERHEAD, NAME, edit_profile
 from tests.support.answering import ANSWER, plan_answers, refuse
-
-
-@pytest.fixture
-def desk(desk):
-    """On the day of the HPS, so that its date draws no warning."""
-    return evolve(desk, now=lambda: datetime(2020, 7, 1, tzinfo=UTC))
 
 
 def issue(desk, package, number=None, corrects=None):

@@ -14,6 +14,7 @@ from pbj_rules.store import Store
 from pbj_rules.store.faults import busy
 from tests.app.web.accounts import connect
 from tests.app.web.editor.forms import read_issue_form
+from tests.app.web.records.cases import desk_in_july  # noqa: F401
 from tests.office.series import HEALTH, LETTERHEAD, NAME, REQUEST, edit_profile, make_case
 from tests.support.internals import get_view
 from tests.support.staff import load_tender, staff_office

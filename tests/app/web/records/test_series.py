@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import Office
 from tests.app.web.editor.forms import send_issue_form
+from tests.app.web.records.cases import desk_in_july  # noqa: F401
 from tests.office.old_folders import CASE, load
 from tests.office.series import HEALTH, REQUEST, make_case, print_units
 from tests.releases.fixtures import read_archive
@@ -48,6 +49,5 @@ def test_number_that_another_series_printed_is_questioned(program, desk):
     print_units(desk.office().folder)
     for name, unit, typed in (("a", HEALTH, ()), ("b", "Dinkes", ("027/1/MOHON-PEMILIHAN/DINAS-KESEHATAN/2020",))):
         number = desk.begin(make_case(name, unit, *typed), "Ani").stored.id
-        day = desk.package(number).case.isian[REQUEST]["tanggal"]
-        page = send_issue_form(program, f"/paket/{number}/naskah/{REQUEST}", tanggal=str(day))
+        page = send_issue_form(program, f"/paket/{number}/naskah/{REQUEST}")
         assert (page.status_code, "juga dipakai naskah lain" in page.text) == (200, bool(typed))

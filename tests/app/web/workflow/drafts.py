@@ -6,6 +6,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.documents.forms.form import FormValue
+from tests.support.answering import issue_stored
 
 WHO = "Staf Contoh"
 # What somebody types who knows nothing but what kind of value is asked for.
@@ -22,14 +23,14 @@ TYPED = {
 
 
 def issue(desk: Desk, package: int, paper: str) -> None:
-    """Fills in a paper and issues it, with a reason for whatever a check says."""
+    """Fills in a paper and issues it, with a reason for whatever a check says or the gate asks."""
     sheet, clerk = Sheet(desk.package(package), paper), Filling(desk, package, paper, WHO)
     while place := next(iter((*sheet.blanks, *(one.place for one in sheet.waits_for))), ""):
         values = {**sheet.form.values, **{one.place: one for one in sheet.unseen}}
         sheet = clerk.type({place: typed(values[place])}, {})
         assert place not in sheet.blanks
     clerk.explain({one.id: "Isinya hanya contoh" for one in sheet.held_back_by})
-    desk.issue(package, WHO, paper)
+    issue_stored(desk, package, WHO, [paper])
 
 
 def typed(one: FormValue) -> str:

@@ -12,7 +12,8 @@ from tests.app.stage_forms.stages import open_stage
 from tests.app.web.workflow.purchases import FIRST, PAPERS, Screen, list_issued
 from tests.support.answering import ANSWER, UNCONFIRMED
 
-ORDER, SHORT_NPWP = "nota-pesanan", {"penyedia[1].npwp": "3456789141300"}
+RECEIPT, SHORT_NPWP = "kuitansi", {"penyedia[1].npwp": "3456789141300"}
+NUMBERED_ELSEWHERE = {f"isian.{paper}.nomor": f"1/{paper}" for paper in PAPERS[:2]}
 DOUBT = "dibaca 00.345.678.9-141.300"
 ASSESSMENT, KEYWORD = "penilaian-katalog", "isian.penilaian-katalog.kata_kunci"
 SLIP = "hanya berisi “None”"
@@ -20,41 +21,41 @@ SLIP = "hanya berisi “None”"
 
 @pytest.fixture
 def desk(desk):
-    return evolve(desk, now=lambda: datetime(2026, 10, 6, 3, tzinfo=UTC))
+    return evolve(desk, now=lambda: datetime(2026, 10, 13, 3, tzinfo=UTC))
 
 
 def begin(desk, values):
-    desk.begin(with_values(load_unnumbered(PURCHASE), values), WHO)
+    desk.begin(with_values(load_unnumbered(PURCHASE), NUMBERED_ELSEWHERE | values), WHO)
 
 
 def test_the_page_issues_only_with_a_tick(desk, client):
     begin(desk, SHORT_NPWP)
-    asked = open_stage(client, f"?hanya={ORDER}").check()
+    asked = open_stage(client, f"?hanya={RECEIPT}").check()
     assert asked.text.count(DOUBT) == 1
 
     assert "Belum diterbitkan" in asked.send(tick=False).text
     assert list_issued(desk, 1) == []
 
     asked.send()
-    assert list_issued(desk, 1) == [ORDER]
+    assert list_issued(desk, 1) == [RECEIPT]
 
 
 def test_a_reason_in_the_case_takes_the_place_of_the_tick(desk, client):
     begin(desk, SHORT_NPWP | {"alasan": {ODD_ID: "Yang hilang memang nol di depannya"}})
-    open_stage(client, f"?hanya={ORDER}").send(tick=False)
-    assert list_issued(desk, 1) == [ORDER]
+    open_stage(client, f"?hanya={RECEIPT}").send(tick=False)
+    assert list_issued(desk, 1) == [RECEIPT]
 
 
 def test_the_api_issues_after_the_answer(desk, program):
     begin(desk, SHORT_NPWP)
-    route = f"/api/kasus/1/naskah/{ORDER}/terbit"
+    route = f"/api/kasus/1/naskah/{RECEIPT}/terbit"
     (problem,) = program.post(route).json()["kesalahan"]
     assert (problem["kode"], problem["pesan"].count(DOUBT)) == (UNCONFIRMED, 1)
     assert list_issued(desk, 1) == []
 
     program.patch("/api/kasus/1", json={problem["tempat"]: ANSWER}).raise_for_status()
     program.post(route).raise_for_status()
-    assert list_issued(desk, 1) == [ORDER]
+    assert list_issued(desk, 1) == [RECEIPT]
 
 
 def test_no_reason_lifts_an_empty_value_on_the_page(desk, client):

@@ -8,6 +8,7 @@ from pbj_rules import InputError
 from pbj_rules.app.editor.filling import Filling
 from pbj_rules.app.workflow.beginning import new_package
 from pbj_rules.inputs.places import value_at
+from tests.support.answering import issue_stored
 
 BIDS, OPENING = "tender-seleksi/7", "tender-seleksi/8"
 TABLES = ("jadwal-pemilihan.tahapan", "pengumuman-tender.jadwal")
@@ -55,14 +56,14 @@ def test_the_latest_date_wins_whether_typed_in_a_table_or_on_the_schedule(desk):
 def test_the_page_asks_before_issuing_ahead(desk, program, day, asks):
     review = {"tanggal": day, "nilai_rab": 1, "kesimpulan": "Baik", "butir_reviu": [{"uraian": "RAB", "sesuai": True}]}
     desk.fill(1, "A", {"isian.laporan-reviu-spek-rab": review})
-    assert ("Tetap terbitkan sekarang?" in program.get("/paket/1/naskah/laporan-reviu-spek-rab").text) == asks
+    assert ('name="alasan:tanggal-k' in program.get("/paket/1/naskah/laporan-reviu-spek-rab").text) == asks
 
 
 def test_an_issued_table_stays_while_a_delay_moves_the_rest(desk):
     cited = {f"isian.{one}.nomor": one for one in ("sk-pokja", "dok-persiapan-pengadaan", "penetapan-metode")}
     desk.fill(1, "A", {"paket.hps": 800_000_000, **cited})
     before = desk.schedule(1)
-    desk.issue(1, "A", "jadwal-pemilihan")
+    issue_stored(desk, 1, "A", ["jadwal-pemilihan"])  # it is dated after today
     assert list_closing_days(desk) == [str(before[BIDS].selesai)] * 3
     desk.stages.move(1, "A", BIDS, selesai=date(2020, 6, 17))
     assert list_closing_days(desk) == ["2020-06-17", str(before[BIDS].selesai), "2020-06-17"]

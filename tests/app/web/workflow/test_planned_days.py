@@ -1,6 +1,7 @@
 """An issued paper keeps the date that it took from the schedule."""
 
 from pbj_rules.runtime.resources import samples_directory
+from tests.support.desk_fixtures import desk_in_december  # noqa: F401
 
 
 def test_a_later_date_does_not_move_an_issued_paper(desk):

@@ -9,6 +9,7 @@ from lxml.html import fromstring
 from tests.app.packages_in_work import PURCHASE, TENDER, WHO, approve_report, load_unnumbered, read_words
 from tests.app.web.workflow.purchases import FIRST, Screen, row
 from tests.documents.reading_word import highlighted
+from tests.support.answering import issue_stored
 
 YEAR = date(2026, 1, 1), date(2026, 12, 31)
 REPORT = "laporan-pelaksanaan-pemilihan"
@@ -114,7 +115,7 @@ def test_a_corrected_purchase_counts_once_as_in_the_recap(desk, purchase):
     desk.corrections.begin(purchase, WHO, papers[0], "Salah harga", papers[1:])
     desk.fill(purchase, WHO, {"isian.nota-pesanan.rincian[1].harga_satuan": 55_500})
     assert desk.reports.list_rows(*YEAR)[0]["hasil"] == desk.recap.read(2026).jumlah.bruto == 3_330_000
-    desk.paper_sets.issue(purchase, WHO, papers)
+    issue_stored(desk, purchase, WHO, papers)
     assert desk.reports.list_rows(*YEAR)[0]["hasil"] == desk.recap.read(2026).jumlah.bruto == 2_775_000
 
 

@@ -74,6 +74,7 @@ def test_a_plan_waits_for_its_method(desk):
 
 
 def test_a_skipped_paper_holds_up_nothing(desk):
+    desk = on_day(desk, 2026, 10, 5)
     desk.begin(load_unnumbered(PURCHASE), WHO)
     desk.issue(1, WHO, "hps")
     assert [one.naskah for one in list_tasks(desk).values() if not one.menunggu] == [
@@ -179,6 +180,7 @@ def test_an_exempt_purchase_need_not_be_repeated(desk):
 
 
 def test_a_clerk_types_but_decides_and_issues_only_for_someone(staffed):
+    staffed = on_day(staffed, 2026, 10, 13)
     staffed.accounts.separate_duties("administrator")
     file, clerk = load_unnumbered(PURCHASE), staffed.as_account("staf")
     ((fact, value),) = file.pop("fakta").items()
