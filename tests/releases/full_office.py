@@ -179,13 +179,19 @@ def add_plan_line(desk):
 
 
 def buy_on_plan_line(desk, line, reasons=None):
-    """Issue a small purchase on its screen, the only public way. Return the page of the plan line afterwards."""
+    """Issue a small purchase on its screen, the only public way. Return the page of the plan line afterwards.
+
+    ``reasons``: the answers to its questions, by their kind.
+    """
     client = TestClient(create_app(desk, KEY, owner=WHO), "http://127.0.0.1")
     client.get(f"/?kunci={KEY}")
     page = client.get(f"/belanja?rencana={line}")
     for act in ("periksa", "terbit"):
         form = html.fromstring(page.text).xpath("//main//form")[0]
-        page = client.post("/belanja", data=dict(form.form_values()) | PURCHASE | (reasons or {}) | {"aksi": act})
+        values = dict(form.form_values()) | PURCHASE | {"aksi": act}
+        for kind, reason in (reasons or {}).items():
+            values |= {name: reason for name in values if name.startswith(f"alasan.{kind}-k")}
+        page = client.post("/belanja", data=values)
         page.raise_for_status()
     return client.get(f"/paket/{line}").text
 

@@ -3,6 +3,7 @@
 import json
 import shutil
 from collections import Counter
+from datetime import UTC, datetime
 from io import BytesIO
 
 import docx
@@ -12,9 +13,9 @@ from attrs import evolve
 from pbj_rules import InputError, Office, restore
 from pbj_rules.cli.main import main
 from pbj_rules.documents.papers.numbering import spell_number
-from pbj_rules.office.issuing.consent import Caller, Consent, Demand
 from pbj_rules.store.counting.listing import SeriesListing
 from pbj_rules.store.units import Roster
+from tests.app.questions import issue_asked, issue_confirming
 from tests.journeys.customised_office.office import read_profile, write_profile
 from tests.releases.fixtures import HERE, RELEASES, unpack
 from tests.releases.full_office import (
@@ -33,6 +34,7 @@ from tests.support.trials import subset
 EVERY_RELEASE = pytest.mark.parametrize("release", RELEASES)
 # The ids of the packages that `build_office` adds since 0.3.0.
 WAITING, FAILED, PAID_ORDER, OWN_RULES, PLAN_LINE = 4, 5, 6, 7, 8
+ANNOUNCED = datetime(2020, 7, 20, 3, tzinfo=UTC)  # the day of their tenders' announcement
 
 
 @pytest.fixture
@@ -85,13 +87,15 @@ def test_a_legal_approval_outlasts_the_corrected_planned_dates(folder):
     assert (review.state, list(review.differences()), review.has_changed) == ("disetujui", [], False)
 
 
-@pytest.mark.parametrize(("release", "next_number"), [("e8163de", "3"), ("194497f", "4")])
-def test_ended_rounds_stay_ended_and_numbers_continue(home, next_number):
-    desk = open_desk(home / "kantor")
+@pytest.mark.parametrize(("release", "next_number", "asked"), [("e8163de", "3", []), ("194497f", "4", ["tinjauan"])])
+def test_ended_rounds_stay_ended_and_numbers_continue(home, next_number, asked):
+    """The approval of 0.3.0 has lapsed with the wording."""
+    desk = open_desk(home / "kantor", ANNOUNCED)
     ended, current = desk.list_issued(1)
     assert (ended.ended_round, current.ended_round) == (1, 0)
     assert desk.download(1, "pengumuman-tender") == current.paper.content
-    assert desk.issue(2, WHO, "pengumuman-tender").nomor.split("/")[1] == next_number
+    (paper,) = issue_confirming(desk, 2, ["pengumuman-tender"], *asked, who=WHO)
+    assert paper.nomor.split("/")[1] == next_number
 
 
 @EVERY_RELEASE
@@ -155,6 +159,7 @@ def test_a_waiting_tender_goes_on_under_its_own_rules(home):
     package = desk.answer(WAITING, WHO, "jumlah_penawaran", 4)
     assert [one.fakta for one in package.questions] == ["ada_sanggah"]
     assert "nota-inspektorat" not in [paper.id for paper in package.papers]
+    desk = evolve(desk, now=lambda: ANNOUNCED)
     assert desk.issue(WAITING, WHO, "pengumuman-tender").nomor.split("/")[1] == "4"
     moved = desk.move_rules(WAITING, WHO, "Mengikuti aturan kantor")
     assert "nota-inspektorat" in [paper.id for paper in moved.papers]
@@ -169,12 +174,13 @@ def test_a_failed_tender_is_tendered_again(home):
     assert [issued.ended_round for issued in desk.list_issued(FAILED)] == [1, 1]
 
 
-def test_own_dated_rule_template_field_and_block_serve_a_new_package(folder):
+@pytest.mark.parametrize(("folder", "asked"), [("kantor", []), ("dipulihkan", ["nomor"])], indirect=["folder"])
+def test_own_dated_rule_template_field_and_block_serve_a_new_package(folder, asked):
     desk = open_desk(folder, LATER)
     case = desk.package(OWN_RULES).case.to_dict() | {"kasus": "tender-berikutnya"}
     package = desk.begin(case, WHO)
     assert ("kuorum-penawaran", "terpenuhi") in [(one.id, one.nilai) for one in package.result.keputusan]
-    paper = desk.issue(package.id, WHO, "nota-inspektorat")
+    (paper,) = issue_confirming(desk, package.id, ["nota-inspektorat"], *asked, who=WHO)
     assert [line.text for line in docx.Document(BytesIO(paper.content)).paragraphs[:3]] == [
         "Nomor: 027/42/NOTA-INSPEKTORAT/PBJ/II/2027",
         "Jembatan Contoh menerima 2 penawaran. Mohon diperiksa.",
@@ -213,8 +219,8 @@ def test_correcting_a_contract_asks_before_its_terms_are_replaced(home):
     desk = open_desk(home / "kantor", LATER)
     desk.corrections.begin(PAID_ORDER, WHO, "spk", "salah ketik", others=())
     shown = desk.paper_sets.preview(PAID_ORDER, ["spk"])
-    (doubt,) = (one for one in shown.doubts if one.kind == "syarat-kontrak")
-    assert Consent(Caller.PERSON).get_demand(doubt) is Demand.REASON
-    assert "mengganti syarat umum" in desk.issue(PAID_ORDER, WHO, "spk").catatan
+    assert [(doubt.kind, doubt.takes_tick) for doubt in shown.questions] == [("syarat-kontrak", False)]
+    (corrected,) = issue_asked(desk, PAID_ORDER, ["spk"], "syarat-kontrak", who=WHO)
+    assert "mengganti syarat umum" in corrected.catatan
     desk.corrections.begin(PAID_ORDER, WHO, "spk", "salah ketik lagi", others=())
     assert "syarat umum" not in desk.issue(PAID_ORDER, WHO, "spk").catatan

@@ -27,13 +27,18 @@ from tests.app.workflow.events.cases import (
 )
 from tests.app.workflow.events.routes import StoredPackage
 from tests.documents.reading_word import whole_text
-from tests.office.old_folders import restore_desk
 from tests.releases import half_corrected as old
+from tests.releases.restoring import resume_desk
+from tests.support.answering import refuse
+
+# What that release guessed. New papers and corrections need it stated.
+COMPANY = {"penyedia[1].perorangan": False}
+TAXED_GOODS = {"isian.belanja.jenis": "barang biasa", "penyedia[1].pkp": True, "penyedia[2].pkp": True}
 
 
 @pytest.fixture(scope="module")
 def restored(tmp_path_factory):
-    desk = restore_desk(old.ARCHIVE, tmp_path_factory.mktemp("lama"))
+    desk = resume_desk(old.ARCHIVE, tmp_path_factory.mktemp("lama"))
     return evolve(desk, now=lambda: datetime(2026, 12, 28, tzinfo=UTC)), (desk.office().folder / STORE).read_bytes()
 
 
@@ -61,8 +66,9 @@ def test_the_upgrade_alone_asks_for_no_correction(desk, number):
 def test_begun_corrections_of_payments_are_finished(desk, number, paid):
     package = StoredPackage(desk, number)
     assert package.pending
+    package.fill(COMPANY)
     for name in package.pending:
-        package.issue(name)
+        package.issue_corrected(name)
     package.pay("2026-05-04")
     assert package.list_gross() == paid
     assert package.pending == []
@@ -75,7 +81,7 @@ def test_needless_corrections_can_be_withdrawn(desk):
 
 def test_a_half_corrected_award_is_finished(desk):
     package = StoredPackage(desk, old.RENAMED)
-    package.issue(*package.pending)
+    package.issue_corrected(*package.pending)
     assert "PT Contoh Merbau" in package.issue_text("sppbj")
     assert [name for name in AWARD if WINNER in package.read(name)] == []
     assert package.pending == []
@@ -83,7 +89,7 @@ def test_a_half_corrected_award_is_finished(desk):
 
 def test_correcting_an_old_payment_leaves_the_later_ones(desk):
     package = StoredPackage(desk, old.PAID)
-    package.fill({"isian.ba-pembayaran[1].bruto": 7_770_000})
+    package.fill({"isian.ba-pembayaran[1].bruto": 7_770_000} | COMPANY)
     package.correct("ba-pembayaran")
     assert package.pending == []
     assert "Rp555.000" in package.findings["selisih-sesudah-koreksi"]
@@ -94,7 +100,7 @@ def test_correcting_an_old_payment_leaves_the_later_ones(desk):
 @pytest.mark.parametrize("day", ["2026-10-01", "2026-10-05"])
 def test_the_reserve_is_appointed(desk, day):
     package = StoredPackage(desk, old.APPOINTED)
-    package.fill(leave(1, day) | sanction(1, "2026-10-02"))
+    package.fill(leave(1, day) | sanction(1, "2026-10-02") | TAXED_GOODS)
     assert package.count("sppbj") == 2
     assert "dicabut" in appoint(package, 2, day, RESERVE)
     sign(package, RESERVE)
@@ -103,7 +109,7 @@ def test_the_reserve_is_appointed(desk, day):
 def test_the_reserve_is_appointed_after_a_meeting(desk):
     package = StoredPackage(desk, old.APPOINTED)
     package.issue(package.add(MEETING, "2026-10-02", **AGENDA, rencana_tanda_tangan="2026-10-08"))
-    package.fill(leave(1, "2026-10-05"))
+    package.fill(leave(1, "2026-10-05") | TAXED_GOODS)
     appoint(package, 2, "2026-10-05", RESERVE)
     sign(package, RESERVE)
 
@@ -117,6 +123,7 @@ def test_the_reserve_is_screened(desk):
 
 def test_an_exit_is_checked(desk):
     package = StoredPackage(desk, old.APPOINTED)
+    package.fill(TAXED_GOODS)
     package.issue("kontrak")
     package.fill(leave(1, "2026-10-20"))
     assert "pemutusan kontrak" in package.findings["pemenang-keluar"]
@@ -124,13 +131,18 @@ def test_an_exit_is_checked(desk):
 
 def test_an_addendum_changes_the_account(desk):
     package = StoredPackage(desk, old.PAID)
+    package.fill(COMPANY)
     package.issue(amend(package, "2026-04-20", rekening_baru=NEW_BANK))
     assert NEW_ACCOUNT in whole_text(package.pay("2026-05-04").content)
     assert package.pending == []
 
 
-def test_an_account_in_free_text_warns(desk):
+def test_an_account_in_free_text_is_refused(desk):
     package = StoredPackage(desk, old.PAID)
+    package.fill(COMPANY)
     change = {"hal": "Nomor rekening", "semula": OLD_ACCOUNT, "menjadi": NEW_ACCOUNT}
-    package.issue(amend(package, "2026-04-20", perubahan=[change]))
-    assert "hanya sebagai teks" in package.pay("2026-05-04").catatan
+    addendum = amend(package, "2026-04-20", perubahan=[change])
+    (problem,) = refuse(lambda: package.issue(addendum))
+    assert (problem.kode, problem.path) == ("belum-dipilih", "isian.adendum-kontrak[1].perubahan[1].mengubah")
+    package.add("ba-pembayaran", "2026-05-04")
+    assert "hanya sebagai teks" in package.findings["perubahan-adendum-belum-dinyatakan"]

@@ -6,17 +6,18 @@ import pytest
 
 from pbj_rules import Office
 from pbj_rules.cli.init import write_office
+from tests.app.questions import issue_asked
 from tests.documents.reading_word import whole_text
-from tests.office.old_folders import restore_desk
 from tests.releases.fixtures import unpack
 from tests.releases.issued_drafts import DRAFT, REWORDED, SIGNED, UNSIGNED, WHO, load_contract
+from tests.releases.restoring import resume_desk
 
 ARCHIVE = "stores/drafts-0.8.0.tar.xz"
 
 
 @pytest.fixture(scope="module")
 def desk(tmp_path_factory):
-    return restore_desk(ARCHIVE, tmp_path_factory.mktemp("kantor"))
+    return resume_desk(ARCHIVE, tmp_path_factory.mktemp("kantor"))
 
 
 @pytest.fixture(scope="module")
@@ -30,8 +31,8 @@ def test_it_stays_byte_for_byte_and_needs_no_correction(desk, files, number, pap
     assert not desk.package(number).pending
 
 
-def test_the_signer_is_told_of_terms_that_were_added_after_it(desk):
-    contract = desk.issue(UNSIGNED, WHO, "kontrak")
+def test_the_signer_is_asked_about_terms_that_were_added_after_it(desk):
+    (contract,) = issue_asked(desk, UNSIGNED, ["kontrak"], "syarat-kontrak", who=WHO)
     assert "Rp79.200.000" in whole_text(contract.content)
     (warning,) = [warning.pesan for warning in contract.peringatan if warning.kode == "syarat-kontrak"]
     assert "uang muka dalam persen dari tidak ada menjadi 20" in warning

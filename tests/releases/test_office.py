@@ -2,6 +2,7 @@
 
 import json
 import shutil
+from datetime import UTC, datetime
 from hashlib import sha256
 from io import BytesIO
 from pathlib import Path
@@ -76,7 +77,7 @@ def test_approval_holds_while_the_same_values_are_printed(opened):
 
 
 def test_numbers_continue(opened):
-    desk, _ = opened
+    desk = evolve(opened[0], now=lambda: datetime(2020, 7, 10, 3, tzinfo=UTC))  # the estimate's day
     package = desk.begin({**EXPECTED["packages"][0]["kasus"], "kasus": "berikutnya"}, "Staf Contoh")
     paper = desk.issue(package.stored.id, "Staf Contoh", "hps")
     assert "027/2/HPS/2020" in "".join(Document(BytesIO(paper.content)).element.itertext())

@@ -4,11 +4,13 @@ from decimal import Decimal
 
 import pytest
 
+from tests.app.questions import issue_asked
 from tests.app.records.purchases import buy
 from tests.releases.fixtures import RELEASES, unpack
 from tests.releases.full_office import LATER, WHO, open_desk
 from tests.support.trials import subset
 
+PAID_BEFORE = "tagihan-sudah-dibayar"
 WITH_CONTRACT = RELEASES[1:]  # the first has no paid contract
 pytestmark = pytest.mark.parametrize("release", subset(WITH_CONTRACT, [WITH_CONTRACT[0], WITH_CONTRACT[-1]]))
 
@@ -18,18 +20,20 @@ def desk(release, same_path):
     return open_desk(unpack(f"{release}/office.tar.xz", same_path) / "kantor", LATER)
 
 
-def pay(desk, name, changes):
-    """Return the notes of a new receipt."""
+def pay(desk, name, changes, *asked):
+    """Return the notes of a new receipt. ``asked``: the kinds of question with which it must first be refused."""
     number = buy(desk, name, changes, issue=False)
+    if asked:
+        return issue_asked(desk, number, ["kuitansi"], *asked, who=WHO)[0].catatan
     return desk.issue(number, WHO, "kuitansi").catatan
 
 
 def test_an_old_invoice_is_noticed(desk):
     firm = {"penyedia[1].nama": "Contoh Mebel, CV", "penyedia[1].npwp": "0002123135735000"}
 
-    repeated = pay(desk, "ulang", firm | {"isian.kuitansi.bukti_pembelian": "No. 15/tag/2026"})
+    repeated = pay(desk, "ulang", firm | {"isian.kuitansi.bukti_pembelian": "No. 15/tag/2026"}, PAID_BEFORE)
     other = pay(desk, "lain", firm | {"isian.kuitansi.bukti_pembelian": "16/TAG/2026"})
-    unnumbered = pay(desk, "tanpa-nomor", {})
+    unnumbered = pay(desk, "tanpa-nomor", {}, PAID_BEFORE)
 
     assert "sudah pernah dibayar" in repeated
     assert "027/1/BAP/DINAS-KESEHATAN/XI/2026" in repeated

@@ -3,8 +3,8 @@
 import re
 
 from tests.documents.reading_word import whole_text
-from tests.office.old_folders import restore_desk
 from tests.releases.full_office import WHO
+from tests.releases.restoring import resume_desk
 from tests.support.trials import sizes
 
 LATER = ["ba-klarifikasi-negosiasi", "bahp", "ba-penetapan-pemenang", "pengumuman-pemenang", "laporan-hasil-pemilihan"]
@@ -12,7 +12,7 @@ LATER = ["ba-klarifikasi-negosiasi", "bahp", "ba-penetapan-pemenang", "pengumuma
 
 @sizes("moves_rules", False, True)
 def test_later_papers_agree_with_the_issued_evaluation(tmp_path, moves_rules):
-    desk = restore_desk("stores/passed-bids.tar.xz", tmp_path)
+    desk = resume_desk("stores/passed-bids.tar.xz", tmp_path)
     assert "CV Contoh Empat\nMemenuhi" in whole_text(desk.download(1, "ba-evaluasi"))
     if moves_rules:
         desk.move_rules(1, WHO, "Aturan baru")

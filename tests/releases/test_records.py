@@ -18,6 +18,7 @@ from pbj_rules.runtime.resources import default_profile
 from pbj_rules.store.tables import ISSUED, VERSION
 from tests.office.old_folders import CASE, edit, load, read_tree
 from tests.releases.fixtures import HERE, load_results, unpack
+from tests.support.answering import refuse
 
 
 @pytest.fixture
@@ -109,11 +110,13 @@ def test_drafts_do_not_replace_old_finals(old):
 
 
 def test_old_number_gets_no_new_text_silently(old, capsys):
-    issue("lain", "--only", "sk-pokja")
+    command = ["run", "kasus.yaml", "--final", "--register", "register.sqlite", "--only", "sk-pokja"]
+    assert main([*command, "--out", "lain"]) == 2
     assert "--out FOLDER-LAMA" in capsys.readouterr().err
-    (paper,) = Office.open(register="register.sqlite").render(CASE, only=["sk-pokja"], final=True)
-    assert "dibuat-ulang" in [warning.kode for warning in paper.peringatan]
-    assert "--out FOLDER-LAMA" in paper.catatan
+    assert not list(old.glob("lain/*.docx"))
+    (problem,) = refuse(lambda: Office.open(register="register.sqlite").render(CASE, only=["sk-pokja"], final=True))
+    assert problem.kode == "naskah-asli-belum-tersimpan"
+    assert "--out FOLDER-LAMA" in problem.remedy
     assert main(["register", "register.sqlite"]) == 0
     assert "tanpa naskahnya (kasus paket-lama)" in capsys.readouterr().out
     issue("terbit", "--only", "sk-pokja")
