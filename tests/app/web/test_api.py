@@ -9,7 +9,7 @@ from pbj_rules.app.desk import Desk
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.inputs import read_file
-from tests.app.web.api_cases import CASE, SAMPLE
+from tests.app.web.api_cases import CASE, SAMPLE, issue_ahead
 
 
 def test_a_case_is_begun_answered_and_filled_in(program: TestClient) -> None:
@@ -101,7 +101,7 @@ def test_an_issued_paper_stays_as_it_left(program: TestClient) -> None:
     begun = program.post("/api/kasus", json=read_file(SAMPLE).plain()).json()
     ready = [paper["id"] for paper in begun["naskah"] if paper["keadaan"] == "siap"][-1]
     address = f"/api/kasus/{begun['id']}"
-    papers = program.post(f"{address}/naskah/{ready}/terbit").json()["naskah"]
+    papers = issue_ahead(program, address, ready).json()["naskah"]
     assert [paper["keadaan"] for paper in papers if paper["id"] == ready] == ["terbit"]
     issued = program.get(f"{address}/naskah/{ready}.docx").content
     left = program.patch(address, json={"fakta": None}).json()["naskah"]
@@ -115,7 +115,7 @@ def test_a_correction_is_read_before_it_leaves(program: TestClient, desk: Desk) 
     papers = program.post("/api/kasus", json=read_file(SAMPLE).plain()).json()["naskah"]
     ready = [paper["id"] for paper in papers if paper["keadaan"] == "siap"][-1]
     address = f"/api/kasus/1/naskah/{ready}"
-    program.post(f"{address}/terbit")
+    issue_ahead(program, "/api/kasus/1", ready)
     issued, number = program.get(f"{address}.docx").content, desk.office().store.issued()[0].number
     correction = {f"isian.{ready}.koreksi": {"nomor": number, "sebab": "tempat salah"}, f"isian.{ready}.nomor": None}
     papers = program.patch("/api/kasus/1", json=correction).json()["naskah"]

@@ -17,6 +17,7 @@ from tests.app.web.admin.imports import SIRUP
 from tests.app.web.admin.letters import LETTER, PLAN
 from tests.app.web.admin.settings_forms import ANSWERS
 from tests.app.web.answers import JSON, validate_answer
+from tests.app.web.api_cases import issue_ahead
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.workflow.cases import FAILED
 from tests.docs.harness import PAGES
@@ -95,9 +96,10 @@ def test_a_taken_name_or_number_is_refused_and_a_stored_case_fits_its_schema(pro
     taken = program.post("/api/kasus", json=case)
     assert (taken.status_code, taken.json()["id"]) == (409, first["id"])
     program.post("/api/kasus", json=case | {"kasus": "dua", "paket": case["paket"] | {"kode_rup": "2"}})
-    program.post("/api/kasus/1/naskah/hps/terbit")
+    issue_ahead(program, "/api/kasus/1", "hps")
     assert 'filename="hps.docx"' in program.get("/api/kasus/1/naskah/hps.docx").headers["content-disposition"]
-    program.patch("/api/kasus/2", json={"isian.hps.nomor": "027/1/HPS/2020"})
+    answers = program.get("/api/kasus/1").json()["kasus"]["alasan"]
+    program.patch("/api/kasus/2", json={"isian.hps.nomor": "027/1/HPS/2020", "alasan": answers})
     refused = program.post("/api/kasus/2/naskah/hps/terbit")
     assert (refused.status_code, refused.json()["kesalahan"][0]["kode"]) == (422, "nomor-sudah-dipakai")
 
@@ -158,7 +160,7 @@ def issue_and_review(call):
     call(f"PATCH {url}", {"isian.hps.ubah_kata": [{"semula": "Rekapitulasi", "menjadi": "Ringkasan"}]})
     call(f"DELETE {url}/naskah/hps/ubah-kata/1")
     call(f"POST {url}/tinjauan", {"setuju": True, "segel": call(f"GET {url}/tinjauan")["segel"]})
-    call(f"POST {url}/naskah/hps/terbit")
+    issue_ahead(call.client, url, "hps")
     call(f"POST {url}/terbit", {"naskah": ["hps"]})
     call.read(url, "/naskah.zip?hanya=hps", "/naskah.pdf?hanya=hps")
     code = call(f"GET {url}/terbit")["terbit"][0]["kode"]

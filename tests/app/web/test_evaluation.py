@@ -17,6 +17,7 @@ from pbj_rules import Office
 from pbj_rules.app.workflow.unstored import MAX_ITEMS, MAX_PAPERS, STATE_KEYS
 from pbj_rules.documents.ooxml.seal import qr_picture
 from tests.app.rule_edits import QUORUM, extend_template, open_desk, set_rules
+from tests.app.web.api_cases import issue_ahead
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.engine.evaluation.sample_decisions import list_decisions
 from tests.engine.sanctions.firms import FIRM, registration, upload
@@ -59,7 +60,7 @@ def test_a_stored_package_of_that_name_changes_nothing(program):
     only = "?hanya=hps, sppbj&hanya=bahp"
     drafts, state = fetch_drafts(program, TENDER, only), compare_with_stored(program, TENDER)
     assert sorted(name.partition("-")[2] for name in drafts) == ["bahp.docx", "hps.docx", "sppbj.docx"]
-    assert program.post("/api/kasus/1/naskah/hps/terbit").is_success
+    issue_ahead(program, "/api/kasus/1", "hps")
     assert program.patch("/api/kasus/1", json={"paket.lokasi": "Rahasia"}).is_success
     assert program.post(ROUTES[0], json=TENDER).json() == state
     assert fetch_drafts(program, TENDER, only) == drafts

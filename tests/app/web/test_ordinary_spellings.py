@@ -11,6 +11,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.values.parse import parse_value
 from tests.app.web.admin.imports import run_import
 from tests.app.workflow.money import WHO, purchase
+from tests.support.answering import issue_stored
 
 TABLE = """Nama Tender,Satuan Kerja,Jenis Pengadaan,Metode Pengadaan,Tahun Anggaran,Nilai Pagu Paket
 Rehabilitasi Jembatan Contoh,Dinas Pekerjaan Umum,Pekerjaan Konstruksi,Tender,{year},950000000
@@ -62,7 +63,7 @@ def test_a_batch_reads_such_a_table(tmp_path):
 def test_the_main_search_finds_a_paper_by_its_number(desk, program):
     for name in ("Kertas", "Tinta"):
         package = desk.begin(purchase(name, 3_330_000), WHO)
-        number = desk.issue(package.id, WHO, "nota-pesanan").nomor
+        number = issue_stored(desk, package.id, WHO, ["nota-pesanan"])[0].nomor
     for typed in (number, number.lower(), f"Nomor {number}", number.replace("/", " / ")):
         page = fromstring(program.get("/", params={"cari": typed}).text)
         assert page.xpath("//*[@id='register']//*[@class='nama']/text()") == [number]

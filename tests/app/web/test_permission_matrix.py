@@ -324,7 +324,7 @@ def site(tmp_path_factory):
     case = load_tender()
     case["paket"]["nama"] = "Ambulans Rahasia"
     facts = {"spek_rab_disetujui": True, "perlu_pendampingan": False}
-    dated = {"tanggal": "2020-07-07"}
+    dated = {"tanggal": "2020-07-06"}
     isian = {"hps": case["isian"]["hps"] | dated, "persetujuan-spek-rab": {"nomor": "1", **dated}}
     isian["hps"]["ubah_kata"] = [{"semula": "Sumber Data", "menjadi": "Sumber merek bulan Juni"}]
     desk.begin(case | {"sop": "persiapan-pengadaan", "fakta": facts, "isian": isian}, "Staf")

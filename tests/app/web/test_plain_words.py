@@ -36,6 +36,12 @@ def test_raw_names_are_recognised(text):
     assert not find_raw("SOP Registrasi penyedia, baris 8: masing-masing Rp1.000 s.d. a@b.example", {"bast-pembelian"})
 
 
+@pytest.fixture
+def desk(desk):
+    """A desk after the last paper of every sample, so that none is dated ahead."""
+    return evolve(desk, now=lambda: datetime(2027, 1, 29, 3, tzinfo=UTC))
+
+
 @pytest.mark.parametrize("most", DEPTHS)
 @pytest.mark.parametrize("sample", SAMPLES)
 @pytest.mark.sample(1)

@@ -1,11 +1,12 @@
 """The page and the API ask for reasons; the administrator is prompted and places accounts."""
 
 import json
+import re
 
 from lxml.html import fromstring
 
 from tests.app.web.accounts import connect
-from tests.app.web.editor.forms import send_issue_form
+from tests.app.web.editor.forms import read_issue_form, read_ticks, send_issue_form
 from tests.app.web.pages import words_of
 from tests.support.staff import GROUP, UNIT, load_tender
 
@@ -16,6 +17,7 @@ DISPUTE = {
     "paket": {"perangkat_daerah": UNIT, "kelompok_kerja": GROUP},
     "fakta": {"hasil_disetujui": False, "sepakat": False},
 }
+ESTIMATE = "/paket/1/naskah/hps"
 PROMPT = "Atur pemisahan tugas"
 
 
@@ -67,13 +69,15 @@ def test_the_page_asks_for_both_reasons_and_the_history_shows_them(staffed):
     staffed.sign(1, "hukum", staffed.review(1).seal, agreed=False, note="Harga 512 juta")
     staffed.accounts.separate_duties("administrator")
     pokja = connect(staffed, "pokja")
-    confirmed = {"tanggal": str(staffed.package(1).case.isian["hps"]["tanggal"])}
-    asked = submit(pokja, send_issue_form(pokja, "/paket/1/naskah/hps", **confirmed), alasan_wakil="PPK cuti")
+    (question,) = [name for name in read_issue_form(pokja, ESTIMATE) if name.startswith("alasan:tinjauan-")]
+    unanswered = submit(pokja, send_issue_form(pokja, ESTIMATE, **read_ticks(pokja, ESTIMATE)), alasan_wakil="PPK cuti")
+    assert (unanswered.status_code, staffed.package(1).left) == (422, ())
+    asked = send_issue_form(pokja, ESTIMATE, **{question: "Mendesak"})
     assert (asked.status_code, staffed.package(1).left) == (403, ())
-    assert submit(pokja, asked, alasan_terbit="Mendesak").status_code == 200
+    assert submit(pokja, asked, alasan_wakil="PPK cuti").status_code == 200
     history = words_of(pokja.get("/paket/1/riwayat").text, "ol")
     assert "pokja atas nama PPK" in history
-    assert "PPK cuti · Terbit meski dikembalikan hukum: Mendesak" in history
+    assert re.search("PPK cuti · .*dikembalikan hukum.*Alasan: Mendesak", history)
     assert "512 juta" not in words_of(connect(staffed, "ukpbj").get("/paket/1").text, "main")
 
 

@@ -17,7 +17,7 @@ from pbj_rules.office.model import get_parts
 from tests.app.journeys import shared_journey
 from tests.app.offices import borrow_office
 from tests.app.packages_in_work import load_unnumbered
-from tests.app.records.paper_review.steps import GENSET, issue_until
+from tests.app.records.paper_review.steps import GENSET
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.days.clerks import SavingClerk
 from tests.app.web.days.diary import Diary, WatchingTab
@@ -28,6 +28,7 @@ from tests.app.web.outcomes.offices import _copy_store, _restore_store, open_sha
 from tests.app.web.outcomes.plans import spell
 from tests.app.web.outcomes.tab import ALERT, Tab, find_dates
 from tests.documents.reading_word import whole_text
+from tests.support.answering import issue_stored
 from tests.support.trials import subset
 
 DAY = "tanggal_naskah"
@@ -175,7 +176,7 @@ def example_desk(tmp_path_factory):
 def issue_before_spk(desk):
     desk.begin(with_values(load_unnumbered("pengadaan-langsung/spk-lengkap-barang"), SIGNED), "Sari")
     names = list(desk.package(PACKAGE).produced)
-    desk.paper_sets.issue(PACKAGE, "Sari", names[: names.index("spk")])
+    issue_stored(desk, PACKAGE, "Sari", names[: names.index("spk")])  # ahead of their days
 
 
 @pytest.fixture
@@ -265,12 +266,14 @@ def test_a_day_is_not_lost_with_a_refused_value(tab, desk):
     assert set(list_saved_days(desk).values()) == {START}
 
 
-def test_a_saved_day_off_still_asks(tab, desk, diary):
+def test_a_saved_day_off_is_still_told(tab, desk, diary):
     diary.day = date(2027, 4, 12)
     tab.open(FORM).press("Simpan", {DAY: spell(SUNDAY)})
-    tab.open(FORM).press("Periksa").press("Terbitkan")
+    tab.open(FORM).press("Periksa")
     assert "bukan hari kerja" in tab.read("*[@id='ragu']")
     assert read_days(desk) == {}
+    tab.press("Terbitkan")
+    assert set(read_days(desk).values()) == {SUNDAY}
 
 
 def test_a_day_typed_on_a_papers_own_page_is_kept_too(tab, desk, diary):
@@ -323,12 +326,12 @@ def test_an_empty_box_keeps_the_schedule_and_names_the_past_days(tab, desk, diar
     assert read_days(desk).items() <= planned.items()
 
 
-def test_a_day_off_asks(tab, desk, diary):
+def test_a_day_off_is_told_and_needs_no_tick(tab, desk, diary):
     diary.day = SUNDAY
-    tab.open(FORM).press("Periksa").press("Terbitkan")
+    tab.open(FORM).press("Periksa")
     assert "bukan hari kerja" in tab.read("*[@id='ragu']")
-    assert read_days(desk) == {}
-    tab.press("Terbitkan", {"pasti": SUNDAY.isoformat()})
+    assert (tab.ticks, read_days(desk)) == ({}, {})
+    tab.press("Terbitkan")
     assert set(read_days(desk).values()) == {SUNDAY}
 
 
@@ -376,7 +379,7 @@ def test_neither_the_day_nor_a_deadline_that_moves_with_it_voids_an_approval(tab
     desk.sign(PACKAGE, "Sari", desk.review(PACKAGE).seal, agreed=True)
     diary.day = date(2027, 4, 26)
     tab.open(FORM).press("Periksa")
-    assert tab.find_visible("*[@id='ragu']//li") == []
+    assert not tab.has_element("ragu")
     tab.press("Terbitkan")
     review = desk.review(PACKAGE)
     assert read_days(desk)[INVITATION] == diary.day
@@ -415,14 +418,15 @@ def test_a_day_that_is_typed_in_the_schedule_is_waited_for(tab, desk):
     assert "Mulai 20 April 2027" in tab.read("*[@id='menunggu']")
 
 
-def test_a_purchase_on_a_day_off_asks_unless_its_date_is_typed(desk, diary):
+def test_a_purchase_on_a_day_off_is_told_so_unless_its_date_is_typed(desk, diary):
     diary.day = SUNDAY
     typed = {"paket.nama": "Kertas", "paket.jenis": "barang", "tempelan": "Kertas\t10 rim\t50.000", "diterima": "ya"}
     typed |= {"fakta.katalog_elektronik": "tidak-tersedia", "fakta.kebutuhan_strategis": "tidak"}
 
     def count_doubts(texts):
-        asked = [doubt for doubt in Purchases(desk).review("Sari", texts).doubts if doubt.field]
-        return sum("bukan hari kerja" in doubt.text for doubt in asked)
+        messages = Purchases(desk).review("Sari", texts).messages
+        assert not any("bukan hari kerja" in message.text for message in messages if not message.is_note)
+        return sum("yang bukan hari kerja" in message.text for message in messages)
 
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat()}) == 1
     assert count_doubts(typed | {"hari_dibuka": SUNDAY.isoformat(), "tanggal": "11/4/2027"}) == 0
@@ -443,8 +447,8 @@ def test_old_work_with_a_typed_handover_keeps_its_schedule(tmp_path_factory):
 def test_no_task_is_overdue_by_a_day_that_is_only_planned(example_desk):
     desk = example_desk
     with Diary(date(2027, 9, 1)).run_clock():
-        desk.begin(GENSET, "Sari")
-        issue_until(desk, "sppbj")
+        names = list(desk.begin(GENSET, "Sari").produced)
+        issue_stored(desk, PACKAGE, "Sari", names[: names.index("sppbj") + 1])
         deadlines = {task.naskah: task.batas for task in find_work(desk.package(PACKAGE)).tasks}
     assert deadlines["kontrak"] is not None
     assert deadlines["spp"] is None

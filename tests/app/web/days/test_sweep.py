@@ -119,7 +119,7 @@ def test_papers_that_wait_for_legal_approval_bear_the_day_of_their_issue(walk, n
     diary = walk(name, WaitingClerk)
     assert checks.list_dated_ahead(diary) == checks.list_backdated(diary) == []
     check_periods(name, diary)
-    doubted = {page.sitting for page, text in diary.list_notices("doubt") if "berubah sejak disetujui" in text}
+    doubted = {page.sitting for page, text in diary.list_notices("doubt", "box") if "berubah sejak disetujui" in text}
     approved = {page.sitting for page, text in diary.list_notices("status") if "halaman ini dibuka" in text}
     assert approved - doubted, "the day alone voids no approval"
 

@@ -18,7 +18,7 @@ from tests.app.web.outcomes.tab import ALERT, Tab
 HOME = f"/paket/{PACKAGE}"
 DAY = "tanggal_naskah"
 CONTROLS = "//form[@id='tahap']//*[self::select or self::textarea or self::input[not(@type='hidden')]][@name]"
-# The chosen papers and the reason for acting belong to one press of a button. A paste replaces the inputs that are typed into here.
+# Ticked papers and the reason for acting belong to one press of a button. A paste replaces the inputs typed here.
 NO_VALUES = ("naskah", "alasan_wakil", "ke_profil", "tanpa_butir", "tempel:", "pihak:")
 BY_KIND = {"rupiah": "123.456.000", "jumlah": "7", "bilangan": "7", "ukuran": "7 unit", "nip": "198001012005011007"}
 BY_NAME = {"npwp": "00.999.222.4-735.000", "tahun_anggaran": "2027", "pukul": "11.30", "waktu": "11.30"}

@@ -1,4 +1,4 @@
-"""While papers wait, their form says so first, folds the later questions away, and asks once before going ahead."""
+"""While papers wait, their form says so first, folds the later questions away, and tells once before going ahead."""
 
 from datetime import date
 
@@ -75,7 +75,7 @@ def test_nothing_waits_on_the_first_day_that_the_form_named(clerk):
     assert not tab.find_visible(WAIT)
 
 
-def test_going_ahead_early_keeps_today_and_asks_once(clerk):
+def test_going_ahead_early_keeps_today_and_is_told_once(clerk):
     names = clerk.tab.open(FORM).page.xpath("//input[@name='naskah']/@value")
     tab = clerk.tab.open(f"{FORM}?hanya={','.join(names)}")
     assert tab.fields["tanggal_naskah"] == "6 April 2027"

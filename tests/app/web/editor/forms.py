@@ -69,6 +69,12 @@ def read_issue_form(client, address):
     return fields
 
 
+def read_ticks(client, address):
+    """Return what to send for ticking every question of a paper's page that takes a tick."""
+    boxes = parse(client.get(address)).xpath("//input[@type='checkbox'][starts-with(@name, 'alasan:')]")
+    return {box.name: box.get("value") for box in boxes}
+
+
 def send_issue_form(client, address, **typed):
     return client.post(f"{address}/terbit", data=read_issue_form(client, address) | typed)
 

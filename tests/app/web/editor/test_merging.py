@@ -7,6 +7,7 @@ from pbj_rules.inputs.places import value_at
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.accounts import connect
 from tests.app.web.forms import load_bidders, open_form, read_alert, save
+from tests.support.answering import issue_stored
 from tests.support.staff import load_tender
 
 OTHER = "Rina Rekan"
@@ -168,7 +169,7 @@ def test_a_colleagues_edit_is_shown_before_issuing(desk, program):
 
 @pytest.mark.parametrize("button", ["simpan", "terbitkan"])
 def test_typing_for_a_paper_that_a_colleague_issued_is_kept_and_not_stored(desk, minutes, button):
-    desk.paper_sets.issue(1, OTHER, ["pengumuman-tender", "bapp"])
+    issue_stored(desk, 1, OTHER, ["pengumuman-tender", "bapp"])
     refused = minutes.send(button, {HOURS: "pagi"})
     assert f"{OTHER} sudah menerbitkan" in read_alert(refused)
     assert (refused.read(HOURS), desk.package(1).pending) == ("pagi", ())

@@ -14,7 +14,7 @@ from starlette.testclient import TestClient
 
 from pbj_rules.app.desk import Desk
 from pbj_rules.runtime.resources import samples_directory
-from tests.app.web.editor.forms import Clerk
+from tests.app.web.editor.forms import Clerk, read_ticks
 from tests.support.yaml_files import load_yaml
 
 SAMPLE = samples_directory() / "proses-utama" / "tender-yang-diketik.yaml"
@@ -160,7 +160,8 @@ def test_what_a_check_calls_wrong_leaves_with_a_reason_alone(clerk: Clerk) -> No
     assert "Belum dapat diterbitkan" in refused.text
     checks = findall(r'name="pemeriksaan" value="([^"]+)"', page)
     reasons = ["SK lama masih berlaku"] * len(checks)
-    issued = at.issues(pemeriksaan=checks, alasan=reasons, tanggal="2020-07-07")  # after the clerk's today
+    ticks = read_ticks(at.client, at.paper)  # its date is after the clerk's today
+    issued = at.issues(pemeriksaan=checks, alasan=reasons, **ticks)
     assert issued.status_code == 200, issued.text
     assert "Terbit dengan alasan: SK lama masih berlaku" in at.sees()
 

@@ -8,6 +8,7 @@ from pbj_rules import with_values
 from pbj_rules.app.workflow.copying import like_earlier
 from tests.app.packages_in_work import WHO
 from tests.app.web.forms import load_sample, open_form, read_alert
+from tests.support.answering import issue_stored
 
 AUDIT = "mulai/audit-30-hari"
 
@@ -29,7 +30,7 @@ def test_a_paper_that_a_colleague_changed_and_issued_is_no_success(desk, program
     desk.begin(load_sample(AUDIT), WHO)
     screen = open_form(program, "tanda-terima-surat")
     desk.fill(1, "Rekan", {"isian.tanda-terima-surat.jam": "11.00 WITA"})
-    desk.issue(1, "Rekan", "tanda-terima-surat")
+    issue_stored(desk, 1, "Rekan", ["tanda-terima-surat"])
     assert "Rekan sudah menerbitkan" in read_alert(screen.send())
 
 
