@@ -32,9 +32,8 @@ LOW_BID = "harga-tidak-wajar-belum-diklarifikasi"
 PRICE, BID_DAY = "penyedia[1].penawaran.harga", "penyedia[1].penawaran.tanggal"
 CHECKED_ON = f"isian.{CLEARANCE}.tanggal"
 
-APPLICANT = with_values(BLACKLIST, {f"isian.{CLEARANCE}.jam": "09.30"})  # the guide's time names its day too
-LATER_APPLICANT = with_values(APPLICANT, {"tanggal": "2026-03-09"})
-SEPTEMBER_APPLICANT = with_values(APPLICANT, {"tanggal": "2026-09-01", CHECKED_ON: "2026-09-02"})
+LATER_APPLICANT = with_values(BLACKLIST, {"tanggal": "2026-03-09"})
+SEPTEMBER_APPLICANT = with_values(BLACKLIST, {"tanggal": "2026-09-01", CHECKED_ON: "2026-09-02"})
 OTHER_FIRM = {"nama": "PT Lain", "npwp": "77.181.292.3-735.000", "mulai": "2020-01-06", "selesai": "2021-01-05"}
 SCREENED = with_values(AWARD, {"daftar_hitam": [OTHER_FIRM]})
 WINNER_AGAIN = with_values(AWARD["penyedia"][1], {"nama": "PT. Contoh Meratus", "npwp": "00.000.000.0-000.000"})
@@ -101,7 +100,9 @@ def test_a_slip_gives_one_warning_at_its_place(name):
     assert added == [(check, "periksa", place)]
     if name in CERTAIN:
         assert list_warned(draft_paper(slipped, paper)).count((check, "salah")) == 1
-        assert list_stops(with_values(slipped, {f"alasan.{check}": "Memang demikian"}), paper) == [place]
+        assert list_stops(slipped, paper) == [place]
+        reasoned = with_values(slipped, {f"alasan.{check}": "Memang demikian"})
+        assert place in [problem.path for problem in refuse(lambda: issue_paper(reasoned, paper))]
     else:
         assert list_warned(issue_doubted(slipped, paper)).count((check, "periksa")) == 1
 

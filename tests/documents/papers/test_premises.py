@@ -178,7 +178,7 @@ def test_a_paper_waits_for_a_decision_that_is_still_open():
     (problem,) = refuse(lambda: OFFICE.render(case, only=["surat-pesanan"], final=True))
     assert (problem.kode, problem.path) == ("pemeriksaan-salah", "isian.surat-pesanan")
     assert "`katalog_disepakati`" in problem.message
-    case["fakta"]["katalog_disepakati"] = True
+    case["fakta"] |= {"katalog_disepakati": True, "anggaran_tersedia": True}
     assert [paper.id for paper in OFFICE.render(case, only=["surat-pesanan"], final=True)] == ["surat-pesanan"]
 
 

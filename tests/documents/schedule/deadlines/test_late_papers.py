@@ -91,6 +91,7 @@ def test_a_late_objection_and_answer_still_issue_one_by_one_unless_the_end_was_t
     values = {"tanggal": "2026-10-05", "fakta.ada_sanggah": True, "fakta.sanggah_diterima": False}
     values |= {"isian.jadwal": {}, f"isian.{ANNOUNCEMENT}": {"tanggal": "2026-12-07"}, f"isian.{ANSWER}": answer}
     values["isian.penetapan-metode.katalog"] = "tidak tersedia"
+    values |= {f"penyedia[{number}].pembuktian.sesuai": True for number in (1, 2, 3)}
     desk = Desk.open(get_parts(create_office(tmp_path)).folder)
     package = desk.begin(with_values(TENDER, values), "Staf")
     names = [paper.id for paper in package.papers if paper.id != "laporan-hasil-pemilihan"]
