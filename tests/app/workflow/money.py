@@ -17,6 +17,7 @@ FIRM = {
     "npwp": "00.555.666.7-735.000",
     "alamat": "Jalan Rekaan 5",
     "pkp": "ya",
+    "perorangan": "tidak",
     "wakil": {"nama": "Nama Rekaan", "jabatan": "Direktur"},
 }
 ACCOUNTS = {

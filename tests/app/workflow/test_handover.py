@@ -6,6 +6,7 @@ from pbj_rules.app.editor.sheet import Sheet
 from pbj_rules.documents.ooxml.opened import open_paper
 from pbj_rules.documents.ooxml.wording import paragraphs_in
 from pbj_rules.runtime.resources import samples_directory
+from tests.app.questions import issue_asked
 from tests.support.yaml_files import load_yaml
 
 
@@ -35,5 +36,6 @@ def test_the_final_handover_cites_the_number_that_the_register_gave_the_first(de
     case = load_yaml((samples_directory() / "proses-utama/pengadaan-lengkap-jalan.yaml").read_bytes())
     del case["isian"]["bast-pertama"]["nomor"]
     desk.begin(case, "Staf")
-    first, last = (desk.issue(1, "Staf", name) for name in ("bast-pertama", "bast-akhir"))
+    first = desk.issue(1, "Staf", "bast-pertama")
+    (last,) = issue_asked(desk, 1, ["bast-akhir"], "pembayaran-belum-terbit", "adendum-belum-terbit")
     assert f"Pertama Nomor {first.nomor} tanggal" in " ".join(paragraphs_in(open_paper(last.content)))

@@ -217,7 +217,7 @@ def test_a_consultancy_is_asked_whether_it_concerns_construction():
     case = finish("Jasa Konsultansi Perencanaan", 100_000_000, kind="konsultansi")
     with pytest.raises(InputError, match="jasa konsultansi konstruksi"):
         pay(case)
-    payment = pay(case, {"paket.konsultansi_konstruksi": "tidak"})
+    payment = pay(case, {"paket.konsultansi_konstruksi": "tidak", KIND: "jasa biasa"})
     assert (payment.ppn, payment.pph) == (9_909_910, 1_801_802)
 
 

@@ -30,6 +30,14 @@ def pay_asked(package, kind):
     return package.issue_asked(package.add("ba-pembayaran", "2026-03-03", tagihan="T/3"), kind)
 
 
+def issue_as_text(package, addendum):
+    """Issue an addendum that changes a detail only in words, for which it needs a reason."""
+    with pytest.raises(InputError, match="hanya sebagai teks"):
+        package.issue(addendum)
+    package.fill({"alasan.adendum-hanya-teks": "Sudah ditandatangani demikian"})
+    package.issue(addendum)
+
+
 def list_accounts(paper):
     return [account for account in (OLD_ACCOUNT, NEW_ACCOUNT) if account in whole_text(paper.content)]
 
@@ -127,7 +135,7 @@ def test_a_new_number_does_not_keep_the_old_bank(package):
 )
 def test_a_change_in_free_text_is_asked_about_on_the_next_payment(package, subject, kind):
     change = {"hal": subject, "semula": OLD_ACCOUNT, "menjadi": NEW_ACCOUNT, "mengubah": kind}
-    package.issue(amend(package, "2026-02-19", justifikasi="Rekening lama ditutup", perubahan=[change]))
+    issue_as_text(package, amend(package, "2026-02-19", justifikasi="Rekening lama ditutup", perubahan=[change]))
     assert UNFOLLOWED not in package.findings
     assert "hanya sebagai teks" in pay_asked(package, UNFOLLOWED).catatan
 
@@ -139,7 +147,7 @@ def test_free_text_that_names_only_the_clause_and_the_bank_asks_too(package):
     with pytest.raises(InputError, match="apa yang diubah baris ini"):
         package.issue(addendum)
     package.fill({"isian.adendum-kontrak[1].perubahan[1].mengubah": "rekening penyedia"})
-    package.issue(addendum)
+    issue_as_text(package, addendum)
     assert "hanya sebagai teks" in pay_asked(package, UNFOLLOWED).catatan
 
 
