@@ -25,6 +25,7 @@ LATE_PLACES = (
     "bast.tanggal",
     "ba-pembayaran.tanggal",
 )
+SUNDAY = "2020-09-20"
 KEY = "kunci-uji-yang-cukup-panjang"
 
 
@@ -126,7 +127,7 @@ def test_the_other_names_of_a_drafts_warnings_are_views():
 
 def test_a_draft_has_the_notes_of_its_final_paper():
     case = OFFICE.prepare(samples_directory() / "mulai/audit-30-hari.yaml").typed
-    prepared = OFFICE.prepare(with_values(case, {"isian.surat-info-akun.user_id": "None"}))
+    prepared = OFFICE.prepare(with_values(case, {"isian.surat-info-akun.tanggal": SUNDAY}))
     (draft,) = prepared.render(["surat-info-akun"])
     (final,) = prepared.render(["surat-info-akun"], final=True)
     assert draft.catatan == final.catatan != ""

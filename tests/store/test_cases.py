@@ -15,7 +15,7 @@ from pbj_rules.store import Store
 from tests.store.conftest import quick_on
 from tests.store.letters import unnumbered
 
-NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
+NOW = datetime(2020, 5, 4, 9, 30, tzinfo=UTC)
 BUDI, SITI = "Budi Contoh", "Siti Contoh"
 PLACE, DAY = "isian.ba-evaluasi-kualifikasi.tempat", "isian.ba-evaluasi-kualifikasi.tanggal"
 
@@ -110,6 +110,7 @@ def test_a_renamed_package_keeps_its_numbers_and_one_that_was_run_before_brings_
     Office.open(register=address).render(unnumbered("tender", "paket-1"), only=["bapp"], final=True)
     number = desk.begin(unnumbered("tender", "paket-1"), BUDI).stored.id
     desk.fill(number, BUDI, {"kasus": "paket-2", "paket.kode_rup": "99"})
-    desk.issue(number, BUDI, "bapp")
+    with pytest.raises(InputError, match="nomor 027/1/BAPP/PBJ/IV/2020 sudah terbit"):  # with the former code
+        desk.issue(number, BUDI, "bapp")
     (kept,) = Store(address).issued()
     assert (kept.letter.case, kept.letter.package.code) == ("paket-2", "99")

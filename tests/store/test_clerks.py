@@ -1,6 +1,7 @@
 """Clerks who read and clerks who save do not wait for each other, through the real routes."""
 
 from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime
 from threading import Barrier, get_ident
 
 import pytest
@@ -10,11 +11,11 @@ from pbj_rules import Office
 from pbj_rules.app.desk import Desk
 from pbj_rules.app.web.editor import papers
 from pbj_rules.cli.init import write_office
-from tests.app.web.application import NOW
 from tests.support.desk_fixtures import key_as_client  # noqa: F401
 from tests.support.staff import load_tender
 
 CHANGED = "sampai koreksinya terbit"
+NOW = datetime(2020, 12, 28, tzinfo=UTC)  # after the last paper of the tender
 
 
 @pytest.fixture

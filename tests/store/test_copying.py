@@ -13,7 +13,7 @@ from pbj_rules.cli.main import main
 from pbj_rules.store import SignOff, Store
 from tests.store.letters import letter, take, unnumbered
 
-NOW = datetime(2020, 4, 1, 9, 30, tzinfo=UTC)
+NOW = datetime(2020, 5, 4, 9, 30, tzinfo=UTC)
 
 
 def test_all_of_an_office_is_backed_up_and_restored(

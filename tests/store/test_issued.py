@@ -16,6 +16,7 @@ from tests.documents.reading_word import whole_text
 from tests.office.processes import RENDER, child, finish, kill, until
 from tests.store.conftest import Render, quick_on
 from tests.store.letters import numbers_in, unnumbered
+from tests.support.answering import refuse
 
 FIRST, SECOND = "027/1/BAPP/PBJ/IV/2020", "027/2/BAPP/PBJ/IV/2020"
 
@@ -38,6 +39,12 @@ def issue(store: Store, finally_rendered: Render) -> Any:
     return issued
 
 
+def fetch(store: Store, case: dict[str, Any]) -> Paper:
+    """Ask for the first paper without issuing it."""
+    (paper,) = Office.open(register=store.address).render(case, only=["bapp"])
+    return paper
+
+
 def corrected(number: str = FIRST, **bapp: Any) -> dict[str, Any]:
     return case_with(koreksi={"nomor": number, "sebab": "salah menulis tempat"}, **bapp)
 
@@ -46,7 +53,9 @@ def corrected(number: str = FIRST, **bapp: Any) -> dict[str, Any]:
 def test_an_issued_paper_stays_as_it_left_when_its_case_changes(store: Store, issue: Any) -> None:
     left = issue(case_with(tempat="Aula Lama"))
     assert left.catatan == ""
-    again = issue(case_with(tempat="Aula Baru", tanggal="2021-05-05"))
+    changed = case_with(tempat="Aula Baru", tanggal="2021-05-05")
+    assert "kasus-berubah" in [problem.kode for problem in refuse(lambda: issue(changed))]
+    again = fetch(store, changed)
     assert (again.content, again.kode) == (left.content, left.kode)
     assert f"`bapp` nomor {FIRST} sudah terbit dan tetap berlaku" in again.catatan
     assert "Aula Lama" in again.catatan
@@ -56,11 +65,12 @@ def test_an_issued_paper_stays_as_it_left_when_its_case_changes(store: Store, is
     assert len(store.issued()) == len(store.numbers()) == len(MADE["tender"])
 
 
-def test_an_issued_paper_stands_even_if_its_case_could_not_issue_it_now(issue: Any) -> None:
+def test_an_issued_paper_stands_even_if_its_case_could_not_issue_it_now(store: Store, issue: Any) -> None:
     left = issue(case_with())
     incomplete = case_with()
     del incomplete["isian"]["bapp"]["tanya_jawab"]
-    again = issue(incomplete)
+    assert [problem.kode for problem in refuse(lambda: issue(incomplete))] == ["kasus-berubah"]
+    again = fetch(store, incomplete)
     assert again.content == left.content
     assert "[pertanyaan" in again.catatan
 
@@ -72,7 +82,8 @@ def test_a_correction_is_a_new_paper_that_names_the_old_one(store: Store, issue:
     footer = [line for line in paragraphs_in(open_paper(correction.content)) if "Koreksi" in line]
     assert footer == [f"Koreksi atas naskah nomor {FIRST}: salah menulis tempat."]
     assert correction.name == left.name.replace("bapp", "bapp-koreksi")
-    assert issue(corrected()).content == correction.content
+    assert issue(corrected(tempat="Aula Baru")).content == correction.content
+    assert fetch(store, corrected()).content == correction.content
     both = [paper for paper in store.issued() if paper.letter.paper == "bapp"]
     assert [(paper.number, paper.letter.corrects) for paper in both] == [(FIRST, ""), (SECOND, FIRST)]
     assert store.contents(both) == (left.content, correction.content)

@@ -3,19 +3,23 @@
 import random
 from collections import Counter
 from contextlib import ExitStack
+from datetime import UTC, datetime
 from itertools import count
 from pathlib import Path
 
 import pytest
 import yaml
+from attrs import evolve
 
 from pbj_rules import InputError, Office
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.backup import back_up, restore
 from tests.app.rule_edits import BROKEN, WHO, extend_template, open_desk, set_rules
+from tests.support.answering import issue_stored
 from tests.support.trials import subset
 
 CASE = yaml.safe_load((Path(__file__).parents[1] / "releases/kasus.yaml").read_text(encoding="utf-8"))
+NOW = datetime(2020, 7, 1, tzinfo=UTC)  # after the last paper of the case
 NEW_QUESTION = {
     "fakta.yaml": "fakta: [{id: izin, judul: Izin Sekda, tipe: ya-tidak, pertanyaan: 'Diizinkan?'}]",
     "persiapan.yaml": """
@@ -54,7 +58,7 @@ class OfficeLife:
         self.home, self.databases, self.random, self.serial = home, databases, random.Random(seed), count(1)
         self.folder, self.rules = home / "kantor", {}
         write_office(self.folder)
-        self.desk = open_desk(self.folder, next(databases))
+        self.desk = evolve(open_desk(self.folder, next(databases)), now=lambda: NOW)
         self.unit_names = [CASE["paket"]["perangkat_daerah"]]
         self.decided, self.issued = {}, {}
 
@@ -92,7 +96,7 @@ class OfficeLife:
         package = self.pick()
         drafts = [one.id for one in package.papers if one.keadaan != "terbit"]
         if drafts:  # the first, because a paper cites the numbers of earlier ones
-            paper = self.desk.issue(package.stored.id, WHO, drafts[0])
+            (paper,) = issue_stored(self.desk, package.stored.id, WHO, drafts[:1])  # a rename or a restore asks
             assert paper.nomor
             self.issued.setdefault(package.stored.id, []).append(paper)
         return bool(drafts)
@@ -136,7 +140,7 @@ class OfficeLife:
         self.folder = self.home / f"kantor-{next(self.serial)}"
         back_up(Office(self.desk.office()), self.folder.with_suffix(".cadangan"))
         restore(self.folder.with_suffix(".cadangan"), self.folder, next(self.databases))
-        self.desk = open_desk(self.folder)
+        self.desk = evolve(open_desk(self.folder), now=lambda: NOW)
         return True
 
     def check(self):

@@ -24,8 +24,9 @@ from pbj_rules.runtime.files import open_scratch
 from pbj_rules.store import Store
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.records.cases import CASE
-from tests.office.series import HEALTH, issue, print_units
+from tests.office.series import HEALTH, REQUEST, issue, make_case, print_units
 from tests.store.letters import letter, take
+from tests.support.answering import ANSWER, UNCONFIRMED, answer_case
 
 DOUBT = "mungkin sudah pernah terbit"
 
@@ -145,7 +146,7 @@ def test_restore_states_what_it_brings_back_and_is_logged_and_private(office, ca
     assert [file for file in files if file.stat().st_mode & 0o077] == []
 
 
-def test_each_series_warns_once_unless_it_was_continued(address):
+def test_each_series_asks_once_unless_it_was_continued(address):
     print_units(Path("k"))
     office = Office.open("k")
     issue(office, "senin", HEALTH)
@@ -153,20 +154,33 @@ def test_each_series_warns_once_unless_it_was_continued(address):
     restore("b", "baru", address)
     restored = Office.open("baru")
     continue_series(get_parts(restored), 5, "Ani", datetime.now(UTC), 2020, "Dinas Pendidikan", None)
-    units = (HEALTH, HEALTH, "Dinas Sosial", "Dinas Pendidikan")
-    warned = [DOUBT in issue(restored, f"k{at}", unit).catatan for at, unit in enumerate(units)]
-    assert warned == [True, False, True, False]
+
+    def issue_request(case):
+        return restored.render(case, only=[REQUEST], final=True)[0]
+
+    units = ((HEALTH, True), (HEALTH, False), ("Dinas Sosial", True), ("Dinas Pendidikan", False))
+    for at, (unit, is_asked) in enumerate(units):
+        case = make_case(f"k{at}", unit)
+        if is_asked:
+            case = answer_case(case, issue_request)
+        assert (DOUBT in issue_request(case).catatan) is is_asked
 
 
-def test_page_asks_and_api_warns_after_a_restore(office):
+def test_page_and_api_ask_after_a_restore(office):
     back_up(office, "b")
     restore("b", "baru")
     desk = Desk.open("baru")
     client = TestClient(create_app(desk), ADDRESS, headers={"Authorization": f"Bearer {KEY}"})
     for name in ("rabu", "kamis"):
         number = desk.fill(desk.begin(CASE | {"kasus": name}, "Ani").id, "Ani", {"isian.hps.nomor": None}).id
-        assert ("data-nomor-ragu" in client.get(f"/paket/{number}/naskah/hps").text) == (name == "rabu")
-        answer = client.post(f"/api/kasus/{number}/naskah/hps/terbit").json()
+        page, address = client.get(f"/paket/{number}/naskah/hps").text, f"/api/kasus/{number}"
+        assert ('name="alasan:nomor-k' in page) == (name == "rabu")
+        if name == "rabu":
+            (problem,) = client.post(f"{address}/naskah/hps/terbit").json()["kesalahan"]
+            assert problem["kode"] == UNCONFIRMED
+            assert f'name="{problem["tempat"].replace(".", ":")}"' in page
+            client.patch(address, json={problem["tempat"]: ANSWER}).raise_for_status()
+        answer = client.post(f"{address}/naskah/hps/terbit").raise_for_status().json()
         assert (DOUBT in str(answer.get("peringatan"))) == (name == "rabu")
     assert client.post("/api/cadangan").status_code == 200
     assert list_events(desk.office().store)[-1] == ("cadangan", "Staf Contoh")

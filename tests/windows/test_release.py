@@ -117,7 +117,7 @@ def visit(chromium, wine, shortcut):
 def buy(page, values):
     page.goto("/")
     fill_screen(page, values)
-    for doubt in page.locator('input[id^="pasti."]').all():  # the trial may run on a holiday
+    for doubt in page.locator('input[id^="alasan."]').all():  # the trial may run in another budget year
         doubt.fill("Lembur")
         doubt.blur()
         expect(page.locator("#hasil")).not_to_have_attribute("aria-busy", "true")

@@ -6,8 +6,10 @@ import re
 import docx
 import pytest
 
-from pbj_rules import Office
+from pbj_rules import Office, with_values
+from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.runtime.resources import samples_directory
+from tests.support.answering import refuse
 from tests.support.yaml_files import load_yaml
 
 OFFICE = Office.open()
@@ -109,7 +111,13 @@ def test_the_schedule_dates_every_paper(name):
             entries.pop(key, None)
     prepared = OFFICE.prepare(case)
     assert not prepared.findings
-    assert prepared.render(final=True)
+
+    (guess,) = refuse(lambda: prepared.render(final=True))  # the day of the handover is only proposed
+    handover = find_paper(guess.path)
+    assert guess.kode == "belum-dipilih"
+    assert handover.id in ("bast", "bast-pembelian")
+    (draft,) = prepared.render([handover.name])
+    assert OFFICE.prepare(with_values(case, {guess.path: draft.tanggal})).render(final=True)
 
 
 BLACKLIST = [

@@ -25,6 +25,7 @@ from tests.office.hosting.cases import (
     render_by_id,
 )
 from tests.samples.first.edits import FOLDER, SAMPLES
+from tests.support.answering import plan_answers, refuse
 
 WHO = "Staf"
 # What a list says about itself, and words of the warning that this draws.
@@ -129,14 +130,18 @@ def test_a_stored_package_warns_its_signer_too(tmp_path, code):
     assert GAPS[code][1] in get_warning(desk.issue(tender, WHO, AWARD), code).pesan
 
 
-@pytest.mark.parametrize("final", [False, True])
-def test_a_lapsed_law_reaches_every_paper(final):
-    prepared = prepare_hosted({**AUDIT, "regulasi": "perpres-16-2018"})
-    papers = prepared.render([ACCOUNT] if final else None, final=final)
-    for paper in papers:
-        warning = get_warning(paper, "hukum-tak-berlaku")
-        assert "melewati berlakunya `perpres-16-2018`" in warning.pesan
-        assert warning.tempat == ("regulasi",)
+def test_a_lapsed_law_reaches_every_paper_and_is_asked_about():
+    case, words = {**AUDIT, "regulasi": "perpres-16-2018"}, "melewati berlakunya `perpres-16-2018`"
+    (question,) = refuse(lambda: prepare_hosted(case).render([ACCOUNT], final=True))
+    for draft in prepare_hosted(case).render():
+        warning = get_warning(draft, "hukum-tak-berlaku")
+        assert words in warning.pesan
+        assert warning.tempat == ("regulasi", question.path)
+
+    (final,) = prepare_hosted(with_values(case, plan_answers([question]))).render([ACCOUNT], final=True)
+    warning = get_warning(final, "hukum-tak-berlaku")
+    assert words in warning.pesan
+    assert warning.tempat == ("regulasi",)
 
 
 def test_a_law_that_is_not_yet_in_force_reaches_the_paper():
@@ -147,7 +152,10 @@ def test_a_law_that_is_not_yet_in_force_reaches_the_paper():
 def test_office_rules_that_the_law_in_force_discards_reach_the_paper(tmp_path):
     shutil.copytree(rules_directory() / PERBUP, tmp_path / "aturan")
     office = create_office(tmp_path, regulasi="id: perbup-andai-7-2020\njudul: Peraturan Bupati Andai 7/2020\n")
-    prepared = prepare_hosted({**AUDIT, "regulasi": "berlaku"}, office=office)
+    case = {**AUDIT, "regulasi": "berlaku"}
+    (question,) = refuse(lambda: prepare_hosted(case, office=office).render([ACCOUNT], final=True))
+    assert question.path.startswith("alasan.aturan-kantor-tak-dipakai-k")
+    prepared = prepare_hosted(with_values(case, plan_answers([question])), office=office)
     for final in (False, True):
         (paper,) = prepared.render([ACCOUNT], final=final)
         assert "`perbup-andai-7-2020` tidak dipakai" in get_warning(paper, "aturan-kantor-tak-dipakai").pesan
@@ -171,7 +179,9 @@ def test_an_ambiguous_volume_reaches_the_paper_that_prints_it():
     papers = render_by_id(prepare_hosted(with_values(SMALL_PURCHASE, {"isian.hps.rincian": [item]})))
     warning = get_warning(papers["hps"], "nilai-bermakna-ganda")
     assert "dibaca 40000, tetapi mungkin maksudnya 40" in warning.pesan
-    assert warning.tempat == ("isian.hps.rincian[1].volume",)
+    place, answer_path = warning.tempat
+    assert place == "isian.hps.rincian[1].volume"
+    assert answer_path.startswith("alasan.nilai-bermakna-ganda-k")
     assert "nilai-bermakna-ganda" not in list_codes(papers["sk-pokja"])
 
 

@@ -10,6 +10,7 @@ import pbj_rules
 from pbj_rules import Office, OfficeError, with_values
 from pbj_rules.cli.init import write_office
 from tests.office.hosting.cases import APPLICANT, CLEARANCE, EXAMPLE, EXPIRED, PROFILE, SANCTION, TENDER
+from tests.support.answering import refuse
 from tests.support.covering_samples import SAMPLES
 
 FAILED_BID = {"memenuhi": False, "tahap_gugur": "teknis", "gugur": "dokumen tidak lengkap"}
@@ -33,20 +34,25 @@ def test_a_listed_bidder_shows_as_listed_whatever_its_outcome(bid, outcome):
     assert [bidder.daftar_hitam for bidder in bidders] == [True, False, False]
 
 
-@pytest.mark.parametrize("is_final", [True, False])
-def test_an_issued_paper_says_first_that_its_decision_has_reversed(tmp_path, is_final):
+def test_an_issued_paper_says_first_that_its_decision_has_reversed(tmp_path):
     (tmp_path / "profil.yaml").write_text(PROFILE)
     office = Office.open(tmp_path)
     (cleared,) = office.prepare(APPLICANT).render([CLEARANCE], final=True)
-    (same,) = office.prepare(with_values(APPLICANT, {f"isian.{CLEARANCE}.jam": "10.00"})).render([CLEARANCE], is_final)
+    retyped = office.prepare(with_values(APPLICANT, {f"isian.{CLEARANCE}.jam": "10.00"}))
+    (same,) = retyped.render([CLEARANCE])
     assert "keputusan-berbalik" not in [warning.kode for warning in same.peringatan]
+    assert [problem.kode for problem in refuse(lambda: retyped.render([CLEARANCE], final=True))] == ["kasus-berubah"]
 
-    (old,) = office.prepare({**APPLICANT, "daftar_hitam": [SANCTION]}).render([CLEARANCE], is_final)
+    listed = office.prepare({**APPLICANT, "daftar_hitam": [SANCTION]})
+    (old,) = listed.render([CLEARANCE])
     first = old.peringatan[0]
     assert old.content == cleared.content
     assert (first.kode, first.tingkat) == ("keputusan-berbalik", "salah")
     assert "kini `masuk`" in first.pesan
     assert "menyatakan `tidak-masuk`" in first.pesan
+    problem, *_ = refuse(lambda: listed.render([CLEARANCE], final=True))
+    assert problem.kode == "keputusan-berbalik"
+    assert "kini `masuk`" in problem.message
 
 
 @pytest.mark.parametrize("paper", ["ba-evaluasi", "bahp"])

@@ -19,6 +19,7 @@ from tests.office.hosting.cases import (
     render_by_id,
     write_letter,
 )
+from tests.support.answering import refuse
 from tests.support.trials import subset
 
 WHOLE_NUMBER = "B-55/LPSE/III/2026"
@@ -82,9 +83,9 @@ def test_a_host_that_types_whole_numbers_gets_records_that_bind_drafts_and_final
     assert "register-lain" not in list_codes(issued)
     edited = with_values(NUMBERED, {f"isian.{ACCOUNT}.user_id": "AUD2"})
     prepared = office.prepare(edited, issued=[issued.record], numbers=give_no_number)
-    for final in (False, True):
-        (paper,) = prepared.render([ACCOUNT], final=final)
-        assert "AUD1" in read_text(paper)
+    (paper,) = prepared.render([ACCOUNT])
+    assert "AUD1" in read_text(paper)
+    assert [problem.kode for problem in refuse(lambda: prepared.render([ACCOUNT], final=True))] == ["kasus-berubah"]
     assert not (tmp_path / STORE).exists()
 
 

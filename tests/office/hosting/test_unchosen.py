@@ -27,6 +27,7 @@ from tests.office.hosting.cases import (
     read_text,
     render_by_id,
 )
+from tests.support.answering import answer_case, refuse
 
 LATE_SANCTION = {**SANCTION, "mulai": "2026-03-15"}
 UNCHOSEN = {key: value for key, value in FAILED.items() if key != "regulasi"}
@@ -51,6 +52,8 @@ def test_a_past_day_that_nobody_typed_is_doubted(case, paper):
 @pytest.mark.parametrize(("moment", "is_doubted"), [("2026-03-09T02:00:00Z", False), ("2026-03-09T16:40:00Z", True)])
 def test_a_timestamp_of_another_day_than_its_paper_is_doubted(moment, is_doubted):
     case = with_values(APPLICANT, {f"isian.{CLEARANCE}.tanggal": "2026-03-09", f"isian.{CLEARANCE}.jam": moment})
+    if is_doubted:
+        case = answer_case(case, lambda case: issue(case, CLEARANCE))
     assert ("nilai-bermakna-ganda" in list_codes(issue(case, CLEARANCE))) is is_doubted
 
 
@@ -71,11 +74,15 @@ def test_a_paper_that_its_moved_decision_contradicts_says_how_to_correct_it(case
     first = issue(case, paper, numbers=numbers)
     moved = case | {"tanggal": "2026-03-31"}
     prepared = prepare_hosted(moved, issued=[first.record])
-    for final in (False, True):
-        (standing,) = prepared.render(prepared.result.get_decision(decision), final=final)
-        assert standing.content == first.content
-        assert f"koreksi: {{nomor: {first.nomor}" in get_warning(standing, "kasus-berubah").pesan
-        assert "aturan terbaru" not in standing.catatan
+    decided = prepared.result.get_decision(decision)
+    (standing,) = prepared.render(decided)
+    assert standing.content == first.content
+    assert f"koreksi: {{nomor: {first.nomor}" in get_warning(standing, "kasus-berubah").pesan
+    assert "aturan terbaru" not in standing.catatan
+    *_, changed = refuse(lambda: prepared.render(decided, final=True))
+    assert changed.kode == "kasus-berubah"
+    assert f"koreksi: {{nomor: {first.nomor}" in changed.message
+    assert "tanpa `final`" in changed.remedy
     assert any("sudah terbit" in warning for warning in prepared.result.peringatan)
     correcting = with_values(moved, {f"isian.{paper}.koreksi": {"nomor": first.nomor, "sebab": "diperiksa ulang"}})
     correction = issue(correcting, paper, [first.record], numbers)

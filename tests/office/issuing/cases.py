@@ -4,7 +4,6 @@ from datetime import UTC, date, datetime
 
 from pbj_rules import Office, with_values
 from pbj_rules.office.binding.model import Binding
-from pbj_rules.office.issuing.consent import Caller, Consent
 from pbj_rules.office.issuing.doubts import Candidate, Subject
 from pbj_rules.office.issuing.finders.listing import list_doubts
 from pbj_rules.office.issuing.gate import Request, issue
@@ -52,10 +51,9 @@ def find_doubts(kind, case, *papers, issued=(), today=TODAY, office=OFFICE, **su
     candidates = []
     for name in papers:
         (draft,) = binding.corrected.render_drafts([name])
-        key = (draft.production.id, draft.production.number)
-        candidates.append(Candidate(key, name, draft.day, draft.paper.usulan, "", draft.unchosen, draft.sources))
+        candidates.append(Candidate.of(draft, name))
     doubts = list_doubts(Subject(binding, candidates, today, **subject))
-    return [one for one in doubts if one.kind == kind]
+    return [doubt for doubt in doubts if doubt.kind == kind]
 
 
 def save(kept, case):
@@ -67,10 +65,10 @@ def save(kept, case):
     return kept.cases.change(stored, typed, WHO, NOW)
 
 
-def pass_gate(kept, case, *papers, caller=Caller.PROGRAM, **consent):
+def pass_gate(kept, case, *papers):
     """Save a case and return its final papers. Raises InputError."""
     stored = save(kept, case)
-    request = Request(papers, Consent(caller, **consent), TODAY)
+    request = Request(papers, TODAY)
     view = get_view(OFFICE.prepare(stored.file))
     return list(issue(view, kept.numbers, request).values())
 

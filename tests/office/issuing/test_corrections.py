@@ -4,7 +4,8 @@ import pytest
 from attrs import evolve
 
 from pbj_rules import InputError, with_values
-from pbj_rules.office.issuing.doubts import CHANGED, NEW_TERMS, Level, Viewer
+from pbj_rules.documents.fields.levels import Level
+from pbj_rules.office.issuing.doubts import CHANGED, NEW_TERMS, Viewer
 from tests.office.issuing.cases import (
     CATALOGUE,
     ORDER,
@@ -16,6 +17,7 @@ from tests.office.issuing.cases import (
     pass_gate,
     purchase,
 )
+from tests.support.answering import plan_answers, refuse
 
 
 def test_a_new_paper_waits_for_the_correction_of_a_paper_that_it_would_contradict(kept):
@@ -30,9 +32,12 @@ def test_a_new_paper_waits_for_the_correction_of_a_paper_that_it_would_contradic
     assert [one.id for one in papers] == [ORDER, "bast-pembelian"]
 
 
-def test_a_new_paper_says_that_it_follows_the_issued_value(kept):
+def test_a_new_paper_asks_and_says_that_it_follows_the_issued_value(kept):
     (order,) = issue_first(kept, purchase(), ORDER)
-    (paper,) = pass_gate(kept, with_values(purchase(), {"penyedia[1].nama": "CV Contoh Meubel"}), "bast-pembelian")
+    case = with_values(purchase(), {"penyedia[1].nama": "CV Contoh Meubel"})
+    (problem,) = refuse(lambda: pass_gate(kept, case, "bast-pembelian"))
+    assert problem.path.startswith("alasan.mengikuti-yang-terbit-k")
+    (paper,) = pass_gate(kept, with_values(case, plan_answers([problem])), "bast-pembelian")
     assert f"mengikuti `{ORDER}` nomor {order.number} seperti ketika terbit" in paper.catatan
 
 
@@ -46,10 +51,10 @@ def test_an_amount_that_changes_by_one_rupiah_is_confirmed(kept):
     assert correct(4_000_000) == []
     for price, printed in ((3_999_999, "Rp3.999.999,00"), (4_000_001, "Rp4.000.001,00")):
         (doubt,) = correct(price)
-        assert doubt.level is Level.CONFIRM
+        assert doubt.level is Level.ASK
         assert f"dari Rp4.000.000,00 menjadi {printed}" in doubt.text
     (secret,) = correct(4_000_001, viewer=Viewer(hides=lambda place: "rincian" in place))
-    assert secret.level is Level.CONFIRM
+    assert secret.level is Level.ASK
     assert "4.000" not in secret.text
 
 
@@ -87,6 +92,6 @@ def test_only_correcting_an_older_contract_replaces_its_terms(kept, sample, pape
     (current,) = issue_first(kept, case, paper)
     older, corrected = forget(current, entry), begin_correction(case, current)
     (doubt,) = find_doubts(NEW_TERMS, corrected, paper, issued=[older])
-    assert (doubt.level, doubt.papers) == (Level.EXPLAIN, (paper,))
+    assert (doubt.level, doubt.papers) == (Level.ASK, (paper,))
     assert find_doubts(NEW_TERMS, corrected, paper, issued=[current]) == []
     assert find_doubts(NEW_TERMS, case, paper, issued=[older]) == []

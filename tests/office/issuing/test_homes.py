@@ -307,7 +307,9 @@ def test_the_catalogue_is_asked_and_its_answer_printed(answer, words, is_doubted
     text = whole_text(paper.content)
     assert words in text
     assert ("katalog elektronik" in text) == bool(answer)
-    assert len([warning for warning in list_loud(paper) if "katalog" in warning.pesan]) == is_doubted
+    told = [warning for warning in list_loud(paper) if "katalog" in warning.pesan]
+    assert [warning.pemeriksaan for warning in told if warning.pemeriksaan] == ["katalog-belum-ditimbang"] * is_doubted
+    assert [warning.kode for warning in told if not warning.pemeriksaan] == ["belum-dipilih"] * (answer is None)
     assert ("isian.penetapan-metode.katalog" in prepared.form("penetapan-metode").unchosen) == (answer is None)
 
 

@@ -2,8 +2,9 @@
 
 import pytest
 
-from pbj_rules import InputError, with_values
-from pbj_rules.office.issuing.doubts import OVERDRAFT, SUPPLIER, Level, Viewer
+from pbj_rules import with_values
+from pbj_rules.documents.fields.levels import Level
+from pbj_rules.office.issuing.doubts import OVERDRAFT, SUPPLIER, Viewer
 from tests.office.issuing.cases import (
     ORDER,
     PRICE,
@@ -14,6 +15,7 @@ from tests.office.issuing.cases import (
     purchase,
     save,
 )
+from tests.support.answering import plan_answers, refuse
 
 
 @pytest.fixture
@@ -38,7 +40,7 @@ def find_overdraft(kept, line, case):
     [
         (3_999_999, []),
         (4_000_000, []),
-        (4_000_001, [(Level.JUSTIFY, "Belanja Rp4.000.001,00 melebihi sisa rencana, Rp4.000.000,00")]),
+        (4_000_001, [(Level.ASK, "Belanja Rp4.000.001,00 melebihi sisa rencana, Rp4.000.000,00")]),
     ],
 )
 def test_the_rest_of_a_line_may_be_spent_to_the_rupiah(kept, line, price, doubts):
@@ -53,23 +55,24 @@ def test_only_a_cancelled_purchase_frees_its_amount(kept, line, state, is_overdr
 
 
 def test_a_paid_purchase_counts_with_its_receipt_and_not_its_order(kept, line):
-    discount = {"isian.kuitansi.jumlah_pembayaran": 5_000_000}
+    discount = {"isian.kuitansi.jumlah_pembayaran": 5_000_000, "alasan.kuitansi-bukan-nilai-pesanan": "Potongan harga"}
     paid = with_values(purchase(6_000_000, "pertama"), discount)
     draw(kept, line, paid)
     pass_gate(kept, paid, ORDER, "bast-pembelian", "kuitansi")
     doubts = find_overdraft(kept, line, purchase(5_000_001))
-    assert doubts == [(Level.JUSTIFY, "Belanja Rp5.000.001,00 melebihi sisa rencana, Rp5.000.000,00")]
+    assert doubts == [(Level.ASK, "Belanja Rp5.000.001,00 melebihi sisa rencana, Rp5.000.000,00")]
 
 
 def test_an_overdraft_is_justified_once_unless_its_amount_rises(kept, line):
     draw(kept, line, purchase(7_000_000, "pertama"))
     case = purchase(4_000_000)
     stored = draw(kept, line, case)
-    with pytest.raises(InputError, match="melebihi sisa rencana"):
-        pass_gate(kept, case, ORDER)
+    (problem,) = refuse(lambda: pass_gate(kept, case, ORDER))
+    assert "melebihi sisa rencana" in problem.message
     assert not kept.numbers.issued_in(stored.id)
 
-    pass_gate(kept, case, ORDER, reason="Pagu direvisi")
+    case = with_values(case, plan_answers([problem], "Pagu direvisi"))
+    pass_gate(kept, case, ORDER)
     assert kept.cases.history(stored.id)[0].reason.endswith("Rp3.000.000,00. Alasan: Pagu direvisi")
     issued = kept.numbers.issued_in(stored.id)
     for price, count in ((3_999_999, 0), (4_000_000, 0), (4_000_001, 1)):
@@ -87,7 +90,7 @@ def rename(kept, name, values=None, **subject):
 def test_another_name_is_doubted_while_the_npwp_stays(kept):
     issue_first(kept, purchase(), ORDER)
     (doubt,) = rename(kept, "Warung Lain")
-    assert (doubt.level, doubt.papers) == (Level.EXPLAIN, ("kuitansi",))
+    assert (doubt.level, doubt.papers) == (Level.ASK, ("kuitansi",))
     assert (
         "“Warung Lain”, tetapi NPWP 00.222.333.4-735.000, alamat, dan wakil masih milik “CV Contoh Mebel”" in doubt.text
     )
@@ -97,13 +100,14 @@ def test_another_name_is_doubted_while_the_npwp_stays(kept):
     assert rename(kept, "Warung Lain", npwp | {"penyedia[1].alamat": "Halong", "penyedia[1].wakil.nama": "Umar"}) == []
 
 
-def test_three_letters_in_twenty_need_a_tick_and_more_need_a_reason(kept):
+def test_a_rename_needs_a_reason_of_its_own_however_few_letters_differ(kept):
     issue_first(kept, with_values(purchase(), {"penyedia[1].nama": "CV Contoh Mebel Jaya"}), ORDER)
-    for name in ("CV Contoh Mebel Jati", "CV Contoh Mebel Jitu"):
+    keys = set()
+    for name in ("CV Contoh Mebel Jati", "CV Contoh Mebel Jitu", "CV Contoh Mebel Elok"):
         (doubt,) = rename(kept, name)
-        assert (doubt.level, doubt.spares_programs) == (Level.CONFIRM, True)
-    (doubt,) = rename(kept, "CV Contoh Mebel Elok")
-    assert (doubt.level, doubt.spares_programs) == (Level.EXPLAIN, False)
+        assert (doubt.level, doubt.takes_tick) == (Level.ASK, False)
+        keys.add(doubt.key)
+    assert len(keys) == 3
 
 
 def test_a_rename_is_doubted_before_any_paper_is_issued(kept):
