@@ -40,7 +40,7 @@ def issue_asked(issue, case, name, words):
     (question,) = refuse(lambda: issue(case, [name]))
     assert words in question.message
     paper = issue(case, [name], plan_answers([question]))[name]
-    assert words in paper.catatan
+    assert any(words in warning.pesan for warning in paper.peringatan)
     return paper
 
 

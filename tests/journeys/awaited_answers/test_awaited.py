@@ -28,8 +28,7 @@ def lenient(same_path):
     """The folder of an office that issues a paper before its answer, as earlier releases did."""
     folder = same_path / "kantor"
     write_office(folder)
-    (folder / "naskah").mkdir(exist_ok=True)
-    (folder / "naskah/definisi.yaml").write_text(f"temuan: {{tingkat: {{{AWAITED_ANSWER}: catat}}}}", "utf-8")
+    (folder / "definisi.yaml").write_text(f"temuan: {{tingkat: {{{AWAITED_ANSWER}: catat}}}}", "utf-8")
     return folder
 
 

@@ -1,5 +1,7 @@
 """A correction changes what was corrected, and a caller hears of a paper that needs one."""
 
+from functools import partial
+
 import pytest
 
 from pbj_rules import with_values
@@ -46,9 +48,11 @@ def test_correcting_a_day_or_an_account_keeps_the_amount(story, values):
 def test_correcting_the_invoice_number_in_a_file_keeps_the_amount(office, desk, story):
     file = desk.package(story.id).typed.to_dict()
     case = with_values(file, {"kasus": "berkas", f"isian.{PAYMENT}[1].koreksi": None})
-    (old,) = office.render(with_values(case, {"isian.ba-pemeriksaan-termin[2]": None}), only=[PAYMENT], final=True)
+    issue, uninspected = partial(office.render, only=[PAYMENT], final=True), {"isian.ba-pemeriksaan-termin[2]": None}
+    case = with_values(case, {INVOICE: "20/RJ"})  # the package has paid its own invoice
+    (old,) = issue(with_values(case, uninspected))
     values = {INVOICE: "21/RJ", f"isian.{PAYMENT}[1].koreksi": {"nomor": old.nomor, "sebab": "Salah ketik"}}
-    (new,) = office.render(with_values(case, values), only=[PAYMENT], final=True)
+    (new,) = issue(with_values(case, values))
     assert "21/RJ" in whole_text(new.content)
     assert read_amounts(new.content).total == 31_080_000
 

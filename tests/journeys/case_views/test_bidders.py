@@ -1,8 +1,11 @@
 """A checked result names the winner and each bidder's outcome, except to a reader who may not see the bids."""
 
 import json
+from datetime import UTC, datetime
+from functools import partial
 
 import pytest
+from attrs import evolve
 
 from pbj_rules import Result, with_values
 from tests.journeys.case_views.hosts import (
@@ -19,7 +22,14 @@ from tests.journeys.case_views.hosts import (
     catch_code,
     load_sample,
 )
+from tests.support.answering import plan_answers, refuse
 from tests.support.staff import staff_office
+
+
+@pytest.fixture
+def desk(office, monkeypatch):
+    """The desk of an office with staff, on a day after the tender."""
+    return evolve(staff_office(office, monkeypatch), now=lambda: datetime(2026, 6, 1, tzinfo=UTC))
 
 
 def test_a_blacklisted_bidder_is_in_the_result():
@@ -62,8 +72,7 @@ def test_a_case_that_only_asks_for_decisions_may_hold_unusable_bids():
     assert EXAMPLE.evaluate(with_values({**TENDER, "isian": {}, "fakta": {}}, ranks)).status == "menunggu"
 
 
-def test_outcomes_are_withheld_with_the_bids(office, monkeypatch):
-    desk = staff_office(office, monkeypatch)
+def test_outcomes_are_withheld_with_the_bids(desk):
     number = desk.begin(LISTED, WHO).id
     desk.paper_sets.issue(number, WHO, EARLIER)
     desk.accounts.separate_duties("administrator")
@@ -76,21 +85,22 @@ def test_outcomes_are_withheld_with_the_bids(office, monkeypatch):
     assert desk.as_account("ukpbj").package(number).result.pemenang.nama == SECOND
 
 
-def test_a_papers_warnings_quote_no_withheld_bid(office, monkeypatch):
-    desk = staff_office(office, monkeypatch)
+def test_a_papers_refusal_and_warnings_quote_no_withheld_bid(desk):
     number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.tanggal": "2026-04-01"}), WHO).id
     desk.accounts.separate_duties("administrator")
+    readers = {login: desk.as_account(login).acting_for("pokja", "Uji") for login in ("ukpbj", "pokja")}
+    refused = {login: refuse(partial(reader.issue, number, WHO, EARLIER[0])) for login, reader in readers.items()}
+    readers["pokja"].fill(number, WHO, plan_answers(refused["pokja"]))
     told = {}
-    for login in "ukpbj", "pokja":
-        paper = desk.as_account(login).acting_for("pokja", "Uji").issue(number, WHO, "pengumuman-tender")
-        told[login] = f"{paper.catatan} {paper.peringatan}"
+    for login, reader in readers.items():
+        paper = reader.issue(number, WHO, EARLIER[0])
+        told[login] = f"{refused[login]} {paper.catatan} {paper.peringatan}"
     assert f"{FIRST} bertanggal 1 April 2026" in told["pokja"]
     assert "1 April 2026" not in told["ukpbj"]
     assert FIRST not in told["ukpbj"]
 
 
-def test_no_warning_quotes_a_withheld_price(office, monkeypatch):
-    desk = staff_office(office, monkeypatch)
+def test_no_warning_quotes_a_withheld_price(desk):
     number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.harga": 612_345_000}), WHO).id
     desk.accounts.separate_duties("administrator")
     told = {}

@@ -35,7 +35,9 @@ MONTHLY = {
         "sumber_dana": "APBD",
         "tahun_anggaran": 2026,
     },
-    "penyedia": [TENDER["penyedia"][0] | {"pkp": True, "penawaran": {"harga": 99_900_000, "peringkat": 1}}],
+    "penyedia": [
+        TENDER["penyedia"][0] | {"pkp": True, "perorangan": False, "penawaran": {"harga": 99_900_000, "peringkat": 1}}
+    ],
     "fakta": {"anggaran_tersedia": True, "hasil_disetujui": True},
     "isian": {
         "belanja": {"jenis": "jasa biasa"},

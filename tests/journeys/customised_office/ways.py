@@ -2,6 +2,7 @@
 
 import json
 from contextlib import redirect_stdout
+from functools import partial
 from io import StringIO
 from operator import attrgetter
 
@@ -99,10 +100,8 @@ def issue_singly_by_library(folder, case):
     answers = {}
 
     def issue(current, name):
-        office = Office.open(current)
-        return confirm(
-            lambda: office.render(with_values(case, answers), [name], final=True)[0], answers.update, RESTORED
-        )
+        render = partial(Office.open(current).render, only=[name], final=True)
+        return confirm(lambda: render(with_values(case, answers))[0], answers.update, RESTORED)
 
     restored, papers = _issue_across_restore(folder, _order_by_date(folder, case), issue)
     return _observe_afterwards(Office.open(restored).prepare(case), papers)

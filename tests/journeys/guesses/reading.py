@@ -8,7 +8,7 @@ from pbj_rules.inputs.paper_keys import PaperKey
 from tests.app.workflow.money import read_amounts
 from tests.documents.reading_word import whole_text
 from tests.journeys.guesses.cases import WHO
-from tests.support.answering import refuse
+from tests.support.answering import UNCONFIRMED, refuse
 
 UNCHOSEN = "belum-dipilih"
 COPIED = "disalin"
@@ -33,7 +33,8 @@ def issue_up_to(desk, package, last):
 
 def draft_up_to(desk, package, last):
     """Return the drafts of the papers up to one."""
-    return Office(desk.office()).render(package.stored.file, only=list_papers_up_to(package, last))
+    prepared = Office(desk.office()).prepare(package.stored.file)
+    return [prepared.render([name])[0] for name in list_papers_up_to(package, last)]
 
 
 def refuse_up_to(desk, package, last):
@@ -47,6 +48,11 @@ def refuse_up_to(desk, package, last):
 def list_causes(problems):
     """Return the code and the place of each problem."""
     return [(problem.kode, index_place(problem.path)) for problem in problems]
+
+
+def list_stopped_places(problems):
+    """Return the places of the problems that no answer lifts. A check may name a guess, in its own words."""
+    return [place for code, place in list_causes(problems) if code != UNCONFIRMED]
 
 
 def issue_case(desk, case, last):

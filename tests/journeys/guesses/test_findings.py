@@ -22,9 +22,9 @@ from tests.journeys.guesses.reading import (
     draft_up_to,
     issue_case,
     issue_up_to,
-    list_causes,
     list_findings,
     list_papers_up_to,
+    list_stopped_places,
     list_warned_places,
     read_gross,
     read_money,
@@ -33,7 +33,7 @@ from tests.journeys.guesses.reading import (
     refuse_up_to,
 )
 from tests.journeys.guesses.stage import Stage
-from tests.support.answering import issue_stored
+from tests.support.answering import issue_stored, plan_answers
 
 PAYMENT = "ba-pembayaran"
 SCHOOL_FUNDS = "isian.belanja.dana_bos"
@@ -81,8 +81,11 @@ def test_a_holder_in_its_own_field_is_the_only_one(desk):
     assert "rekening-memuat-nama" not in list_findings(paper)
 
 
-def test_a_program_hears_that_the_hps_of_rice_has_ppn(desk):
-    paper = issue_case(desk, purchase(RICE), "hps")
+def test_a_program_is_asked_why_the_hps_of_rice_has_ppn(desk):
+    package = desk.begin(purchase(RICE), WHO)
+    (question,) = refuse_up_to(desk, package, "hps")
+    assert "tidak dikenai PPN" in question.message
+    paper = issue_up_to(desk, desk.fill(package.id, WHO, plan_answers([question])), "hps")[-1]
     assert read_money(paper.content, PPN_ROW) == 2_310_000
     (warning,) = (warning for warning in paper.peringatan if "tidak dikenai PPN" in warning.pesan)
     assert HPS_PPN in warning.tempat
@@ -111,8 +114,8 @@ def test_the_name_of_a_tender_does_not_waive_its_bond_unnoticed(office):
 def test_a_payment_names_the_row_of_an_addendum_that_it_does_not_follow(desk):
     case = amended_goods("Pasal 3 Harga Kontrak", "Rp111.000.000", "Rp99.900.000")
     package = desk.begin(case, WHO)
-    (problem,) = refuse_up_to(desk, package, PAYMENT)
-    assert problem.path.endswith(".mengubah")
+    (place,) = list_stopped_places(refuse_up_to(desk, package, PAYMENT))
+    assert place.endswith(".mengubah")
     paper = draft_up_to(desk, package, PAYMENT)[-1]
     (warning,) = (warning for warning in paper.peringatan if "Pasal 3 Harga Kontrak" in warning.pesan)
     assert any(place.endswith(".mengubah") for place in warning.tempat)
@@ -148,7 +151,7 @@ def state_guessed_bill(desk, number, day):
     """Add a bill, which is refused until its amount is stated. State what its draft guessed, and return that."""
     name, entry = f"{PAYMENT}.{number}", f"isian.{PAYMENT}[{number}]"
     package = desk.fill(1, WHO, {entry: {"tanggal": day, "tagihan": f"{number}/T"}})
-    assert list_causes(refuse_up_to(desk, package, name)) == [(UNCHOSEN, f"{entry}.bruto")]
+    assert list_stopped_places(refuse_up_to(desk, package, name)) == [f"{entry}.bruto"]
     draft = draft_up_to(desk, package, name)[-1]
     assert list_warned_places(draft, UNCHOSEN) == [f"{entry}.bruto"]
     guessed = read_gross(draft.content)

@@ -12,8 +12,8 @@ from tests.journeys.guesses.reading import (
     UNCHOSEN,
     draft_up_to,
     issue_up_to,
-    list_causes,
     list_papers_up_to,
+    list_stopped_places,
     list_warned_places,
     refuse_up_to,
 )
@@ -31,7 +31,7 @@ def test_only_a_draft_has_the_guess_and_the_refusal_names_the_field(desk, questi
     latest = {paper.id: paper for paper in papers}
     warned = latest[question.warned_on or papers[-1].id]
     assert list_warned_places(warned, UNCHOSEN) == [place]
-    assert list_causes(refuse_up_to(desk, package, question.paper)) == [(UNCHOSEN, place)]
+    assert list_stopped_places(refuse_up_to(desk, package, question.paper)) == [place]
 
 
 @each_question
