@@ -191,6 +191,7 @@ tempat:
 
 # Kasus yang gagal, bagi pemeriksaan yang contohnya tidak ada, atau hanya bertanya, dalam contoh.yaml. Bentuknya sama.
 contoh:
+  - {pemeriksaan: nilai-kontrak-bukan-hasil-pemilihan, kasus: barang, ubah: {isian.kontrak.nilai: 2300000000}}
   - {pemeriksaan: metode-lain-dari-yang-dijalani, kasus: konsultansi, ubah: {paket.metode: seleksi, paket.metode_pemilihan: Penunjukan Langsung}}
   - {pemeriksaan: pengadaan-langsung-di-atas-batas, kasus: spk-lengkap-barang, ubah: {paket.hps: 300000000}}
   - {pemeriksaan: pembayaran-sesudah-tahun-anggaran, kasus: pembelian-lengkap-kuitansi, ubah: {isian.kuitansi.tanggal: 2027-01-05, isian.kuitansi.tahun_beban: 2026}}

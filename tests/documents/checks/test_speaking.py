@@ -86,10 +86,16 @@ def test_a_reason_for_a_check_that_does_not_exist_is_refused() -> None:
 
 
 def test_what_rests_on_law_that_came_later_only_asks_and_says_so() -> None:
-    found = OFFICE.check(changed("barang", {"isian.kontrak.nilai": 2_290_000_000}))[0]
-    assert found.id == "nilai-kontrak-bukan-hasil-pemilihan"
+    found = OFFICE.check(changed("barang", {"isian.jawaban-sanggah.penyanggah": "CV Contoh Sembilan"}))[0]
+    assert found.id == "penyanggah-bukan-penawar"
     assert found.tingkat == "periksa"
     assert found.pesan.endswith("baru berlaku 22 September 2026.)")
+
+
+@pytest.mark.parametrize(("value", "level"), [(2_290_000_000, "periksa"), (2_300_000_000, "salah")])
+def test_a_contract_above_the_winning_price_is_wrong_under_any_law(value: int, level: str) -> None:
+    found = OFFICE.check(changed("barang", {"isian.kontrak.nilai": value}))[0]
+    assert (found.id, found.tingkat) == ("nilai-kontrak-bukan-hasil-pemilihan", level)
 
 
 def test_an_office_turns_a_check_off_and_changes_another(tmp_path: Path) -> None:
