@@ -2,10 +2,11 @@
 
 import io
 import json
-from datetime import date
+from datetime import UTC, date, datetime
 from zipfile import ZipFile
 
 import pytest
+from attrs import evolve
 from sqlalchemy import update
 
 from pbj_rules import Office
@@ -51,7 +52,7 @@ def read_everything(program):
 @pytest.mark.parametrize("act", subset(["archive", "cancel"], slice(1)))
 def test_a_closed_package_keeps_its_findings_until_it_is_reopened(desk, program, own_folder, act):
     desk.begin(load_unnumbered(PURCHASE), WHO)
-    assert issue_all(desk, 1) == []
+    assert issue_all(evolve(desk, now=lambda: datetime(2026, 10, 13, 3, tzinfo=UTC)), 1) == []
     getattr(desk.closing, act)(1, WHO, "sudah selesai")
     before = read_everything(program)
     change_tables(desk, own_folder)

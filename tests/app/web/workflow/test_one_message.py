@@ -111,7 +111,8 @@ def test_a_doubted_year_does_not_hide_the_day_off(client, desk, day, is_day_off)
     tab.open(f"/paket/{package.id}/tahap?hanya=hps").press("Periksa", {"tanggal_naskah": day})
     assert "Apakah maksudnya" in tab.read("*[contains(@class, 'pertanyaan')]")
     assert ("bukan hari kerja" in tab.read("*[@id='ragu']")) == is_day_off
-    assert "Tahun Anggaran" not in tab.read("*[@id='ragu']")
+    assert len(tab.find_visible("*[contains(@class, 'pertanyaan')]")) == 1
+    assert "Tahun Anggaran" not in tab.read("*[@id='ragu']//li")
 
 
 RECEIVED = "isian.ba-pemeriksaan-hasil.hasil_periksa[1].volume_diterima"
