@@ -1,1 +1,1 @@
-"""Several papers of a package at once: previewed, issued and downloaded together."""
+"""The forms of a stage: they preview a package's papers, and submit them to the gate."""

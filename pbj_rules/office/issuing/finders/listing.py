@@ -61,6 +61,7 @@ FINDERS: Final[list[Callable[[Subject], Iterator[Doubt]]]] = [
     findings.find_findings,
     warnings.find_case_warnings,
     warnings.find_paper_warnings,
+    warnings.find_changed_cases,
 ]
 
 

@@ -60,6 +60,17 @@ def find_paper_warnings(subject: Subject) -> Iterator[Doubt]:
                 yield evolve(doubt, level=Level.NOTE)
 
 
+def find_changed_cases(subject: Subject) -> Iterator[Doubt]:
+    """Yield a doubt for an issued paper whose case has changed where its words do not show it, as in its date."""
+    new = subject.new
+    for paper in () if subject.is_draft else subject.papers:
+        pending = subject.binding.pending.get(paper.key)
+        is_told = any(warning.kode in (CASE_CHANGED, REVERSED) for warning in paper.warnings)
+        if pending is not None and paper not in new and not is_told:
+            text = pending.warning.removesuffix(".")
+            yield Doubt(CASE_CHANGED, text, (paper.name,), places=(paper.key.place,), remedy=_FETCH)
+
+
 def _doubt_followed(subject: Subject, paper: Candidate) -> Iterator[Doubt]:
     """Yield a doubt if a new paper follows issued ones instead of what was typed since, or of today's blacklist."""
     binding, corrected = subject.binding, {other.key for other in subject.new}
