@@ -50,6 +50,15 @@ def desk(restored):
     return desk
 
 
+def pay_uneven_month(package, gross):
+    """Pay a fourth month that makes up for a corrected one. Its proposed amount must be typed and confirmed."""
+    payment = package.add("ba-pembayaran", "2026-05-04", tagihan="T/2026-05-04")
+    assert "belum-dipilih" in [problem.kode for problem in refuse(lambda: package.issue(payment))]
+    assert package.list_gross()[-1] == gross
+    package.fill({"isian.ba-pembayaran[4].bruto": gross})
+    package.issue_confirming([payment], "pembayaran-bulanan-tidak-cocok")
+
+
 @pytest.mark.parametrize("number", [old.APPOINTED, old.PAID, old.BOUGHT, old.CORRECTED, old.ONLY_FIRST])
 def test_the_upgrade_alone_asks_for_no_correction(desk, number):
     package = StoredPackage(desk, number)
@@ -69,7 +78,10 @@ def test_begun_corrections_of_payments_are_finished(desk, number, paid):
     package.fill(COMPANY)
     for name in package.pending:
         package.issue_corrected(name)
-    package.pay("2026-05-04")
+    if number == old.AMOUNT:
+        pay_uneven_month(package, paid[-1])
+    else:
+        package.pay("2026-05-04")
     assert package.list_gross() == paid
     assert package.pending == []
 
@@ -93,7 +105,7 @@ def test_correcting_an_old_payment_leaves_the_later_ones(desk):
     package.correct("ba-pembayaran")
     assert package.pending == []
     assert "Rp555.000" in package.findings["selisih-sesudah-koreksi"]
-    package.pay("2026-05-04")
+    pay_uneven_month(package, 8_880_000)
     assert package.list_gross() == [7_770_000, MONTH, MONTH, 8_880_000]
 
 
