@@ -89,7 +89,7 @@ def test_a_slip_in_the_profile_is_told_by_its_check_and_to_the_signer(tmp_path, 
     assert list_added({}, office) == [(check, "periksa", place)]
     paper = "ba-evaluasi" if place == "dasar_hukum" else "bapp"  # one that prints it
     (minutes,) = office.prepare(WORKS, issued=()).render([paper])
-    assert (check, "periksa") in list_warned(minutes)
+    assert (check, "salah" if check == EMPTY_TEXT else "periksa") in list_warned(minutes)
 
 
 def test_a_slip_that_the_case_does_not_use_is_left_to_the_check_of_the_profile(tmp_path):
