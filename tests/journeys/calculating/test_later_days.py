@@ -38,7 +38,7 @@ FILES = {
         "Nomor {{ nomor }}, {{ tanggal | tanggal }}. Di bawah {{ hasil.ambang | rupiah }}. "
         "Jawab paling lambat {{ hasil.batas | tanggal }}."
     ),
-    f"naskah/{NOTE}.docx": "Nomor {{ nomor }}. Batasnya {{ fakta.batas_jawab | tanggal }}.",
+    f"naskah/{NOTE}.docx": "Nomor {{ nomor }}. Batasnya {{ fakta.batas_jawab | tanggal }}. Jawaban {{ keputusan.jawaban }}.",
 }
 ANSWER_ROW = f"""      - label: "10m"
         sebelum: "11"
@@ -172,7 +172,7 @@ def test_a_letter_that_is_no_longer_made_holds_nothing_up(folder):
     assert any("sudah terbit, tetapi" in finding.pesan for finding in package.result.pemeriksaan)
     assert "Rp705.000.000,00" in whole_text(desk.download(1, "ba-evaluasi"))
     desk.fill(1, WHO, {f"isian.{NOTE}.tanggal": "2026-11-17"})
-    assert desk.issue(1, WHO, NOTE).nomor
+    assert issue_asked(desk, 1, [NOTE], "keputusan-berbalik")[0].nomor
     assert desk.closing.archive(1, WHO, "Selesai").stored.closed
 
 

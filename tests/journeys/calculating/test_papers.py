@@ -6,6 +6,7 @@ import pytest
 
 from pbj_rules import Desk, InputError, Office
 from pbj_rules.documents.lint.linting import check_templates
+from tests.app.questions import CHANGED, issue_asked
 from tests.documents.reading_word import whole_text
 from tests.journeys.calculating.offices import (
     BILL,
@@ -22,7 +23,7 @@ from tests.journeys.calculating.offices import (
     write_fee_office,
 )
 from tests.journeys.case_views.hosts import Host, ask_correction, catch_code, list_codes
-from tests.support.answering import refuse
+from tests.support.answering import answer_case, refuse
 from tests.support.trials import subset
 
 OWN_NAMES = """
@@ -54,6 +55,11 @@ def require_standing(host, edited, paper):
     (again,) = host.prepare(edited).render([paper.id])
     assert again.content == paper.content
     assert "kasus-berubah" in list_codes(again)
+
+
+def confirm_correction(host, edited, paper):
+    """Return a case that corrects a paper, with the answer to the question about its changed amounts."""
+    return answer_case(ask_correction(edited, paper), partial(host.issue, only=[paper.id]))
 
 
 @pytest.mark.lama
@@ -106,8 +112,9 @@ def test_a_later_paper_keeps_the_issued_amount_until_the_correction(fee, edit, a
     (draft,) = host.prepare(edited).render([RECEIPT])
     assert "Diterima Rp60.000,00, 120 lembar" in whole_text(draft.content)
     assert catch_code(host.issue, edited, [RECEIPT]) == "koreksi-tertunda"
+    confirmed = confirm_correction(host, edited, bill)
     for paper in (BILL, RECEIPT):
-        (made,) = host.issue(ask_correction(edited, bill), [paper])
+        (made,) = host.issue(confirmed, [paper])
         assert amount in whole_text(made.content)
 
 
@@ -122,7 +129,7 @@ def test_an_issued_letter_stands_when_a_price_or_the_estimate_changes(low_bid, e
     host, edited = Host(low_bid), load_case("low-bid", edit)
     (letter,) = host.issue(load_case("low-bid"), [LETTER])
     require_standing(host, edited, letter)
-    (corrected,) = host.issue(ask_correction(edited, letter), [LETTER])
+    (corrected,) = host.issue(confirm_correction(host, edited, letter), [LETTER])
     assert words in whole_text(corrected.content)
 
 
@@ -138,8 +145,9 @@ def test_the_desk_asks_to_correct_a_paper_that_prints_only_the_amount(tmp_path):
     assert "Rp60.000,00" in whole_text(desk.download(1, RECEIPT, draft=True))
     assert catch_code(desk.issue, 1, WHO, RECEIPT) == "koreksi-tertunda"
     desk.corrections.begin(1, WHO, BILL, "Salah hitung lembar")
+    issue_asked(desk, 1, [BILL], CHANGED)
+    desk.issue(1, WHO, RECEIPT)
     for paper in (BILL, RECEIPT):
-        desk.issue(1, WHO, paper)
         assert "Rp110.000,00" in whole_text(desk.download(1, paper))
 
 
@@ -196,8 +204,9 @@ def test_an_issued_paper_binds_the_answers_of_its_calculation(tmp_path, edit, wo
     assert not desk.fill(1, WHO, answers).corrections
     desk.fill(1, WHO, edit)
     desk.corrections.begin(1, WHO, BILL, "Salah hitung titipan")
+    issue_asked(desk, 1, [BILL], CHANGED)
+    desk.issue(1, WHO, RECEIPT)
     for paper in (BILL, RECEIPT):
-        desk.issue(1, WHO, paper)
         assert amount in whole_text(desk.download(1, paper))
 
 
@@ -259,8 +268,9 @@ def test_an_issued_amount_binds_every_kind_of_input(tmp_path, source):
     (draft,) = host.prepare(edited).render([RECEIPT])
     assert "Diterima Rp62.000,00" in whole_text(draft.content)
     assert catch_code(host.issue, edited, [RECEIPT]) == "koreksi-tertunda"
+    confirmed = confirm_correction(host, edited, bill)
     for paper in (BILL, RECEIPT):
-        (made,) = host.issue(ask_correction(edited, bill), [paper])
+        (made,) = host.issue(confirmed, [paper])
         assert "Rp63.000,00" in whole_text(made.content)
 
 

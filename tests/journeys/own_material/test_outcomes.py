@@ -19,7 +19,7 @@ from tests.journeys.own_material.offices import (
     issue,
     write_folder,
 )
-from tests.support.answering import answer_case
+from tests.support.answering import plan_answers, refuse
 from tests.support.trials import subset
 
 SERVES = "melayani: {daftar-hitam: [tidak-masuk]}\n"
@@ -36,9 +36,11 @@ def open_office(home, *paper):
     return Office.open(write_folder(home, describe_paper(*paper)))
 
 
-def issue_asked(office, case, paper):
-    """Return a paper that is issued only after an answer."""
-    return issue(office, answer_case(case, lambda asked: issue(office, asked, paper)), paper)
+def read_question(office, case, paper):
+    """Return the words of the one question that a paper is refused with. Its answer must let the paper through."""
+    (question,) = refuse(lambda: issue(office, case, paper))
+    assert issue(office, with_values(case, plan_answers([question])), paper).nomor
+    return question.message
 
 
 @pytest.mark.parametrize("fields", subset(FIELDS, ["trimmed"]))
@@ -55,7 +57,7 @@ def test_an_undeclared_clearance_asks_and_never_reaches_a_listed_firm(tmp_path, 
     with pytest.raises(InputError, match="semua hasil"):
         desk.issue(package.id, "Sari", CHECK)
     assert office.numbers() == ()
-    assert "semua hasil" in issue_asked(office, CLEAN, CHECK).catatan
+    assert "semua hasil" in read_question(office, CLEAN, CHECK)
 
 
 @pytest.mark.parametrize("fields", subset(["none", "trimmed"], ["none"]))
@@ -99,7 +101,7 @@ def test_other_tags_do_not_count_as_reading_the_decision(tmp_path, tag):
 def test_other_decisions_only_ask(tmp_path):
     office = open_office(tmp_path, ACCOUNT, "Akun {{ user_id }} berlaku 30 hari.")
     case = with_values(AUDIT, {"fakta.masa_audit_selesai": "2020-12-01"})
-    assert "semua hasil" in issue_asked(office, case, ACCOUNT).catatan
+    assert "semua hasil" in read_question(office, case, ACCOUNT)
 
 
 @pytest.mark.parametrize("declared", subset(["", "tahap: bebas", "tahap: pemenang", "tahap: kontrak"], [""]))
@@ -107,7 +109,7 @@ def test_an_award_letter_in_a_failed_tender(tmp_path, declared):
     office = open_office(tmp_path, "selamat", "Saudara pemenang {{ nama_paket }}.", EXTRA + declared)
     case = FAILED | {"isian": {"selamat": {"tanggal": "2020-10-05"}}}
     if not declared:
-        assert "tahapnya" in issue_asked(office, case, "selamat").catatan
+        assert "tahapnya" in read_question(office, case, "selamat")
     elif declared == "tahap: bebas":
         assert "tahapnya" not in issue(office, case, "selamat").catatan
     else:
