@@ -1,13 +1,21 @@
 """Units and series on the page and in the API."""
 
-import pytest
+from datetime import UTC, datetime
 
-from pbj_rules import Office
+import pytest
+from attrs import evolve
+
+from pbj_rules import Desk, Office
 from tests.app.web.editor.forms import send_issue_form
-from tests.app.web.records.cases import desk_in_july  # noqa: F401
 from tests.office.old_folders import CASE, load
 from tests.office.series import HEALTH, REQUEST, make_case, print_units
 from tests.releases.fixtures import read_archive
+
+
+@pytest.fixture
+def desk(own_folder):
+    """One that notices a new alias in the profile, on a day after the papers."""
+    return evolve(Desk.open(own_folder), now=lambda: datetime(2020, 7, 1, 9, tzinfo=UTC))
 
 
 @pytest.mark.usefixtures("own_folder")

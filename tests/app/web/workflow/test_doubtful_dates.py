@@ -14,7 +14,7 @@ from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.editor.forms import send_issue_form
 from tests.support.answering import ANSWER, UNCONFIRMED, refuse
 
-PAPER, DAY = "penilaian-katalog", "2026-10-05"
+PAPER = "penilaian-katalog"
 PAGE = f"/paket/1/naskah/{PAPER}"
 DOUBTS = [
     (4, 2026, "bertanggal 5 Oktober 2026, sesudah hari ini"),
@@ -42,7 +42,8 @@ def list_questions(response):
 def test_the_page_issues_only_with_that_date_confirmed(desk, program, begin, today, year, doubt):
     begin(today, year)
     assert doubt in program.get(PAGE).text
-    tick, other_tick = (f"alasan:{name_question('tanggal', day)}" for day in (DAY, "2026-10-06"))
+    (tick,) = list_questions(program.get(PAGE))
+    other_tick = f"alasan:{name_question('tanggal', '2026-10-06')}"
     for sent in ({}, {other_tick: ANSWER}):
         refused = send_issue_form(program, PAGE, **sent)
         assert (refused.status_code, desk.package(1).left) == (422, ())

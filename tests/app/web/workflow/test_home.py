@@ -1,9 +1,10 @@
 """The home page's views, its export, the totals and the periodic report."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from io import BytesIO
 
 import pytest
+from attrs import evolve
 from lxml.html import fromstring
 from openpyxl import load_workbook
 from starlette.testclient import TestClient
@@ -117,7 +118,7 @@ def test_the_report_fills_itself(program, desk):
 def test_a_package_is_reported_again_when_its_winner_is_announced(program, desk):
     program.post("/contoh")
     assert desk.reports.list_rows(*YEAR, only_issued=True) == []
-    desk.issue(1, "Staf", "pengumuman-pemenang")
+    evolve(desk, now=lambda: datetime(2020, 8, 10, 3, tzinfo=UTC)).issue(1, "Staf", "pengumuman-pemenang")
     day = desk.package(1).left[0].letter.day
     assert ["hasil" in row for row in desk.reports.list_rows(day, day)] == [True]
     assert desk.reports.list_rows(date(2020, 12, 1), date(2020, 12, 31)) == []

@@ -5,6 +5,7 @@ import re
 
 import pytest
 import yaml
+from attrs import evolve
 from lxml.html import fromstring
 from starlette.testclient import TestClient
 
@@ -13,6 +14,7 @@ from pbj_rules.cli.main import main
 from tests.app.web.application import ADDRESS, KEY, create_app
 from tests.app.web.workflow.cards import list_edits, open_real_office
 from tests.documents.reading_word import whole_text
+from tests.support.desk_fixtures import JANUARY, connect_with_key
 from tests.support.trials import subset
 
 CARDS = subset(list(list_scenarios()), ["kuorum", "penetapan", "daftar-hitam", "masa-audit", "pengadaan-langsung"])
@@ -96,11 +98,13 @@ def test_goods_of_135_miliar_stay_with_the_pa_in_the_package(program):
     assert ("penetap-pemenang", "pa-kpa") in list_decisions(package["hasil"])
 
 
-def test_two_practice_packages_of_one_card_are_both_issued(program):
+def test_two_practice_packages_of_one_card_are_both_issued(desk):
+    program = connect_with_key(evolve(desk, now=lambda: JANUARY))
     page = open_card(program, "daftar-hitam", {})
     for _ in range(2):
         number = practise(program, page)["id"]
-        assert program.post(f"/api/kasus/{number}/naskah/hasil-daftar-hitam/terbit").status_code == 200
+        issued = program.post(f"/api/kasus/{number}/naskah/hasil-daftar-hitam/terbit")
+        assert issued.status_code == 200, issued.text
 
 
 @pytest.mark.parametrize("text", ["ya", "null", "007", "1e3", "2020-01-01", "a: b # c", "{{ x }}", "*a", '"CV" \\ é'])

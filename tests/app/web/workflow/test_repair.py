@@ -8,6 +8,7 @@ from pbj_rules import with_values
 from pbj_rules.documents.checks.checking import Checks
 from tests.app.web.application import NOW
 from tests.documents.checks.packages import package
+from tests.support.desk_fixtures import JANUARY, connect_with_key
 
 CASE = {
     "kasus": "baik",
@@ -73,11 +74,14 @@ def test_an_impossible_day_in_an_addendum_breaks_no_page(program, desk):
     assert "31 Juni 2020" in program.get("/paket/1").text
 
 
-def test_page_and_api_report_a_skipped_check(program, desk):
+def test_page_and_api_report_a_skipped_check(desk):
+    program = connect_with_key(evolve(desk, now=lambda: JANUARY))
     place = "isian.pengumuman-pemenang.sanggah_akhir"
     undated = {place: None, "isian.pengumuman-pemenang.tanggal": None}  # else the period is counted from that day
     desk.begin(with_values(package("barang"), undated), "Staf Contoh")
-    papers = {one["id"]: one for one in program.post("/api/kasus/1/naskah/sppbj/terbit").json()["naskah"]}
+    issued = program.post("/api/kasus/1/naskah/sppbj/terbit")
+    assert issued.is_success, issued.text
+    papers = {paper["id"]: paper for paper in issued.json()["naskah"]}
     assert [(one["id"], one["kurang"]) for one in papers["sppbj"]["tak_terperiksa"]] == [
         ("sppbj-dalam-masa-sanggah", [place]),
         ("pemenang-dalam-daftar-hitam", ["daftar_hitam"]),

@@ -59,7 +59,8 @@ def test_a_small_purchase_is_reported_as_in_the_recap_and_needs_no_hps(desk, pro
     values["isian.surat-permintaan-data.tanggal"] = "2026-12-21"
     values["isian.surat-permintaan-data.batas_waktu"] = "2026-12-23"
     values |= {f"isian.{REPORT}[{copy}].tanggal": "2026-12-28" for copy in (1, 2, 3)}
-    values |= {f"isian.{REPORT}[{copy}].salinan": [{"nama": "Inspektur"}] for copy in (2, 3)}
+    values[f"isian.{REPORT}[2].salinan"] = [{"nama": "Inspektur"}]
+    values[f"isian.{REPORT}[3].salinan"] = [{"nama": "Inspektur"}, {"nama": "Sekretaris Daerah"}]
     desk.fill(number, WHO, values | {f"{DRAFT}.masalah": []})
     desk.paper_sets.issue(number, WHO, ["surat-permintaan-data", *COPIES])
     for copy in COPIES:
