@@ -59,7 +59,7 @@ def test_a_person_gives_a_reason_and_the_true_handover_follows(desk, page, sched
     assert not page.issue(PAYMENT)
     assert page.issue(PAYMENT, answer="Dijamin bank garansi akhir tahun")
     handover = story.hand_over("2027-01-12", 1)
-    story.issue("ba-pemeriksaan-hasil")
+    story.issue("ba-pemeriksaan-hasil", "Barang datang terlambat; dendanya ditagih tersendiri")
     assert "12 Januari 2027" in whole_text(story.issue(handover))
     assert "12 Januari 2027" in story.list_findings()["pembayaran-terakhir-sebelum-serah-terima"]
     assert not desk.package(1).pending

@@ -74,6 +74,7 @@ def test_a_refusal_is_a_task_and_a_finding_until_the_award_is_corrected(lenient)
     assert "terbit sebelum ada jawabannya" in Page(desk).read()
 
     desk.corrections.begin(1, WHO, AWARD, "PA menolak")
+    desk.fill(1, WHO, {f"isian.{AWARD}.alasan_penolakan": "Evaluasinya tidak menurut dokumen pemilihan"})
     assert "menolak" in whole_text(desk.issue(1, WHO, AWARD).content).lower()
     assert not list_levels(desk.package(1).result, FALSE_PREMISE)
     assert "koreksi" not in list_tasks(desk, 1)

@@ -38,7 +38,7 @@ FILES = {
         "Nomor {{ nomor }}, {{ tanggal | tanggal }}. Di bawah {{ hasil.ambang | rupiah }}. "
         "Jawab paling lambat {{ hasil.batas | tanggal }}."
     ),
-    f"naskah/{NOTE}.docx": "Nomor {{ nomor }}. Batasnya {{ fakta.batas_jawab | tanggal }}. Jawaban {{ keputusan.jawaban }}.",
+    f"naskah/{NOTE}.docx": "Nomor {{ nomor }}. {{ keputusan.jawaban }}, batas {{ fakta.batas_jawab | tanggal }}.",
 }
 ANSWER_ROW = f"""      - label: "10m"
         sebelum: "11"

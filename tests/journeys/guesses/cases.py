@@ -154,7 +154,10 @@ def goods(changes=None):
 def addendum(day, **terms):
     """Return the changes that give a contract an addendum."""
     paper = {"tanggal": day, "sebab": "kondisi lapangan", "justifikasi": "Disepakati para pihak.", **terms}
-    return {"isian.adendum-kontrak": paper}
+    changes = {"isian.adendum-kontrak": paper}
+    if "nilai_baru" in terms:
+        changes["alasan.adendum-belum-selaras"] = "Harganya dirundingkan lagi, sedangkan volumenya tetap"
+    return changes
 
 
 def amended_goods(subject, before, after, **terms):

@@ -44,6 +44,7 @@ TAXES = (660_000, 90_000)
 NO_TAXES = (0, 0)
 LATE_PART = "nilai bagian yang terlambat"
 RETENTION = "retensi sesudah masa pemeliharaan"
+TAXED_BILL = {"alasan.lokapasar-bukan-pemungut": "Tagihan lokapasar sudah memuat pajaknya"}
 NEW_BUILDING = {
     "uraian": "Kebersihan gedung baru",
     "satuan": "bulan",
@@ -118,8 +119,8 @@ def read_handover(content):
     return read_words(content).partition("Pada hari ini")[2].split()[0].strip(",")
 
 
-def ask_collector(words, guessed, answer, right):
-    return Question(name_method(words), "kuitansi", read_taxes, guessed, COLLECTOR, answer, right)
+def ask_collector(words, guessed, answer, right, further=None):
+    return Question(name_method(words), "kuitansi", read_taxes, guessed, COLLECTOR, answer, right, further)
 
 
 def ask_retention(first, last, guessed, answer, right):
@@ -127,8 +128,9 @@ def ask_retention(first, last, guessed, answer, right):
     return Question(case, "spk", read_retention, guessed, LAST_INSTALMENT, answer, right)
 
 
-def ask_penalty(clause, guessed, answer, right):
-    return Question(word_penalty(clause), "perhitungan-denda", read_penalty, guessed, PENALTY_BASE, answer, right)
+def ask_penalty(clause, guessed, answer, right, further=None):
+    case = word_penalty(clause)
+    return Question(case, "perhitungan-denda", read_penalty, guessed, PENALTY_BASE, answer, right, further)
 
 
 def ask_bill(case, guessed, billed):
@@ -148,7 +150,7 @@ SERVICE = {"paket.jenis": "jasa-lainnya", KIND: "jasa biasa"}
 ONE_BILLED_LESS = [{}, {"bruto": 10_545_000}]
 QUESTIONS = {
     "method that denies the catalogue": ask_collector("Pengadaan Langsung (non-katalog)", NO_TAXES, "bendahara", TAXES),
-    "method that matches no word": ask_collector("Belanja lewat Mbizmarket", TAXES, "lokapasar", NO_TAXES),
+    "method that matches no word": ask_collector("Belanja lewat Mbizmarket", TAXES, "lokapasar", NO_TAXES, TAXED_BILL),
     "last instalment of maintenance works": ask_retention(
         ("Pemeliharaan pagar mencapai 80%", 80),
         ("Pemeliharaan pagar selesai 100%", 20),
@@ -163,7 +165,11 @@ QUESTIONS = {
         "1/1000 dari harga barang yang terlambat dikirim", 300_000, LATE_PART, 100_000
     ),
     "penalty that denies the part": ask_penalty(
-        "1/1000 dari seluruh harga, bukan dari bagian yang terlambat", 100_000, "nilai seluruh kontrak", 300_000
+        "1/1000 dari seluruh harga, bukan dari bagian yang terlambat",
+        100_000,
+        "nilai seluruh kontrak",
+        300_000,
+        {"isian.perhitungan-denda.nilai_bagian": None},
     ),
     "reams for boxes": Question(deliver_paper("15 rim"), "kuitansi", read_receipt, 4_500_000, DELIVERED, 3, 900_000),
     "doors for cabinets": Question(
@@ -258,7 +264,7 @@ PLAIN = {
         (660_000, 120_000),
     ),
     "service through a marketplace": (
-        purchase(EXPERT | SERVICE | {COLLECTOR: "lokapasar", "isian.kuitansi.cara_pembayaran": "UP"}),
+        purchase(EXPERT | SERVICE | TAXED_BILL | {COLLECTOR: "lokapasar", "isian.kuitansi.cara_pembayaran": "UP"}),
         "kuitansi",
         read_taxes,
         NO_TAXES,

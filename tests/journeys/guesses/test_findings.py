@@ -4,6 +4,7 @@ import pytest
 
 from pbj_rules import InputError, with_values
 from pbj_rules.documents.papers.printed_values import index_place
+from tests.app.questions import issue_confirming
 from tests.journeys.guesses.cases import (
     KIND,
     MONTH,
@@ -147,8 +148,11 @@ def test_a_bill_after_an_added_item_asks_for_its_amount_and_not_for_a_percentage
     assert read_gross(desk.download(package.id, f"{PAYMENT}.3")) == MONTH
 
 
-def state_guessed_bill(desk, number, day):
-    """Add a bill, which is refused until its amount is stated. State what its draft guessed, and return that."""
+def state_guessed_bill(desk, number, day, *asked):
+    """Add a bill, which is refused until its amount is stated. State what its draft guessed, and return that.
+
+    ``asked``: the checks that may ask about that amount.
+    """
     name, entry = f"{PAYMENT}.{number}", f"isian.{PAYMENT}[{number}]"
     package = desk.fill(1, WHO, {entry: {"tanggal": day, "tagihan": f"{number}/T"}})
     assert list_stopped_places(refuse_up_to(desk, package, name)) == [f"{entry}.bruto"]
@@ -156,7 +160,7 @@ def state_guessed_bill(desk, number, day):
     assert list_warned_places(draft, UNCHOSEN) == [f"{entry}.bruto"]
     guessed = read_gross(draft.content)
     desk.fill(1, WHO, {f"{entry}.bruto": int(guessed)})
-    assert read_gross(desk.issue(1, WHO, name).content) == guessed
+    assert read_gross(issue_confirming(desk, 1, [name], *asked)[0].content) == guessed
     return guessed
 
 
@@ -166,7 +170,7 @@ def test_only_a_corrected_payment_is_made_up_later(desk):
     desk.corrections.begin(package.id, WHO, f"{PAYMENT}.2", "Salah ketik")
     desk.fill(package.id, WHO, {"isian.ba-pembayaran[2].bruto": 10_545_000})
     issue_stored(desk, package.id, WHO, [f"{PAYMENT}.2"])
-    assert state_guessed_bill(desk, 3, "2026-04-06") == 11_655_000
+    assert state_guessed_bill(desk, 3, "2026-04-06", "pembayaran-bulanan-tidak-cocok") == 11_655_000
 
 
 def test_a_smaller_bill_that_was_issued_earlier_is_no_debt(desk):
