@@ -279,6 +279,7 @@ kelompok:
             disepakati: {}
             tidak-sepakat:
               penyedia[1].penawaran.harga_negosiasi: null
+              penyedia[1].penawaran.memenuhi: null
               penyedia[1].penawaran.gugur: Harga satuan di atas harga pasar dan tidak diturunkan
               penyedia[1].penawaran.tahap_gugur: harga
       hasil:

@@ -12,7 +12,7 @@ from pbj_rules.documents.papers.contradicting import match_printed
 from pbj_rules.documents.papers.homes import Prints, select_findings
 from pbj_rules.documents.papers.parties import find_signers
 from pbj_rules.documents.papers.printed_values import index_place, read_place
-from pbj_rules.engine.result import EVERY_PAPER, Pemeriksaan
+from pbj_rules.engine.result import EVERY_PAPER, UNCERTAIN_TEMPLATE, Pemeriksaan
 from pbj_rules.inputs.paper_keys import find_paper
 from pbj_rules.office.case_view import CaseView
 from pbj_rules.office.issuing.doubts import Candidate
@@ -69,7 +69,12 @@ def _find_listed_level(finding: Pemeriksaan, view: CaseView, paper: Candidate, t
     """Return the level that the definitions give a warning on one paper. An error has none there."""
     if finding.tingkat != "periksa" or paper.key.id in terms.noted_on.get(finding.id, ()):
         return Level.NOTE
-    charged = f"{paper.key.place}.{view.profile.templates.definitions.payments.charged}"
+    templates, production = view.profile.templates, paper.made.production
+    if finding.id == UNCERTAIN_TEMPLATE:
+        chosen = templates.choose_file(production.id, production.conclusions.decisions)
+        if chosen != templates.files[production.id]:  # the shipped template stands in, and is true
+            return Level.NOTE
+    charged = f"{paper.key.place}.{templates.definitions.payments.charged}"
     if finding.id in terms.about_year and read_place(view.entered, charged) is not None:
         return Level.NOTE  # typing the year that is charged was the answer
     return terms.get_level(finding.id)

@@ -14,6 +14,7 @@ from pbj_rules.documents.papers.printed_values import collect_printed, index_pla
 from pbj_rules.engine.case.reasons import name_question
 from pbj_rules.inputs.paper_keys import PaperKey
 from pbj_rules.office.binding.issued import describe_issued
+from pbj_rules.office.binding.model import Binding
 from pbj_rules.office.binding.views import find_unnamed_contract
 from pbj_rules.office.issuing.corrected_values import list_changes
 from pbj_rules.office.issuing.departures import find_latest_draft, list_departures, list_reworded
@@ -106,10 +107,18 @@ def find_changed_values(subject: Subject) -> Iterator[Doubt]:
         if changes:
             level = Level.ASK if any(change.is_money for change in changes) else Level.NOTE
             text = f"Koreksi ini mengubah {'; '.join(change.text for change in changes)}"
-            # One mended price changes several papers, and is one question.
-            typed = subject.binding.pending[paper.key].differences
-            key = name_question(CHANGED, *sorted(map(str, typed.items()))) if typed else ""
+            key = _name_typed_changes(subject.binding) if level is Level.ASK else ""
             yield Doubt(CHANGED, text, (paper.name,), level=level, key=key)
+
+
+def _name_typed_changes(binding: Binding) -> str:
+    """Return the key of a question about the typed values that await correction: one price changes several papers."""
+    typed = {}
+    for pending in binding.pending.values():
+        for place, difference in pending.differences.items():
+            if read_place(binding.prepared.typed, place) is not None and not place.endswith(".nomor"):
+                typed[place] = difference.now
+    return name_question(CHANGED, *sorted(map(str, typed.items()))) if typed else ""
 
 
 def find_replaced_winners(subject: Subject) -> Iterator[Doubt]:
@@ -145,7 +154,8 @@ def find_reversed_papers(subject: Subject) -> Iterator[Doubt]:
                     f"`{name}` kini `{outcomes[-1]}`. Koreksi naskah itu, atau kembalikan jawabannya; "
                     "perkara yang baru memerlukan putaran atau kasus baru"
                 )
-                yield Doubt(REVERSED, text, names)
+                # An office's own letter that the case no longer makes cannot be corrected.
+                yield Doubt(REVERSED, text, names, level=Level.ASK if key in subject.binding.abandoned else Level.STOP)
 
 
 def find_recalculated_papers(subject: Subject) -> Iterator[Doubt]:

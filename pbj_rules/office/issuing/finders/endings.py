@@ -37,8 +37,9 @@ def _list_endings(subject: Subject, source: str) -> Iterator[tuple[PaperKey, dat
     for key, (day, name) in found.items():
         graph = subject.binding.get_view(key).papers.build_graph()
         node = graph.get_paper(*key) if key in graph.produced else None
-        # A case that no longer makes an issued paper cannot say that it goes on after it.
-        if node is None or (value in node.names and node.read(value) is True):
+        if node is None:  # a case that no longer makes an issued paper contradicts it, on whichever day
+            yield key, None, name
+        elif value in node.names and node.read(value) is True:
             yield key, day, name
 
 

@@ -59,9 +59,12 @@ def _build_doubt(subject: Subject, paper: Candidate, finding: Pemeriksaan, level
     if is_open and subject.is_secret(finding):  # its key would give the value away
         return evolve(doubt, level=Level.STOP, remedy="minta pejabat yang dapat melihat nilai itu menyelesaikannya")
     view = subject.get_view(paper)
+    covers = "".join(starmap(name_slipped_day, list_slipped_days([finding], view.entered).items()))
+    if covers and level is Level.ASK:  # also where a later paper's error tells the slip, only the date is asked here
+        answer = finding.alasan or view.entered.find_reason(covers) or ""
+        return evolve(doubt, key=covers, answer=answer, takes_tick=True)
     is_error = any(other.tingkat == "salah" and other.question == finding.question for other in view.findings)
     takes_tick = not is_error and (bool(finding.slip) or terms.takes_tick(finding.id))
-    covers = "".join(starmap(name_slipped_day, list_slipped_days([finding], view.entered).items()))
     return evolve(doubt, key=finding.question, covers=covers, answer=finding.alasan or "", takes_tick=takes_tick)
 
 

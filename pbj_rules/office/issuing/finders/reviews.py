@@ -85,8 +85,6 @@ def _covers(verdict: SignOff, paper: str) -> bool:
 def _list_news(verdict: SignOff, subject: Subject, paper: Candidate) -> list[object]:
     """Return the words and decisions with which a paper would be issued, if they are not those that were approved."""
     approved = verdict.papers[paper.key.name]
-    # Corrections go first, so the new papers of their batch print the corrected values.
-    has_corrections = any(subject.binding.is_begun(other.key) for other in subject.new)
-    view = subject.binding.corrected if has_corrections else subject.get_view(paper)
+    view = subject.get_view(paper)
     change = read_draft(subject.binding, view, paper.key).find_change(approved)
     return [*(change or ()), *approved.list_overturned(view.evaluated)]
