@@ -287,7 +287,7 @@ class SetPreview:
 
     def is_asked(self, finding: Pemeriksaan) -> bool:
         """Return whether one of `questions` has the words of a finding."""
-        return any(doubt.key == finding.question for doubt in self.questions)
+        return any(finding.pesan.removesuffix(".") in doubt.text for doubt in self.questions)
 
     @cached_property
     def marks(self) -> frozenset[str]:
