@@ -82,7 +82,7 @@ def make_payments(size: int, turn: int) -> CaseFile:
 
 def _vary(case: CaseFile, turn: int) -> CaseFile:
     case["kasus"] += f"-{turn}"
-    case["tanggal"] -= timedelta(turn)
+    case["tanggal"] -= timedelta(turn % 60)  # not before the regulation came into force
     case["paket"]["nama"] += f" {turn}"
     case["paket"]["pagu"] += 100_000 * turn
     return case

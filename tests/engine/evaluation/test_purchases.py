@@ -116,8 +116,8 @@ def test_the_schedule_dates_every_paper(name):
     handover = find_paper(guess.path)
     assert guess.kode == "belum-dipilih"
     assert handover.id in ("bast", "bast-pembelian")
-    (draft,) = prepared.render([handover.name])
-    assert OFFICE.prepare(with_values(case, {guess.path: draft.tanggal})).render(final=True)
+    proposed = prepared.context(handover.name)["tanggal"]
+    assert OFFICE.prepare(with_values(case, {guess.path: proposed})).render(final=True)
 
 
 BLACKLIST = [

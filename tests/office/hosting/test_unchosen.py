@@ -27,7 +27,7 @@ from tests.office.hosting.cases import (
     read_text,
     render_by_id,
 )
-from tests.support.answering import answer_case, refuse
+from tests.support.answering import refuse
 
 LATE_SANCTION = {**SANCTION, "mulai": "2026-03-15"}
 UNCHOSEN = {key: value for key, value in FAILED.items() if key != "regulasi"}
@@ -52,8 +52,6 @@ def test_a_past_day_that_nobody_typed_is_doubted(case, paper):
 @pytest.mark.parametrize(("moment", "is_doubted"), [("2026-03-09T02:00:00Z", False), ("2026-03-09T16:40:00Z", True)])
 def test_a_timestamp_of_another_day_than_its_paper_is_doubted(moment, is_doubted):
     case = with_values(APPLICANT, {f"isian.{CLEARANCE}.tanggal": "2026-03-09", f"isian.{CLEARANCE}.jam": moment})
-    if is_doubted:
-        case = answer_case(case, lambda case: issue(case, CLEARANCE))
     assert ("nilai-bermakna-ganda" in list_codes(issue(case, CLEARANCE))) is is_doubted
 
 

@@ -112,10 +112,11 @@ def test_a_tick_answers_only_the_light_questions():
     assert [question.takes_tick for question in questions] == [True, True, False, False]
 
 
-def test_doubts_with_one_key_are_one_question_in_the_words_of_the_finding():
+def test_doubts_with_one_key_are_one_question_that_begins_with_the_finding():
     slip = evolve(RENAMED, text="Tahunnya janggal", papers=("bast",), key=MONDAY.key)
     (question,) = list_questions([MONDAY, slip])
-    assert (question.text, question.papers) == ("Tahunnya janggal", ("spk", "spmk", "bast"))
+    assert question.text == "Tahunnya janggal. Naskahnya bertanggal Senin"
+    assert question.papers == ("spk", "spmk", "bast")
     assert not question.takes_tick
 
 
