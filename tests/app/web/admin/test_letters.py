@@ -15,6 +15,7 @@ from pbj_rules.errors import InputError
 from pbj_rules.office.layout import list_sources
 from tests.app.rule_edits import QUORUM, WHO, open_desk, set_rules
 from tests.app.web.admin.letters import LETTER, PLAN, create_letter, field, read_lines, runs
+from tests.support.answering import plan_answers, refuse
 from tests.support.staff import create_staffed_desk, load_tender
 
 NAME = "Meja & <Kursi>"
@@ -62,7 +63,7 @@ PRINTED = {
 @pytest.fixture
 def desk(tmp_path, monkeypatch):
     create_staffed_desk(tmp_path / "kantor", monkeypatch)
-    desk = evolve(open_desk(tmp_path / "kantor"), now=lambda: datetime(2020, 7, 6, 3, tzinfo=UTC))
+    desk = evolve(open_desk(tmp_path / "kantor"), now=lambda: datetime(2020, 7, 10, 3, tzinfo=UTC))
     case = load_tender()
     case["paket"] |= {"nama": NAME, "pagu": 3_000_000_000}
     desk.begin(case, WHO)
@@ -114,6 +115,9 @@ def test_a_letter_replaces_a_shipped_template_and_no_file_is_lost(desk, program)
         desk.letters.save(LETTER, plan)
     desk.letters.save(create_letter(runs("Di [ruang rapat]")), {"ganti": "hps", "arsipkan": True})
     assert (folder / "naskah/hps.docx.lama-1").read_bytes() == first
+    (question,) = refuse(lambda: desk.issue(1, WHO, "hps"))
+    assert "berbunyi sama untuk semua hasil" in question.message
+    desk.fill(1, WHO, plan_answers([question]))
     assert "Di Aula" in read_lines(desk.issue(1, WHO, "hps").content)
     assert "templat bawaan" in program.post("/templat/hps/bawaan").text
     assert desk.package(1).faults == ()

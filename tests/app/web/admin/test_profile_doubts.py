@@ -9,7 +9,7 @@ from pbj_rules.engine.result import ODD_ID
 from tests.app.web.admin.settings_forms import connect, submit
 from tests.app.web.pages import words_of
 from tests.app.web.workflow.purchases import FIRST, NOW, Screen
-from tests.documents.guards.cases import issue_paper, list_findings
+from tests.documents.guards.cases import issue_doubted, issue_paper, list_findings
 from tests.office.hosting.cases import ACCOUNT, AUDIT, PROFILE
 
 SHORT_NIP = "0000000000000120"
@@ -116,11 +116,11 @@ def test_a_draft_that_prints_that_nip_names_it_and_does_not_call_it_empty(tmp_pa
     assert "Masih ada 1 isian yang kosong atau tidak sah" in [warning.pesan for warning in draft.peringatan]
 
 
-def test_a_written_year_warns_on_a_paper_of_another_year(tmp_path):
+def test_a_written_year_is_asked_about_on_a_paper_of_another_year(tmp_path):
     office = open_office(tmp_path, WRITTEN_YEAR)
     assert list_pattern_warnings(issue_paper(AUDIT, ACCOUNT, office)) == []
 
-    letter = issue_paper(with_values(AUDIT, NEXT_YEAR), ACCOUNT, office)
+    letter = issue_doubted(with_values(AUDIT, NEXT_YEAR), ACCOUNT, office)
 
     ((level, message),) = list_pattern_warnings(letter)
     assert letter.nomor.endswith("/DINKES/2026")
@@ -128,8 +128,8 @@ def test_a_written_year_warns_on_a_paper_of_another_year(tmp_path):
     assert "memuat tahun 2026 dan bukan {tahun}, padahal naskahnya bertahun 2027" in message
 
 
-def test_a_stray_brace_warns_on_any_paper(tmp_path):
-    letter = issue_paper(AUDIT, ACCOUNT, open_office(tmp_path, STRAY_BRACE))
+def test_a_stray_brace_is_asked_about_on_any_paper(tmp_path):
+    letter = issue_doubted(AUDIT, ACCOUNT, open_office(tmp_path, STRAY_BRACE))
     ((level, message),) = list_pattern_warnings(letter)
     assert letter.nomor == "1/DU/tahun}"
     assert level == "periksa"

@@ -1,11 +1,14 @@
 """The gallery and a package's pages in Chromium, in three widths."""
 
+from datetime import timedelta
+
 import pytest
 from playwright.sync_api import expect
 
 from pbj_rules import Desk
 from tests.app.packages_in_work import PURCHASE, WHO, load_unnumbered
 from tests.app.web.application import KEY
+from tests.app.web.clock import NOW, fix_clock
 from tests.app.web.inspections import inspect
 from tests.app.web.servers import serve
 
@@ -30,7 +33,8 @@ def test_everybody_can_use_the_gallery_and_the_pages_of_a_package(chromium, own_
         page.goto("/paket/1/tahap?hanya=nota-pesanan&p=isian.nota-pesanan.rincian[1]")
         inspect(page, tmp_path / "formulir")
 
-        desk.paper_sets.issue(1, WHO, ["penilaian-katalog", "hps", "nota-pesanan"])
+        with fix_clock(NOW + timedelta(days=1)):  # the day of the order
+            desk.paper_sets.issue(1, WHO, ["penilaian-katalog", "hps", "nota-pesanan"])
         desk.fill(1, WHO, {"paket.nama": "Belanja Kursi Rapat", "penyedia[1].nama": "CV Lain"})
         page.goto("/paket/1")
         expect(page.locator(".tugas-koreksi")).to_have_count(2)
