@@ -38,7 +38,7 @@ def test_a_second_fine_is_not_taken_for_a_double_one(older):
     (fine,) = issue_asked(older, LATE, ["perhitungan-denda.2"], UNISSUED, who=WHO)
     assert "Rp2.200.000" in whole_text(fine.content)
     older.fill(LATE, WHO, {"isian.ba-pembayaran[2]": {"tanggal": "2027-01-14", "tagihan": "2"}} | ORDINARY_GOODS)
-    issue_confirming(older, LATE, ["ba-pembayaran.2"], UNISSUED, who=WHO)
+    issue_confirming(older, LATE, ["ba-pembayaran.2"], UNISSUED, "pembayaran-sesudah-tahun-anggaran", who=WHO)
     assert [one.denda for one in older.recap.read(2027).pembayaran] == [2_200_000]
 
 

@@ -33,7 +33,7 @@ def test_an_old_invoice_is_noticed(desk):
 
     repeated = pay(desk, "ulang", firm | {"isian.kuitansi.bukti_pembelian": "No. 15/tag/2026"}, PAID_BEFORE)
     other = pay(desk, "lain", firm | {"isian.kuitansi.bukti_pembelian": "16/TAG/2026"})
-    unnumbered = pay(desk, "tanpa-nomor", {}, PAID_BEFORE)
+    unnumbered = pay(desk, "tanpa-nomor", {"isian.kuitansi.bukti_pembelian": None}, PAID_BEFORE)
 
     assert "sudah pernah dibayar" in repeated
     assert "027/1/BAP/DINAS-KESEHATAN/XI/2026" in repeated
