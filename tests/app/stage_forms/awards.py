@@ -5,6 +5,7 @@ from tests.documents.fields.bidders.tender import load_award, load_tender
 
 WHO = "Pokja"
 RESULTS = {f"penyedia[{number}].penawaran.memenuhi": "ya" for number in (1, 2, 4, 5)}
+UNPROVEN = {"sesuai": False, "alasan": "Akta aslinya tidak dapat ditunjukkan"}
 WINNER_UNSTATED = {"penyedia[2].penawaran.memenuhi": None}  # so that a later failure contradicts no stated pass
 
 

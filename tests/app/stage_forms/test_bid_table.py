@@ -7,7 +7,15 @@ import pytest
 from pbj_rules import InputError
 from pbj_rules.app.packages.work import find_work
 from pbj_rules.engine.result import FALSE_PREMISE
-from tests.app.stage_forms.awards import RESULTS, WHO, WINNER_UNSTATED, correct_award, issue_award, issue_corrections
+from tests.app.stage_forms.awards import (
+    RESULTS,
+    UNPROVEN,
+    WHO,
+    WINNER_UNSTATED,
+    correct_award,
+    issue_award,
+    issue_corrections,
+)
 from tests.app.stage_forms.stages import Screen, open_stage
 from tests.documents.fields.bidders.tender import NAMES, load_award, load_tender
 from tests.documents.reading_word import whole_text
@@ -62,7 +70,7 @@ def test_a_new_result_replaces_the_old_one(desk, client):
     "late",
     subset(
         [
-            {"penyedia[2].pembuktian.sesuai": False},
+            {"penyedia[2].pembuktian": UNPROVEN},
             {"penyedia[2].penawaran.gugur": "Akta palsu"},
             {"daftar_hitam[2]": ENTRY | {"nama": NAMES[1], "npwp": "02.222.222.2-733.000"}},
         ],
@@ -87,7 +95,7 @@ def test_a_winner_who_fails_after_the_evaluation_stops_new_papers_until_it_is_co
 LATE_FAILURES = [
     {"daftar_hitam[2]": ENTRY | {"nama": NAMES[1], "npwp": "02.222.222.2-733.000"}},
     {"penyedia[2].penawaran.gugur": "Akta palsu", "penyedia[2].penawaran.tahap_gugur": "kualifikasi"},
-    {"penyedia[2].pembuktian.sesuai": False},
+    {"penyedia[2].pembuktian": UNPROVEN},
 ]
 
 
@@ -108,7 +116,7 @@ def test_a_correction_that_replaces_the_winner_warns_of_what_stays(desk, late):
 def test_a_rival_in_the_winners_row_is_another_winner(desk):
     issue_award(desk)
     rival, winner, *others = desk.package(1).stored.file["penyedia"]
-    desk.fill(1, WHO, {"penyedia": [winner | {"pembuktian": {"sesuai": False}}, rival, *others]})
+    desk.fill(1, WHO, {"penyedia": [winner | {"pembuktian": UNPROVEN}, rival, *others]})
     desk.fill(1, WHO, {"penyedia[1].penawaran.memenuhi": None})
     desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
     with pytest.raises(InputError, match=f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}"):
@@ -125,7 +133,7 @@ def test_a_respelled_winner_is_no_other_winner(desk):
 @pytest.mark.lama
 def test_the_page_asks_a_reason_to_replace_the_winner(desk, client):
     issue_award(desk)
-    desk.fill(1, WHO, RESULTS | {"penyedia[2].penawaran.memenuhi": None, "penyedia[2].pembuktian.sesuai": False})
+    desk.fill(1, WHO, RESULTS | {"penyedia[2].penawaran.memenuhi": None, "penyedia[2].pembuktian": UNPROVEN})
     desk.corrections.begin(1, WHO, "ba-evaluasi", "Pemenang gugur")
     screen = Screen(client, client.get("/paket/1/tahap?hanya=ba-evaluasi")).send()
     assert f"mengganti pemenang dari {NAMES[1]} menjadi {NAMES[0]}" in screen.text

@@ -13,6 +13,7 @@ from pbj_rules.values.formatting import rupiah
 from tests.app.questions import FOLLOWS_ISSUED, NEW_WINNER, issue_asked, issue_confirming
 from tests.app.stage_forms.awards import (
     RESULTS,
+    UNPROVEN,
     WHO,
     WINNER_UNSTATED,
     correct_award,
@@ -188,7 +189,7 @@ NEW_WINNERS = [
     ({"daftar_hitam": [], "penyedia[3].penawaran.memenuhi": True}, 2_100_000_000),
     ({"daftar_hitam[1].selesai": "2025-12-01", "penyedia[3].penawaran.memenuhi": True}, 2_100_000_000),
     (LATE_ENTRY, 2_275_500_000),
-    ({"penyedia[2].pembuktian.sesuai": False} | WINNER_UNSTATED, 2_275_500_000),
+    ({"penyedia[2].pembuktian": UNPROVEN} | WINNER_UNSTATED, 2_275_500_000),
     ({"penyedia[2].penawaran.memenuhi": False, "penyedia[2].penawaran.tahap_gugur": "teknis"}, 2_275_500_000),
     ({"penyedia[1].penawaran.harga_terkoreksi": 2_140_000_000}, 2_140_000_000),
     ({"penyedia[2].penawaran.harga_terkoreksi": 2_130_000_000}, 2_130_000_000),

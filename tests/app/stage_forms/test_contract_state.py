@@ -156,12 +156,12 @@ def test_a_top_up_does_not_reopen_the_addendum_that_demanded_it(desk, start):
 @pytest.mark.parametrize(("is_renewed", "marks"), subset([(True, set()), (False, {"adendum-belum-selaras"})], slice(1)))
 def test_an_advance_bond_is_renewed_for_what_is_still_open(desk, is_renewed, marks):
     works = begin_advanced(desk)
-    works.extend()
+    with works.refused_for(["adendum-belum-selaras"]):
+        works.extend()
     if is_renewed:
         works.add_bond(bond("uang muka", "JU-2", 159_840_000, "2024-08-16", "2024-11-13"))
     works.inspect("2024-09-23", 75)
-    with works.refused_for(marks):
-        assert (works.pay("2024-09-25").total, works.marks) == (202_020_000, marks)
+    assert (works.pay("2024-09-25").total, works.marks) == (202_020_000, marks)
     assert (works.list_pending(), works.list_findings()) == ([], marks)
 
 

@@ -9,7 +9,7 @@ from pbj_rules import Desk, InputError, Office, with_values
 from pbj_rules.cli.init import write_office
 from pbj_rules.office.issuing.doubts import UNPAID
 from tests.app.offices import borrow_office
-from tests.app.questions import FOLLOWS_ISSUED, issue_confirming, name_cause
+from tests.app.questions import FOLLOWS_ISSUED, issue_asked, issue_confirming, name_cause
 from tests.app.workflow.money import WHO, Story, bond, contract, read_amounts
 from tests.documents.reading_word import whole_text
 from tests.support.answering import refuse
@@ -56,9 +56,15 @@ def terminate(story, day="2026-08-28", cause="lalai", **values):
     return story.add("pemutusan-kontrak", day, prestasi=0, **values)
 
 
+def hand_over(story):
+    """Hand over works that had no advance after all."""
+    story.fill({"isian.kontrak.uang_muka_persen": None})
+    story.hand_over("2026-09-01", 1)
+
+
 def begin_maintenance(story):
     story.fill({"isian.kontrak.jaminan[3]": bond("pemeliharaan", 5_000_000, "2026-09-01", "2027-03-31")})
-    story.hand_over("2026-09-01", 1)
+    hand_over(story)
 
 
 @pytest.mark.parametrize("state", [CONFIRMED, DISOWNED, CASHED])
@@ -113,7 +119,9 @@ def test_a_bond_that_is_recorded_twice_is_not_counted_twice_silently(story, add_
     bonds = story.desk.package(story.id).file["isian"]["kontrak"]["jaminan"]
     (twin,) = [row for row in bonds if row["jenis"] == kind]
     story.fill({f"isian.kontrak.jaminan[{len(bonds) + 1}]": twin})
-    assert issue(story, name)[1] == [DOUBT]
+    story.save()
+    (paper,) = issue_asked(story.desk, story.id, [name], "salah-ketik")
+    assert DOUBT in [warning.pemeriksaan for warning in paper.peringatan]
 
 
 def test_a_payment_cites_only_the_bond_that_replaces_a_disowned_one(story):
@@ -167,7 +175,7 @@ def test_the_final_handover_asks_what_is_left_to_return(story, state, returned, 
 
 @pytest.mark.parametrize(("is_paid", "released", "drafts"), [(True, "02", 0), (False, "02", 1), (True, "01", 1)])
 def test_the_final_handover_waits_for_the_payments_before_its_day(story, is_paid, released, drafts):
-    story.hand_over("2026-09-01", 1)
+    hand_over(story)
     payment = story.add("ba-pembayaran", "2026-09-04")
     if is_paid:
         story.issue(payment)

@@ -37,6 +37,14 @@ def desk(tmp_path_factory):
         yield Desk(lambda: office, lambda: datetime(2028, 3, 6, 9, tzinfo=UTC))
 
 
+def hand_over_short(story, day, *volumes, **values):
+    """Record a handover of less than was ordered, with the reason for accepting it. Return its name."""
+    handover = story.hand_over(day, *volumes, **values)
+    story.save()
+    story.fill(SHORT)
+    return handover
+
+
 def find_row(content, description):
     return next(row for row in read_rows(content) if any(cell.startswith(description) for cell in row))
 
@@ -81,8 +89,8 @@ def test_a_short_delivery_is_certified_and_paid_as_received(desk):
 
 
 def test_a_shortage_is_said_once(desk):
-    story = Story(desk, contract("Pengadaan Meja Pustaka", [("Meja", 40, 2_220_000)], SHORT))
-    story.issue(story.hand_over("2026-09-02", 35))
+    story = Story(desk, contract("Pengadaan Meja Pustaka", [("Meja", 40, 2_220_000)]))
+    story.issue(hand_over_short(story, "2026-09-02", 35))
     story.add("ba-pembayaran", "2026-09-04")
     package = desk.package(story.id)
     both = {"volume-kurang-tetapi-sesuai", "pembayaran-melebihi-yang-diterima"}
@@ -95,10 +103,10 @@ def test_a_shortage_is_said_once(desk):
 
 
 def test_goods_paid_for_that_never_came_are_settled_and_claimed_back(desk):
-    story = Story(desk, contract("Pengadaan Meja Bundar", [("Meja", 50, 2_220_000)], SHORT, cara_bayar="bulanan"))
+    story = Story(desk, contract("Pengadaan Meja Bundar", [("Meja", 50, 2_220_000)], cara_bayar="bulanan"))
     story.progress("2026-08-03", 90)
     story.pay("2026-08-04")
-    story.issue(story.hand_over("2026-09-02", 40))
+    story.issue(hand_over_short(story, "2026-09-02", 40))
     tasks = story.list_tasks()
     assert "Pembayaran sisa kontrak" not in tasks
     assert tasks["Perhitungan akhir atas kelebihan pembayaran"] == 11_100_000
@@ -109,16 +117,16 @@ def test_goods_paid_for_that_never_came_are_settled_and_claimed_back(desk):
 
 
 def test_a_shortfall_that_an_addendum_took_off_the_value_is_not_deducted_again(desk):
-    story = Story(desk, contract("Pengadaan Meja Susun", [("Meja", 40, 2_220_000)], SHORT))
+    story = Story(desk, contract("Pengadaan Meja Susun", [("Meja", 40, 2_220_000)]))
     story.record("adendum-kontrak", "2026-08-20", sebab="kondisi lapangan", nilai_baru=77_700_000)
-    story.hand_over("2026-09-02", 35)
+    hand_over_short(story, "2026-09-02", 35)
     assert story.pay("2026-09-04").gross == 77_700_000
 
 
 def test_a_short_delivery_at_prices_before_ppn_is_paid_with_ppn(desk):
     with_ppn = dict.fromkeys(("penyedia[1].penawaran.harga", "paket.pagu", "paket.hps"), 88_800_000)
-    story = Story(desk, contract("Pengadaan Meja Tulis", [("Meja", 40, 2_000_000)], with_ppn | SHORT))
-    story.hand_over("2026-09-02", 35)
+    story = Story(desk, contract("Pengadaan Meja Tulis", [("Meja", 40, 2_000_000)], with_ppn))
+    hand_over_short(story, "2026-09-02", 35)
     payment = story.pay("2026-09-04")
     assert (payment.gross, payment.ppn) == (77_700_000, 7_700_000)
 
@@ -126,15 +134,13 @@ def test_a_short_delivery_at_prices_before_ppn_is_paid_with_ppn(desk):
 @pytest.mark.parametrize(("volumes", "value"), [((15, 10), 77_700_000), ((20, 5), 66_600_000)])
 def test_a_short_row_is_told_from_its_namesake(desk, volumes, value):
     rows = [("Meja", 20, 2_220_000), ("Meja", 10, 4_440_000)]
-    story = Story(desk, contract(f"Pengadaan Dua Macam Meja {volumes[0]}", rows, SHORT))
-    story.hand_over("2026-09-02", *volumes)
+    story = Story(desk, contract(f"Pengadaan Dua Macam Meja {volumes[0]}", rows))
+    hand_over_short(story, "2026-09-02", *volumes)
     assert story.pay("2026-09-04").gross == value
 
 
 def test_a_short_row_that_the_contract_lacks_asks_for_its_value(desk):
-    story = Story(
-        desk, contract("Pengadaan Meja Lipat", [("Meja", 40, 2_220_000)], SHORT, **half_in_advance(88_800_000))
-    )
+    story = Story(desk, contract("Pengadaan Meja Lipat", [("Meja", 40, 2_220_000)], **half_in_advance(88_800_000)))
     story.pay_advance("2026-07-09", 44_400_000)
     row = {
         "uraian": "Perabot",
@@ -143,7 +149,7 @@ def test_a_short_row_that_the_contract_lacks_asks_for_its_value(desk):
         "mutu": "Baik",
         "sesuai": "ya",
     }
-    story.hand_over("2026-09-02", hasil_periksa=[row])
+    hand_over_short(story, "2026-09-02", hasil_periksa=[row])
     with pytest.raises(InputError, match="harganya tidak ada dalam kontrak"):
         story.issue(story.add("penyerahan-ke-pa", "2026-09-03"))
     with pytest.raises(InputError, match="ketik nilai prestasi yang diterima"):
@@ -154,8 +160,8 @@ def test_a_short_row_that_the_contract_lacks_asks_for_its_value(desk):
 
 
 def test_short_works_retain_five_percent_of_what_was_built(desk):
-    story = Story(desk, contract("Pembangunan Pagar Gudang", [("Pagar", 100, 1_776_000)], SHORT, kind="konstruksi"))
-    assert "Rp142.080.000,00" in whole_text(story.issue(story.hand_over("2026-09-02", 80)))
+    story = Story(desk, contract("Pembangunan Pagar Gudang", [("Pagar", 100, 1_776_000)], kind="konstruksi"))
+    assert "Rp142.080.000,00" in whole_text(story.issue(hand_over_short(story, "2026-09-02", 80)))
     payment = story.pay("2026-09-04")
     assert (payment.gross, payment.retention) == (142_080_000, 7_104_000)
     assert story.list_tasks()["Pembayaran retensi"] == 7_104_000
@@ -212,7 +218,7 @@ def test_a_contract_terminated_while_late_is_fined_to_that_day(desk):
 def test_works_that_run_into_january_are_fined_until_they_are_offered(desk):
     days = {"start": "2026-10-05", "end": "2026-12-18"}
     story = Story(desk, contract("Rehabilitasi Ruang Rawat", 177_600_000, kind="konstruksi", **days))
-    story.give_chance("2026-12-18", "2027-02-05")
+    story.issue(story.give_chance("2026-12-18", "2027-02-05"))
     story.progress("2026-12-21", 80)
     assert story.pay("2026-12-22", PARTIAL).gross == 142_080_000
     assert "Rp142.080.000" in story.list_findings()[PARTIAL]
@@ -225,7 +231,7 @@ def test_works_that_run_into_january_are_fined_until_they_are_offered(desk):
 
 def test_days_after_an_interim_fine_are_fined_once(desk):
     story = Story(desk, contract("Pengadaan Rak Obat", [("Rak", 50, 2_220_000)], start="2026-10-05", end="2026-12-03"))
-    story.give_chance("2026-12-03", "2027-01-22")
+    story.issue(story.give_chance("2026-12-03", "2027-01-22"))
     story.progress("2026-12-21", 60)
     story.fine("2026-12-21", diserahkan="2026-12-21")
     assert story.pay("2026-12-22", PARTIAL).fine == 1_800_000
@@ -310,7 +316,7 @@ def test_a_backdated_increase_pays_for_nothing_that_never_came(desk):
         story.issue(addendum)
     assert "Rp97.680.000,00" in whole_text(story.issue(addendum, REASON))
     assert "Pembayaran sisa kontrak" not in story.list_tasks()
-    assert story.pay("2026-09-10").gross == 0
+    assert read_amounts(story.issue(story.add("ba-pembayaran", "2026-09-10"), "Untuk menutup kontrak")).gross == 0
 
 
 def test_a_backdated_reduction_names_what_was_overpaid(desk):
@@ -586,7 +592,7 @@ def live_randomly(desk, seed):
     """Return a package with a backdated addendum, its payments by name, what it earned, and its fine."""
     rng = random.Random(seed)
     terms = half_in_advance(88_800_000) if rng.random() < 0.5 else {}
-    changes = SHORT | {"paket.pagu": 100_000_000}
+    changes = {"paket.pagu": 100_000_000}
     story = Story(desk, contract(f"Pengadaan Lemari Acak {seed}", [("Lemari", 40, PRICE)], changes, **terms))
     payments = {}
     if terms:
@@ -606,7 +612,7 @@ def live_randomly(desk, seed):
         story.fine(interim, diserahkan=interim)
     day = DEADLINE + timedelta(late_days)
     received = rng.choice([ordered, rng.randrange(20, ordered)])
-    handover = story.issue(story.hand_over(day, received))
+    handover = story.issue(hand_over_short(story, day, received))
     assert f"{received} unit" in find_row(handover, "Lemari"), seed
     if late_days:
         story.fine(day)

@@ -95,10 +95,10 @@ def test_an_office_goes_from_december_into_july(tmp_path):
     wall.hand_over("2026-12-18", 1)
     assert wall.pay("2026-12-21").retention == 8_880_000
     late = Story(desk, contract("Rak", [("Rak", 50, 2_220_000)], OLD_BUDGET, **days))
-    late.give_chance("2026-12-18", "2027-01-22")
+    late.issue(late.give_chance("2026-12-18", "2027-01-22"))
     late.progress("2026-12-18", 60)
     late.fine("2026-12-22", diserahkan="2026-12-22")
-    late.pay("2026-12-22")
+    late.pay("2026-12-22", "pembayaran-sebagian-pada-kontrak-sekaligus")
     before, papers = read_2026(desk, [old_line, stationery], [wall, late]), read_issued(desk)
     new_lines = import_plan(desk, PLAN_2027)
     assert new_lines.keys() == {"Alat tulis", "Talud"}

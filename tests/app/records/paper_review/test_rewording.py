@@ -156,7 +156,7 @@ def test_a_finding_says_that_the_template_lost_the_words(tmp_path):
     assert "tidak ada lagi" in message
     assert desk.review(1).arrivals == {1: False}
     (issued,) = issue_asked(desk, 1, ["hps"], "perubahan-kata-tidak-tercetak")
-    assert "tidak tercetak" in issued.catatan
+    assert "tidak tercetak" in " ".join(list_warnings(issued, "temuan"))
     assert list_warnings(issued, "kata-diubah") == []
 
 

@@ -137,7 +137,7 @@ def test_a_change_in_free_text_is_asked_about_on_the_next_payment(package, subje
     change = {"hal": subject, "semula": OLD_ACCOUNT, "menjadi": NEW_ACCOUNT, "mengubah": kind}
     issue_as_text(package, amend(package, "2026-02-19", justifikasi="Rekening lama ditutup", perubahan=[change]))
     assert UNFOLLOWED not in package.findings
-    assert "hanya sebagai teks" in pay_asked(package, UNFOLLOWED).catatan
+    assert "hanya sebagai teks" in str(pay_asked(package, UNFOLLOWED).peringatan)
 
 
 @plain_in_trials
@@ -148,7 +148,7 @@ def test_free_text_that_names_only_the_clause_and_the_bank_asks_too(package):
         package.issue(addendum)
     package.fill({"isian.adendum-kontrak[1].perubahan[1].mengubah": "rekening penyedia"})
     issue_as_text(package, addendum)
-    assert "hanya sebagai teks" in pay_asked(package, UNFOLLOWED).catatan
+    assert "hanya sebagai teks" in str(pay_asked(package, UNFOLLOWED).peringatan)
 
 
 @plain_in_trials
