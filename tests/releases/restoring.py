@@ -5,7 +5,7 @@ from tests.releases.full_office import WHO, YEARS
 
 
 def resume_desk(archive, home):
-    """Restore a backup and continue its series where they stand. Otherwise each asks whether its next number is free."""
+    """Restore a backup and continue its series as they stand, or each asks whether its next number is free."""
     desk = restore_desk(archive, home)
     for year in YEARS:
         desk.continue_series(1, WHO, year=year)
