@@ -19,7 +19,7 @@ WHO = "Staf"
 BILL, RECEIPT, LETTER = "tagihan", "tanda-lunas", "surat-harga-rendah"
 ITEMS, PAGES = "permintaan.butir", "permintaan.butir[1].lembar"
 FEE_RULES, LOW_BID_RULES = "aturan/informasi.yaml", "aturan/harga-rendah.yaml"
-_NOW = datetime(2026, 12, 18, 2, 30, tzinfo=UTC)
+_NOW = datetime(2026, 12, 21, 2, 30, tzinfo=UTC)
 
 _FEE_PAPERS = {
     "naskah/tagihan.docx": (

@@ -86,7 +86,8 @@ def test_outcomes_are_withheld_with_the_bids(desk):
 
 
 def test_a_papers_refusal_and_warnings_quote_no_withheld_bid(desk):
-    number = desk.begin(with_values(TENDER, {"penyedia[1].penawaran.tanggal": "2026-04-01"}), WHO).id
+    days = {"penyedia[1].penawaran.tanggal": "2026-04-01", "isian.pengumuman-tender.tanggal": "2026-04-06"}
+    number = desk.begin(with_values(TENDER, days), WHO).id
     desk.accounts.separate_duties("administrator")
     readers = {login: desk.as_account(login).acting_for("pokja", "Uji") for login in ("ukpbj", "pokja")}
     refused = {login: refuse(partial(reader.issue, number, WHO, EARLIER[0])) for login, reader in readers.items()}

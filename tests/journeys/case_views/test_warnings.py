@@ -57,29 +57,43 @@ JANUARY = {"tanggal": "2026-02-02", "tagihan": "1/TAG"}
 FEBRUARY = {"tanggal": "2026-03-02", "tagihan": "2/TAG"}
 
 
+def list_second_findings(package):
+    """Return the check and the words of each finding about the second payment."""
+    findings = [finding for finding in package.result.pemeriksaan if "[2]" in str(finding.tempat)]
+    return {(finding.id, finding.pesan.removesuffix(".")) for finding in findings}
+
+
+def list_told_findings(paper):
+    return {(warning.pemeriksaan, warning.pesan) for warning in paper.peringatan}
+
+
 @pytest.mark.parametrize(
-    "bills",
-    [[JANUARY, JANUARY], [JANUARY | {"bruto": 7_770_000}, FEBRUARY | {"bruto": 8_325_000}]],
+    ("bills", "stated"),
+    [
+        ([JANUARY, JANUARY], {}),
+        ([JANUARY | {"bruto": 7_770_000}, FEBRUARY], {"isian.ba-pembayaran[2].bruto": 8_325_000}),
+    ],
     ids=["paid-twice", "after-a-smaller-bill"],
 )
-def test_a_payment_carries_its_own_findings(office, bills):
+def test_a_payment_carries_its_own_findings(office, bills, stated):
     case = with_values(MONTHLY, {"isian.ba-pembayaran": bills})
     desk, host = Desk.open(get_parts(office).folder), Host()
     number = desk.begin(case, WHO).id
     desk.paper_sets.issue(number, WHO, ["spk", "ba-pembayaran.1"])
     host.issue(case, ["spk", "ba-pembayaran.1"])
     name = "ba-pembayaran.2"
-    findings = [finding for finding in desk.package(number).result.pemeriksaan if "[2]" in str(finding.tempat)]
-    (draft,) = host.prepare(case).render([name])
-    answers = plan_answers(refuse(lambda: host.issue(case, [name])))
-    assert plan_answers(refuse(lambda: desk.issue(number, WHO, name))) == answers
-    desk.fill(number, WHO, answers)
-    papers = draft, *host.issue(with_values(case, answers), [name]), desk.issue(number, WHO, name)
+    findings = list_second_findings(desk.package(number))
     assert findings
-    for finding in findings:
-        for paper in papers:
-            assert finding.id in [warning.pemeriksaan for warning in paper.peringatan]
-        assert finding.pesan.removesuffix(".") in papers[-1].catatan
+    assert findings <= list_told_findings(host.prepare(case).render([name])[0])
+
+    problems = refuse(lambda: host.issue(case, [name]))
+    assert refuse(lambda: desk.issue(number, WHO, name)) == problems
+    assert all(message in str(problems) for _, message in findings)
+
+    values = stated or plan_answers(problems)
+    findings = list_second_findings(desk.fill(number, WHO, values))
+    for paper in *host.issue(with_values(case, values), [name]), desk.issue(number, WHO, name):
+        assert findings <= list_told_findings(paper)
 
 
 def test_a_draft_foresees_the_refusal_and_the_warnings_of_its_final_paper():

@@ -1,5 +1,9 @@
 """Issuing a schedule does not turn its proposed hours into typed ones."""
 
+from datetime import UTC, datetime
+
+from attrs import evolve
+
 from pbj_rules import Office, with_values
 from tests.app.conftest import desk
 from tests.app.web.forms import load_sample
@@ -10,6 +14,7 @@ __all__ = ["desk"]
 
 
 def test_an_approval_survives_issuing_the_announcement(desk):
+    desk = evolve(desk, now=lambda: datetime(2020, 6, 2, 3, tzinfo=UTC))  # the day of the announcement
     case = with_values(load_sample("mulai/kuorum-gagal"), {"isian.jadwal-pemilihan": None})
     desk.begin(case, "Staf")
     desk.sign(1, "Hukum", desk.review(1).seal, agreed=True)

@@ -45,6 +45,7 @@ NO_TAXES = (0, 0)
 LATE_PART = "nilai bagian yang terlambat"
 RETENTION = "retensi sesudah masa pemeliharaan"
 TAXED_BILL = {"alasan.lokapasar-bukan-pemungut": "Tagihan lokapasar sudah memuat pajaknya"}
+NO_PART = {"isian.perhitungan-denda.nilai_bagian": None}
 NEW_BUILDING = {
     "uraian": "Kebersihan gedung baru",
     "satuan": "bulan",
@@ -169,7 +170,7 @@ QUESTIONS = {
         100_000,
         "nilai seluruh kontrak",
         300_000,
-        {"isian.perhitungan-denda.nilai_bagian": None},
+        NO_PART,
     ),
     "reams for boxes": Question(deliver_paper("15 rim"), "kuitansi", read_receipt, 4_500_000, DELIVERED, 3, 900_000),
     "doors for cabinets": Question(

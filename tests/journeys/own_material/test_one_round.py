@@ -1,10 +1,11 @@
-"""Filling exactly what the first error lists, with its examples, gives the final paper."""
+"""Filling exactly what the first error lists, with its examples, leaves no blank and no stop."""
 
 import re
 
 import pytest
 
 from pbj_rules import InputError, with_values
+from tests.app.questions import confirm
 from tests.journeys.own_material.offices import (
     ACCOUNT,
     AUDIT,
@@ -18,6 +19,8 @@ from tests.journeys.own_material.offices import (
 from tests.support.trials import subset
 
 AWARD = "ba-penetapan-pemenang"
+# The examples give all bidders one address, and sums that do not suit a large budget.
+ABOUT_EXAMPLES = ("dua-penawar-satu-alamat", "salah-ketik")
 START = {"kasus": "a", "tanggal": "2020-09-14"}
 LARGE = with_values(TENDER, {"paket.nama": None})
 SMALL = with_values(LARGE, {"paket.pagu": 900_000_000})
@@ -65,7 +68,7 @@ def test_the_first_error_is_enough(office, name, law):
         example = re.fullmatch(r".+, mis\. `(.+)`", problem.expected or "")
         assert example, str(problem)
         values[problem.path] = example[1]
-    made = issue(office, with_values(case, values), paper)
+    made = confirm(lambda: issue(office, with_values(case, values), paper), values.update, *ABOUT_EXAMPLES)
     assert made.nomor
     assert made.kosong == ()
 

@@ -36,11 +36,11 @@ def open_office(home, *paper):
     return Office.open(write_folder(home, describe_paper(*paper)))
 
 
-def read_question(office, case, paper):
-    """Return the words of the one question that a paper is refused with. Its answer must let the paper through."""
-    (question,) = refuse(lambda: issue(office, case, paper))
-    assert issue(office, with_values(case, plan_answers([question])), paper).nomor
-    return question.message
+def read_questions(office, case, paper):
+    """Return the words of the questions that a paper is refused with. Their answers must let it through."""
+    questions = refuse(lambda: issue(office, case, paper))
+    assert issue(office, with_values(case, plan_answers(questions)), paper).nomor
+    return " ".join(question.message for question in questions)
 
 
 @pytest.mark.parametrize("fields", subset(FIELDS, ["trimmed"]))
@@ -57,7 +57,7 @@ def test_an_undeclared_clearance_asks_and_never_reaches_a_listed_firm(tmp_path, 
     with pytest.raises(InputError, match="semua hasil"):
         desk.issue(package.id, "Sari", CHECK)
     assert office.numbers() == ()
-    assert "semua hasil" in read_question(office, CLEAN, CHECK)
+    assert "semua hasil" in read_questions(office, CLEAN, CHECK)
 
 
 @pytest.mark.parametrize("fields", subset(["none", "trimmed"], ["none"]))
@@ -101,7 +101,7 @@ def test_other_tags_do_not_count_as_reading_the_decision(tmp_path, tag):
 def test_other_decisions_only_ask(tmp_path):
     office = open_office(tmp_path, ACCOUNT, "Akun {{ user_id }} berlaku 30 hari.")
     case = with_values(AUDIT, {"fakta.masa_audit_selesai": "2020-12-01"})
-    assert "semua hasil" in read_question(office, case, ACCOUNT)
+    assert "semua hasil" in read_questions(office, case, ACCOUNT)
 
 
 @pytest.mark.parametrize("declared", subset(["", "tahap: bebas", "tahap: pemenang", "tahap: kontrak"], [""]))
@@ -109,7 +109,7 @@ def test_an_award_letter_in_a_failed_tender(tmp_path, declared):
     office = open_office(tmp_path, "selamat", "Saudara pemenang {{ nama_paket }}.", EXTRA + declared)
     case = FAILED | {"isian": {"selamat": {"tanggal": "2020-10-05"}}}
     if not declared:
-        assert "tahapnya" in read_question(office, case, "selamat")
+        assert "tahapnya" in read_questions(office, case, "selamat")
     elif declared == "tahap: bebas":
         assert "tahapnya" not in issue(office, case, "selamat").catatan
     else:
